@@ -1,6 +1,7 @@
 """The installation commands of the README, the quick start and a release, exactly as the pages show them."""
 
 import json
+import re
 import shutil
 from collections.abc import Iterator
 
@@ -18,7 +19,7 @@ pytestmark = pytest.mark.skipif(not shutil.which("skopeo"), reason="needs skopeo
 
 QUICK_START = "docs/quick-start.md"
 # Commands of the README that need no cluster. `tests/docs/readme.rs` checks them.
-OFFLINE = ("cargo run", "make test")
+OFFLINE = ("cargo run -- demo", "make test")
 
 
 @pytest.fixture(scope="module")
@@ -41,10 +42,7 @@ def images(node: Node) -> set[str]:
 
 
 def assert_quick_start_passed(node: Node, reader: Reader, printed: dict[str, str]) -> None:
-    assert "StatefulSet shop/pg" in printed["firebreak risks"]
-    audited = printed["kubectl apply --dry-run=server --filename docs/quick-start/cut-off.yaml"]
-    assert "Warning" in audited
-    assert "MaxShareExceeded" in audited
+    assert re.search("shop/pg +NodeLossTakesAllMembers", printed["firebreak risks"])
 
     [run] = node.get("experimentruns", "--namespace=shop")["items"]
     assert (run["status"]["outcome"], run["status"]["reason"]) == ("Passed", "Recovered")

@@ -71,7 +71,7 @@ class Reader:
         return {command.line: self._type(command, self.clone / directory) for command in commands}
 
     def _type(self, command: Command, directory: Path) -> str:
-        line, prefix = command.line, self._online
+        line, prefix = command.line.replace("cargo run -- ", "target/image/firebreak "), self._online
         if line.startswith("make "):
             # Builds need this machine's toolchains and network. They skip the compilation, which is done.
             line, prefix = line.replace("make", "make --old-file=binary", 1), self._offline
