@@ -241,15 +241,13 @@ fn check(example: &Example) -> Result<(), String> {
 /// Subcommands that need a cluster. Their arguments are only parsed.
 const CLUSTER_COMMANDS: [&str; 3] = ["doctor", "run", "status"];
 
-/// Command lines that read the current context. `tests/e2e/test_quick_start.py` runs them.
-const CLUSTER_LINES: [&str; 2] = ["risks", "init policy --context"];
-
 fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String> {
     let arguments = arguments.split(" > ").next().unwrap_or_default().trim();
     let mut words = words(arguments);
-    // The console serves until it is interrupted.
+    // The console serves until it is interrupted, and the other commands read the current context.
     let live = words.iter().any(|it| it == "--ui")
-        || CLUSTER_LINES.contains(&arguments)
+        || arguments == "risks"
+        || arguments.ends_with(" --context")
         || words
             .first()
             .is_some_and(|it| CLUSTER_COMMANDS.contains(&it.as_str()));
