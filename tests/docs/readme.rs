@@ -244,10 +244,11 @@ const CLUSTER_COMMANDS: [&str; 3] = ["doctor", "run", "status"];
 fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String> {
     let arguments = arguments.split(" > ").next().unwrap_or_default().trim();
     let mut words = words(arguments);
-    // The console serves until it is interrupted, and the other commands read the current context.
-    let live = words.iter().any(|it| it == "--ui")
+    // The console serves until it is interrupted, and the other commands read a cluster.
+    let live = words
+        .iter()
+        .any(|word| word == "--ui" || word == "--context")
         || arguments == "risks"
-        || arguments.ends_with(" --context")
         || words
             .first()
             .is_some_and(|it| CLUSTER_COMMANDS.contains(&it.as_str()));
