@@ -104,10 +104,11 @@ pub(super) fn execute(
 ) -> Option<Value> {
     let mut output = Vec::new();
     let (action, _) = find(snapshot, params)?;
-    // A team finds its chaos object only with a list in its own namespace.
+    // A team finds its chaos object only with a list in its own namespace. An emergency stop must not
+    // take such a list for the whole cluster.
     let access = match snapshot.team.as_deref() {
-        Some(team) => access.for_team(Some(team)),
-        None => Ok(access.clone()),
+        Some(team) if params.get("action") == "stop-object" => access.for_team(Some(team)),
+        Some(_) | None => Ok(access.clone()),
     };
     let result = access.and_then(|access| action.execute(access, &mut output));
     Some(describe_result(result, &output))
