@@ -185,7 +185,8 @@ fn replace_leader(runs: &mut RunFixture<'_>, receiver: &Receiver) -> String {
         .to_owned()
 }
 
-fn check_finished_event(request: &Received, file: &str) {
+fn check_finished_event(receiver: &Receiver, file: &str) {
+    let request = &wait_for(receiver, "/events", "dev.firebreak.run.finished", 1)[0];
     assert_signed(request);
     let report: Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
     let data = &request.json()["data"];
@@ -307,10 +308,7 @@ pub(crate) fn denials_runs_and_notifications_survive_a_change_of_leader(cluster:
         text(&message, "/text").contains("&lt;!channel&gt; ＠here"),
         "{message}"
     );
-    check_finished_event(
-        &wait_for(&receiver, "/events", "dev.firebreak.run.finished", 1)[0],
-        &file,
-    );
+    check_finished_event(&receiver, &file);
     check_reports(cluster, &name, &file);
     wait_for_repeats(cluster, 3);
     check_metrics(&runs);
