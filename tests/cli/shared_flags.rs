@@ -122,7 +122,7 @@ async fn listings_print_yaml_and_more_columns() {
     let fleet = fleet().await;
     for (command, code, added) in [
         ("databases".to_owned(), 0, " n1"),
-        (format!("backups --now={NOW}"), 1, " Cluster "),
+        (format!("backups --now={NOW}"), 1, " postgresql "),
         (format!("risks --now={NOW}"), 0, " FIX"),
         (format!("denials --now={NOW}"), 0, " too many pods"),
         ("status".to_owned(), 0, " a remark"),
