@@ -241,6 +241,9 @@ impl<'c> CommandLine<'c> {
             self.rest[index] = CURRENT_CONTEXT.into();
             return None;
         }
+        if contexts.is_empty() {
+            return None;
+        }
         let similar = did_you_mean(nearest(&word, contexts.iter().map(String::as_str)));
         Some(format!(
             "--context took {word:?} as the name of a context; for the current context, put --context last or write --context={similar}"
