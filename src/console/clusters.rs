@@ -7,7 +7,8 @@ use std::time::Duration;
 use serde_json::Value;
 use tokio::runtime::Handle;
 
-use super::source::{Problem, Snapshot, Source};
+use super::problem::Problem;
+use super::source::{Snapshot, Source};
 use crate::inputs::fleet::{Fleet, no_response};
 use crate::inputs::live::LiveClusterArgs;
 

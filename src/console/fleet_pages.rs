@@ -6,8 +6,9 @@ use serde_json::{Value, json};
 
 use super::clusters::Cluster;
 use super::params::Params;
+use super::problem::Problem;
 use super::server::Console;
-use super::source::{Problem, Snapshot};
+use super::source::Snapshot;
 use super::{chaos, databases};
 use crate::admit::suite::grid;
 use crate::inventory::Inventory;

@@ -12,6 +12,7 @@ mod params;
 mod permissions;
 mod creators;
 mod enforcement;
+mod problem;
 mod source;
 mod clusters;
 mod calendar;

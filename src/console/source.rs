@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use kube::Client;
-use serde::Serialize;
 use serde_json::Value;
 use tokio::sync::watch::{Receiver, channel};
 
 use super::creators::{Creators, spec_manager};
 use super::enforcement::{self, WebhookCheck};
 use super::permissions::Permissions;
+use super::problem::{Problem, ProblemKind};
 use crate::admit::view::View;
 use crate::inputs::DEFAULT_POLICIES;
 use crate::inputs::cluster::split_policies;
@@ -131,42 +131,6 @@ pub(super) struct Snapshot {
     pub(super) stops: Vec<EmergencyStop>,
     /// Reasons for which the data is incomplete, at most one of each kind.
     pub(super) problems: Vec<Problem>,
-}
-
-#[derive(Clone, Serialize)]
-pub(super) struct Problem {
-    kind: ProblemKind,
-    pub(super) message: String,
-}
-
-impl Problem {
-    pub(super) fn disconnected(message: String) -> Self {
-        Self {
-            kind: ProblemKind::Disconnected,
-            message,
-        }
-    }
-
-    pub(super) fn connecting() -> Self {
-        Self {
-            kind: ProblemKind::Loading,
-            message: "connecting to the API server".to_owned(),
-        }
-    }
-
-    /// Whether the data is missing or stale as a whole.
-    pub(super) fn is_outage(&self) -> bool {
-        matches!(self.kind, ProblemKind::Disconnected | ProblemKind::Loading)
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-enum ProblemKind {
-    Disconnected,
-    Forbidden,
-    NotInstalled,
-    Unreadable,
-    Loading,
 }
 
 impl Source {

@@ -470,7 +470,7 @@ fn what_if_offers_the_starting_points_that_fit_a_database() {
             &text,
             &[
                 &format!("{verdict} {start}"),
-                "Cluster databases/pg-eu: 2 of 3 remain",
+                "can hit 1 of 3 pods of Cluster databases/pg-eu",
             ],
         );
     }
