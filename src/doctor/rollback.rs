@@ -452,7 +452,7 @@ mod tests {
                     }
                 }
                 "items" | "additionalProperties" => {
-                    changed_keywords(name, value, &new[keyword], found)
+                    changed_keywords(name, value, &new[keyword], found);
                 }
                 "pattern" => drop(Regex::new(value.as_str().unwrap()).unwrap()),
                 "enum" | "required" => {}
