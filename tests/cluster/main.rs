@@ -258,6 +258,7 @@ const LONG_TESTS: &[&str] = &[
     "suites::",
     "fleet::",
     "risks::",
+    "version::",
 ];
 
 /// Commands that use a cluster but are not tests.
