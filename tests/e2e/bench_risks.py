@@ -1,6 +1,8 @@
 """Times `risks` for 500 databases, 10,000 pods and 200 nodes, and for ten times that.
 
-The time after reading is the difference from a run that reads the same file and stops at an unknown namespace.
+Reading takes far longer than the findings, and its noise would hide them. They are therefore timed on the console's
+Risks page, which reads once and computes them for every request. The time of the drain order is the difference from a
+run that reads the same file and stops at an unknown namespace.
 Arguments replace the two numbers of databases.
 """
 
@@ -11,8 +13,10 @@ import tempfile
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.request import urlopen
 
 from bench_console import workload
+from harness.console import served
 from harness.node import Object
 from harness.programs import current
 
@@ -52,13 +56,23 @@ def fastest(path: Path, flag: str, expected: str) -> float:
     return min(times)
 
 
+def fastest_page(path: Path) -> float:
+    times = []
+    with served("ui", f"--world={path}") as link:
+        for _ in range(REPEATS):
+            start = time.perf_counter()
+            with urlopen(link + "risks") as response:
+                assert b"FaultNeverPassed" in response.read()
+            times.append((time.perf_counter() - start) * 1000)
+    return min(times)
+
+
 if __name__ == "__main__":
-    print("| Databases | Reading | Table after reading | Drain order after reading |\n| --- | --- | --- | --- |")
+    print("| Databases | Reading | Findings after reading | Drain order after reading |\n| --- | --- | --- | --- |")
     for size in [int(argument) for argument in sys.argv[1:]] or [500, 5000]:
         with tempfile.TemporaryDirectory() as directory:
             file = Path(directory, "world.json")
             file.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [*world(size)]}))
             reading = fastest(file, "--namespace=absent", "not found")
-            table = fastest(file, "--format=text", f"databases: {size};") - reading
             order = fastest(file, "--drain-order", "Wave 3") - reading
-            print(f"| {size} | {reading:.0f} ms | {table:.0f} ms | {order:.0f} ms |")
+            print(f"| {size} | {reading:.0f} ms | {fastest_page(file):.0f} ms | {order:.0f} ms |")
