@@ -14,13 +14,12 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use jiff::Timestamp;
-use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt as _};
 use serde::Serialize;
 
 use crate::identity::{self, AUTHOR};
 use crate::inputs::live::LiveClusterArgs;
-use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
+use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, list_all};
 use crate::k8s::dynamic::DynamicClient;
 use crate::report::{self, VERSION};
 use crate::run::availability;
@@ -334,12 +333,11 @@ impl StatusArgs {
             Some(namespace) => Api::namespaced(client.clone(), namespace),
             None => Api::all(client.clone()),
         };
-        let params = ListParams::default();
-        let stops = match with_timeout(stops.list(&params)).await {
+        let stops = match list_all(&stops).await {
             Err(error) if allow_partial && has_status(&error, &[403]) => None,
             other => Some(other.map_err(explain_not_installed)?.items),
         };
-        let runs = with_timeout(runs.list(&params))
+        let runs = list_all(&runs)
             .await
             .map_err(explain_not_installed)?;
         let phases = runs.iter().filter_map(run::open_phase).collect();
