@@ -2,7 +2,7 @@
 //!
 //! Parsing matches Go's `time.ParseDuration` exactly, because the chaos tools parse the same
 //! strings with it. All output uses the same notation: [`format_duration`] is exact, and
-//! [`format_measured`] and [`format_age`] round first.
+//! `format_measured` and `format_age` round first.
 
 use std::time::Duration;
 
