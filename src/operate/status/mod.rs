@@ -337,9 +337,7 @@ impl StatusArgs {
             Err(error) if allow_partial && has_status(&error, &[403]) => None,
             other => Some(other.map_err(explain_not_installed)?.items),
         };
-        let runs = list_all(&runs)
-            .await
-            .map_err(explain_not_installed)?;
+        let runs = list_all(&runs).await.map_err(explain_not_installed)?;
         let phases = runs.iter().filter_map(run::open_phase).collect();
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
         runs.sort_by_key(|it| {
