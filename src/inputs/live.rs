@@ -21,6 +21,7 @@ use super::team;
 use crate::fault;
 use crate::inventory::{ClusterCache, RESTORE_TEST};
 use crate::k8s::client::{ClientOptions, ConfigSource, client, config, context_configs};
+use crate::k8s::retry::retrying_client;
 use crate::k8s::watch::{ListedKind, ServedKind, namespaced_client, read_with_profiles};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
@@ -259,7 +260,7 @@ impl LiveClusterArgs {
     }
 
     pub(crate) async fn client(&self) -> anyhow::Result<Client> {
-        let client = client(self.config().await?, &self.access())?;
+        let client = retrying_client(client(self.config().await?, &self.access())?);
         Ok(match &self.team {
             Some(namespace) => namespaced_client(client, namespace),
             None => client,

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, bail};
 use jiff::Timestamp;
-use kube::api::{ListParams, ObjectList};
+use kube::api::ListParams;
 use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, Resource, ResourceExt as _};
 use serde::de::DeserializeOwned;
@@ -14,8 +14,6 @@ use serde::de::DeserializeOwned;
 pub use crate::compat::cli_paths::cli_lookup::*;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
-/// Delays before a throttled list is sent again.
-const RETRY_DELAYS: [Duration; 3] = [Duration::from_secs(1); 3];
 /// Maximum number of similar names to suggest for an object that is not found.
 const MAX_SUGGESTIONS: usize = 5;
 
@@ -69,22 +67,6 @@ pub async fn with_timeout<T>(request: impl Future<Output = kube::Result<T>>) -> 
         }
         other => Ok(other?),
     }
-}
-
-/// Lists all objects of a kind. The API server answers 429 while it fills its cache of the kind, as it
-/// does for the first request after a restart, so that is retried.
-pub(crate) async fn list_all<K: Clone + Debug + DeserializeOwned>(
-    api: &Api<K>,
-) -> anyhow::Result<ObjectList<K>> {
-    let params = ListParams::default();
-    for delay in RETRY_DELAYS {
-        match with_timeout(api.list(&params)).await {
-            Err(error) if has_status(&error, &[429]) => {}
-            result => return result,
-        }
-        tokio::time::sleep(delay).await;
-    }
-    with_timeout(api.list(&params)).await
 }
 
 /// Whether `error` is an API error with one of the given status codes.
@@ -232,7 +214,7 @@ where
     let cluster_wide: Api<K> = Api::all(client.clone());
     let namespaced: Api<K> = Api::namespaced(client.clone(), namespace);
     for api in [cluster_wide, namespaced] {
-        match list_all(&api).await {
+        match with_timeout(api.list(&ListParams::default())).await {
             Ok(list) => return Ok(list.items),
             Err(error) if has_status(&error, &[404]) => return Err(explain_not_installed(error)),
             Err(_) => {}

@@ -9,6 +9,7 @@ pub(crate) mod proxy;
 mod kubeconfig;
 mod oidc;
 pub mod client;
+pub(crate) mod retry;
 pub(crate) mod strip_managed_fields;
 mod unguarded;
 pub mod review;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::bail;
 use clap::Args;
-use kube::api::{DeleteParams, Patch, PatchParams};
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
 use tokio::time::sleep;
@@ -17,7 +17,7 @@ use crate::admit::ping;
 use crate::inputs::fleet::{Fleet, FleetCommand};
 use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::lookup::{
-    NamespacedName, NotFound, explain_not_installed, list_all, list_visible, with_timeout,
+    NamespacedName, NotFound, explain_not_installed, list_visible, with_timeout,
 };
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::{Inventory, Origin};
@@ -101,7 +101,7 @@ impl ResumeArgs {
 
     /// Deletes the selected stops. Others may guard a damaged database, so they are only listed.
     async fn release(&self, stops: Api<EmergencyStop>, out: &mut dyn Write) -> anyhow::Result<()> {
-        let all = list_all(&stops).await;
+        let all = with_timeout(stops.list(&ListParams::default())).await;
         let all = all.map_err(explain_not_installed)?.items;
         let (selected, others): (Vec<_>, Vec<_>) =
             all.iter().partition(|it| self.selects(&it.name_any()));
@@ -257,7 +257,7 @@ async fn restart_schedule(
         )));
     };
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
-    let runs = list_all(&runs).await?;
+    let runs = with_timeout(runs.list(&ListParams::default())).await?;
     let finished = runs
         .iter()
         .filter(|it| it.spec.experiment == name.name && super::is_finished(it));

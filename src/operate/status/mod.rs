@@ -14,12 +14,13 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use jiff::Timestamp;
+use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt as _};
 use serde::Serialize;
 
 use crate::identity::{self, AUTHOR};
 use crate::inputs::live::LiveClusterArgs;
-use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, list_all};
+use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
 use crate::k8s::dynamic::DynamicClient;
 use crate::report::{self, VERSION};
 use crate::run::availability;
@@ -333,11 +334,14 @@ impl StatusArgs {
             Some(namespace) => Api::namespaced(client.clone(), namespace),
             None => Api::all(client.clone()),
         };
-        let stops = match list_all(&stops).await {
+        let params = ListParams::default();
+        let stops = match with_timeout(stops.list(&params)).await {
             Err(error) if allow_partial && has_status(&error, &[403]) => None,
             other => Some(other.map_err(explain_not_installed)?.items),
         };
-        let runs = list_all(&runs).await.map_err(explain_not_installed)?;
+        let runs = with_timeout(runs.list(&params))
+            .await
+            .map_err(explain_not_installed)?;
         let phases = runs.iter().filter_map(run::open_phase).collect();
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
         runs.sort_by_key(|it| {
