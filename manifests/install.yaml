@@ -10721,6 +10721,7 @@ rules:
 - apiGroups:
   - firebreak.dev
   resources:
+  - blastledgers
   - experimentruns
   - experimentsuites
   - historypages
@@ -12956,6 +12957,7 @@ rules:
 - apiGroups:
   - firebreak.dev
   resources:
+  - blastledgers
   - experimentruns
   - experimentsuites
   - historypages

@@ -86,7 +86,10 @@ pub(super) fn describe(
         row["ofRun"] = describe_run(run);
         return row;
     }
-    row["manager"] = json!(source.creator(root.object));
+    match source.creator(root.object) {
+        Some(user) => row["user"] = user.into(),
+        None => row["manager"] = json!(source.manager(root.object)),
+    }
     let may_stop = |chaos: &ChaosObject<'_>| match StopMethod::of(chaos) {
         StopMethod::Set(_) => source.allows("patch", chaos.reference()),
         StopMethod::Delete => source.allows("delete", chaos.reference()),

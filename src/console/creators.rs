@@ -1,5 +1,5 @@
-//! Finds the client that created a chaos object. Kubernetes does not record the user, and watches drop
-//! the `managedFields` that name the client.
+//! Finds the creator of a chaos object. Kubernetes does not record the user, but a reservation does. Without
+//! one, the `managedFields`, which watches drop, name the client.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -8,23 +8,41 @@ use kube::api::ListParams;
 use serde_json::{Value, json};
 
 use crate::k8s::dynamic::{DynamicClient, with_timeout};
+use crate::k8s::watch::Mirror;
+use crate::ledger::ADMITTED_USER;
 use crate::object::{Object, ObjectRef};
 
 #[derive(Clone)]
 pub(super) struct Creators {
     client: DynamicClient,
+    ledgers: Arc<Mirror>,
     /// Field managers by UID. `None` while one is requested, or if there is none.
     managers: Arc<Mutex<BTreeMap<String, Option<String>>>>,
 }
 
 impl Creators {
-    pub(super) fn new(client: DynamicClient) -> Self {
-        let managers = Arc::default();
-        Self { client, managers }
+    pub(super) fn new(client: DynamicClient, ledgers: Arc<Mirror>) -> Self {
+        Self {
+            client,
+            ledgers,
+            managers: Arc::default(),
+        }
+    }
+
+    /// Returns the user for whom the webhook last admitted an object, if it holds a reservation.
+    pub(super) fn user(&self, object: &Object) -> Option<String> {
+        let (uid, ledgers) = (object.uid()?, self.ledgers.last_known()?);
+        let reservation = ledgers
+            .iter()
+            .filter_map(|ledger| ledger.at(&["spec", "reservations"])?.as_array())
+            .flatten()
+            .find(|reservation| reservation["holder"]["uid"] == uid)?;
+        let user = reservation["object"]["metadata"][ADMITTED_USER].as_str();
+        user.map(str::to_owned)
     }
 
     /// Returns the field manager of an object if it is cached, and otherwise requests it.
-    pub(super) fn get(&self, object: &Object) -> Option<String> {
+    pub(super) fn manager(&self, object: &Object) -> Option<String> {
         let uid = object.uid()?.to_owned();
         let mut managers = self.managers.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(manager) = managers.get(&uid) {

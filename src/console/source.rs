@@ -158,12 +158,14 @@ impl Source {
             mirrors.truncate(NAMESPACED_KINDS);
         }
         let suites = Arc::new(Mirror::new(client.clone(), suite::KIND, "experimentsuites"));
-        for mirror in mirrors.iter().chain(team.is_none().then_some(&suites)) {
+        let ledgers = Arc::new(Mirror::new(client.clone(), "BlastLedger", "blastledgers"));
+        let optional = team.is_none().then_some([&suites, &ledgers]);
+        for mirror in mirrors.iter().chain(optional.into_iter().flatten()) {
             let mirror = Arc::clone(mirror);
             tokio::spawn(async move { mirror.run().await });
         }
         tokio::spawn(Arc::clone(&permissions).run(mirrors.clone()));
-        let creators = Creators::new(DynamicClient::new(client.clone()));
+        let creators = Creators::new(DynamicClient::new(client.clone()), ledgers);
         let (sender, webhook) = channel(None);
         tokio::spawn(async move {
             while sender
@@ -256,10 +258,18 @@ impl Source {
         described
     }
 
-    /// Returns the field manager that created an object, if it is known yet.
+    /// Returns the user who created an object, if the webhook recorded one.
     pub(super) fn creator(&self, object: &Object) -> Option<String> {
         match &self.data {
-            Data::Live { creators, .. } => creators.get(object),
+            Data::Live { creators, .. } => creators.user(object),
+            Data::World { .. } => None,
+        }
+    }
+
+    /// Returns the field manager that created an object, if it is known yet.
+    pub(super) fn manager(&self, object: &Object) -> Option<String> {
+        match &self.data {
+            Data::Live { creators, .. } => creators.manager(object),
             Data::World { .. } => spec_manager(object.at(&["metadata", "managedFields"])?),
         }
     }

@@ -6,6 +6,7 @@ pub mod spec;
 mod reservation;
 mod settle;
 
+pub(crate) use reservation::ADMITTED_USER;
 pub use reservation::{
     Ledger, Reservation, State, build_reservation, ledgers_for_groups, ledgers_for_verdict,
     pod_health, with_reservations,

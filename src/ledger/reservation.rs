@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use jiff::Timestamp;
-use serde_json::Value;
 
 use super::spec::{BlastLedgerSpec, HolderSpec, ReservationSpec};
 use crate::inventory::{ActiveExperiment, GroupId, Inventory, LiveChaos, PodId, find_live};
@@ -159,7 +158,7 @@ pub fn build_reservation(
     inventory: &Inventory,
     now: Timestamp,
 ) -> Option<Reservation> {
-    let object = strip_for_storage(request.object.as_ref()?, &request.target.name)?;
+    let object = strip_for_storage(request)?;
     let chaos = find_live(std::slice::from_ref(&object), inventory);
     if chaos.experiments.is_empty() && chaos.unread.is_empty() {
         return None;
@@ -353,15 +352,21 @@ const RETAINED_METADATA: &[&str] = &[
     "ownerReferences",
 ];
 
-/// Returns the object as its author wrote it, under its assigned name. The status is dropped
+/// Key in the metadata of a reserved object for the user of the admitted request. An annotation could be forged,
+/// because the releases that record no user store the author's annotations.
+pub(crate) const ADMITTED_USER: &str = "admittedUser";
+
+/// Returns the object of a request as its author wrote it, under its assigned name. The status is dropped
 /// because it would describe an earlier object.
-fn strip_for_storage(object: &Object, name: &str) -> Option<Object> {
+fn strip_for_storage(request: &Request) -> Option<Object> {
+    let object = request.object.as_ref()?;
     let mut value = object.value().clone();
     let fields = value.as_object_mut()?;
     fields.remove("status");
     let metadata = fields.get_mut("metadata")?.as_object_mut()?;
     metadata.retain(|key, _| RETAINED_METADATA.contains(&key.as_str()));
-    metadata.insert("name".to_owned(), Value::from(name));
+    metadata.insert("name".to_owned(), request.target.name.as_str().into());
+    metadata.insert(ADMITTED_USER.to_owned(), request.user.name.as_str().into());
     let stripped = Object::new(value).ok()?;
     Some(stripped.in_namespace(&object.reference().namespace))
 }

@@ -28,6 +28,7 @@ pub(super) fn viewer_rules() -> Value {
 /// Rules for users of the console, reports and the history of denials. They allow no action.
 pub(super) fn console_rules() -> Value {
     let own = [
+        "blastledgers",
         "experimentruns",
         "experimentsuites",
         "historypages",

@@ -85,8 +85,10 @@ def test_verdicts_denials_and_live_chaos_appear_without_a_reload(page: Page, con
     assert attempt(*KUBECTL, *hostile, "create", "--filename=-", stdin=CHAOS.replace("MODE", "all")).returncode
     expect(page.get_by_role("row", name="typed")).to_contain_text(HOSTILE)
     visit(page, console)
-    until("chaos to be admitted", lambda: run(*KUBECTL, "create", "--filename=-", stdin=CHAOS.replace("MODE", "one")))
+    create = [*KUBECTL, *hostile, "create", "--filename=-"]
+    until("chaos to be admitted", lambda: run(*create, stdin=CHAOS.replace("MODE", "one")))
     expect(page.get_by_role("row", name="typed")).to_contain_text("Live")
+    expect(page.get_by_role("row", name="typed").locator(".creator")).to_have_text(HOSTILE)
     stricter = '--patch={"spec": {"limits": {"maxDuration": "1m"}}}'
     run(*KUBECTL, "patch", "blastradiuspolicy", "guarded", "--type=merge", stricter)
     expect(page.get_by_role("row", name="typed")).to_contain_text("DurationExceeded")

@@ -2148,6 +2148,7 @@ rules:
 - apiGroups:
   - firebreak.dev
   resources:
+  - blastledgers
   - experimentruns
   - experimentsuites
   - historypages
@@ -4383,6 +4384,7 @@ rules:
 - apiGroups:
   - firebreak.dev
   resources:
+  - blastledgers
   - experimentruns
   - experimentsuites
   - historypages
