@@ -6,7 +6,7 @@ use std::io::Write;
 use serde::Serialize;
 
 use crate::inputs::LoadedInputs;
-use crate::inputs::location::SourceLocation;
+use crate::inputs::location::{PolicyOrigin, SourceLocation};
 use crate::inputs::policies::ActivePolicies;
 use crate::inputs::repository::unrendered::Unrendered;
 use crate::judge::Verdict;
@@ -51,6 +51,15 @@ impl CheckOutput {
     fn policy_names(&self) -> Vec<String> {
         let policies = self.rules.set.policies().iter();
         policies.map(|policy| policy.name.clone()).collect()
+    }
+
+    fn policies_line(&self) -> String {
+        let (names, origin) = (self.policy_names(), self.rules.origin);
+        if origin == PolicyOrigin::World && self.loaded.inventory.is_from_manifests() {
+            format!("policies: {} (from the manifests, valid)", names.join(", "))
+        } else {
+            footer::policies_line(&names, origin)
+        }
     }
 
     pub(super) fn write_json(self, out: &mut dyn Write) -> anyhow::Result<()> {
@@ -132,10 +141,7 @@ impl CheckOutput {
             command: self.command,
             entries,
             counts: counts_line(&self.summary, self.unrendered.len()),
-            remarks: vec![footer::policies_line(
-                &self.policy_names(),
-                self.rules.origin,
-            )],
+            remarks: vec![self.policies_line()],
             docs,
         }
     }
@@ -154,8 +160,7 @@ impl CheckOutput {
             backups::write_notices(out, &self.previews)?;
         }
         footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;
-        let policies = footer::policies_line(&self.policy_names(), self.rules.origin);
-        writeln!(out, "{policies}")?;
+        writeln!(out, "{}", self.policies_line())?;
         footer::write_not_judged(out, "not judged", &self.summary.not_judged)?;
         writeln!(out, "{}", counts_line(&self.summary, self.unrendered.len()))?;
         Ok(())

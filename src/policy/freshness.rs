@@ -29,6 +29,12 @@ pub(crate) fn age_of(finished: Timestamp, now: Timestamp) -> Option<Duration> {
     (age >= -MAX_CLOCK_SKEW).then(|| Duration::try_from(age).unwrap_or_default())
 }
 
+/// Formats an age in the units of its limit. It is rounded up to a second, so that it never looks within the limit.
+fn format_seconds(age: Duration) -> String {
+    let seconds = age.as_secs() + u64::from(age.subsec_nanos() > 0);
+    format_duration(Duration::from_secs(seconds))
+}
+
 /// A requirement that the backups of a database do not meet, or are not known to meet.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct BackupProblem {
@@ -98,7 +104,7 @@ impl<'a> Freshness<'a> {
         let (measured, message) = match (&self.database.backup, self.last_backup()) {
             (_, Some((_, age))) if age <= limit => return None,
             (_, Some((_, age))) => {
-                let (age, restore) = (format_duration(age), self.describe_last_restore());
+                let (age, restore) = (format_seconds(age), self.describe_last_restore());
                 let message = format!(
                     "the latest backup of {group} is {age} old, which exceeds the limit of {permitted}; {restore}"
                 );
@@ -166,7 +172,7 @@ impl<'a> Freshness<'a> {
             let cause = format!("its latest restorable time is in the future ({at})");
             return Some(unknown(&cause));
         };
-        let (measured, permitted) = (format_duration(age), format_duration(limit));
+        let (measured, permitted) = (format_seconds(age), format_duration(limit));
         (age > limit).then(|| {
             if !is_reported {
                 return unknown(&format!(
@@ -195,7 +201,7 @@ impl<'a> Freshness<'a> {
         let (measured, message) = match self.last_drill() {
             Ok(Some((_, age))) if age <= limit => return None,
             Ok(Some((_, age))) => {
-                let age = format_duration(age);
+                let age = format_seconds(age);
                 let message = format!(
                     "the last restore drill of {group} passed {age} ago, which exceeds the limit of {permitted}"
                 );

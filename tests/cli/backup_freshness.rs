@@ -157,6 +157,14 @@ fn assert_problem(objects: &[Value], flags: &[&str], expected: Option<&str>) {
 }
 
 #[test]
+fn age_is_rounded_up_to_a_second() {
+    let restorable = Some("2026-11-21T08:59:59.976Z");
+    let world = [percona(PXC), backup(PXC, LAST_NIGHT, restorable)];
+    let expected = "is 1h1s ago, which exceeds the limit of 1h";
+    assert_problem(&world, &[], Some(expected));
+}
+
+#[test]
 fn reported_restorable_time_must_be_recent() {
     let stale = Some("is 8h ago, which exceeds the limit of 1h");
     for operator in [PXC, PSMDB, PG] {

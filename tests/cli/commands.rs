@@ -30,7 +30,7 @@ of 2 set by PodDisruptionBudget payments/ledger
 
   warning: pods were inferred from manifests and assumed to be healthy
 
-policies: production (from the cluster)
+policies: production (from the manifests, valid)
 not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
 3 read: 1 denied, 0 with warnings, 0 allowed, 2 not judged
 ";

@@ -208,7 +208,11 @@ fn policy_precedence_is_flag_then_world_then_built_in() {
     let given = shop.run(&["check", "one.yaml", "world", "--policy", "mild.yaml"]);
     assert_output(&given, 0, &["policies: mild (given)\n"]);
     let found = shop.run(&["check", "one.yaml", "world"]);
-    assert_output(&found, 0, &["policies: production (from the cluster)\n"]);
+    assert_output(
+        &found,
+        0,
+        &["policies: production (from the manifests, valid)\n"],
+    );
     let shipped = shop.run(&["check", "one.yaml", "bare"]);
     assert_output(&shipped, 0, &[BUILT_IN_POLICIES]);
     let json = shop

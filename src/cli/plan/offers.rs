@@ -239,7 +239,7 @@ impl DatabaseOffer {
         let mut text = title(&self.source, &self.object);
         match &self.unprotected {
             Some(reason) => writeln!(text, " has no backups: {reason}")?,
-            None => writeln!(text, " has backups")?,
+            None => writeln!(text, " has backups configured")?,
         }
         if !self.has_changes() {
             writeln!(text, "  no changes proposed: {}", self.left)?;
