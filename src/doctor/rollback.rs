@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use clap::ValueEnum;
+use futures::future::join_all;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams};
 use kube::{Api, Client};
 use regex::Regex;
@@ -99,8 +100,7 @@ pub(super) struct StoredObjects {
 
 /// Lists the objects of [`KINDS`], without closed runs, which no controller acts on.
 pub(super) async fn list(client: &Client) -> StoredObjects {
-    let mut stored = StoredObjects::default();
-    for (kind, plural, _) in KINDS {
+    let lists = KINDS.map(|(kind, plural, _)| async move {
         let gvk = GroupVersionKind::gvk(GROUP, VERSION, kind);
         let resource = ApiResource::from_gvk_with_plural(&gvk, plural);
         let api: Api<DynamicObject> = Api::all_with(client.clone(), &resource);
@@ -110,7 +110,11 @@ pub(super) async fn list(client: &Client) -> StoredObjects {
                 result => result.map(|list| list.items),
             }
         };
-        match send(request).await {
+        send(request).await
+    });
+    let mut stored = StoredObjects::default();
+    for listed in join_all(lists).await {
+        match listed {
             Ok(items) => stored.objects.extend(
                 (items.iter())
                     .filter(|item| item.data["status"]["phase"] != "Closed")

@@ -184,6 +184,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/listener/",
             "src/webhook/",
             "src/controller/",
+            "src/doctor/rollback.rs",
         ],
     ),
     (
