@@ -130,12 +130,16 @@ def test_mysql_replica_behind_a_stalled_link_lags(node: Node, database: Database
     def dry_run() -> str:
         result = firebreak.command("run", "stalled", "--namespace=shop", "--dry-run", "--wait")
         print(result.stdout, result.stderr)
-        return result.stdout
+        # The progress shows only the checks that hold up the run.
+        checks = node.get("experimentrun", "--namespace=shop", result.stdout.split()[0].split("/")[1])["status"][
+            "checks"
+        ]
+        return "\n".join([result.stdout, *(check["seen"] for check in checks)])
 
     healthy = dry_run()
     with database.partitioned(primary, secondary):
         stalled = dry_run()
     assert "2 replicating" in healthy
     assert "lag is within the limit" in healthy
-    assert "Lagging" in stalled or "ReplicationUnsettled" in stalled
-    assert secondary in stalled
+    assert f"Lagging: {secondary} is " in stalled
+    assert "Skipped (DryRun)" not in stalled

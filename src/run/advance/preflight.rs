@@ -261,6 +261,10 @@ fn lag_check(subject: &RunSubject, plan: &Plan) -> Check {
             CheckOutcome::Waiting,
             format!("{slowest} is {} behind", format_measured(lag)),
         ),
+        Some(_) if health.is_some_and(|health| !health.broken.is_empty()) => (
+            CheckOutcome::Good,
+            "only the members that replicate have a lag, which is within the limit".to_owned(),
+        ),
         Some(_) => (
             CheckOutcome::Good,
             "replication lag is within the limit".to_owned(),

@@ -171,6 +171,17 @@ mod tests {
     }
 
     #[test]
+    fn lag_check_does_not_speak_for_a_member_that_does_not_replicate() {
+        let health = ReplicationHealth {
+            lag: Some(("pg-2".to_owned(), Duration::ZERO)),
+            ..broken(&["pg-1"], "pg-0")
+        };
+        let (status, _) = finish(RunPhase::Preflight, health);
+        let lag = status.checks.iter().find(|check| check.name == "Lagging");
+        assert!(lag.unwrap().seen.starts_with("only the members that"));
+    }
+
+    #[test]
     fn preflight_applies_max_lag_to_the_reported_lag() {
         let health = ReplicationHealth {
             lag: Some(("pg-2".to_owned(), Duration::from_secs(11))),
