@@ -1,16 +1,25 @@
 """Checking, upgrading and rolling back an installation."""
 
 import json
+import subprocess
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
+from harness import programs
 from harness.client import Client
 from harness.firebreak import Firebreak
 from harness.node import Node
 from harness.postgres import Postgres
 from harness.results import Results
 from harness.runs import outcome, target
+
+POLICY_WITH_A_NEW_FIELD = """
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: isolates-teams}
+spec: {teams: {isolate: true}, limits: {maxDuration: 1h}}
+"""
 
 
 def test_doctor_accepts_a_good_installation_and_not_one_without_policies(
@@ -38,6 +47,7 @@ def test_runs_survive_an_upgrade_and_a_rollback(
 ) -> None:
     firebreak = uninstalled
     firebreak.install_released()
+    assert "Server Version: older than 0.3.0" in firebreak.command("version").stdout
 
     def roll_out(scenario: str, change: Callable[[], None], image: str) -> None:
         postgres.wait_healthy()
@@ -66,4 +76,13 @@ def test_runs_survive_an_upgrade_and_a_rollback(
         assert seen.lost == 0
 
     roll_out("Upgrade from a release during a partition", firebreak.upgrade, "firebreak")
+
+    def rollback_check() -> subprocess.CompletedProcess[str]:
+        return firebreak.command("doctor", f"--rollback-to={programs.released_version()}")
+
+    node.kubectl("apply", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
+    blocked = rollback_check()
+    assert (blocked.returncode, "isolates-teams" in blocked.stdout) == (1, True), blocked
+    node.kubectl("delete", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
+    assert (free := rollback_check()).returncode == 0, free
     roll_out("Rollback during a partition", firebreak.roll_back, "firebreak-released")

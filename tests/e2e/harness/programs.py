@@ -37,6 +37,11 @@ def released_source() -> Path:
     return cached(f"source-{commit[:12]}", extract)
 
 
+def released_version() -> str:
+    """Returns the version of the release to upgrade from. Both call themselves 0.1.0."""
+    return "0.1.0" if released_source().name.startswith("source-6695b20") else "0.2.0"
+
+
 def released() -> Path:
     """Returns the firebreak binary of the last release."""
     if given := os.environ.get("FIREBREAK_RELEASED_PROGRAM"):
