@@ -46,6 +46,8 @@ def history(name: str, namespace: str) -> Iterator[Object]:
     experiment = copy.deepcopy(EXAMPLES["example-failoverSanctionedExperiment"])
     experiment["metadata"] |= {"name": name, "namespace": namespace}
     experiment["spec"]["database"] = {"kind": "StatefulSet", "name": name}
+    sql = {"engine": "PostgreSQL", "host": name, "database": "app", "credentialsSecret": name}
+    experiment["spec"]["safety"]["probes"][0]["sql"] |= sql
     yield experiment
     for index in range(RUNS_EACH):
         run = EXAMPLES["example-failover-47ExperimentRun"]
@@ -97,6 +99,8 @@ if __name__ == "__main__":
                 [csrf] = re.findall(r'name="csrf" value="(.*?)"', first.read().decode())
             with urlopen(link + "now") as now:
                 assert f"<span>Databases</span><strong>{DATABASES}</strong>" in now.read().decode()
+            with urlopen(link + "experiments") as experiments:
+                assert "StatefulSet team-0/db-0" in experiments.read().decode(), "the experiments are invalid"
             print("| Page | Median | Slowest |\n| --- | --- | --- |")
             pages = ["now", "databases", "runs", "run?name=team-0/db-0-0", "experiments", "denials", "policies"]
             for path in [*pages, "database?name=team-1/db-1", "what-if", "what-if-policy", "risks", "clusters"]:
