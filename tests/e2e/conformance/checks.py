@@ -106,11 +106,12 @@ def _compare_downtime(box: Sandbox) -> None:
         return
     start = box.witness.hits()[0].time - DOWNTIME_TOLERANCE
     times = [write.time for write in box.client_writes() if write.acknowledged and write.time > start]
-    gaps = [later - earlier for earlier, later in pairwise(times)]
     # The probe writes once a second, so it need not notice a shorter gap.
-    witnessed = sum(gap for gap in gaps if gap > 1)
+    gaps = {earlier: later - earlier for earlier, later in pairwise(times) if later - earlier > 1}
+    witnessed = sum(gaps.values())
     box.measurements.append(f"the client could not write for {witnessed:.1f} s")
-    assert abs(box.run["status"]["metrics"]["downtimeSeconds"] - witnessed) <= DOWNTIME_TOLERANCE
+    metrics = box.run["status"]["metrics"]
+    assert abs(metrics["downtimeSeconds"] - witnessed) <= DOWNTIME_TOLERANCE, f"{metrics}; gaps by their start: {gaps}"
 
 
 CHECKS = [
