@@ -23,7 +23,7 @@ impl<'a> Applied<'a> {
     /// Applies the ValidatingAdmissionPolicy that approximates a file in `policies`.
     fn peer(cluster: &'a TestCluster, name: &str) -> Self {
         let root = env!("CARGO_MANIFEST_DIR");
-        let path = format!("{root}/benches/peers/{name}.yaml");
+        let path = format!("{root}/tests/benches/peers/{name}.yaml");
         Self::new(cluster, &fs::read_to_string(path).unwrap())
     }
 }
