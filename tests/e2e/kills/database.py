@@ -3,6 +3,7 @@
 import json
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from itertools import pairwise
 
@@ -57,7 +58,7 @@ class Database:
         """Kills members for good: their containers restart without the server."""
         for member in members:
             self._node.path(f"{self._directory}/{member}.down").touch()
-            self._sigkill(member)
+        self._sigkill(*members)
         for member in members:
             self._wait("condition=Ready=false", member)
 
@@ -98,9 +99,12 @@ class Database:
         reference = {"name": "db", "uid": owner["metadata"]["uid"], "controller": True}
         return reference | {"apiVersion": owner["apiVersion"], "kind": owner["kind"]}
 
-    def _sigkill(self, member: str) -> None:
-        container = self._status(member)["containerStatuses"][0]["containerID"].removeprefix("containerd://")
-        self._node.run("ctr", "--namespace=k8s.io", "tasks", "kill", "--all", "--signal=SIGKILL", container)
+    def _sigkill(self, *members: str) -> None:
+        """Kills members at the same time, so that the database does not reconfigure itself in between."""
+        containers = [self._status(member)["containerStatuses"][0]["containerID"].split("//")[1] for member in members]
+        kill = ["ctr", "--namespace=k8s.io", "tasks", "kill", "--all", "--signal=SIGKILL"]
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda container: self._node.run(*kill, container), containers))
 
     def _status(self, pod: str) -> Object:
         return dict(self._node.get("pod", f"--namespace={self.layout.name}", pod)["status"])
