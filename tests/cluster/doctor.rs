@@ -39,8 +39,15 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     let flags = ["--kubeconfig", kubeconfig.to_str().unwrap()];
 
     let report = expect(&flags, 2, &[("Webhook", "NotVerified")]);
-    let mut findings = report["findings"].as_array().unwrap().iter();
-    assert!(findings.all(|it| it["status"] == "NotVerified"), "{report}");
+    for finding in report["findings"].as_array().unwrap() {
+        // A rollback is optional, so its check never changes the exit code.
+        if finding["check"] == "Rollback" {
+            let message = finding["message"].as_str().unwrap();
+            assert!(message.ends_with("could not be listed"), "{finding}");
+        } else {
+            assert_eq!(finding["status"], "NotVerified", "{finding}");
+        }
+    }
 
     let (role, user) = ("--clusterrole=cluster-admin", format!("--user={USER}"));
     cluster
