@@ -177,7 +177,7 @@ fn assert_generated_objects_take_effect(guarded: &GuardedCluster<'_>) {
         "--for=2h",
         "--reason=drill",
     ]);
-    apply(&exemption);
+    apply(&exemption.replace("not yet approved", "the database owner"));
     wait_for_denial("exempted", false);
     wait_for_denial("other", true);
     let experiments = run(&["init", "experiment", "--namespace=guarded"]);
