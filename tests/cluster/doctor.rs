@@ -38,16 +38,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     std::fs::write(&kubeconfig, account.to_string()).unwrap();
     let flags = ["--kubeconfig", kubeconfig.to_str().unwrap()];
 
-    let report = expect(&flags, 2, &[("Webhook", "NotVerified")]);
-    for finding in report["findings"].as_array().unwrap() {
-        // A rollback is optional, so its check never changes the exit code.
-        if finding["check"] == "Rollback" {
-            let message = finding["message"].as_str().unwrap();
-            assert!(message.ends_with("could not be listed"), "{finding}");
-        } else {
-            assert_eq!(finding["status"], "NotVerified", "{finding}");
-        }
-    }
+    check_without_permissions(&flags);
 
     let (role, user) = ("--clusterrole=cluster-admin", format!("--user={USER}"));
     cluster
@@ -100,6 +91,19 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         .kubectl(&["delete", "clusterrolebinding", "doctor"])
         .succeeds();
     assert_nothing_was_stored(cluster);
+}
+
+fn check_without_permissions(flags: &[&str]) {
+    let report = expect(flags, 2, &[("Webhook", "NotVerified")]);
+    for finding in report["findings"].as_array().unwrap() {
+        // A rollback is optional, so its check never changes the exit code.
+        if finding["check"] == "Rollback" {
+            let message = finding["message"].as_str().unwrap();
+            assert!(message.ends_with("could not be listed"), "{finding}");
+        } else {
+            assert_eq!(finding["status"], "NotVerified", "{finding}");
+        }
+    }
 }
 
 /// Expects a policy with `onBreach`, which 0.2.0 introduced.
