@@ -100,6 +100,7 @@ fn check_without_permissions(flags: &[&str]) {
         if finding["check"] == "Rollback" {
             let message = finding["message"].as_str().unwrap();
             assert!(message.ends_with("could not be listed"), "{finding}");
+            assert_eq!(finding["status"], "Note", "{finding}");
         } else {
             assert_eq!(finding["status"], "NotVerified", "{finding}");
         }
