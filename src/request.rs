@@ -54,18 +54,13 @@ impl User {
     /// Returns the namespace and name if the user is a ServiceAccount.
     #[must_use]
     pub fn as_service_account(&self) -> Option<(&str, &str)> {
-        self.name
-            .strip_prefix(SERVICE_ACCOUNT_PREFIX)?
-            .split_once(':')
+        self.name.strip_prefix(SERVICE_ACCOUNT_PREFIX)?.split_once(':')
     }
 
     /// Creates a user that has only a username.
     #[must_use]
     pub fn named(name: impl Into<String>) -> Self {
-        Self {
-            name: name.into(),
-            ..Self::default()
-        }
+        Self { name: name.into(), ..Self::default() }
     }
 }
 

@@ -45,11 +45,7 @@ impl Requirement {
     /// Creates the requirement `key=value`.
     #[must_use]
     pub fn equals(key: impl Into<String>, value: impl Into<String>) -> Self {
-        Self {
-            key: key.into(),
-            operator: Operator::In,
-            values: vec![value.into()],
-        }
+        Self { key: key.into(), operator: Operator::In, values: vec![value.into()] }
     }
 
     /// Whether the labels satisfy this requirement.
@@ -91,20 +87,14 @@ impl LabelSelector {
     /// Creates a selector that requires every label in the map, like `matchLabels`.
     #[must_use]
     pub fn equalities(labels: &BTreeMap<String, String>) -> Self {
-        let requirements = labels
-            .iter()
-            .map(|(key, value)| Requirement::equals(key, value));
-        Self {
-            requirements: requirements.collect(),
-        }
+        let requirements = labels.iter().map(|(key, value)| Requirement::equals(key, value));
+        Self { requirements: requirements.collect() }
     }
 
     /// Whether the labels satisfy every requirement.
     #[must_use]
     pub fn matches(&self, labels: &impl Labelled) -> bool {
-        self.requirements
-            .iter()
-            .all(|requirement| requirement.matches(labels))
+        self.requirements.iter().all(|requirement| requirement.matches(labels))
     }
 
     /// Whether the selector has no requirements and so matches everything.
@@ -120,9 +110,7 @@ impl LabelSelector {
     pub fn read(field: &Field<'_>) -> Result<Self, Unreadable> {
         let labels = field.get("matchLabels").string_map()?.unwrap_or_default();
         let mut selector = Self::equalities(&labels);
-        selector
-            .requirements
-            .extend(expressions(&field.get("matchExpressions"))?);
+        selector.requirements.extend(expressions(&field.get("matchExpressions"))?);
         Ok(selector)
     }
 }
@@ -156,18 +144,14 @@ fn expression(field: &Field<'_>) -> Result<Requirement, Unreadable> {
         }
     };
     match operator {
-        Operator::In | Operator::NotIn if values.is_empty() => Err(field
-            .get("values")
-            .unreadable("at least one value for this operator")),
+        Operator::In | Operator::NotIn if values.is_empty() => {
+            Err(field.get("values").unreadable("at least one value for this operator"))
+        }
         Operator::Exists | Operator::DoesNotExist if !values.is_empty() => {
             Err(field.get("values").unreadable("no value for this operator"))
         }
         Operator::In | Operator::NotIn | Operator::Exists | Operator::DoesNotExist => {
-            Ok(Requirement {
-                key,
-                operator,
-                values,
-            })
+            Ok(Requirement { key, operator, values })
         }
     }
 }

@@ -25,10 +25,7 @@ const MAX_PREFIX_LEN: usize = 253;
 /// Fails if Kubernetes would reject the selector. Also rejects `<` and `>`, which no chaos tool
 /// needs.
 pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
-    let mut parser = Parser {
-        tokens: tokenize(text),
-        position: 0,
-    };
+    let mut parser = Parser { tokens: tokenize(text), position: 0 };
     let requirements = parser.requirements()?;
     Ok(LabelSelector { requirements })
 }
@@ -61,15 +58,10 @@ pub fn valid_value(value: &str) -> bool {
 /// Names the first invalid key or value.
 pub fn validate(requirement: &Requirement) -> Result<(), SelectorError> {
     if !valid_key(&requirement.key) {
-        return Err(SelectorError(format!(
-            "\"{}\" is not a valid label key",
-            requirement.key
-        )));
+        return Err(SelectorError(format!("\"{}\" is not a valid label key", requirement.key)));
     }
     match requirement.values.iter().find(|value| !valid_value(value)) {
-        Some(value) => Err(SelectorError(format!(
-            "\"{value}\" is not a valid label value"
-        ))),
+        Some(value) => Err(SelectorError(format!("\"{value}\" is not a valid label value"))),
         None => Ok(()),
     }
 }
@@ -83,11 +75,9 @@ pub fn read_valid(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
     let selector = LabelSelector::read(field)?;
     let mut results = selector.requirements.iter().map(validate);
     match results.find_map(Result::err) {
-        Some(SelectorError(found)) => Err(Unreadable::new(
-            field.path(),
-            found,
-            "valid label keys and values",
-        )),
+        Some(SelectorError(found)) => {
+            Err(Unreadable::new(field.path(), found, "valid label keys and values"))
+        }
         None => Ok(selector),
     }
 }
@@ -116,11 +106,8 @@ pub(crate) fn read_namespaces(field: &Field<'_>) -> Result<LabelSelector, Vec<Un
     if !errors.is_empty() {
         return Err(errors);
     }
-    let requirements = vec![Requirement {
-        key: NAMESPACE_NAME_LABEL.to_owned(),
-        operator: Operator::In,
-        values,
-    }];
+    let requirements =
+        vec![Requirement { key: NAMESPACE_NAME_LABEL.to_owned(), operator: Operator::In, values }];
     Ok(LabelSelector { requirements })
 }
 
@@ -134,9 +121,7 @@ fn valid_prefix(prefix: &str) -> bool {
     let label = |label: &str| {
         let bytes = label.as_bytes();
         let edges = [bytes.first(), bytes.last()];
-        edges
-            .iter()
-            .all(|edge| edge.is_some_and(|byte| lower(*byte)))
+        edges.iter().all(|edge| edge.is_some_and(|byte| lower(*byte)))
             && bytes.iter().all(|byte| lower(*byte) || *byte == b'-')
     };
     prefix.len() <= MAX_PREFIX_LEN && prefix.split('.').all(label)
@@ -216,11 +201,7 @@ impl<'a> Parser<'a> {
             _ => self.comparison()?,
         };
         let key = key.to_owned();
-        Ok(Requirement {
-            key,
-            operator,
-            values,
-        })
+        Ok(Requirement { key, operator, values })
     }
 
     fn comparison(&mut self) -> Result<(Operator, Vec<String>), SelectorError> {
@@ -252,11 +233,7 @@ impl<'a> Parser<'a> {
         }
         let mut values = Vec::new();
         loop {
-            let value = if is_identifier(self.peek()) {
-                self.next()
-            } else {
-                ""
-            };
+            let value = if is_identifier(self.peek()) { self.next() } else { "" };
             values.push(value.to_owned());
             match self.next() {
                 "," => {}

@@ -6,10 +6,7 @@
     clippy::panic,
     reason = "tests panic on the first unexpected result"
 )]
-#![allow(
-    clippy::disallowed_methods,
-    reason = "tests read files and run the binary"
-)]
+#![allow(clippy::disallowed_methods, reason = "tests read files and run the binary")]
 
 mod support;
 mod calendar;

@@ -77,19 +77,14 @@ fn of_experiment(
     let Ok(spec) = policy::read::<SanctionedExperimentSpec>(object) else {
         return Vec::new();
     };
-    let (new, old) = (
-        &object.value()["spec"],
-        old.map_or(&Value::Null, |old| &old.value()["spec"]),
-    );
+    let (new, old) =
+        (&object.value()["spec"], old.map_or(&Value::Null, |old| &old.value()["spec"]));
     let changed: BTreeSet<&str> = ([new, old].into_iter().filter_map(Value::as_object))
         .flat_map(|fields| fields.keys().map(String::as_str))
         .filter(|field| new[field] != old[field] && !(*field == "suspend" && spec.suspend))
         .collect();
     let changes = |fields: &[&str]| fields.iter().any(|field| changed.contains(field));
-    let target = spec
-        .subject()
-        .and_then(|subject| subject.namespace.as_deref())
-        .unwrap_or(own);
+    let target = spec.subject().and_then(|subject| subject.namespace.as_deref()).unwrap_or(own);
     let mut required = Vec::new();
     if spec.restore().is_some() && changes(DRILL_FIELDS) {
         let needed = [("create", "pods"), ("get", "secrets")]
@@ -107,17 +102,12 @@ fn of_experiment(
     reached.insert(target);
     let is_isolated = view.is_none_or(|view| {
         view.inventory.unavailable().is_some()
-            || reached
-                .iter()
-                .any(|namespace| view.policies.isolates(namespace, &view.inventory))
+            || reached.iter().any(|namespace| view.policies.isolates(namespace, &view.inventory))
     });
     if is_isolated && !changed.is_empty() {
         let (field, needed) = match &spec.native {
             Some(native) => ("spec.native", of_native(native, &spec, own, target)),
-            None => (
-                "spec.template",
-                of_template(&new["template"], own, &reached),
-            ),
+            None => ("spec.template", of_template(&new["template"], own, &reached)),
         };
         let cause = match view {
             Some(_) => "teams are isolated and the runs inject this fault for you",
@@ -129,30 +119,17 @@ fn of_experiment(
 }
 
 fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Requirement> {
-    let probes: Vec<&ProbeSpec> = [
-        &spec.preflight.probes,
-        &spec.safety.probes,
-        &spec.recovery.probes,
-    ]
-    .into_iter()
-    .flatten()
-    .collect();
-    let queries = (probes.iter().filter_map(|probe| probe.prometheus.as_ref())).chain(
-        spec.safety
-            .circuit_breakers
-            .iter()
-            .map(|breaker| &breaker.prometheus),
-    );
+    let probes: Vec<&ProbeSpec> =
+        [&spec.preflight.probes, &spec.safety.probes, &spec.recovery.probes]
+            .into_iter()
+            .flatten()
+            .collect();
+    let queries = (probes.iter().filter_map(|probe| probe.prometheus.as_ref()))
+        .chain(spec.safety.circuit_breakers.iter().map(|breaker| &breaker.prometheus));
     let requests = probes.iter().filter_map(|probe| probe.http.as_ref());
     let (mut secrets, mut cas) = (BTreeSet::new(), BTreeSet::new());
-    for auth in requests
-        .map(HttpAuth::from)
-        .chain(queries.map(HttpAuth::from))
-    {
-        let headers = auth
-            .headers
-            .into_iter()
-            .filter_map(|header| header.value_from);
+    for auth in requests.map(HttpAuth::from).chain(queries.map(HttpAuth::from)) {
+        let headers = auth.headers.into_iter().filter_map(|header| header.value_from);
         secrets.extend(headers.chain(auth.bearer_token).map(|key| key.secret));
         secrets.extend(auth.basic_auth.map(|basic| basic.secret));
         cas.extend(auth.ca_secret);
@@ -180,11 +157,7 @@ fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Re
         cause: "a probe reads a CA for you",
         any_of: vec![get("configmaps", name), get("secrets", name)],
     }))
-    .chain(Requirement::each(
-        "spec",
-        "a probe runs a command for you",
-        exec,
-    ))
+    .chain(Requirement::each("spec", "a probe runs a command for you", exec))
     .collect()
 }
 
@@ -197,37 +170,17 @@ fn of_native(
     let in_target = |verb, group, resource| Permission::new(verb, group, resource, Some(target));
     let removal = native.pod_delete.as_ref().map(|delete| delete.how);
     let evicts = removal == Some(PodRemoval::Evict) || native.drain.iter().any(|drain| drain.evict);
-    let is_deployment = spec
-        .subject()
-        .is_some_and(|subject| subject.kind_and_group().0 == "Deployment");
-    let scaled = if is_deployment {
-        "deployments/scale"
-    } else {
-        "statefulsets/scale"
-    };
+    let is_deployment =
+        spec.subject().is_some_and(|subject| subject.kind_and_group().0 == "Deployment");
+    let scaled = if is_deployment { "deployments/scale" } else { "statefulsets/scale" };
     [
-        (
-            removal == Some(PodRemoval::Delete),
-            Permission::delete_pods(Some(target)),
-        ),
+        (removal == Some(PodRemoval::Delete), Permission::delete_pods(Some(target))),
         (evicts, in_target("create", "", "pods/eviction")),
-        (
-            native.partition.is_some(),
-            in_target("create", "networking.k8s.io", "networkpolicies"),
-        ),
-        (
-            native.stress.is_some(),
-            in_target("create", "batch", "jobs"),
-        ),
-        (
-            native.stress.is_some(),
-            Permission::new("create", "batch", "jobs", Some(own)),
-        ),
+        (native.partition.is_some(), in_target("create", "networking.k8s.io", "networkpolicies")),
+        (native.stress.is_some(), in_target("create", "batch", "jobs")),
+        (native.stress.is_some(), Permission::new("create", "batch", "jobs", Some(own))),
         (native.scale.is_some(), in_target("patch", "apps", scaled)),
-        (
-            native.drain.is_some(),
-            Permission::new("patch", "", "nodes", None),
-        ),
+        (native.drain.is_some(), Permission::new("patch", "", "nodes", None)),
     ]
     .into_iter()
     .filter_map(|(is_needed, permission)| is_needed.then_some(permission))
@@ -249,13 +202,7 @@ fn of_template(template: &Value, own: &str, reached: &BTreeSet<&str>) -> Vec<Per
 /// Returns the namespaces at the other end of a NetworkChaos, which a run does not pin.
 fn remote_namespaces(template: &Value) -> BTreeSet<&str> {
     let selector = &template["spec"]["target"]["selector"];
-    let listed = selector["namespaces"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .filter_map(Value::as_str);
+    let listed = selector["namespaces"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let of_pods = selector["pods"].as_object().into_iter().flatten();
-    listed
-        .chain(of_pods.map(|(namespace, _)| namespace.as_str()))
-        .collect()
+    listed.chain(of_pods.map(|(namespace, _)| namespace.as_str())).collect()
 }

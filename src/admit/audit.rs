@@ -20,11 +20,8 @@ use crate::run::spec::native::{NativeSpec, PodDeleteSpec};
 use crate::{backup, fault};
 
 /// Violations that concern the backups of a database, regardless of the fault.
-const BACKUP_REASONS: [Reason; 3] = [
-    Reason::BackupStale,
-    Reason::BackupUnknown,
-    Reason::RestoreTestStale,
-];
+const BACKUP_REASONS: [Reason; 3] =
+    [Reason::BackupStale, Reason::BackupUnknown, Reason::RestoreTestStale];
 
 /// Inputs for judging existing objects.
 #[derive(Debug, Clone, Copy)]
@@ -72,9 +69,7 @@ pub fn select_chaos<T>(
 #[must_use]
 pub fn has_open_run(experiment: &Object) -> bool {
     let active = experiment.at(&["status", "active"]);
-    active
-        .and_then(serde_json::Value::as_array)
-        .is_some_and(|it| !it.is_empty())
+    active.and_then(serde_json::Value::as_array).is_some_and(|it| !it.is_empty())
 }
 
 /// Whether the object is a kind of database to which backup defaults can be added.
@@ -99,10 +94,7 @@ impl AuditContext<'_> {
         }
         let (inventory, policies) = (&self.inventory.without_stops(), self.policies);
         let request = Request::create(without_status(object.clone()), user.clone());
-        let context = Context {
-            account: self.account,
-            ..Context::preview(inventory, policies)
-        };
+        let context = Context { account: self.account, ..Context::preview(inventory, policies) };
         let Ruling { mut verdict, gap } = admit(context, &request, self.now);
         let is_experiment = object.is(GROUP, KIND);
         let asked = if is_experiment {
@@ -124,14 +116,8 @@ impl AuditContext<'_> {
     fn policies_of_runs(self, object: &Object) -> BTreeSet<String> {
         let sanctioned = CompiledExperiment::compile(object, self.inventory.referenced_objects());
         let preview = sanctioned.ok().and_then(|sanctioned| {
-            preview_policies(
-                &sanctioned,
-                self.account,
-                self.inventory,
-                self.policies,
-                self.now,
-            )
-            .ok()
+            preview_policies(&sanctioned, self.account, self.inventory, self.policies, self.now)
+                .ok()
         });
         preview.unwrap_or_default().asked
     }
@@ -159,23 +145,12 @@ impl AuditContext<'_> {
             return Vec::new();
         };
         let pod = self.inventory.pod(*member);
-        let victim = Victim {
-            namespace: &pod.namespace,
-            name: &pod.name,
-            node: &pod.node_name,
-        };
-        let kill = NativeSpec {
-            pod_delete: Some(PodDeleteSpec::default()),
-            ..NativeSpec::default()
-        };
+        let victim = Victim { namespace: &pod.namespace, name: &pod.name, node: &pod.node_name };
+        let kill =
+            NativeSpec { pod_delete: Some(PodDeleteSpec::default()), ..NativeSpec::default() };
         let experiment = native::experiment(&kill, &request.target, &[victim]);
-        let (violations, _) = evaluate_experiment(
-            &experiment,
-            request,
-            self.inventory,
-            self.policies,
-            self.now,
-        );
+        let (violations, _) =
+            evaluate_experiment(&experiment, request, self.inventory, self.policies, self.now);
         let about_backups = violations.into_iter();
         let about_backups = about_backups.filter(|it| BACKUP_REASONS.contains(&it.reason));
         about_backups

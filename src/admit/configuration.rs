@@ -16,10 +16,9 @@ const SECRET_FIELDS: [&str; 3] = ["url", "signingKey", "ca"];
 
 /// Returns the verdict on an object with these errors.
 pub(super) fn validated(request: &Request, object: &Object, problems: Vec<Unreadable>) -> Verdict {
-    let errors = problems.into_iter().map(|problem| PolicyError {
-        object: object.reference().clone(),
-        problem,
-    });
+    let errors = problems
+        .into_iter()
+        .map(|problem| PolicyError { object: object.reference().clone(), problem });
     compilation_verdict(request, errors.collect())
 }
 
@@ -30,11 +29,7 @@ pub(crate) fn unknown_kind(object: &Object) -> Option<Unreadable> {
     (!kinds.contains(&kind)).then(|| {
         kinds.sort_unstable();
         let hint = did_you_mean(nearest(kind, kinds.iter().copied()));
-        Unreadable::new(
-            "kind",
-            "unknown kind",
-            format!("one of {}{hint}", kinds.join(", ")),
-        )
+        Unreadable::new("kind", "unknown kind", format!("one of {}{hint}", kinds.join(", ")))
     })
 }
 
@@ -45,11 +40,7 @@ pub(super) fn backup_defaults(request: &Request, object: &Object, others: &[&Obj
         .filter(|other| other.is(GROUP, backup::KIND) && other.reference().name != own.name);
     let (_, errors) = Defaults::compile_lenient(others.chain([object]));
     let problems = errors.into_iter().filter(|error| error.object == *own);
-    validated(
-        request,
-        object,
-        problems.map(|error| error.problem).collect(),
-    )
+    validated(request, object, problems.map(|error| error.problem).collect())
 }
 
 /// A valid DatabaseProfile that matches no pod gets a warning.
@@ -60,31 +51,21 @@ pub(super) fn profile(request: &Request, object: &Object, inventory: &Inventory)
         pods.len() > 0 && !pods.any(|(_, pod)| profile.members.matches(&pod.labels))
     };
     if let Some(Profile { name, members, .. }) = Profile::read(object).ok().filter(is_unmatched) {
-        verdict.warnings.push(format!(
-            "profile {name} selects no pods: none matches {members}"
-        ));
+        verdict.warnings.push(format!("profile {name} selects no pods: none matches {members}"));
     }
     verdict
 }
 
 /// Returns the verdict on a NotificationRoute that is invalid, or has a value that can never match.
 pub(super) fn route(request: &Request, object: &Object) -> Option<Verdict> {
-    let mut errors: Vec<Unreadable> = schema_errors(object)
-        .into_iter()
-        .map(without_secret)
-        .collect();
+    let mut errors: Vec<Unreadable> =
+        schema_errors(object).into_iter().map(without_secret).collect();
     let spec = &object.value()["spec"];
-    let pasted = SECRET_FIELDS.iter().filter(|field| {
-        spec[field]["secret"]
-            .as_str()
-            .is_some_and(|name| !is_secret_key(name))
-    });
+    let pasted = SECRET_FIELDS
+        .iter()
+        .filter(|field| spec[field]["secret"].as_str().is_some_and(|name| !is_secret_key(name)));
     errors.extend(pasted.map(|field| hidden(format!("spec.{field}"))));
-    let namespaces = spec["namespaces"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .enumerate();
+    let namespaces = spec["namespaces"].as_array().into_iter().flatten().enumerate();
     let namespaces = namespaces.filter_map(|(index, name)| {
         let name = name.as_str().filter(|name| !is_dns_label(name))?;
         Some(format!(
@@ -95,10 +76,8 @@ pub(super) fn route(request: &Request, object: &Object) -> Option<Verdict> {
         .filter(|field| spec[field]["key"].as_str().is_some_and(|key| !is_secret_key(key)))
         .map(|field| format!("spec.{field}.key cannot be a key of a Secret; store the value in a Secret, and name its key"));
     let warnings: Vec<String> = namespaces.chain(keys).collect();
-    (!errors.is_empty() || !warnings.is_empty()).then(|| Verdict {
-        warnings,
-        ..validated(request, object, errors)
-    })
+    (!errors.is_empty() || !warnings.is_empty())
+        .then(|| Verdict { warnings, ..validated(request, object, errors) })
 }
 
 /// Hides what was written in place of a reference to a Secret, because it may be the secret itself.
@@ -113,9 +92,5 @@ fn without_secret(error: Unreadable) -> Unreadable {
 }
 
 fn hidden(field: String) -> Unreadable {
-    Unreadable::new(
-        field,
-        "a value that is not shown",
-        "{key: KEY} or {secret: NAME, key: KEY}",
-    )
+    Unreadable::new(field, "a value that is not shown", "{key: KEY} or {secret: NAME, key: KEY}")
 }

@@ -76,55 +76,34 @@ pub(super) fn admit(
         None if is_preview => worst_run(request, runs, &obstacles),
         None => allowed(request, denied_run_warnings(request, runs)).into(),
     };
-    ruling
-        .verdict
-        .warnings
-        .splice(..0, obstacles.iter().map(Obstacle::warning));
+    ruling.verdict.warnings.splice(..0, obstacles.iter().map(Obstacle::warning));
     ruling
 }
 
 fn allowed(request: &Request, warnings: Vec<String>) -> Verdict {
-    Verdict {
-        warnings,
-        ..Verdict::of(request, Vec::new())
-    }
+    Verdict { warnings, ..Verdict::of(request, Vec::new()) }
 }
 
 fn unjudged(request: &Request, cause: String, is_reported: bool) -> Ruling {
     let warning = (!is_reported).then(|| format!("its runs were not judged: {cause}"));
-    Ruling {
-        verdict: allowed(request, Vec::from_iter(warning)),
-        gap: Some(Gap::NoRun(cause)),
-    }
+    Ruling { verdict: allowed(request, Vec::from_iter(warning)), gap: Some(Gap::NoRun(cause)) }
 }
 
 fn drill(request: &Request, runs: PreviewContext<'_>, restore: &RestoreSpec) -> Verdict {
-    let CompiledExperiment {
-        spec, namespace, ..
-    } = runs.sanctioned;
+    let CompiledExperiment { spec, namespace, .. } = runs.sanctioned;
     let mut warnings = drill_warnings(spec, namespace, runs.inventory.referenced_objects());
-    if let Some(time) = restore
-        .point_in_time
-        .as_ref()
-        .filter(|time| time.0 > runs.now)
-    {
+    if let Some(time) = restore.point_in_time.as_ref().filter(|time| time.0 > runs.now) {
         warnings.push(format!(
             "spec.native.restore.pointInTime is in the future, so no run can pass before {}",
             time.0
         ));
     }
-    Verdict {
-        headline: vec![ImpactSummary::from(RESTORE_DRILL)],
-        ..allowed(request, warnings)
-    }
+    Verdict { headline: vec![ImpactSummary::from(RESTORE_DRILL)], ..allowed(request, warnings) }
 }
 
 /// Returns the verdict on the worst possible run, with the violations of all possible runs.
 fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]) -> Ruling {
-    if let Some(obstacle) = obstacles
-        .iter()
-        .find(|obstacle| obstacle.kind == NOT_PINNED)
-    {
+    if let Some(obstacle) = obstacles.iter().find(|obstacle| obstacle.kind == NOT_PINNED) {
         return unjudged(request, obstacle.message.clone(), true);
     }
     let cause = match merge(request, runs, usize::MAX) {
@@ -154,9 +133,8 @@ fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]
 fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<String> {
     let merged = merge(request, runs, MAX_RUNS_ON_APPLY);
     // The ServiceAccount of the runs is only assumed, and a transient failure says nothing about them.
-    let denials = (merged.iter())
-        .flat_map(|verdict| verdict.enforced(Enforcement::Deny))
-        .filter(|denial| {
+    let denials =
+        (merged.iter()).flat_map(|verdict| verdict.enforced(Enforcement::Deny)).filter(|denial| {
             denial.reason != Reason::AccountDenied && !Reason::TRANSIENT.contains(&denial.reason)
         });
     merge_violations(denials)
@@ -167,14 +145,8 @@ fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<Strin
 
 fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Verdict, Obstacle> {
     let severity = |verdict: &Verdict| {
-        let impacts = verdict
-            .assessment
-            .iter()
-            .flat_map(|assessment| &assessment.blast.impacts);
-        (
-            verdict.decision,
-            impacts.map(|impact| (impact.primary, impact.lost)).max(),
-        )
+        let impacts = verdict.assessment.iter().flat_map(|assessment| &assessment.blast.impacts);
+        (verdict.decision, impacts.map(|impact| (impact.primary, impact.lost)).max())
     };
     let (mut worst, mut violations) = (allowed(request, Vec::new()), Vec::new());
     let mut is_first = true;

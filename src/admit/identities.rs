@@ -40,10 +40,8 @@ pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Optio
     let user = &request.user.name;
     let differs = |path: &[&str]| old.and_then(|old| old.at(path)) != object.at(path);
     let sets = |path: &[&str]| differs(path) && object.at(path).is_some();
-    let mut result = Identities {
-        users: old.map(recorded).unwrap_or_default(),
-        ..Identities::default()
-    };
+    let mut result =
+        Identities { users: old.map(recorded).unwrap_or_default(), ..Identities::default() };
     let only = |key| BTreeMap::from([(key, user.clone())]);
     match object.reference().kind.as_str() {
         // The controller copies the users of an experiment to its runs.
@@ -61,9 +59,7 @@ pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Optio
         }
         // It also copies the author of a suite to its experiments, but never approves them.
         KIND if is_from_suite(request, account) => {
-            result
-                .users
-                .retain(|key, _| *key == APPROVER && !is_rewritten(object, old, "suspend"));
+            result.users.retain(|key, _| *key == APPROVER && !is_rewritten(object, old, "suspend"));
             result.users.extend(recorded(object).remove_entry(AUTHOR));
         }
         suite::KIND if is_rewritten(object, old, "suspend") => result.users = only(AUTHOR),
@@ -113,20 +109,10 @@ impl Identities {
                 .then_some("approve"),
         ];
         let permissions = (verbs.into_iter().flatten()).map(|verb| {
-            Permission::new(
-                verb,
-                GROUP,
-                "experimentruns",
-                Some(&request.target.namespace),
-            )
+            Permission::new(verb, GROUP, "experimentruns", Some(&request.target.namespace))
         });
-        let field = if is_run {
-            APPROVAL_FIELD
-        } else {
-            "metadata.annotations"
-        };
-        self.requirements
-            .extend(Requirement::each(field, "this is an approval", permissions));
+        let field = if is_run { APPROVAL_FIELD } else { "metadata.annotations" };
+        self.requirements.extend(Requirement::each(field, "this is an approval", permissions));
     }
 
     /// Returns the annotations of an object with these users, unless it already has them.
@@ -136,11 +122,7 @@ impl Identities {
             (existing.into_iter().flatten())
                 .map(|(key, value)| (key.as_str(), value.clone()))
                 .filter(|(key, _)| !ANNOTATIONS.contains(key))
-                .chain(
-                    self.users
-                        .iter()
-                        .map(|(key, user)| (*key, user.as_str().into())),
-                )
+                .chain(self.users.iter().map(|(key, user)| (*key, user.as_str().into())))
                 .collect()
         })
     }
@@ -155,10 +137,7 @@ fn recorded(object: &Object) -> BTreeMap<&'static str, String> {
 /// Whether an object is new, or its spec has changed in more than the field `ignored`.
 pub(super) fn is_rewritten(object: &Object, old: Option<&Object>, ignored: &str) -> bool {
     let content = |object: &Object| {
-        let mut spec = object.value()["spec"]
-            .as_object()
-            .cloned()
-            .unwrap_or_default();
+        let mut spec = object.value()["spec"].as_object().cloned().unwrap_or_default();
         spec.remove(ignored);
         spec
     };
@@ -187,7 +166,5 @@ fn self_approval(run: &Object, users: &BTreeMap<&str, String>, view: &View) -> O
         requester if requester == users.get(APPROVER) => "you requested this run",
         Some(_) => return None,
     };
-    Some(format!(
-        "policy {policy} requires a second person, and {problem}"
-    ))
+    Some(format!("policy {policy} requires a second person, and {problem}"))
 }

@@ -74,13 +74,7 @@ impl<'a> Context<'a> {
         inventory: &'a Inventory,
         policies: &'a PolicySet,
     ) -> Self {
-        Self {
-            occasion,
-            inventory,
-            policies,
-            alongside: &[],
-            account: DEFAULT_ACCOUNT,
-        }
+        Self { occasion, inventory, policies, alongside: &[], account: DEFAULT_ACCOUNT }
     }
 
     pub(crate) fn preview(inventory: &'a Inventory, policies: &'a PolicySet) -> Self {
@@ -91,10 +85,7 @@ impl<'a> Context<'a> {
 impl Ruling {
     /// Whether limits were left out because no cluster was given.
     pub(crate) fn lacks_pods(&self) -> bool {
-        matches!(
-            self.gap,
-            Some(Gap::PodsNotInFiles | Gap::TargetNotInFiles(_))
-        )
+        matches!(self.gap, Some(Gap::PodsNotInFiles | Gap::TargetNotInFiles(_)))
     }
 
     /// Returns why no run of a SanctionedExperiment could be judged in full.
@@ -114,11 +105,7 @@ impl From<Verdict> for Ruling {
 
 /// Decides on a request. Every request gets a verdict.
 pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
-    let Context {
-        inventory,
-        policies,
-        ..
-    } = context;
+    let Context { inventory, policies, .. } = context;
     if let Some(ruling) =
         own_object(request).and_then(|object| admit_own(context, request, object, now))
     {
@@ -130,10 +117,7 @@ pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> 
     let verdict = judge_again(inventory, policies, request, now);
     let lacks_pods = (verdict.assessment.iter())
         .any(|assessed| has_unlisted_targets(&assessed.experiment, &assessed.blast, inventory));
-    Ruling {
-        verdict,
-        gap: lacks_pods.then_some(Gap::PodsNotInFiles),
-    }
+    Ruling { verdict, gap: lacks_pods.then_some(Gap::PodsNotInFiles) }
 }
 
 /// Returns the object in firebreak's API group that a request creates or updates.
@@ -184,14 +168,11 @@ fn admit_policy(
     {
         return verdict;
     }
-    let pending: Vec<PolicySet> = (context.alongside.iter())
-        .filter_map(|other| PolicySet::compile([*other]).ok())
-        .collect();
+    let pending: Vec<PolicySet> =
+        (context.alongside.iter()).filter_map(|other| PolicySet::compile([*other]).ok()).collect();
     let known: Vec<&PolicySet> = pending.iter().chain([context.policies]).collect();
     let lints = lint(object, &known, context.inventory);
-    verdict
-        .warnings
-        .extend(lints.into_iter().map(|lint| lint.message));
+    verdict.warnings.extend(lints.into_iter().map(|lint| lint.message));
     verdict
 }
 

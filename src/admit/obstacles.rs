@@ -163,20 +163,12 @@ fn targeting(
         let reason = TargetingErrorReason::WouldBreachMinimum;
         return Some(TargetingError { reason, message }.into());
     }
-    refused_eviction(
-        spec.native.as_ref()?,
-        &selection.candidates,
-        group,
-        inventory,
-    )
+    refused_eviction(spec.native.as_ref()?, &selection.candidates, group, inventory)
 }
 
 /// Returns an obstacle if a part of the template has unknown targets, whatever the cluster.
 fn unbounded_template(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Option<Obstacle> {
-    let experiment = pin::experiment(
-        sanctioned.template.as_ref()?,
-        inventory.referenced_objects(),
-    );
+    let experiment = pin::experiment(sanctioned.template.as_ref()?, inventory.referenced_objects());
     experiment.ok()?.faults.iter().find_map(|fault| {
         let FaultTarget::Unknown(cause) = &fault.aim else {
             return None;
@@ -212,13 +204,8 @@ pub(super) fn pin_preview(
         uid: "run",
         fence: "fence",
     };
-    let (template, referenced) = (
-        sanctioned.template.as_ref()?,
-        inventory.referenced_objects(),
-    );
-    Some(pin::pin_template(
-        template, targets, run, inventory, referenced,
-    ))
+    let (template, referenced) = (sanctioned.template.as_ref()?, inventory.referenced_objects());
+    Some(pin::pin_template(template, targets, run, inventory, referenced))
 }
 
 /// Returns an obstacle if a fault can evict only the primary, and a budget forbids that.
@@ -230,9 +217,7 @@ fn refused_eviction(
 ) -> Option<Obstacle> {
     let evicts = native.drain.as_ref().is_some_and(|it| it.evict)
         || (native.pod_delete.as_ref()).is_some_and(|it| it.how == PodRemoval::Evict);
-    let budgets = inventory
-        .budgets()
-        .get(inventory.budgets_in(&group.namespace))?;
+    let budgets = inventory.budgets().get(inventory.budgets_in(&group.namespace))?;
     let budget = budgets.iter().find(|it| {
         let allows_none = it.min_healthy >= count(it.pods.len());
         let names = it.pods.iter().map(|id| &*inventory.pod(*id).name);

@@ -20,9 +20,6 @@ pub(crate) fn verdict(request: &Request) -> Option<Verdict> {
 
 /// Returns the version of the webhook from the message of its denial.
 pub(crate) fn version(message: &str) -> Option<&str> {
-    let rest = message
-        .split_once(RESPONSE)?
-        .1
-        .strip_prefix(" (firebreak ")?;
+    let rest = message.split_once(RESPONSE)?.1.strip_prefix(" (firebreak ")?;
     Some(rest.split_once(')')?.0)
 }

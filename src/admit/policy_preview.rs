@@ -25,11 +25,8 @@ const NO_TEMPLATE: &str = "the experiment has no chaos object";
 
 /// Reasons that depend only on the time. They are ignored, because the schedules of an experiment
 /// determine when it runs, not the time of the preview.
-const TIME_DEPENDENT: [Reason; 3] = [
-    Reason::Blackout,
-    Reason::IntervalTooShort,
-    Reason::OutsideWindow,
-];
+const TIME_DEPENDENT: [Reason; 3] =
+    [Reason::Blackout, Reason::IntervalTooShort, Reason::OutsideWindow];
 
 /// Whether a violation of a run that is judged now also holds when a run starts. One that takes its
 /// own backup is judged after that.
@@ -70,13 +67,7 @@ pub fn preview_policies(
     policies: &PolicySet,
     now: Timestamp,
 ) -> Result<PolicyPreview, String> {
-    let context = PreviewContext {
-        sanctioned,
-        inventory,
-        policies,
-        user,
-        now,
-    };
+    let context = PreviewContext { sanctioned, inventory, policies, user, now };
     let mut preview = PolicyPreview::default();
     let add = |verdict: Verdict, request: Request| {
         let applicable = applied_policies(&verdict, &request, inventory, policies, now);
@@ -88,9 +79,7 @@ pub fn preview_policies(
             }
         }
     };
-    context
-        .runs(usize::MAX, add)
-        .map_err(|obstacle| obstacle.message)?;
+    context.runs(usize::MAX, add).map_err(|obstacle| obstacle.message)?;
     Ok(preview)
 }
 
@@ -113,11 +102,8 @@ impl PreviewContext<'_> {
         }
         let group = inventory.group(group);
         let members = cached_members(group, inventory);
-        let explain = |error: TargetingError| {
-            obstacles(sanctioned, inventory)
-                .pop()
-                .unwrap_or(error.into())
-        };
+        let explain =
+            |error: TargetingError| obstacles(sanctioned, inventory).pop().unwrap_or(error.into());
         let selection = Selection::of(sanctioned, group, &members, inventory).map_err(explain)?;
         if selection.draw(0).is_empty() {
             selection.check().map_err(explain)?;
@@ -133,23 +119,15 @@ impl PreviewContext<'_> {
     /// Judges a run whose target is not in the inventory: a template as it is written, and a native
     /// fault on a placeholder pod in the target's namespace.
     pub(super) fn run_without_target(self) -> Result<Verdict, String> {
-        let CompiledExperiment {
-            spec, namespace, ..
-        } = self.sanctioned;
+        let CompiledExperiment { spec, namespace, .. } = self.sanctioned;
         let Some(native) = &spec.native else {
             return Ok(self.judge_object(self.template()?.clone()).0);
         };
         let own = spec.subject().and_then(|it| it.namespace.as_deref());
-        let placeholder = Victim {
-            namespace: own.unwrap_or(namespace),
-            name: "",
-            node: "",
-        };
+        let placeholder = Victim { namespace: own.unwrap_or(namespace), name: "", node: "" };
         let (mut verdict, _) = self.judge_native_run(native, &[placeholder])?;
         // The intensity of a native fault depends on the size of the node.
-        verdict
-            .violations
-            .retain(|it| it.reason != Reason::IntensityExceeded);
+        verdict.violations.retain(|it| it.reason != Reason::IntensityExceeded);
         Ok(verdict)
     }
 
@@ -170,30 +148,20 @@ impl PreviewContext<'_> {
     fn judge_object(self, object: Object) -> (Verdict, Request) {
         let request = Request::create(object, User::named(self.user));
         let inventory = self.inventory.without_stops();
-        (
-            judge(&inventory, self.policies, &request, self.now),
-            request,
-        )
+        (judge(&inventory, self.policies, &request, self.now), request)
     }
 
     /// Like `judge_run`, for a native fault.
     fn judge_native_run(self, spec: &NativeSpec, targets: &[Victim<'_>]) -> JudgedRun {
-        let run = self
-            .sanctioned
-            .judged_object(&self.sanctioned.namespace, &self.sanctioned.name);
+        let run = self.sanctioned.judged_object(&self.sanctioned.namespace, &self.sanctioned.name);
         let mut experiment = native::experiment(spec, &run, targets);
         native::size_stress(&mut experiment, spec, self.inventory);
         let value = json!({"apiVersion": run.api_version(), "kind": run.kind,
             "metadata": {"namespace": run.namespace, "name": run.name}, "spec": {"experiment": run.name}});
         let object = Object::new(value).map_err(|error| error.to_string())?;
         let request = Request::create(object, User::named(self.user));
-        let verdict = judge_without_object(
-            experiment,
-            &request,
-            self.inventory,
-            self.policies,
-            self.now,
-        );
+        let verdict =
+            judge_without_object(experiment, &request, self.inventory, self.policies, self.now);
         Ok((verdict, request))
     }
 }

@@ -59,10 +59,7 @@ impl StepJudge<'_> {
                     .iter()
                     .any(|database| database.backup == LastBackup::Never)
             };
-            if compiled
-                .spec
-                .restore()
-                .is_some_and(|restore| restore.job.is_none())
+            if compiled.spec.restore().is_some_and(|restore| restore.job.is_none())
                 && target::find(&compiled.spec, &compiled.namespace, inventory)
                     .is_ok_and(has_no_backup)
             {
@@ -72,10 +69,7 @@ impl StepJudge<'_> {
                 ));
             }
         }
-        let context = Context {
-            occasion: Occasion::Preview,
-            ..self.context
-        };
+        let context = Context { occasion: Occasion::Preview, ..self.context };
         let ruling = experiment::admit(
             context,
             &Request::create(experiment.clone(), User::default()),
@@ -95,13 +89,7 @@ impl StepJudge<'_> {
         suite: &'p Suite,
         observed: &'p Observed<'p>,
     ) -> Planner<'p> {
-        Planner {
-            suite,
-            inventory: self.context.inventory,
-            gate: self,
-            observed,
-            now: self.now,
-        }
+        Planner { suite, inventory: self.context.inventory, gate: self, observed, now: self.now }
     }
 
     /// Adds the violations on one database to a verdict, and a line on how far the database can climb.
@@ -116,9 +104,9 @@ impl StepJudge<'_> {
                 is_blocked = true;
                 parts.push(format!("{name} cannot run ({reason})"));
                 if judged.is_err() || self.context.occasion != Occasion::Preview {
-                    verdict.warnings.push(truncate_warning(format!(
-                        "{name} cannot run on {group}: {message}"
-                    )));
+                    verdict
+                        .warnings
+                        .push(truncate_warning(format!("{name} cannot run on {group}: {message}")));
                 }
             } else {
                 parts.push(if is_blocked {
@@ -135,10 +123,7 @@ impl StepJudge<'_> {
                 verdict.violations.push(violation);
             }
         }
-        verdict.headline.push(ImpactSummary::from(&*format!(
-            "{group}: {}",
-            parts.join(", ")
-        )));
+        verdict.headline.push(ImpactSummary::from(&*format!("{group}: {}", parts.join(", "))));
     }
 
     /// Describes the state and the pace with which a new suite would start.
@@ -146,13 +131,8 @@ impl StepJudge<'_> {
         let observed = Observed::default();
         let planner = self.planner(suite, &observed);
         let status = planner.plan(&ExperimentSuiteStatus::default()).status;
-        let halts = status
-            .conditions
-            .iter()
-            .filter(|ready| ready.status != "True");
-        verdict
-            .warnings
-            .extend(halts.map(|ready| format!("it starts no runs: {}", ready.message)));
+        let halts = status.conditions.iter().filter(|ready| ready.status != "True");
+        verdict.warnings.extend(halts.map(|ready| format!("it starts no runs: {}", ready.message)));
         let (selected, every) = (status.selected, suite.spec.every.0);
         let counts = format!(
             "databases: {selected} selected, {} due, {} cannot start",
@@ -169,10 +149,8 @@ impl StepJudge<'_> {
         let Some(sample) = sample else {
             return;
         };
-        let (runs, interval) = (
-            selected * suite.spec.steps.len(),
-            planner.start_interval(&sample, selected),
-        );
+        let (runs, interval) =
+            (selected * suite.spec.steps.len(), planner.start_interval(&sample, selected));
         let pace = format!(
             "runs: {runs} every {}, {} apart, at most {} at once",
             format_duration(every),
@@ -210,12 +188,7 @@ impl RunGate for StepJudge<'_> {
     }
 
     fn closed_window(&self, experiment: &CompiledExperiment, at: Timestamp) -> Option<String> {
-        let Context {
-            account,
-            inventory,
-            policies,
-            ..
-        } = self.context;
+        let Context { account, inventory, policies, .. } = self.context;
         match closed_windows(experiment, account, inventory, policies, at) {
             Ok(closed) => closed.into_iter().next().map(|window| window.why),
             Err(message) => Some(message),
@@ -238,22 +211,11 @@ pub(super) fn admit(
     let is_preview = context.occasion == Occasion::Preview;
     let mut verdict = Verdict::of(request, Vec::new());
     let Some((_, first)) = selected.first() else {
-        let cause = context
-            .inventory
-            .unavailable()
-            .unwrap_or("it selects no database");
-        verdict
-            .warnings
-            .push(format!("its runs were not judged: {cause}"));
-        let gap = if context.inventory.is_from_manifests() {
-            Gap::TargetNotInFiles
-        } else {
-            Gap::NoRun
-        };
-        return Ruling {
-            verdict,
-            gap: is_preview.then(|| gap(cause.to_owned())),
-        };
+        let cause = context.inventory.unavailable().unwrap_or("it selects no database");
+        verdict.warnings.push(format!("its runs were not judged: {cause}"));
+        let gap =
+            if context.inventory.is_from_manifests() { Gap::TargetNotInFiles } else { Gap::NoRun };
+        return Ruling { verdict, gap: is_preview.then(|| gap(cause.to_owned())) };
     };
     for engine in suite.spec.selector.engines.iter().flatten() {
         if !selected
@@ -261,19 +223,17 @@ pub(super) fn admit(
             .flat_map(|(_, group)| &group.database)
             .any(|database| database.engine == *engine)
         {
-            verdict.warnings.push(truncate_warning(format!(
-                "no selected database has the engine {engine:?}"
-            )));
+            verdict
+                .warnings
+                .push(truncate_warning(format!("no selected database has the engine {engine:?}")));
         }
     }
     if is_preview {
         judge.overview(&suite, first, &mut verdict);
     }
-    for (_, group) in selected.iter().take(if is_preview {
-        usize::MAX
-    } else {
-        MAX_DATABASES_ON_APPLY
-    }) {
+    for (_, group) in
+        selected.iter().take(if is_preview { usize::MAX } else { MAX_DATABASES_ON_APPLY })
+    {
         judge.preview(&suite, group, &mut verdict);
     }
     let violations = std::mem::take(&mut verdict.violations);
@@ -293,10 +253,7 @@ pub(crate) fn grid(
 ) -> Result<ExperimentSuiteStatus, String> {
     let suite = Suite::compile(object).map_err(|errors| join_errors(&errors))?;
     let Some(stored) = object.at(&["status"]) else {
-        let judge = StepJudge {
-            context: Context::preview(inventory, policies),
-            now,
-        };
+        let judge = StepJudge { context: Context::preview(inventory, policies), now };
         return Ok(judge
             .planner(&suite, &Observed::default())
             .plan(&ExperimentSuiteStatus::default())
@@ -338,12 +295,7 @@ pub(super) fn requirements(object: &Object, old: Option<&Object>) -> Vec<Require
             }
             Some(_) | None => vec![None],
         };
-    let create = Permission::new(
-        "create",
-        GROUP,
-        "sanctionedexperiments",
-        Some(SAMPLE_NAMESPACE),
-    );
+    let create = Permission::new("create", GROUP, "sanctionedexperiments", Some(SAMPLE_NAMESPACE));
     let samples = suite.spec.steps.iter().flat_map(|step| suite.samples(step));
     let mut causes = BTreeMap::new();
     for required in Requirement::each("spec", "a suite creates experiments for you", [create])
@@ -360,11 +312,7 @@ pub(super) fn requirements(object: &Object, old: Option<&Object>) -> Vec<Require
     }
     causes
         .into_iter()
-        .map(|(any_of, cause)| Requirement {
-            field: "spec.steps",
-            cause,
-            any_of,
-        })
+        .map(|(any_of, cause)| Requirement { field: "spec.steps", cause, any_of })
         .collect()
 }
 

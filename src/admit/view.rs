@@ -36,9 +36,7 @@ pub fn judge_with_reservations(
 /// Adds the other reservations to a denial as warnings, since they may be its cause.
 pub(crate) fn warn_of_reservations(mut verdict: Verdict, others: &[Reservation]) -> Verdict {
     if verdict.decision == Decision::Deny {
-        verdict
-            .warnings
-            .extend(others.iter().map(ToString::to_string));
+        verdict.warnings.extend(others.iter().map(ToString::to_string));
     }
     verdict
 }

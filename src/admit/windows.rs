@@ -27,12 +27,7 @@ pub fn closed_windows(
         return Ok(Vec::new());
     }
     let object = sanctioned.judged_object(namespace, &sanctioned.timetable.run_name(at));
-    let requester = Requester {
-        object: &object,
-        user: &User::named(account),
-    };
+    let requester = Requester { object: &object, user: &User::named(account) };
     let interval = (at, sanctioned.plan.max_duration());
-    Ok(policy::closed_windows(
-        policies, requester, inventory, group, interval,
-    ))
+    Ok(policy::closed_windows(policies, requester, inventory, group, interval))
 }

@@ -37,11 +37,8 @@ pub(super) enum CronFields {
 }
 
 /// Five fields or a descriptor, as accepted by CronJobs and most operators.
-pub(super) const FIVE_FIELDS: CronSyntax = CronSyntax {
-    every: false,
-    descriptors: true,
-    fields: CronFields::Five,
-};
+pub(super) const FIVE_FIELDS: CronSyntax =
+    CronSyntax { every: false, descriptors: true, fields: CronFields::Five };
 
 /// Descriptors and their five-field equivalents.
 const DESCRIPTORS: [(&str, &str); 7] = [
@@ -69,14 +66,9 @@ impl CronSyntax {
         }
         if text.starts_with("@every") {
             let accepted = "five cron fields: the operator does not support @every";
-            return self
-                .every
-                .then(|| text.to_owned())
-                .ok_or_else(|| accepted.to_owned());
+            return self.every.then(|| text.to_owned()).ok_or_else(|| accepted.to_owned());
         }
-        let expanded = DESCRIPTORS
-            .iter()
-            .find(|(descriptor, _)| *descriptor == text);
+        let expanded = DESCRIPTORS.iter().find(|(descriptor, _)| *descriptor == text);
         let fields = expanded.map_or(text, |(_, fields)| fields);
         if expanded.is_some() && self.descriptors && offset == 0 {
             return Ok(text.to_owned());
@@ -129,9 +121,7 @@ pub(super) fn jitter_offset(namespace: &str, name: &str, jitter: u32) -> u32 {
 pub(crate) fn hash(bytes: impl Iterator<Item = u8>) -> u64 {
     const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
     const PRIME: u64 = 0x0000_0100_0000_01b3;
-    bytes.fold(BASIS, |hash, byte| {
-        (hash ^ u64::from(byte)).wrapping_mul(PRIME)
-    })
+    bytes.fold(BASIS, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(PRIME))
 }
 
 /// Returns the longest time that `keep` consecutive backups can cover. Retaining backups up to this
@@ -167,12 +157,8 @@ pub(super) fn retention_window(schedules: &[ScheduleSpec]) -> Option<String> {
 
 /// Sorts the schedules, most frequent first.
 pub(super) fn by_frequency(schedules: &[ScheduleSpec]) -> Vec<&ScheduleSpec> {
-    let period = |schedule: &&ScheduleSpec| {
-        retention_age(&ScheduleSpec {
-            keep: 1,
-            ..(*schedule).clone()
-        })
-    };
+    let period =
+        |schedule: &&ScheduleSpec| retention_age(&ScheduleSpec { keep: 1, ..(*schedule).clone() });
     let mut sorted: Vec<&ScheduleSpec> = schedules.iter().collect();
     sorted.sort_by_cached_key(period);
     sorted
@@ -183,25 +169,13 @@ mod tests {
     use super::*;
 
     fn schedule(text: &str, keep: u32) -> ScheduleSpec {
-        ScheduleSpec {
-            name: "x".to_owned(),
-            schedule: text.to_owned(),
-            keep,
-        }
+        ScheduleSpec { name: "x".to_owned(), schedule: text.to_owned(), keep }
     }
 
     #[test]
     fn each_syntax_renders_or_rejects_a_schedule() {
-        let six = CronSyntax {
-            every: true,
-            fields: CronFields::Six,
-            ..FIVE_FIELDS
-        };
-        let plain = CronSyntax {
-            descriptors: false,
-            fields: CronFields::Plain,
-            ..FIVE_FIELDS
-        };
+        let six = CronSyntax { every: true, fields: CronFields::Six, ..FIVE_FIELDS };
+        let plain = CronSyntax { descriptors: false, fields: CronFields::Plain, ..FIVE_FIELDS };
         let cases = [
             (FIVE_FIELDS, "0 2 * * *", Some("0 2 * * *")),
             (FIVE_FIELDS, "@daily", Some("@daily")),
@@ -227,10 +201,7 @@ mod tests {
     #[test]
     fn jitter_is_stable_and_stays_within_the_hour() {
         assert_eq!(FIVE_FIELDS.render("50 2 * * *", 20).unwrap(), "10 2 * * *");
-        assert_eq!(
-            FIVE_FIELDS.render("*/5 2 * * *", 20).unwrap(),
-            "*/5 2 * * *"
-        );
+        assert_eq!(FIVE_FIELDS.render("*/5 2 * * *", 20).unwrap(), "*/5 2 * * *");
         assert_eq!(FIVE_FIELDS.render("@daily", 20).unwrap(), "20 0 * * *");
         assert_eq!(jitter_offset("a", "b", 0), 0);
         assert_eq!(jitter_offset("a", "b", 30), jitter_offset("a", "b", 30));

@@ -73,11 +73,7 @@ impl Defaults {
         objects: impl IntoIterator<Item = &'a Object>,
     ) -> Result<Self, Vec<DefaultsError>> {
         let (defaults, problems) = Self::compile_lenient(objects);
-        if problems.is_empty() {
-            Ok(defaults)
-        } else {
-            Err(problems)
-        }
+        if problems.is_empty() { Ok(defaults) } else { Err(problems) }
     }
 
     /// Compiles the valid BackupDefaults among `objects`, and returns the errors of the others. As
@@ -100,10 +96,12 @@ impl Defaults {
             };
             match policy::compile_spec(object, CompiledDefaults::compile).and_then(reject_tie) {
                 Ok(compiled) => defaults.all.push(compiled),
-                Err(errors) => problems.extend(errors.into_iter().map(|problem| DefaultsError {
-                    object: object.reference().clone(),
-                    problem,
-                })),
+                Err(errors) => {
+                    problems.extend(errors.into_iter().map(|problem| DefaultsError {
+                        object: object.reference().clone(),
+                        problem,
+                    }))
+                }
             }
         }
         defaults.all.sort_by(|a, b| a.name.cmp(&b.name));
@@ -125,19 +123,11 @@ impl Defaults {
         }
         let labels = labels(namespace);
         let matching = self.all.iter().filter_map(|compiled| {
-            let kinds = compiled
-                .kinds
-                .iter()
-                .filter(|kinds| kinds.matches(database));
+            let kinds = compiled.kinds.iter().filter(|kinds| kinds.matches(database));
             let rank = kinds.map(|kinds| compiled.specificity(*kinds)).max()?;
-            compiled
-                .namespaces
-                .matches(&labels)
-                .then_some((rank, compiled))
+            compiled.namespaces.matches(&labels).then_some((rank, compiled))
         });
-        matching
-            .max_by_key(|(rank, _)| *rank)
-            .map(|(_, compiled)| compiled)
+        matching.max_by_key(|(rank, _)| *rank).map(|(_, compiled)| compiled)
     }
 
     fn find_tie(&self, candidate: &CompiledDefaults) -> Option<Unreadable> {
@@ -247,24 +237,16 @@ impl CompiledDefaults {
                 (dialect.caveat)(&self.spec).map(|caveat| (dialect.kind, caveat))
             }
         });
-        caveats
-            .map(|(kind, caveat)| format!("{kind}: {caveat}"))
-            .collect()
+        caveats.map(|(kind, caveat)| format!("{kind}: {caveat}")).collect()
     }
 
     /// Whether point-in-time recovery is enabled.
     pub(super) fn pitr_enabled(&self) -> bool {
-        self.spec
-            .point_in_time
-            .as_ref()
-            .is_some_and(|it| it.enabled)
+        self.spec.point_in_time.as_ref().is_some_and(|it| it.enabled)
     }
 
     fn specificity(&self, kinds: KindSelector) -> (usize, bool) {
-        (
-            self.namespaces.requirements.len(),
-            kinds != KindSelector::All,
-        )
+        (self.namespaces.requirements.len(), kinds != KindSelector::All)
     }
 }
 

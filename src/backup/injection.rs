@@ -144,10 +144,7 @@ pub struct BackupSkip {
 
 impl BackupSkip {
     pub(super) fn new(reason: BackupSkipReason, message: impl Into<String>) -> Self {
-        Self {
-            why: reason,
-            message: message.into(),
-        }
+        Self { why: reason, message: message.into() }
     }
 }
 
@@ -170,11 +167,7 @@ impl Injection {
     pub(super) fn skipped(skip: BackupSkip, warnings: Vec<String>) -> Self {
         let warning = skip.why.warns_user().then(|| skip.message.clone());
         Self {
-            warnings: warnings
-                .into_iter()
-                .chain(warning)
-                .map(truncate_warning)
-                .collect(),
+            warnings: warnings.into_iter().chain(warning).map(truncate_warning).collect(),
             left: Some(skip),
             ..Self::default()
         }
@@ -197,10 +190,7 @@ impl Injection {
         warnings: Vec<String>,
         skip: Option<BackupSkip>,
     ) -> Self {
-        Self {
-            left: skip,
-            ..Self::added(difference(object.value(), after), warnings, None)
-        }
+        Self { left: skip, ..Self::added(difference(object.value(), after), warnings, None) }
     }
 
     pub(super) fn warn(&mut self, warning: String) {
@@ -217,11 +207,7 @@ impl Injection {
 /// Turns `text` into a single line of at most [`MAX_WARNING_LEN`] bytes.
 #[must_use]
 pub fn truncate_warning(text: String) -> String {
-    let text = if text.contains(['\n', '\r']) {
-        text.replace(['\n', '\r'], " ")
-    } else {
-        text
-    };
+    let text = if text.contains(['\n', '\r']) { text.replace(['\n', '\r'], " ") } else { text };
     if text.len() <= MAX_WARNING_LEN {
         return text;
     }
@@ -246,10 +232,8 @@ mod tests {
 
     #[test]
     fn reason_names_are_unique() {
-        let names: std::collections::BTreeSet<_> = BackupSkipReason::ALL
-            .iter()
-            .map(|reason| reason.name())
-            .collect();
+        let names: std::collections::BTreeSet<_> =
+            BackupSkipReason::ALL.iter().map(|reason| reason.name()).collect();
         assert_eq!(names.len(), BackupSkipReason::ALL.len());
     }
 }

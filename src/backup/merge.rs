@@ -37,9 +37,7 @@ impl Additions {
 
     /// Returns the JSON pointers and values of the additions that `object` lacks.
     pub(super) fn missing_from(&self, object: &Value) -> impl Iterator<Item = (String, &Value)> {
-        let missing = self
-            .iter()
-            .filter(|(path, value)| lacks(object, path, value));
+        let missing = self.iter().filter(|(path, value)| lacks(object, path, value));
         missing.map(|(path, value)| (pointer(path).to_string(), value))
     }
 
@@ -70,10 +68,7 @@ pub(super) fn removed_fields(pointers: &[String], old: &Value, new: &Value) -> A
         let Ok(parsed) = PointerBuf::parse(pointer.as_str()) else {
             continue;
         };
-        let path: Vec<String> = parsed
-            .tokens()
-            .map(|token| token.decoded().into_owned())
-            .collect();
+        let path: Vec<String> = parsed.tokens().map(|token| token.decoded().into_owned()).collect();
         let Some((_, parent)) = path.split_last() else {
             continue;
         };
@@ -110,10 +105,7 @@ fn collect_changes(before: &Value, after: &Value, at: &PointerBuf, out: &mut Vec
                 collect_changes(old, value, &at.with_trailing_token(key.as_str()), out);
             }
         }
-        _ => out.push(PatchOperation::Add(AddOperation {
-            path: at.clone(),
-            value: after.clone(),
-        })),
+        _ => out.push(PatchOperation::Add(AddOperation { path: at.clone(), value: after.clone() })),
     }
 }
 
@@ -202,20 +194,14 @@ fn entry_at<'v>(root: &'v mut Value, pointer: &PointerBuf) -> Option<&'v mut Val
             *at = json!({});
         }
         let map = at.as_object_mut()?;
-        Some(
-            map.entry(token.decoded().into_owned())
-                .or_insert(Value::Null),
-        )
+        Some(map.entry(token.decoded().into_owned()).or_insert(Value::Null))
     })
 }
 
 /// Appends an `add` operation that overwrites the [`ANNOTATION`].
 pub(super) fn overwrite_annotation(patch: &mut Patch, annotation: Value) {
     let path = ["metadata", "annotations", ANNOTATION].map(str::to_owned);
-    patch.0.push(PatchOperation::Add(AddOperation {
-        path: pointer(&path),
-        value: annotation,
-    }));
+    patch.0.push(PatchOperation::Add(AddOperation { path: pointer(&path), value: annotation }));
 }
 
 fn pointer(path: &[String]) -> PointerBuf {
@@ -250,10 +236,8 @@ fn put(
         map = inner.ok_or_else(invalid_parent)?;
     }
     map.insert(key.clone(), value.clone());
-    operations.push(PatchOperation::Add(AddOperation {
-        path: pointer(path),
-        value: value.clone(),
-    }));
+    operations
+        .push(PatchOperation::Add(AddOperation { path: pointer(path), value: value.clone() }));
     Ok(())
 }
 
@@ -276,29 +260,17 @@ mod tests {
         let path: &[&str] = &["metadata", "annotations", "a/b~c"];
         let (after, paths) = patched(&json!({"metadata": {}}), &[(path, json!("x"))]);
         assert_eq!(after, json!({"metadata": {"annotations": {"a/b~c": "x"}}}));
-        assert_eq!(
-            paths,
-            ["/metadata/annotations", "/metadata/annotations/a~1b~0c"]
-        );
+        assert_eq!(paths, ["/metadata/annotations", "/metadata/annotations/a~1b~0c"]);
     }
 
     #[test]
     fn only_null_and_empty_collections_count_as_unset() {
-        for set in [
-            json!({"b": null}),
-            json!([[]]),
-            json!(""),
-            json!(false),
-            json!(0),
-        ] {
+        for set in [json!({"b": null}), json!([[]]), json!(""), json!(false), json!(0)] {
             let object = json!({"spec": {"a": set}});
             assert_eq!(patched(&object, &[(&["spec", "a"], json!(1))]).0, object);
         }
         for unset in [json!(null), json!({}), json!([])] {
-            let (after, _) = patched(
-                &json!({"spec": {"a": unset}}),
-                &[(&["spec", "a"], json!(1))],
-            );
+            let (after, _) = patched(&json!({"spec": {"a": unset}}), &[(&["spec", "a"], json!(1))]);
             assert_eq!(after, json!({"spec": {"a": 1}}));
         }
     }
@@ -308,9 +280,7 @@ mod tests {
         let mut all = Additions::default();
         all.add(&["metadata", "annotations", "a/b~c"], json!("x"));
         all.add(&["spec", "a"], json!([{"b": 1}]));
-        let patch = all
-            .patch(&json!({"metadata": {}, "spec": {"c": 1}}))
-            .unwrap();
+        let patch = all.patch(&json!({"metadata": {}, "spec": {"c": 1}})).unwrap();
         let merged =
             json!({"metadata": {"annotations": {"a/b~c": "x"}}, "spec": {"a": [{"b": 1}]}});
         assert_eq!(merge_patch(&patch), merged);
@@ -320,10 +290,7 @@ mod tests {
     fn addition_fails_if_parent_is_not_a_map() {
         let mut all = Additions::default();
         all.add(&["spec", "a"], json!(1));
-        assert_eq!(
-            all.patch(&json!({"spec": "text"})),
-            Err(InvalidParent("spec.a".to_owned()))
-        );
+        assert_eq!(all.patch(&json!({"spec": "text"})), Err(InvalidParent("spec.a".to_owned())));
     }
 
     #[test]

@@ -94,10 +94,8 @@ pub struct BackupOffer {
 /// its defaults.
 #[must_use]
 pub fn offer(object: &Object, defaults: &Defaults, context: &InjectionContext<'_>) -> BackupOffer {
-    let skipped = |skip| BackupOffer {
-        injection: Injection::skipped(skip, Vec::new()),
-        restarts: false,
-    };
+    let skipped =
+        |skip| BackupOffer { injection: Injection::skipped(skip, Vec::new()), restarts: false };
     let Some(dialect) = Dialect::of(object) else {
         return skipped(not_a_database());
     };
@@ -215,10 +213,7 @@ fn matching_defaults<'d>(
     context: &InjectionContext<'_>,
 ) -> Result<&'d CompiledDefaults, BackupSkip> {
     let no_defaults = || {
-        BackupSkip::new(
-            BackupSkipReason::NoDefaults,
-            "no BackupDefaults apply to this database",
-        )
+        BackupSkip::new(BackupSkipReason::NoDefaults, "no BackupDefaults apply to this database")
     };
     if defaults.all().is_empty() {
         return Err(no_defaults());
@@ -229,9 +224,7 @@ fn matching_defaults<'d>(
         let message = format!("namespace {name:?} is unknown; no backups are added");
         BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
-    defaults
-        .for_database(object, &namespace)
-        .ok_or_else(no_defaults)
+    defaults.for_database(object, &namespace).ok_or_else(no_defaults)
 }
 
 fn propose(
@@ -242,10 +235,8 @@ fn propose(
     context: &InjectionContext<'_>,
 ) -> Result<Proposal, BackupSkip> {
     let schema = context.schema.ok_or_else(|| {
-        let message = format!(
-            "the CRD schema of {} is unavailable; no backups are added",
-            dialect.kind
-        );
+        let message =
+            format!("the CRD schema of {} is unavailable; no backups are added", dialect.kind);
         BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
     let ctx = DialectContext::new(request, object, dialect, selected, schema, context.around);
@@ -265,8 +256,7 @@ fn propose(
 /// Lists the parts of `additions` that the API server would prune or reject.
 fn schema_violations(schema: &Schema, additions: &Additions) -> Vec<String> {
     let each = additions.iter();
-    each.flat_map(|(path, value)| schema.violations(path, value))
-        .collect()
+    each.flat_map(|(path, value)| schema.violations(path, value)).collect()
 }
 
 fn resolve_proposal(
@@ -278,10 +268,7 @@ fn resolve_proposal(
     let adds = !proposal.additions.is_empty() && request.operation == Operation::Update;
     if adds && proposal.restarts && !selected.spec.allow_restart {
         let message = "adding backups would restart the database, and allowRestart is not true";
-        return Injection::skipped(
-            BackupSkip::new(BackupSkipReason::Update, message),
-            Vec::new(),
-        );
+        return Injection::skipped(BackupSkip::new(BackupSkipReason::Update, message), Vec::new());
     }
     if adds && proposal.create_only {
         return Injection::skipped(create_only_skip(), Vec::new());
@@ -307,11 +294,7 @@ fn build_injection(
     record.set_stamp(&stamp::of(request.old_object.as_ref().unwrap_or(object)));
     // The user applies an offer, which has no old object, and then owns its values.
     let is_offer = is_update && request.old_object.is_none();
-    let record = if is_offer {
-        record.without_values()
-    } else {
-        record
-    };
+    let record = if is_offer { record.without_values() } else { record };
     let annotation = record.to_annotation();
     let defaults = Some(selected.name.clone());
     // On creation, an annotation of this name in another format belongs to the user.
@@ -335,14 +318,8 @@ fn patch_injection(
     match additions.patch(object.value()) {
         Ok(patch) => Injection::added(patch, warnings, defaults),
         Err(error) => {
-            let message = format!(
-                "{}: parent field is not a map; no backups are added",
-                error.0
-            );
-            Injection::skipped(
-                BackupSkip::new(BackupSkipReason::Unreadable, message),
-                warnings,
-            )
+            let message = format!("{}: parent field is not a map; no backups are added", error.0);
+            Injection::skipped(BackupSkip::new(BackupSkipReason::Unreadable, message), warnings)
         }
     }
 }
@@ -377,10 +354,7 @@ pub fn companions(
     }
     let companions = (dialect.companions)(&ctx)?;
     let defaults = (!companions.objects.is_empty()).then(|| selected.name.clone());
-    Ok(Companions {
-        defaults,
-        ..companions
-    })
+    Ok(Companions { defaults, ..companions })
 }
 
 /// Returns why a database has no backups, or `None` if it has some or is not of a supported kind.
@@ -419,11 +393,8 @@ mod tests {
         }
     }
 
-    const CONTEXT: InjectionContext<'static> = InjectionContext {
-        schema: None,
-        around: &EmptyCluster,
-        operators: &[],
-    };
+    const CONTEXT: InjectionContext<'static> =
+        InjectionContext { schema: None, around: &EmptyCluster, operators: &[] };
 
     fn object(value: Value) -> Object {
         Object::new(value).unwrap()
@@ -458,10 +429,7 @@ mod tests {
         let mut additions = Additions::default();
         additions.add(&["spec", "backup"], json!({}));
         let schema = Schema::new(json!({"type": "object"}));
-        assert_eq!(
-            schema_violations(&schema, &additions),
-            ["spec: not in the CRD schema"]
-        );
+        assert_eq!(schema_violations(&schema, &additions), ["spec: not in the CRD schema"]);
     }
 
     #[test]
@@ -490,12 +458,7 @@ mod tests {
         let store = json!({"barmanObjectStore": {"destinationPath": "s3://b/db1"}});
         for (api_version, kind, backup, expected) in [
             ("postgresql.cnpg.io/v1", "Cluster", store, Some("default")),
-            (
-                "pxc.percona.com/v1",
-                "PerconaXtraDBCluster",
-                json!({}),
-                None,
-            ),
+            ("pxc.percona.com/v1", "PerconaXtraDBCluster", json!({}), None),
         ] {
             let database = object(json!({
                 "apiVersion": api_version, "kind": kind,

@@ -42,9 +42,7 @@ impl<'a> Sources<'a> {
 
     fn entry(&self, name: &str) -> Self {
         let managed_key = format!("k:{}", json!({"name": name}));
-        self.child(name, &managed_key, |list| {
-            list.as_array()?.iter().find(|it| it["name"] == name)
-        })
+        self.child(name, &managed_key, |list| list.as_array()?.iter().find(|it| it["name"] == name))
     }
 
     fn child(
@@ -109,8 +107,7 @@ impl Ownership<'_> {
             Value::Object(map) => Value::Object(self.remaining_fields(map, at, kept)),
             Value::Array(entries) if at.pointer.ends_with(MERGED_LIST) => {
                 let each = entries.iter();
-                each.filter_map(|it| self.remaining_entry(it, at, kept))
-                    .collect()
+                each.filter_map(|it| self.remaining_entry(it, at, kept)).collect()
             }
             _ if !is_inside || !self.is_injected(value, at) => return Some(value.clone()),
             Value::Array(_) => json!([]),

@@ -44,17 +44,8 @@ pub(super) fn maintain_injected(
     if opts_out(stored) && opts_out(sent) {
         return None;
     }
-    let ownership = Ownership {
-        record,
-        stored,
-        sent,
-    };
-    let update = Update {
-        request,
-        dialect,
-        context,
-        ownership,
-    };
+    let ownership = Ownership { record, stored, sent };
+    let update = Update { request, dialect, context, ownership };
     let dropped = update.dropped_fields();
     let patch = dropped.clone().patch(sent.value()).ok()?;
     let restored = merge::applied(sent.value(), &patch)?;
@@ -81,9 +72,7 @@ pub(super) fn warn_of_lost_backups(
         && let Some(lost) = reason(&after.in_namespace(&stored.reference().namespace))
         && reason(stored).as_ref() != Some(&lost)
     {
-        injection.warn(format!(
-            "the database no longer has scheduled backups: {lost}"
-        ));
+        injection.warn(format!("the database no longer has scheduled backups: {lost}"));
     }
 }
 
@@ -139,17 +128,13 @@ impl Update<'_> {
             return Some(skip);
         }
         let stored = self.ownership.stored;
-        let unchanged = Ownership {
-            sent: stored,
-            ..self.ownership
-        };
+        let unchanged = Ownership { sent: stored, ..self.ownership };
         // Settings may have been injected to complete the backups that the owner had all along.
         let before = self.owner_settings(&unchanged, stored.value())?.intent;
         let (reason, message) = match intent {
-            Intent::Own if before != intent => (
-                BackupSkipReason::Complete,
-                "the database now has its own backups",
-            ),
+            Intent::Own if before != intent => {
+                (BackupSkipReason::Complete, "the database now has its own backups")
+            }
             Intent::Disabled if before != intent => {
                 (BackupSkipReason::Off, "the database disables backups")
             }
@@ -178,10 +163,7 @@ impl Update<'_> {
                 cause.message
             ));
         }
-        let (own, injected) = (
-            self.ownership.without_injected(restored, &[]),
-            record.pointers(),
-        );
+        let (own, injected) = (self.ownership.without_injected(restored, &[]), record.pointers());
         kept.retain(|it| injected.iter().any(|pointer| is_within(it, pointer)));
         kept.retain(|it| own.pointer(it) != after.pointer(it));
         kept.sort();

@@ -70,17 +70,11 @@ impl Schema {
             match property_schema(schema, key) {
                 Some(inner) => schema = inner,
                 None => {
-                    return vec![format!(
-                        "{}: not in the CRD schema",
-                        path[..=depth].join(".")
-                    )];
+                    return vec![format!("{}: not in the CRD schema", path[..=depth].join("."))];
                 }
             }
         }
-        let mut validator = Validator {
-            violations: Vec::new(),
-            remaining_depth: MAX_DEPTH,
-        };
+        let mut validator = Validator { violations: Vec::new(), remaining_depth: MAX_DEPTH };
         validator.validate(schema, value, &path.join("."));
         validator.violations
     }
@@ -89,11 +83,8 @@ impl Schema {
 fn property_schema<'s>(schema: &'s Value, key: &str) -> Option<&'s Value> {
     let properties = schema.get("properties");
     let declared = properties.and_then(|properties| properties.get(key));
-    let additional = || {
-        schema
-            .get("additionalProperties")
-            .filter(|additional| additional.is_object())
-    };
+    let additional =
+        || schema.get("additionalProperties").filter(|additional| additional.is_object());
     declared.or_else(additional)
 }
 
@@ -115,8 +106,7 @@ impl Validator {
         }
         let allowed = schema.get("enum").and_then(Value::as_array);
         if allowed.is_some_and(|allowed| !allowed.contains(value)) {
-            self.violations
-                .push(format!("{path}: unsupported value {value}"));
+            self.violations.push(format!("{path}: unsupported value {value}"));
         }
         self.remaining_depth -= 1;
         match value {
@@ -137,9 +127,7 @@ impl Validator {
             let path = format!("{path}.{key}");
             match property_schema(schema, key) {
                 Some(schema) => self.validate(schema, inner, &path),
-                None => self
-                    .violations
-                    .push(format!("{path}: not in the CRD schema")),
+                None => self.violations.push(format!("{path}: not in the CRD schema")),
             }
         }
         let required = schema.get("required").and_then(Value::as_array);
@@ -206,23 +194,11 @@ mod tests {
             schema().violations(&["spec".to_owned(), key.to_owned()], value)
         };
         let cases = [
-            (
-                "list",
-                json!([{"name": "a", "x": 1}]),
-                "spec.list[0].x: not in the CRD schema",
-            ),
+            ("list", json!([{"name": "a", "x": 1}]), "spec.list[0].x: not in the CRD schema"),
             ("list", json!([{}]), "spec.list[0].name: required"),
-            (
-                "list",
-                json!([{"name": "c"}]),
-                "spec.list[0].name: unsupported value \"c\"",
-            ),
+            ("list", json!([{"name": "c"}]), "spec.list[0].name: unsupported value \"c\""),
             ("list", json!({}), "spec.list: invalid type"),
-            (
-                "map",
-                json!({"k": {"on": 1}}),
-                "spec.map.k.on: invalid type",
-            ),
+            ("map", json!({"k": {"on": 1}}), "spec.map.k.on: invalid type"),
             ("any", json!({"x": 1}), "spec.any.x: not in the CRD schema"),
             ("none", json!(1), "spec.none: not in the CRD schema"),
         ];
@@ -235,11 +211,7 @@ mod tests {
     #[test]
     fn integer_may_be_negative_or_large() {
         let schema = json!({"type": "integer"});
-        for (value, is_valid) in [
-            (json!(-1), true),
-            (json!(u64::MAX), true),
-            (json!(1.5), false),
-        ] {
+        for (value, is_valid) in [(json!(-1), true), (json!(u64::MAX), true), (json!(1.5), false)] {
             assert_eq!(has_type(&schema, &value), is_valid, "{value}");
         }
     }

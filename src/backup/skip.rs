@@ -15,17 +15,10 @@ pub(super) fn bypass_reason(
     context: &InjectionContext<'_>,
 ) -> Option<BackupSkip> {
     if object.is_terminating() {
-        return Some(BackupSkip::new(
-            BackupSkipReason::Deleted,
-            "the database is being deleted",
-        ));
+        return Some(BackupSkip::new(BackupSkipReason::Deleted, "the database is being deleted"));
     }
     let user = &request.user.name;
-    if context
-        .operators
-        .iter()
-        .any(|pattern| matches_glob(pattern, user))
-    {
+    if context.operators.iter().any(|pattern| matches_glob(pattern, user)) {
         return Some(BackupSkip::new(
             BackupSkipReason::Operator,
             format!("the request comes from the operator {user}"),
@@ -82,10 +75,7 @@ pub(super) fn defer_reason(
         return Some(BackupSkip::new(BackupSkipReason::Resting, message));
     }
     let restores = dialect.restores?;
-    let Some(all) = context
-        .around
-        .objects(dialect.group, restores.kind, namespace)
-    else {
+    let Some(all) = context.around.objects(dialect.group, restores.kind, namespace) else {
         let message = format!(
             "cannot determine whether a {} is in progress; no backups are added",
             restores.kind
@@ -96,10 +86,7 @@ pub(super) fn defer_reason(
         let database = restore.value().pointer(restores.database_pointer);
         database.and_then(|it| it.as_str()) == Some(name)
     };
-    let mut running = all
-        .iter()
-        .filter(targets_database)
-        .filter(|it| !(restores.is_finished)(it));
+    let mut running = all.iter().filter(targets_database).filter(|it| !(restores.is_finished)(it));
     running.next().map(|restore| {
         let message = format!(
             "{} {} is in progress; no backups are added",

@@ -125,20 +125,14 @@ pub enum MissingSecret {
 pub struct StorageSpec {
     /// Name of the storage in the database's spec. For operators that use ObjectStores, the name of
     /// the ObjectStore.
-    #[schemars(
-        length(min = 1, max = 48),
-        regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
-    )]
+    #[schemars(length(min = 1, max = 48), regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
     pub name: String,
     /// S3-compatible bucket.
     pub s3: S3Spec,
     /// Prefix of the last segment of new backup paths, which is unique to each database. The
     /// annotation `firebreak.dev/backup-epoch` on a database overrides it for that database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schemars(
-        length(min = 1, max = 32),
-        regex(pattern = r"^[A-Za-z0-9][A-Za-z0-9_.-]*$")
-    )]
+    #[schemars(length(min = 1, max = 32), regex(pattern = r"^[A-Za-z0-9][A-Za-z0-9_.-]*$"))]
     pub epoch: Option<String>,
     /// Whether the data of a backup is deleted from the bucket when the backup exceeds the
     /// retention count. Requires permission to delete objects in the bucket. Defaults to true.
@@ -191,10 +185,7 @@ pub struct PointInTime {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ScheduleSpec {
     /// Name of the schedule.
-    #[schemars(
-        length(min = 1, max = 32),
-        regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
-    )]
+    #[schemars(length(min = 1, max = 32), regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
     pub name: String,
     /// Five-field cron expression, or a descriptor such as `@daily`. Evaluated in the time zone of
     /// the operator, usually UTC.

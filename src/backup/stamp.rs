@@ -63,9 +63,7 @@ pub(super) fn renew_copied(
         let record = Record::of(stored)?;
         return restamp(object, &pointers, &record);
     }
-    let has_settings = pointers
-        .iter()
-        .any(|it| object.value().pointer(it).is_some());
+    let has_settings = pointers.iter().any(|it| object.value().pointer(it).is_some());
     // When the webhook is reinvoked, the annotation is its own and has no field manager.
     if !has_settings || !ownership::manages_annotation(object, ANNOTATION) {
         return None;

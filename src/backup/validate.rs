@@ -14,9 +14,7 @@ pub(super) fn validate_spec(
     let mut errors = validate_storage(&root.get("storage"), spec);
     errors.extend(validate_settings(root, spec));
     errors.extend(validate_schedules(&root.get("schedules"), spec, dialects));
-    let unsupported = dialects
-        .iter()
-        .filter_map(|dialect| (dialect.unsupported_setting)(spec));
+    let unsupported = dialects.iter().filter_map(|dialect| (dialect.unsupported_setting)(spec));
     errors.extend(unsupported.map(|(field, accepted)| {
         let at = field.split('.').fold(root.clone(), |at, key| at.get(key));
         at.unreadable(accepted)
@@ -57,11 +55,7 @@ fn validate_storage(storage: &Field<'_>, spec: &BackupDefaultsSpec) -> Vec<Unrea
 fn validate_settings(root: &Field<'_>, spec: &BackupDefaultsSpec) -> Vec<Unreadable> {
     let window = spec.recovery_window.as_deref();
     let mut errors = Vec::new();
-    errors.extend(error_if(
-        spec.jitter_minutes > 59,
-        &root.get("jitterMinutes"),
-        "0 to 59",
-    ));
+    errors.extend(error_if(spec.jitter_minutes > 59, &root.get("jitterMinutes"), "0 to 59"));
     errors.extend(error_if(
         window.is_some_and(|window| !is_window(window)),
         &root.get("recoveryWindow"),
@@ -74,11 +68,7 @@ fn validate_settings(root: &Field<'_>, spec: &BackupDefaultsSpec) -> Vec<Unreada
     for (at, kinds) in by_kind {
         errors.extend(kinds.into_iter().filter_map(|kind| {
             let is_supported = dialect::ALL.iter().any(|dialect| dialect.is_named(kind));
-            error_if(
-                !is_supported,
-                &root.get(at).get(kind),
-                "a supported database kind",
-            )
+            error_if(!is_supported, &root.get(at).get(kind), "a supported database kind")
         }));
     }
     errors
@@ -151,9 +141,7 @@ pub(super) fn is_path_segment(text: &str) -> bool {
 }
 
 fn is_url(url: &str) -> bool {
-    let host = url
-        .strip_prefix("https://")
-        .or_else(|| url.strip_prefix("http://"));
+    let host = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     let host = host.map(|host| host.strip_suffix('/').unwrap_or(host));
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || "-.:[]".contains(c);
     host.is_some_and(|host| !host.is_empty() && host.chars().all(is_allowed))

@@ -13,21 +13,12 @@ pub(super) type Split = (u32, u32);
 /// side. A side needs no more copies than it takes to lose all of it. If there are enough for both
 /// sides, there is only one split.
 pub(super) fn splits(cut: &Cut, objective: &Objective) -> Vec<Split> {
-    let reach = (
-        objective.count(&cut.from.candidates),
-        objective.count(&cut.to.candidates),
-    );
-    let (from, to) = (
-        reach.0.div_ceil(cut.from.most),
-        reach.1.div_ceil(cut.to.most),
-    );
+    let reach = (objective.count(&cut.from.candidates), objective.count(&cut.to.candidates));
+    let (from, to) = (reach.0.div_ceil(cut.from.most), reach.1.div_ceil(cut.to.most));
     let copies = cut.copies.min(from.saturating_add(to));
     let split = |on_from: u32| {
         let on_to = copies - on_from;
-        (
-            cut.from.most.saturating_mul(on_from),
-            cut.to.most.saturating_mul(on_to),
-        )
+        (cut.from.most.saturating_mul(on_from), cut.to.most.saturating_mul(on_to))
     };
     let ways = copies.saturating_sub(to)..=copies.min(from);
     let mut splits: Vec<Split> = ways.map(split).collect();
@@ -40,9 +31,7 @@ pub(super) fn splits(cut: &Cut, objective: &Objective) -> Vec<Split> {
 pub(super) fn combinations(total: usize, size: usize) -> usize {
     let size = size.min(total - size.min(total));
     (0..size)
-        .try_fold(1_usize, |ways, at| {
-            Some(ways.checked_mul(total - at)? / (at + 1))
-        })
+        .try_fold(1_usize, |ways, at| Some(ways.checked_mul(total - at)? / (at + 1)))
         .unwrap_or(usize::MAX)
 }
 

@@ -8,10 +8,8 @@ use crate::selector::{LabelSelector, Operator, Requirement};
 const NAME_LABEL: &str = "app.kubernetes.io/name";
 
 /// Labels that identify cluster DNS pods.
-pub(super) const DNS_LABELS: &[(&str, &[&str])] = &[
-    ("k8s-app", &["kube-dns", "coredns", "node-local-dns"]),
-    (NAME_LABEL, &["coredns"]),
-];
+pub(super) const DNS_LABELS: &[(&str, &[&str])] =
+    &[("k8s-app", &["kube-dns", "coredns", "node-local-dns"]), (NAME_LABEL, &["coredns"])];
 
 /// Returns the pods of a database's operator, if the operator is recognized.
 pub(super) fn operator_pods(inventory: &Inventory, group: &Group) -> Vec<PodId> {
@@ -29,15 +27,11 @@ pub(super) fn pods_with_labels(inventory: &Inventory, labels: &[(&str, &[&str])]
             values: values.iter().map(|value| (*value).to_owned()).collect(),
         };
         PodQuery {
-            labels: LabelSelector {
-                requirements: vec![requirement],
-            },
+            labels: LabelSelector { requirements: vec![requirement] },
             ..PodQuery::default()
         }
     };
-    let selection = Selection {
-        queries: labels.iter().map(query).collect(),
-        list: Listing::WithRepeats,
-    };
+    let selection =
+        Selection { queries: labels.iter().map(query).collect(), list: Listing::WithRepeats };
     inventory.select(&selection, SelectionTime::Now).pods
 }

@@ -49,10 +49,7 @@ impl Draw {
     #[must_use]
     pub fn sides(&self) -> Vec<Self> {
         let copies = self.copies;
-        let alone = |choice: &Choice| Self {
-            victims: Victims::Pods(choice.clone()),
-            copies,
-        };
+        let alone = |choice: &Choice| Self { victims: Victims::Pods(choice.clone()), copies };
         match &self.victims {
             Victims::Cut { from, to } => vec![alone(from), alone(to)],
             Victims::Pods(_) | Victims::Nodes(_) | Victims::Each { .. } => vec![self.clone()],
@@ -64,49 +61,33 @@ impl Choice {
     /// Restricts the choice to `ids` and renumbers it by position in `ids`. The count stays the
     /// same, because every pick may land inside.
     pub(super) fn within(&self, ids: &[u32]) -> Self {
-        Self {
-            candidates: positions(ids, &self.candidates),
-            most: self.most,
-        }
+        Self { candidates: positions(ids, &self.candidates), most: self.most }
     }
 
     /// Returns the choice made `copies` times. The union may be any set up to `copies` times the
     /// size.
     pub(super) fn repeated(self, copies: u32) -> Self {
-        Self {
-            most: self.most.saturating_mul(copies),
-            ..self
-        }
+        Self { most: self.most.saturating_mul(copies), ..self }
     }
 
     /// Converts draws from several sets, limited to `max_total` pods, into plain choices. If both
     /// the per-set limits and the total apply, only the lower one is used, which is an upper bound.
     pub(super) fn of_each(sets: Vec<Self>, max_total: u32, copies: u32) -> Vec<Self> {
-        let all = sorted(
-            sets.iter()
-                .flat_map(|set| &set.candidates)
-                .copied()
-                .collect(),
-        );
+        let all = sorted(sets.iter().flat_map(|set| &set.candidates).copied().collect());
         let size = |ids: &[u32]| u32::try_from(ids.len()).unwrap_or(u32::MAX);
         let drawn = |set: &Self| set.most.saturating_mul(copies).min(size(&set.candidates));
         let per_set_total = sets.iter().map(drawn).fold(0, u32::saturating_add);
         if per_set_total <= max_total.saturating_mul(copies) {
             return sets;
         }
-        vec![Self {
-            candidates: all,
-            most: max_total,
-        }]
+        vec![Self { candidates: all, most: max_total }]
     }
 
     /// Returns as many wanted candidates as `copies` draws can take. Without competing draws, it
     /// does not matter which.
     pub(super) fn take_wanted(&self, copies: u32, wanted: impl Fn(u32) -> bool) -> Vec<u32> {
         let wanted = self.candidates.iter().copied().filter(|id| wanted(*id));
-        wanted
-            .take(self.most.saturating_mul(copies) as usize)
-            .collect()
+        wanted.take(self.most.saturating_mul(copies) as usize).collect()
     }
 
     /// Whether nothing can be drawn.
@@ -170,10 +151,7 @@ mod tests {
 
     #[test]
     fn sets_stay_separate_within_total_limit() {
-        let set = |candidates: &[u32]| Choice {
-            candidates: candidates.to_vec(),
-            most: 1,
-        };
+        let set = |candidates: &[u32]| Choice { candidates: candidates.to_vec(), most: 1 };
         let sets = || vec![set(&[1, 2, 3]), set(&[4, 5])];
         assert_eq!(Choice::of_each(sets(), 2, 1), sets());
         assert_eq!(Choice::of_each(sets(), 1, 1), [set(&[1, 2, 3, 4, 5])]);

@@ -55,10 +55,7 @@ pub(super) fn largest_union(picks: &[Pick<'_>], mut objective: Objective) -> Opt
     if let ([] | [_], None) = (contested.as_slice(), objective.required) {
         // With no competing pick, it does not matter which items are taken.
         let alone = contested.iter().flat_map(|pick| {
-            let wanted = pick
-                .candidates
-                .iter()
-                .filter(|item| objective.wants(**item));
+            let wanted = pick.candidates.iter().filter(|item| objective.wants(**item));
             wanted.take(pick.limit as usize)
         });
         taken.extend(alone);
@@ -149,9 +146,7 @@ impl Flow {
         for (index, pick) in picks.iter().enumerate() {
             flow.split_classes(
                 index,
-                pick.candidates
-                    .iter()
-                    .filter(|item| objective.wants(**item)),
+                pick.candidates.iter().filter(|item| objective.wants(**item)),
             );
         }
         for (class, wanted) in flow.class_of.iter().zip(&objective.wanted) {
@@ -172,11 +167,7 @@ impl Flow {
             *class = *split.get_or_insert_with(|| {
                 let mut picks = classes[*class].picks.clone();
                 picks.push(pick);
-                classes.push(Class {
-                    held: vec![0; picks.len()],
-                    picks,
-                    ..Class::default()
-                });
+                classes.push(Class { held: vec![0; picks.len()], picks, ..Class::default() });
                 classes.len() - 1
             });
         }
@@ -237,10 +228,7 @@ impl Flow {
     fn augment(&mut self, class: usize, end: usize, steps: &[Option<Step>]) {
         let amount = trace(end, steps)
             .filter_map(|(_, step)| Some(self.held(step.class, step.replaces?)))
-            .fold(
-                self.capacity[end].min(self.classes[class].unassigned),
-                u32::min,
-            );
+            .fold(self.capacity[end].min(self.classes[class].unassigned), u32::min);
         for (pick, step) in trace(end, steps) {
             self.take(step.class, pick, amount);
             if let Some(replaces) = step.replaces {
@@ -254,10 +242,7 @@ impl Flow {
 
     fn held(&self, class: usize, pick: usize) -> u32 {
         let class = &self.classes[class];
-        class
-            .picks
-            .binary_search(&pick)
-            .map_or(0, |slot| class.held[slot])
+        class.picks.binary_search(&pick).map_or(0, |slot| class.held[slot])
     }
 
     fn held_mut(&mut self, class: usize, pick: usize) -> &mut u32 {
@@ -307,14 +292,9 @@ mod tests {
 
     /// Returns the size of the largest union of the picks that includes item 0.
     fn union_size(picks: &[(&[u32], u32)]) -> usize {
-        let picks = picks
-            .iter()
-            .map(|&(candidates, limit)| Pick { candidates, limit });
+        let picks = picks.iter().map(|&(candidates, limit)| Pick { candidates, limit });
         let picks: Vec<Pick<'_>> = picks.collect();
-        let objective = Objective {
-            wanted: vec![true; 6],
-            required: Some(0),
-        };
+        let objective = Objective { wanted: vec![true; 6], required: Some(0) };
         largest_union(&picks, objective).unwrap().len()
     }
 
@@ -323,31 +303,19 @@ mod tests {
         // The first pick leaves item 0 to the second.
         assert_eq!(union_size(&[(&[0, 1], 1), (&[0, 2], 1), (&[2], 1)]), 3);
         // It leaves two items of the same class to two other picks, one after the other.
-        let alike: [(&[u32], u32); 4] = [
-            (&[1, 2, 3, 4], 2),
-            (&[1, 2], 1),
-            (&[1, 2], 1),
-            (&[0, 3, 4], 1),
-        ];
+        let alike: [(&[u32], u32); 4] =
+            [(&[1, 2, 3, 4], 2), (&[1, 2], 1), (&[1, 2], 1), (&[0, 3, 4], 1)];
         assert_eq!(union_size(&alike), 5);
         // Likewise for two items of different classes.
-        let unlike: [(&[u32], u32); 5] = [
-            (&[1, 2, 3, 4], 2),
-            (&[1, 5], 1),
-            (&[2, 5], 1),
-            (&[0, 3, 4], 1),
-            (&[5], 1),
-        ];
+        let unlike: [(&[u32], u32); 5] =
+            [(&[1, 2, 3, 4], 2), (&[1, 5], 1), (&[2, 5], 1), (&[0, 3, 4], 1), (&[5], 1)];
         assert_eq!(union_size(&unlike), 6);
     }
 
     #[test]
     fn pick_releases_an_item_only_once() {
         // The second pick has spare capacity, but the first has nothing left to release.
-        assert_eq!(
-            union_size(&[(&[0, 1, 2], 1), (&[0, 3, 4], 2), (&[3, 4], 2)]),
-            4
-        );
+        assert_eq!(union_size(&[(&[0, 1, 2], 1), (&[0, 3, 4], 2), (&[3, 4], 2)]), 4);
     }
 
     #[test]

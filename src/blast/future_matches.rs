@@ -20,12 +20,8 @@ pub(super) fn arm(
     }
     summary.armed = true;
     for target in targets {
-        summary
-            .addressable
-            .extend(addressable(&target.selection, inventory));
-        summary
-            .empty
-            .extend(empty_workloads_in_scope(&target.selection, inventory));
+        summary.addressable.extend(addressable(&target.selection, inventory));
+        summary.empty.extend(empty_workloads_in_scope(&target.selection, inventory));
     }
     summary.addressable = sorted(std::mem::take(&mut summary.addressable));
     summary.empty = sorted(std::mem::take(&mut summary.empty));
@@ -45,10 +41,7 @@ fn addressable(selection: &Selection, inventory: &Inventory) -> Vec<GroupId> {
         let scaled = owner.scaled.as_ref()?;
         Some(OwnerQuery {
             kind: owner.kind.clone(),
-            scaled: Some(Scaling {
-                labels: LabelSelector::default(),
-                ..scaled.clone()
-            }),
+            scaled: Some(Scaling { labels: LabelSelector::default(), ..scaled.clone() }),
             names: None,
         })
     };
@@ -59,10 +52,7 @@ fn addressable(selection: &Selection, inventory: &Inventory) -> Vec<GroupId> {
         ..PodQuery::default()
     };
     let queries = selection.queries.iter().map(widened).collect();
-    let wide = Selection {
-        queries,
-        list: selection.list,
-    };
+    let wide = Selection { queries, list: selection.list };
     let found = inventory.select(&wide, SelectionTime::Later).pods;
     let found = found.iter().map(|pod| inventory.pod(*pod).group);
     let paused = inventory.paused_databases().iter();
@@ -118,15 +108,9 @@ mod tests {
     #[test]
     fn no_execute_taint_is_not_armed() {
         let is_armed = |expelled_by| {
-            let query = PodQuery {
-                expelled_by,
-                ..PodQuery::default()
-            };
+            let query = PodQuery { expelled_by, ..PodQuery::default() };
             let target = Target {
-                selection: Selection {
-                    queries: vec![query],
-                    ..Selection::default()
-                },
+                selection: Selection { queries: vec![query], ..Selection::default() },
                 mode: Mode::All,
                 mode_field: String::new(),
                 value_field: String::new(),
@@ -136,10 +120,7 @@ mod tests {
             arm(&[&target], &Inventory::default(), &mut summary, true);
             summary.armed
         };
-        let taint = Taint {
-            key: "maintenance".to_owned(),
-            value: String::new(),
-        };
+        let taint = Taint { key: "maintenance".to_owned(), value: String::new() };
         assert!(is_armed(None));
         assert!(!is_armed(Some(taint)));
     }
@@ -164,18 +145,9 @@ mod tests {
                 keeps: Some(2),
             }),
         };
-        let query = PodQuery {
-            owner: Some(owner),
-            ..PodQuery::default()
-        };
-        let selection = Selection {
-            queries: vec![query],
-            ..Selection::default()
-        };
-        assert_eq!(
-            sorted(addressable(&selection, &with_deployment(3))),
-            [GroupId(0)]
-        );
+        let query = PodQuery { owner: Some(owner), ..PodQuery::default() };
+        let selection = Selection { queries: vec![query], ..Selection::default() };
+        assert_eq!(sorted(addressable(&selection, &with_deployment(3))), [GroupId(0)]);
         assert!(addressable(&selection, &with_deployment(2)).is_empty());
     }
 

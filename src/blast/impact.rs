@@ -33,9 +33,7 @@ impl<'a> FaultSet<'a> {
             own,
             live,
             losses: losses.collect(),
-            hits: distinct(own.iter())
-                .flat_map(|reach| reach.draws.iter().cloned())
-                .collect(),
+            hits: distinct(own.iter()).flat_map(|reach| reach.draws.iter().cloned()).collect(),
         }
     }
 
@@ -107,9 +105,7 @@ impl<'a> FaultSet<'a> {
                 domain.iter().all(|pod| self.healthy(pod.0))
                     && losses.loss(|pod| domain.contains(&PodId(pod))).lost == 0
             });
-            let remaining = healthy
-                .saturating_sub(loss.lost)
-                .max(count_u32(out_of_reach));
+            let remaining = healthy.saturating_sub(loss.lost).max(count_u32(out_of_reach));
             (remaining < needs).then(|| VoterLoss {
                 name: set.name.clone(),
                 healthy,
@@ -133,9 +129,8 @@ impl<'a> FaultSet<'a> {
     fn effects(&self, members: &[PodId]) -> (Vec<usize>, Vec<Effect>) {
         let effect = |reach: &'a ResolvedFault| reach.effect_on(members);
         let reaching = self.own.iter().map(effect).enumerate();
-        let (faults, effects) = reaching
-            .filter_map(|(fault, effect)| Some((fault, effect?)))
-            .unzip();
+        let (faults, effects) =
+            reaching.filter_map(|(fault, effect)| Some((fault, effect?))).unzip();
         (faults, sorted(effects))
     }
 
@@ -183,18 +178,10 @@ impl<'a> FaultSet<'a> {
             return None;
         }
         let covered = |pod: u32| budget.pods.binary_search(&PodId(pod)).is_ok();
-        let loss = self
-            .problem(&related, &self.losses)
-            .loss(|pod| covered(pod) && self.healthy(pod));
-        let allowed = self
-            .count_healthy(&budget.pods)
-            .saturating_sub(budget.min_healthy);
-        Some(BudgetImpact {
-            budget: index,
-            lost: loss.lost,
-            allowed,
-            faults,
-        })
+        let loss =
+            self.problem(&related, &self.losses).loss(|pod| covered(pod) && self.healthy(pod));
+        let allowed = self.count_healthy(&budget.pods).saturating_sub(budget.min_healthy);
+        Some(BudgetImpact { budget: index, lost: loss.lost, allowed, faults })
     }
 
     /// Returns these pods and all members of their databases and workloads.
@@ -209,9 +196,7 @@ impl<'a> FaultSet<'a> {
 /// Returns the draws by which one experiment takes pods down.
 fn losses(reaches: &[ResolvedFault]) -> impl Iterator<Item = Draw> {
     let disruptive = reaches.iter().filter(|reach| reach.takes_down());
-    distinct(disruptive)
-        .flat_map(ResolvedFault::losses)
-        .cloned()
+    distinct(disruptive).flat_map(ResolvedFault::losses).cloned()
 }
 
 /// Whether a fault that shares this one's draw, and reaches as far, takes these pods down.

@@ -39,9 +39,7 @@ const DNS_PORT_NAMES: &[&str] = &["dns", "53"];
 /// Whether a member of this database stops serving without the API server.
 pub(super) fn needs_api_server(group: &Group) -> bool {
     DatabaseOperator::of(&group.api_group).is_some_and(|operator| operator.needs_api_server)
-        || group
-            .profile()
-            .is_some_and(|it| it.profile.needs_api_server)
+        || group.profile().is_some_and(|it| it.profile.needs_api_server)
 }
 
 /// Returns the members that would be cut off. Cheap if the policy selects no database member.
@@ -125,10 +123,7 @@ impl<'c> TrafficChange<'c> {
             group,
             operators: operator_pods(inventory, group),
             dns_pods: OnceCell::new(),
-            before: [
-                Traffic::new(inventory, others()),
-                Traffic::new(inventory, all.iter()),
-            ],
+            before: [Traffic::new(inventory, others()), Traffic::new(inventory, all.iter())],
             after: [
                 Traffic::new(inventory, others().chain([policy])),
                 Traffic::new(
@@ -176,11 +171,7 @@ impl<'c> TrafficChange<'c> {
                 }
             }
         }
-        let ranking = SideRanking {
-            inventory: self.inventory,
-            group: self.group,
-            copies: 1,
-        };
+        let ranking = SideRanking { inventory: self.inventory, group: self.group, copies: 1 };
         let lost = ranking.lost_members(&selected, &stranded, &sorted(links));
         isolated.lost.extend(lost);
     }
@@ -195,9 +186,8 @@ impl<'c> TrafficChange<'c> {
         let name = &self.inventory.pod(pod).name;
         let mut cut = Vec::new();
         for other in self.group.members.iter().filter(|other| **other != pod) {
-            if let Some(message) = self
-                .blocked_peer_port(pod, *other)
-                .or_else(|| self.blocked_peer_port(*other, pod))
+            if let Some(message) =
+                self.blocked_peer_port(pod, *other).or_else(|| self.blocked_peer_port(*other, pod))
             {
                 links.push([pod.min(*other), pod.max(*other)]);
                 cut.push((Dependency::Member, message));
@@ -237,11 +227,7 @@ impl<'c> TrafficChange<'c> {
 
     /// Describes the first peer port at which one member would no longer reach another.
     pub(super) fn blocked_peer_port(&self, from: PodId, to: PodId) -> Option<String> {
-        self.blocked_port(
-            from,
-            to,
-            &peer_ports(self.group, &self.inventory.pod(to).ports),
-        )
+        self.blocked_port(from, to, &peer_ports(self.group, &self.inventory.pod(to).ports))
     }
 
     /// Describes the first of these ports at which one pod would no longer reach another.
@@ -253,11 +239,7 @@ impl<'c> TrafficChange<'c> {
         })?;
         let at = port.map_or_else(String::new, |port| format!(" at port {}", port.number));
         let name = |id| &self.inventory.pod(id).name;
-        Some(format!(
-            "{} could no longer reach {}{at}",
-            name(from),
-            name(to)
-        ))
+        Some(format!("{} could no longer reach {}{at}", name(from), name(to)))
     }
 
     /// Whether any client can reach a member: a pod outside the database, or a client outside the
@@ -300,11 +282,7 @@ impl<'c> TrafficChange<'c> {
         };
         let look_up = || pods_with_labels(self.inventory, DNS_LABELS);
         let dns_pods = self.dns_pods.get_or_init(look_up);
-        let ports = if dns_pods.is_empty() {
-            FALLBACK_DNS_PORTS
-        } else {
-            DNS_PORTS
-        };
+        let ports = if dns_pods.is_empty() { FALLBACK_DNS_PORTS } else { DNS_PORTS };
         let allows = |(policy, rule): &(&NetworkPolicy, &Rule)| {
             let includes_dns = || match dns_pods.as_slice() {
                 [] => rule.peers.is_empty() || rule.peers.iter().any(may_be_in_other_namespace),
@@ -332,11 +310,7 @@ pub(super) enum Dependency {
 
 /// Returns these ports, or one unknown port if there are none.
 pub(super) fn or_unknown(ports: &[ContainerPort]) -> Vec<Option<&ContainerPort>> {
-    if ports.is_empty() {
-        vec![None]
-    } else {
-        ports.iter().map(Some).collect()
-    }
+    if ports.is_empty() { vec![None] } else { ports.iter().map(Some).collect() }
 }
 
 /// Whether a member can reach the API server, which only IP addresses can select, not pod
@@ -375,9 +349,9 @@ fn includes_any_port(ports: &[Port], protocol: &str, numbers: &[u32], substrings
     let covers = |port: &Port| match &port.number {
         PortNumber::Any => true,
         PortNumber::Named(name) => substrings.iter().any(|substring| name.contains(substring)),
-        PortNumber::Between(first, last) => numbers
-            .iter()
-            .any(|number| (*first..=*last).contains(number)),
+        PortNumber::Between(first, last) => {
+            numbers.iter().any(|number| (*first..=*last).contains(number))
+        }
     };
     let mut same = ports.iter().filter(|port| port.protocol == protocol);
     ports.is_empty() || same.any(covers)
@@ -414,14 +388,7 @@ mod tests {
     fn cuts(world: &[Object], policy: &Object, class: DependencyClass) -> Vec<String> {
         let policy = NetworkPolicy::read(policy).unwrap();
         let inventory = Inventory::from_objects(world, Origin::Recorded);
-        isolated_members(
-            &Isolation {
-                policy,
-                ties: class,
-            },
-            &inventory,
-        )
-        .cuts
+        isolated_members(&Isolation { policy, ties: class }, &inventory).cuts
     }
 
     #[test]
@@ -447,10 +414,7 @@ mod tests {
         ];
         // It was the only policy that allowed ingress.
         let expected = ["no client could reach pg-1 any more"];
-        assert_eq!(
-            cuts(&world, &policy("x", &others), DependencyClass::Vital),
-            expected
-        );
+        assert_eq!(cuts(&world, &policy("x", &others), DependencyClass::Vital), expected);
     }
 
     #[test]

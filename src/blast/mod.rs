@@ -64,10 +64,7 @@ pub fn measure(experiment: &Experiment, inventory: &Inventory) -> BlastRadius {
     let namespaces = distinct_values(&candidates, |pod| inventory.pod(pod).namespace.as_str());
     let budgets = budget_impacts(&namespaces, inventory, &fault_set);
     BlastRadius {
-        impacts: groups
-            .iter()
-            .map(|group| fault_set.impact(*group))
-            .collect(),
+        impacts: groups.iter().map(|group| fault_set.impact(*group)).collect(),
         pods: all.lost,
         nodes: max_nodes_hit(&own),
         namespaces,
@@ -86,39 +83,22 @@ pub fn measure(experiment: &Experiment, inventory: &Inventory) -> BlastRadius {
 /// resource.
 #[must_use]
 pub fn reaches(past: &PastExperiment, group: GroupId, inventory: &Inventory) -> bool {
-    let compute = || {
-        groups(
-            &candidates(&reach::resolve_live(&past.was, inventory)),
-            inventory,
-        )
-    };
+    let compute = || groups(&candidates(&reach::resolve_live(&past.was, inventory)), inventory);
     overlaps(group, past.reached(compute), inventory)
 }
 
 fn candidates(own: &[ResolvedFault]) -> Vec<PodId> {
-    sorted(
-        own.iter()
-            .flat_map(|reach| &reach.summary.candidates)
-            .copied()
-            .collect(),
-    )
+    sorted(own.iter().flat_map(|reach| &reach.summary.candidates).copied().collect())
 }
 
 fn groups(candidates: &[PodId], inventory: &Inventory) -> Vec<GroupId> {
-    sorted(
-        candidates
-            .iter()
-            .map(|pod| inventory.pod(*pod).group)
-            .collect(),
-    )
+    sorted(candidates.iter().map(|pod| inventory.pod(*pod).group).collect())
 }
 
 /// Returns the live experiments that may overlap with `groups`. Looking up by namespace is enough:
 /// a group, the other units of its resource and the PDBs of its pods all share one.
 fn nearby_experiments(groups: &[GroupId], inventory: &Inventory) -> BTreeSet<usize> {
-    let namespaces = groups
-        .iter()
-        .map(|id| inventory.group(*id).namespace.as_str());
+    let namespaces = groups.iter().map(|id| inventory.group(*id).namespace.as_str());
     inventory.active_in(namespaces)
 }
 
@@ -141,19 +121,14 @@ fn zones(candidates: &[PodId], inventory: &Inventory) -> Vec<String> {
 /// Returns the maximum number of nodes hit at once.
 fn max_nodes_hit(own: &[ResolvedFault]) -> u32 {
     let drawn = |draw: &Draw| match &draw.victims {
-        Victims::Nodes(choice) => Some(Draw {
-            victims: Victims::Pods(choice.clone()),
-            copies: draw.copies,
-        }),
+        Victims::Nodes(choice) => {
+            Some(Draw { victims: Victims::Pods(choice.clone()), copies: draw.copies })
+        }
         Victims::Pods(_) | Victims::Cut { .. } | Victims::Each { .. } => None,
     };
     let all = reach::distinct(own.iter()).flat_map(|reach| &reach.draws);
     let draws: Vec<Draw> = all.filter_map(drawn).collect();
-    if draws.is_empty() {
-        0
-    } else {
-        max_pods_hit(&draws, |_| Vec::new()).lost
-    }
+    if draws.is_empty() { 0 } else { max_pods_hit(&draws, |_| Vec::new()).lost }
 }
 
 fn budget_impacts(
@@ -161,12 +136,8 @@ fn budget_impacts(
     inventory: &Inventory,
     fault_set: &FaultSet<'_>,
 ) -> Vec<BudgetImpact> {
-    let indexes = namespaces
-        .iter()
-        .flat_map(|namespace| inventory.budgets_in(namespace));
-    indexes
-        .filter_map(|budget| fault_set.budget(budget))
-        .collect()
+    let indexes = namespaces.iter().flat_map(|namespace| inventory.budgets_in(namespace));
+    indexes.filter_map(|budget| fault_set.budget(budget)).collect()
 }
 
 fn unresolved_items(
@@ -175,14 +146,11 @@ fn unresolved_items(
     own: &[ResolvedFault],
 ) -> Vec<UnresolvedItem> {
     let describe = |(index, fault): (usize, &Fault)| match &fault.aim {
-        FaultTarget::Unknown(describe) => Some(UnresolvedItem {
-            fault: Some(index),
-            what: describe.clone(),
-        }),
+        FaultTarget::Unknown(describe) => {
+            Some(UnresolvedItem { fault: Some(index), what: describe.clone() })
+        }
         FaultTarget::Nodes(target) => {
-            let found = own
-                .get(index)
-                .is_some_and(|it| !it.summary.nodes.is_empty());
+            let found = own.get(index).is_some_and(|it| !it.summary.nodes.is_empty());
             let machines = target.nodes.iter().flat_map(|nodes| &nodes.machines);
             let missing: Vec<&str> = machines.map(String::as_str).collect();
             (!found && !missing.is_empty()).then(|| UnresolvedItem {
@@ -203,10 +171,7 @@ fn unresolved_items(
         .unreadable()
         .iter()
         .chain(inventory.invalid_profiles())
-        .map(|describe| UnresolvedItem {
-            fault: None,
-            what: describe.clone(),
-        });
+        .map(|describe| UnresolvedItem { fault: None, what: describe.clone() });
     own.chain(unread).collect()
 }
 
@@ -224,13 +189,8 @@ fn concurrent_experiments<'a>(
     let mut found = Vec::new();
     for (active, reaches) in live {
         let reached = self::groups(&candidates(reaches), inventory);
-        let both = groups
-            .iter()
-            .filter(|group| overlaps(**group, &reached, inventory));
-        found.extend(both.map(|group| ConcurrentExperiment {
-            active,
-            group: *group,
-        }));
+        let both = groups.iter().filter(|group| overlaps(**group, &reached, inventory));
+        found.extend(both.map(|group| ConcurrentExperiment { active, group: *group }));
     }
     found
 }

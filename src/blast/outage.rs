@@ -20,11 +20,7 @@ pub(crate) fn measure_outage(
     let fault = |(pods, mode): &(Vec<PodId>, Mode)| {
         let query = PodQuery {
             namespaces: Namespaces::Named(vec![inventory.group(group).namespace.to_string()]),
-            names: Some(
-                pods.iter()
-                    .map(|pod| inventory.pod(*pod).name.to_string())
-                    .collect(),
-            ),
+            names: Some(pods.iter().map(|pod| inventory.pod(*pod).name.to_string()).collect()),
             ..PodQuery::default()
         };
         node_stop(query, *mode)
@@ -42,24 +38,11 @@ pub(crate) fn measure_outage(
     let own = reach::resolve_experiment(&experiment, inventory);
     let live: Vec<_> = nearby_experiments(&[group], inventory)
         .into_iter()
-        .filter_map(|index| {
-            Some(reach::resolve_live(
-                inventory.active().get(index)?,
-                inventory,
-            ))
-        })
+        .filter_map(|index| Some(reach::resolve_live(inventory.active().get(index)?, inventory)))
         .collect();
     let impact = FaultSet::new(inventory, &own, &live).impact(group);
-    let blast = BlastRadius {
-        impacts: vec![impact.clone()],
-        ..BlastRadius::default()
-    };
-    (
-        impact,
-        stalls(&experiment, &blast, inventory)
-            .pop()
-            .map(|stall| stall.cause),
-    )
+    let blast = BlastRadius { impacts: vec![impact.clone()], ..BlastRadius::default() };
+    (impact, stalls(&experiment, &blast, inventory).pop().map(|stall| stall.cause))
 }
 
 fn node_stop(query: PodQuery, mode: Mode) -> Fault {
@@ -67,10 +50,7 @@ fn node_stop(query: PodQuery, mode: Mode) -> Fault {
         action: Action::NodeStop,
         effect: Effect::Down,
         aim: FaultTarget::Pods(Target {
-            selection: Selection {
-                queries: vec![query],
-                list: Listing::WithRepeats,
-            },
+            selection: Selection { queries: vec![query], list: Listing::WithRepeats },
             mode,
             mode_field: String::new(),
             value_field: String::new(),

@@ -96,10 +96,7 @@ impl Partition<'_> {
         let [_, far_loses_api] = self.api_server_lost();
         let groups = self.sides_by_group().into_iter();
         let lost = groups.filter_map(|(id, sides)| {
-            let mut sides = GroupSides {
-                far: sides.far,
-                ..GroupSides::default()
-            };
+            let mut sides = GroupSides { far: sides.far, ..GroupSides::default() };
             self.decide(id, &mut sides, [false, far_loses_api], descriptions);
             sides.loses_far.then_some(sides.far)
         });
@@ -127,11 +124,7 @@ impl Partition<'_> {
             let name = first.map_or("", |pod| &inventory.pod(PodId(*pod)).name);
             descriptions.push(api_server_lost_message(name));
         } else if !near.is_empty() && !far.is_empty() {
-            let ranking = SideRanking {
-                inventory,
-                group,
-                copies: self.copies,
-            };
+            let ranking = SideRanking { inventory, group, copies: self.copies };
             // A primary that is also cut off from other pods is hit in addition to the far side.
             let shares_primary = ranking.has_primary(near) && ranking.has_primary(far);
             loses_far =
@@ -155,10 +148,7 @@ impl Partition<'_> {
             (false, false) => near.most.max(far.most),
             (false, true) => return far.clone(),
         };
-        Choice {
-            candidates: merged(near, far),
-            most,
-        }
+        Choice { candidates: merged(near, far), most }
     }
 
     /// Whether the far end consists of these members and nothing else.

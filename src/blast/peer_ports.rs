@@ -12,10 +12,7 @@ pub(super) fn peer_ports(group: &Group, declared: &[ContainerPort]) -> Vec<Conta
         let found = declared.iter().find(|it| it.number == *number);
         found.cloned().unwrap_or_else(|| tcp_port(*number))
     };
-    if let Some(facts) = group
-        .profile()
-        .filter(|it| !it.profile.peer_ports.is_empty())
-    {
+    if let Some(facts) = group.profile().filter(|it| !it.profile.peer_ports.is_empty()) {
         return facts.profile.peer_ports.iter().map(port).collect();
     }
     let engine = group.database.as_ref().map_or("", |it| &it.engine);
@@ -24,14 +21,10 @@ pub(super) fn peer_ports(group: &Group, declared: &[ContainerPort]) -> Vec<Conta
 
 /// Whether members are known to use a port. That is not so for an unknown engine or a changed port.
 pub(super) fn is_required(group: &Group, port: &ContainerPort) -> bool {
-    let engine = group
-        .database
-        .as_ref()
-        .map_or("", |database| &database.engine);
-    let is_listed = group
-        .profile()
-        .is_some_and(|facts| facts.profile.peer_ports.contains(&port.number))
-        || default_ports(engine).is_some_and(|(_, peers)| peers.contains(&port.number));
+    let engine = group.database.as_ref().map_or("", |database| &database.engine);
+    let is_listed =
+        group.profile().is_some_and(|facts| facts.profile.peer_ports.contains(&port.number))
+            || default_ports(engine).is_some_and(|(_, peers)| peers.contains(&port.number));
     is_listed && !OPTIONAL_PORTS.contains(&port.number)
 }
 
@@ -52,11 +45,7 @@ fn engine_peer_ports(engine: &str, declared: &[ContainerPort]) -> Vec<ContainerP
 }
 
 pub(super) fn tcp_port(number: u32) -> ContainerPort {
-    ContainerPort {
-        number,
-        protocol: "TCP".into(),
-        ..ContainerPort::default()
-    }
+    ContainerPort { number, protocol: "TCP".into(), ..ContainerPort::default() }
 }
 
 #[cfg(test)]
@@ -74,10 +63,7 @@ mod tests {
             ("etcd", &[], &[]),
         ];
         for (engine, declared, expected) in cases {
-            let port = |number: &u32| ContainerPort {
-                number: *number,
-                ..ContainerPort::default()
-            };
+            let port = |number: &u32| ContainerPort { number: *number, ..ContainerPort::default() };
             let declared: Vec<ContainerPort> = declared.iter().map(port).collect();
             let found = engine_peer_ports(engine, &declared).into_iter();
             let found: Vec<u32> = found.map(|it| it.number).collect();

@@ -37,10 +37,7 @@ impl Problem {
         nodes_of: impl Fn(u32) -> Nodes,
     ) -> Self {
         let mut problem = Self::empty(members.to_vec());
-        let hosts = if draws
-            .iter()
-            .any(|draw| matches!(draw.victims, Victims::Nodes(_)))
-        {
+        let hosts = if draws.iter().any(|draw| matches!(draw.victims, Victims::Nodes(_))) {
             problem.assign_nodes(nodes_of)
         } else {
             Vec::new()
@@ -52,10 +49,7 @@ impl Problem {
                 Victims::Cut { from, to } => {
                     problem.add_cut(from.within(members), to.within(members), draw.copies);
                 }
-                Victims::Each {
-                    sets,
-                    most: max_count,
-                } => {
+                Victims::Each { sets, most: max_count } => {
                     let sets = sets.iter().map(|set| set.within(members)).collect();
                     for choice in Choice::of_each(sets, *max_count, draw.copies) {
                         problem.add_pods(choice, draw.copies);
@@ -80,31 +74,15 @@ impl Problem {
         let hosted: Vec<_> = hosts.iter().map(|node| classes(&pods_on(*node))).collect();
         let choices: Vec<_> = draws
             .iter()
-            .flat_map(|draw| {
-                draw.pod_choices()
-                    .into_iter()
-                    .map(|choice| (choice, draw.copies))
-            })
+            .flat_map(|draw| draw.pod_choices().into_iter().map(|choice| (choice, draw.copies)))
             .map(|(choice, copies)| (classes(&choice.candidates), choice.most, copies))
             .collect();
-        let listed = choices
-            .iter()
-            .map(|(candidates, ..)| candidates)
-            .chain(&hosted);
+        let listed = choices.iter().map(|(candidates, ..)| candidates).chain(&hosted);
         let mut problem = Self::empty(sorted(listed.flatten().copied().collect()));
-        problem.items_by_node = hosted
-            .iter()
-            .map(|ids| positions(&problem.items, ids))
-            .collect();
+        problem.items_by_node = hosted.iter().map(|ids| positions(&problem.items, ids)).collect();
         for (candidates, max_count, copies) in choices {
             let candidates = positions(&problem.items, &candidates);
-            problem.add_pods(
-                Choice {
-                    candidates,
-                    most: max_count,
-                },
-                copies,
-            );
+            problem.add_pods(Choice { candidates, most: max_count }, copies);
         }
         for draw in draws {
             if let Victims::Nodes(choice) = &draw.victims {
@@ -118,10 +96,7 @@ impl Problem {
     /// method applies. Beyond that, the result is an upper bound.
     #[must_use]
     pub fn with_effort(self, steps: usize) -> Self {
-        Self {
-            effort: steps,
-            ..self
-        }
+        Self { effort: steps, ..self }
     }
 
     /// Returns the approximate number of steps needed to evaluate one joint draw.
@@ -153,9 +128,8 @@ impl Problem {
             .collect();
         placed.sort_unstable();
         let by_node = || placed.chunk_by(|one, next| one.0 == next.0);
-        self.items_by_node = by_node()
-            .map(|here| here.iter().map(|(_, item)| *item).collect())
-            .collect();
+        self.items_by_node =
+            by_node().map(|here| here.iter().map(|(_, item)| *item).collect()).collect();
         by_node().map(|here| here[0].0).collect()
     }
 
@@ -193,10 +167,9 @@ impl Draw {
             Victims::Pods(choice) => vec![choice.clone()],
             Victims::Cut { from, to } => vec![from.clone(), to.clone()],
             Victims::Nodes(_) => Vec::new(),
-            Victims::Each {
-                sets,
-                most: max_count,
-            } => Choice::of_each(sets.clone(), *max_count, self.copies),
+            Victims::Each { sets, most: max_count } => {
+                Choice::of_each(sets.clone(), *max_count, self.copies)
+            }
         }
     }
 }
@@ -207,10 +180,7 @@ mod tests {
 
     #[test]
     fn size_grows_with_members_and_candidates() {
-        let choice = |candidates: &[u32]| Choice {
-            candidates: candidates.to_vec(),
-            most: 1,
-        };
+        let choice = |candidates: &[u32]| Choice { candidates: candidates.to_vec(), most: 1 };
         let (from, to) = (choice(&[1]), choice(&[2, 3]));
         let draws = [Victims::Pods(choice(&[1, 2])), Victims::Cut { from, to }]
             .map(|victims| Draw { victims, copies: 1 });

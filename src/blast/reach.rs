@@ -138,19 +138,13 @@ fn without_awaited_rounds<'f>(
     inventory: &Inventory,
 ) -> Cow<'f, Fault> {
     let owner_kinds = |target: &Target| {
-        let pods = inventory
-            .select(&target.selection, SelectionTime::Later)
-            .pods;
-        pods.into_iter()
-            .map(|id| inventory.pod(id).owner.as_ref().map(|it| it.kind.as_str()))
+        let pods = inventory.select(&target.selection, SelectionTime::Later).pods;
+        pods.into_iter().map(|id| inventory.pod(id).owner.as_ref().map(|it| it.kind.as_str()))
     };
     if !fault::waits_for_recovery(experiment, fault, owner_kinds) {
         return Cow::Borrowed(fault);
     }
-    Cow::Owned(Fault {
-        overlap: Overlap::AtMost(1),
-        ..fault.clone()
-    })
+    Cow::Owned(Fault { overlap: Overlap::AtMost(1), ..fault.clone() })
 }
 
 /// Whether two faults of one experiment hit the same victims. They do not if they select at
@@ -174,24 +168,10 @@ pub(super) fn resolve_live(active: &ActiveExperiment, inventory: &Inventory) -> 
         return resolve_experiment(&active.experiment, inventory);
     };
     let records = sorted(records.clone());
-    let effect = active
-        .experiment
-        .faults
-        .iter()
-        .map(|fault| fault.effect)
-        .max();
-    let choice = Choice {
-        candidates: ids(&records),
-        most: u32::MAX,
-    };
-    let draw = Draw {
-        victims: Victims::Pods(choice),
-        copies: 1,
-    };
-    let mut summary = FaultReach {
-        candidates: records,
-        ..FaultReach::default()
-    };
+    let effect = active.experiment.faults.iter().map(|fault| fault.effect).max();
+    let choice = Choice { candidates: ids(&records), most: u32::MAX };
+    let draw = Draw { victims: Victims::Pods(choice), copies: 1 };
+    let mut summary = FaultReach { candidates: records, ..FaultReach::default() };
     let expander = SpilloverExpander {
         inventory,
         spillover: active.experiment.spillover(),
@@ -225,13 +205,7 @@ fn resolve_fault(
         (FaultTarget::Cut { to: far_end, .. }, Victims::Cut { from, to })
             if fault.effect <= Effect::Isolated =>
         {
-            let partition = Partition {
-                inventory,
-                from,
-                to,
-                far_end: &far_end.selection,
-                copies,
-            };
+            let partition = Partition { inventory, from, to, far_end: &far_end.selection, copies };
             partition_draws(partition, expander, &mut summary)
         }
         (_, victims) => {
@@ -240,22 +214,12 @@ fn resolve_fault(
         }
     };
     summary.hits = max_pods_hit(&draws, |node| pods_on(inventory, node)).lost;
-    ResolvedFault {
-        effect: fault.effect,
-        draws,
-        cut_off,
-        summary,
-        same_draw,
-    }
+    ResolvedFault { effect: fault.effect, draws, cut_off, summary, same_draw }
 }
 
 /// Splits a draw with two sides, which a fault that stops or corrupts pods hits alike.
 fn split_sides(draw: Draw) -> Vec<Draw> {
-    if matches!(draw.victims, Victims::Cut { .. }) {
-        draw.sides()
-    } else {
-        vec![draw]
-    }
+    if matches!(draw.victims, Victims::Cut { .. }) { draw.sides() } else { vec![draw] }
 }
 
 /// Returns the draws of the pods that a partition hits, and of those that it cuts off. A source on
@@ -269,17 +233,10 @@ fn partition_draws(
     let draw = |victims| Draw { victims, copies };
     let pods = |choice: &Choice| choice.candidates.iter().copied().map(PodId).collect();
     let (from, to) = (partition.from.clone(), partition.to.clone());
-    let mut far_end = FaultReach {
-        candidates: pods(&to),
-        ..FaultReach::default()
-    };
-    let ends = Victims::Cut {
-        from: Choice::default(),
-        to,
-    };
-    if let Some(Victims::Cut { to, .. }) = (expander.widen(draw(ends), &mut far_end))
-        .pop()
-        .map(|it| it.victims)
+    let mut far_end = FaultReach { candidates: pods(&to), ..FaultReach::default() };
+    let ends = Victims::Cut { from: Choice::default(), to };
+    if let Some(Victims::Cut { to, .. }) =
+        (expander.widen(draw(ends), &mut far_end)).pop().map(|it| it.victims)
     {
         partition.to = to;
     }
@@ -334,10 +291,7 @@ fn victims(
                 || (to_side.candidates.is_empty() && !selects_by_address(to));
             arm(&[from], inventory, summary, empty);
             summary.candidates = sorted(std::mem::take(&mut summary.candidates));
-            Victims::Cut {
-                from: from_side,
-                to: to_side,
-            }
+            Victims::Cut { from: from_side, to: to_side }
         }
         FaultTarget::Nodes(target) => node_victims(target, inventory, view, summary),
         FaultTarget::Isolation(isolation) => isolation_victims(isolation, inventory, summary),
@@ -354,10 +308,7 @@ fn isolation_victims(
     let IsolatedMembers { lost, cuts } = isolated_members(isolation, inventory);
     let candidates = ids(&lost);
     (summary.candidates, summary.cuts) = (lost, cuts);
-    Victims::Pods(Choice {
-        candidates,
-        most: u32::MAX,
-    })
+    Victims::Pods(Choice { candidates, most: u32::MAX })
 }
 
 /// Whether the target selects pods by the PVCs they mount. A PVC that no pod mounts belongs to no
@@ -393,10 +344,7 @@ fn choice(
 
 fn choice_of(target: &Target, found: &Candidates) -> Choice {
     let most = target.mode.max_draws(found.listed);
-    Choice {
-        candidates: ids(&found.pods),
-        most: u32::try_from(most).unwrap_or(u32::MAX),
-    }
+    Choice { candidates: ids(&found.pods), most: u32::try_from(most).unwrap_or(u32::MAX) }
 }
 
 /// Returns the victims of a node fault. A selection that matches no node now may match one later,

@@ -21,24 +21,14 @@ pub(super) fn worst_draw(problem: &Problem, objective: &Objective) -> Option<Wor
     let search = Search::new(problem, objective);
     if search.needs_one_flow() {
         let witness = search.evaluate(0, &[])?;
-        return Some(WorstDraw {
-            max_taken: count_u32(witness.iter()),
-            witness,
-        });
+        return Some(WorstDraw { max_taken: count_u32(witness.iter()), witness });
     }
     let max_taken = search.bound()?;
     let mut best = BestDraw::new(max_taken);
     best.offer(search.evaluate(0, &search.fullest_nodes()));
     let exact = best.reached || search.search_exhaustively(&mut best);
-    let max_taken = if exact {
-        count_u32(best.witness.iter())
-    } else {
-        max_taken
-    };
-    Some(WorstDraw {
-        max_taken,
-        witness: best.witness,
-    })
+    let max_taken = if exact { count_u32(best.witness.iter()) } else { max_taken };
+    Some(WorstDraw { max_taken, witness: best.witness })
 }
 
 struct Search<'a> {
@@ -52,22 +42,9 @@ struct Search<'a> {
 
 impl<'a> Search<'a> {
     fn new(problem: &'a Problem, objective: &'a Objective) -> Self {
-        let splits = problem
-            .cuts
-            .iter()
-            .map(|cut| splits(cut, objective))
-            .collect();
-        let weights = problem
-            .items_by_node
-            .iter()
-            .map(|items| objective.count(items))
-            .collect();
-        Self {
-            problem,
-            objective,
-            splits,
-            weights,
-        }
+        let splits = problem.cuts.iter().map(|cut| splits(cut, objective)).collect();
+        let weights = problem.items_by_node.iter().map(|items| objective.count(items)).collect();
+        Self { problem, objective, splits, weights }
     }
 
     /// Whether a single flow is exact: there are no draws of nodes, and every partition has one
@@ -77,11 +54,9 @@ impl<'a> Search<'a> {
     }
 
     fn split_combinations(&self) -> usize {
-        self.splits
-            .iter()
-            .fold(1, |combination_count: usize, splits| {
-                combination_count.saturating_mul(splits.len())
-            })
+        self.splits.iter().fold(1, |combination_count: usize, splits| {
+            combination_count.saturating_mul(splits.len())
+        })
     }
 
     fn weight(&self, node: u32) -> u32 {
@@ -94,13 +69,8 @@ impl<'a> Search<'a> {
     fn bound(&self) -> Option<u32> {
         let nodes = self.problem.node_draws.iter().map(|draw| {
             let hosts = self.by_weight(&draw.candidates);
-            let hosted = hosts
-                .iter()
-                .flat_map(|node| &self.problem.items_by_node[*node as usize]);
-            let heaviest = hosts
-                .iter()
-                .take(draw.most as usize)
-                .map(|node| self.weight(*node));
+            let hosted = hosts.iter().flat_map(|node| &self.problem.items_by_node[*node as usize]);
+            let heaviest = hosts.iter().take(draw.most as usize).map(|node| self.weight(*node));
             (merged(hosted), heaviest.fold(0, u32::saturating_add))
         });
         let cuts = self.problem.cuts.iter().map(|cut| {
@@ -112,33 +82,20 @@ impl<'a> Search<'a> {
         });
         let relaxed: Vec<(Vec<u32>, u32)> = nodes.chain(cuts).collect();
         let mut picks = self.pod_picks();
-        picks.extend(relaxed.iter().map(|(candidates, limit)| Pick {
-            candidates,
-            limit: *limit,
-        }));
-        Some(count_u32(
-            largest_union(&picks, self.objective.clone())?.iter(),
-        ))
+        picks.extend(relaxed.iter().map(|(candidates, limit)| Pick { candidates, limit: *limit }));
+        Some(count_u32(largest_union(&picks, self.objective.clone())?.iter()))
     }
 
     fn pod_picks(&self) -> Vec<Pick<'a>> {
         let picks = self.problem.pods.iter();
-        picks
-            .map(|choice| Pick {
-                candidates: &choice.candidates,
-                limit: choice.most,
-            })
-            .collect()
+        picks.map(|choice| Pick { candidates: &choice.candidates, limit: choice.most }).collect()
     }
 
     /// Returns the largest set taken with the given combination of splits and exactly these nodes.
     fn evaluate(&self, combination: usize, nodes: &[u32]) -> Option<Vec<u32>> {
         let mut objective = self.objective.clone();
         let mut taken = Vec::new();
-        for item in nodes
-            .iter()
-            .flat_map(|node| &self.problem.items_by_node[*node as usize])
-        {
+        for item in nodes.iter().flat_map(|node| &self.problem.items_by_node[*node as usize]) {
             if objective.wants(*item) {
                 objective.exclude(*item);
                 taken.push(*item);
@@ -149,14 +106,8 @@ impl<'a> Search<'a> {
         for (cut, splits) in self.problem.cuts.iter().zip(&self.splits) {
             let (from, to) = splits[combination % splits.len()];
             combination /= splits.len();
-            picks.push(Pick {
-                candidates: &cut.from.candidates,
-                limit: from,
-            });
-            picks.push(Pick {
-                candidates: &cut.to.candidates,
-                limit: to,
-            });
+            picks.push(Pick { candidates: &cut.from.candidates, limit: from });
+            picks.push(Pick { candidates: &cut.to.candidates, limit: to });
         }
         taken.extend(largest_union(&picks, objective)?);
         Some(taken)
@@ -164,11 +115,8 @@ impl<'a> Search<'a> {
 
     /// Returns the nodes that host wanted items, fullest first.
     fn by_weight(&self, nodes: &[u32]) -> Vec<u32> {
-        let mut nodes: Vec<u32> = nodes
-            .iter()
-            .copied()
-            .filter(|node| self.weight(*node) > 0)
-            .collect();
+        let mut nodes: Vec<u32> =
+            nodes.iter().copied().filter(|node| self.weight(*node) > 0).collect();
         nodes.sort_by_key(|node| Reverse(self.weight(*node)));
         nodes
     }
@@ -221,20 +169,9 @@ impl<'a> Search<'a> {
             wanted[*node as usize] = true;
         }
         let draws = self.problem.node_draws.iter();
-        let picks: Vec<_> = draws
-            .map(|draw| Pick {
-                candidates: &draw.candidates,
-                limit: draw.most,
-            })
-            .collect();
-        largest_union(
-            &picks,
-            Objective {
-                wanted,
-                required: None,
-            },
-        )
-        .map_or(0, |drawn| drawn.len())
+        let picks: Vec<_> =
+            draws.map(|draw| Pick { candidates: &draw.candidates, limit: draw.most }).collect();
+        largest_union(&picks, Objective { wanted, required: None }).map_or(0, |drawn| drawn.len())
     }
 }
 
@@ -248,11 +185,7 @@ struct BestDraw {
 
 impl BestDraw {
     fn new(bound: u32) -> Self {
-        Self {
-            witness: Vec::new(),
-            bound,
-            reached: bound == 0,
-        }
+        Self { witness: Vec::new(), bound, reached: bound == 0 }
     }
 
     /// Keeps `taken` if it is larger than the witness. Returns whether to continue searching.
@@ -276,27 +209,15 @@ mod tests {
 
     #[test]
     fn either_side_of_each_partition_may_be_lost() {
-        let side = |candidates: &[u32]| Choice {
-            candidates: candidates.to_vec(),
-            most: 3,
-        };
+        let side = |candidates: &[u32]| Choice { candidates: candidates.to_vec(), most: 3 };
         let cut = |from: &[u32], to: &[u32]| Draw {
-            victims: Victims::Cut {
-                from: side(from),
-                to: side(to),
-            },
+            victims: Victims::Cut { from: side(from), to: side(to) },
             copies: 1,
         };
         // The worst is the larger side of the first and the smaller of the second.
         let draws = [cut(&[0, 1, 2], &[4]), cut(&[0, 1], &[3])];
         let problem = Problem::of_group(&[0, 1, 2, 3, 4], &draws, |_| None::<u32>);
-        let objective = Objective {
-            wanted: vec![true; 5],
-            required: None,
-        };
-        assert_eq!(
-            worst_draw(&problem, &objective).map(|worst| worst.max_taken),
-            Some(4)
-        );
+        let objective = Objective { wanted: vec![true; 5], required: None };
+        assert_eq!(worst_draw(&problem, &objective).map(|worst| worst.max_taken), Some(4));
     }
 }

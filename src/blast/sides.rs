@@ -28,11 +28,7 @@ impl SideRanking<'_> {
             let healthy = side.take_wanted(self.copies, is_healthy).len();
             // If any member can take the writes, the one that does now only breaks a tie.
             let has_primary = self.has_primary(side);
-            (
-                has_primary && self.has_single_writer(),
-                healthy,
-                has_primary,
-            )
+            (has_primary && self.has_single_writer(), healthy, has_primary)
         };
         doubled(far) < self.size() && (doubled(near) > self.size() || cost(far) < cost(near))
     }
@@ -62,16 +58,12 @@ impl SideRanking<'_> {
         let cut_from_primary = ends.filter(|(end, _)| self.primaries().contains(end));
         let mut sparing_primary = stranded.clone();
         sparing_primary.extend(cut_from_primary.map(|(_, other)| other));
-        [sparing_primary, stranded.clone()]
-            .into_iter()
-            .map(|lost| cover(lost, links))
-            .fold(selected.clone(), |lost, other| {
-                if self.loses_far_side(&all(&lost), &all(&other)) {
-                    other
-                } else {
-                    lost
-                }
-            })
+        [sparing_primary, stranded.clone()].into_iter().map(|lost| cover(lost, links)).fold(
+            selected.clone(),
+            |lost, other| {
+                if self.loses_far_side(&all(&lost), &all(&other)) { other } else { lost }
+            },
+        )
     }
 
     fn has_single_writer(&self) -> bool {

@@ -39,9 +39,7 @@ impl SpilloverExpander<'_> {
             return vec![draw];
         }
         let nodes: Vec<NodeId> = nodes.into_iter().map(NodeId).collect();
-        let hosted = nodes
-            .iter()
-            .flat_map(|node| &self.inventory.node(*node).pods);
+        let hosted = nodes.iter().flat_map(|node| &self.inventory.node(*node).pods);
         summary.candidates = sorted(summary.candidates.iter().chain(hosted).copied().collect());
         summary.nodes = nodes;
         let copies = draw.copies;
@@ -59,17 +57,13 @@ impl SpilloverExpander<'_> {
     fn victims(&self, draw: Draw) -> Vec<Victims> {
         match draw.victims {
             Victims::Pods(choice) => self.split_choice(choice),
-            Victims::Each {
-                sets,
-                most: max_count,
-            } => {
+            Victims::Each { sets, most: max_count } => {
                 let sets = Choice::of_each(sets, max_count, draw.copies).into_iter();
                 sets.flat_map(|set| self.split_choice(set)).collect()
             }
-            Victims::Cut { from, to } => vec![Victims::Cut {
-                from: self.widen_side(from),
-                to: self.widen_side(to),
-            }],
+            Victims::Cut { from, to } => {
+                vec![Victims::Cut { from: self.widen_side(from), to: self.widen_side(to) }]
+            }
             Victims::Nodes(choice) => vec![Victims::Nodes(choice)],
         }
     }
@@ -77,17 +71,11 @@ impl SpilloverExpander<'_> {
     /// Splits a choice of pods into a choice of their nodes and a choice of the pods that are
     /// affected alone. If both are non-empty, each gets the full count, which is an upper bound.
     fn split_choice(&self, choice: Choice) -> Vec<Victims> {
-        let Choice {
-            candidates,
-            most: max_count,
-        } = choice;
+        let Choice { candidates, most: max_count } = choice;
         let nodes = self.nodes(&candidates);
         let is_alone = |pod: &u32| self.hosts(*pod).is_empty() || self.is_unscheduled(*pod);
         let alone = candidates.into_iter().filter(is_alone).collect();
-        let choice = |candidates| Choice {
-            candidates,
-            most: max_count,
-        };
+        let choice = |candidates| Choice { candidates, most: max_count };
         vec![Victims::Nodes(choice(nodes)), Victims::Pods(choice(alone))]
     }
 
@@ -158,10 +146,7 @@ mod tests {
     }
 
     fn one_of(ids: &[u32]) -> Choice {
-        Choice {
-            candidates: ids.to_vec(),
-            most: 1,
-        }
+        Choice { candidates: ids.to_vec(), most: 1 }
     }
 
     #[test]

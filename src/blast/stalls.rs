@@ -63,20 +63,11 @@ pub(crate) fn stalls(
         fault.is_some_and(|fault| silences(fault, experiment.tool))
     };
     let stalls = blast.impacts.iter().filter_map(|impact| {
-        let mut faults = impact
-            .faults
-            .iter()
-            .copied()
-            .filter(is_silencing)
-            .peekable();
+        let mut faults = impact.faults.iter().copied().filter(is_silencing).peekable();
         faults.peek()?;
         let members = Members::of(impact.group, inventory)?;
         faults.find_map(|fault| {
-            Some(Stall {
-                group: impact.group,
-                fault,
-                cause: members.cause(own.get(fault)?, &own)?,
-            })
+            Some(Stall { group: impact.group, fault, cause: members.cause(own.get(fault)?, &own)? })
         })
     });
     stalls.collect()
@@ -110,13 +101,7 @@ impl<'i> Members<'i> {
             (CommitWait::All, _) | (_, Writer::Any { .. } | Writer::Untold { .. }) => None,
             (_, Writer::Known(primaries)) => Some(primaries.as_slice()),
         };
-        (pods.len() > 1).then_some(Self {
-            inventory,
-            group,
-            database,
-            pods,
-            primaries,
-        })
+        (pods.len() > 1).then_some(Self { inventory, group, database, pods, primaries })
     }
 
     /// Returns why commits wait if `fault`, one of the experiment's `own`, silences its victims.
@@ -149,10 +134,7 @@ impl<'i> Members<'i> {
         let (Some(links), Some(_)) = (fault.links(), self.primaries) else {
             return fault.losses().to_vec();
         };
-        let Some(Draw {
-            victims: Victims::Cut { from, to },
-            copies,
-        }) = links.get(&self.group)
+        let Some(Draw { victims: Victims::Cut { from, to }, copies }) = links.get(&self.group)
         else {
             return Vec::new();
         };
@@ -160,10 +142,7 @@ impl<'i> Members<'i> {
         let standbys = |side: &Choice| {
             let mut side = side.clone();
             side.candidates.retain(|pod| !is_primary(pod));
-            Draw {
-                victims: Victims::Pods(side),
-                copies: *copies,
-            }
+            Draw { victims: Victims::Pods(side), copies: *copies }
         };
         [(from, to), (to, from)]
             .into_iter()
@@ -191,8 +170,7 @@ impl<'i> Members<'i> {
     }
 
     fn is_primary(&self, pod: PodId) -> bool {
-        self.primaries
-            .is_some_and(|primaries| primaries.contains(&pod))
+        self.primaries.is_some_and(|primaries| primaries.contains(&pod))
     }
 
     fn confirms(&self, pod: PodId) -> bool {
@@ -200,8 +178,6 @@ impl<'i> Members<'i> {
     }
 
     fn problem(&self, draws: &[Draw]) -> Problem {
-        Problem::of_group(&ids(self.pods), draws, |pod| {
-            self.inventory.nodes_of(PodId(pod))
-        })
+        Problem::of_group(&ids(self.pods), draws, |pod| self.inventory.nodes_of(PodId(pod)))
     }
 }

@@ -60,10 +60,7 @@ pub struct Loss {
 impl Loss {
     /// Creates the loss of one joint draw.
     fn of(witness: Vec<u32>) -> Self {
-        Self {
-            lost: count_u32(witness.iter()),
-            witness,
-        }
+        Self { lost: count_u32(witness.iter()), witness }
     }
 
     /// Whether the witness attains `lost`.
@@ -83,22 +80,9 @@ impl Problem {
         }
         let wanted = self.items.iter().map(|id| healthy(*id)).collect();
         // Without a required item there is always a result.
-        worst_draw(
-            self,
-            &Objective {
-                wanted,
-                required: None,
-            },
-        )
-        .map_or_else(
-            || Loss {
-                lost: count_u32(self.items.iter()),
-                witness: Vec::new(),
-            },
-            |worst| Loss {
-                lost: worst.max_taken,
-                witness: self.ids_of(&worst.witness),
-            },
+        worst_draw(self, &Objective { wanted, required: None }).map_or_else(
+            || Loss { lost: count_u32(self.items.iter()), witness: Vec::new() },
+            |worst| Loss { lost: worst.max_taken, witness: self.ids_of(&worst.witness) },
         )
     }
 
@@ -115,11 +99,7 @@ impl Problem {
             let extra = u32::from(!wanted[primary]);
             wanted[primary] = true;
             let required = u32::try_from(primary).ok();
-            Some(
-                worst_draw(self, &Objective { wanted, required })?
-                    .max_taken
-                    .saturating_sub(extra),
-            )
+            Some(worst_draw(self, &Objective { wanted, required })?.max_taken.saturating_sub(extra))
         };
         let lost = primaries.iter().filter_map(lost_with).max()?;
         Some(count_u32(standbys.iter()).saturating_sub(lost))
@@ -134,10 +114,7 @@ impl Problem {
     }
 
     fn ids_of(&self, items: &[u32]) -> Vec<u32> {
-        let mut ids: Vec<u32> = items
-            .iter()
-            .map(|item| self.items[*item as usize])
-            .collect();
+        let mut ids: Vec<u32> = items.iter().map(|item| self.items[*item as usize]).collect();
         ids.sort_unstable();
         ids
     }

@@ -104,9 +104,7 @@ fn parse_with(text: &str, extra_units: &[(&str, u64)]) -> Result<GoDuration, Dur
             .ok_or_else(|| too_long(text))?;
         rest = after;
     }
-    signed(total, negative)
-        .map(GoDuration)
-        .ok_or_else(|| too_long(text))
+    signed(total, negative).map(GoDuration).ok_or_else(|| too_long(text))
 }
 
 /// Parses a Go duration that is not negative.
@@ -204,9 +202,7 @@ fn parse_component<'t>(
     if integer.is_empty() && fraction.is_empty() {
         return Err(malformed(text, "missing number"));
     }
-    let end = after
-        .find(|c: char| c == '.' || c.is_ascii_digit())
-        .unwrap_or(after.len());
+    let end = after.find(|c: char| c == '.' || c.is_ascii_digit()).unwrap_or(after.len());
     let (unit, after) = after.split_at(end);
     if unit.is_empty() {
         return Err(malformed(text, "missing unit"));
@@ -226,10 +222,7 @@ fn parse_component<'t>(
 }
 
 fn split_digits(text: &str) -> (&str, &str) {
-    text.split_at(
-        text.find(|c: char| !c.is_ascii_digit())
-            .unwrap_or(text.len()),
-    )
+    text.split_at(text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len()))
 }
 
 fn leading_integer(digits: &str) -> Option<u64> {
@@ -252,9 +245,8 @@ fn fraction_nanos(digits: &str, unit: u64) -> u64 {
     let mut value = 0_u64;
     let mut scale = 1_f64;
     for digit in digits.bytes() {
-        let extended = value
-            .checked_mul(10)
-            .and_then(|ten| ten.checked_add(u64::from(digit - b'0')));
+        let extended =
+            value.checked_mul(10).and_then(|ten| ten.checked_add(u64::from(digit - b'0')));
         match extended {
             Some(extended) if extended <= MAX_MAGNITUDE => value = extended,
             Some(_) | None => break,
@@ -265,18 +257,11 @@ fn fraction_nanos(digits: &str, unit: u64) -> u64 {
 }
 
 fn signed(magnitude: u64, negative: bool) -> Option<i64> {
-    if negative {
-        0_i64.checked_sub_unsigned(magnitude)
-    } else {
-        i64::try_from(magnitude).ok()
-    }
+    if negative { 0_i64.checked_sub_unsigned(magnitude) } else { i64::try_from(magnitude).ok() }
 }
 
 fn malformed(text: &str, reason: &'static str) -> DurationError {
-    DurationError::Malformed {
-        text: text.to_owned(),
-        why: reason,
-    }
+    DurationError::Malformed { text: text.to_owned(), why: reason }
 }
 
 fn too_long(text: &str) -> DurationError {
@@ -316,11 +301,7 @@ mod tests {
             ("-9223372036854775808ns", i64::MIN),
             ("9223372036.854775807s", i64::MAX),
         ] {
-            assert_eq!(
-                parse_go_duration(text),
-                Ok(GoDuration(nanoseconds)),
-                "{text}"
-            );
+            assert_eq!(parse_go_duration(text), Ok(GoDuration(nanoseconds)), "{text}");
         }
     }
 
@@ -369,24 +350,11 @@ mod tests {
             ("96h", 345_600),
             ("0", 0),
         ] {
-            assert_eq!(
-                parse_duration(text),
-                Ok(Duration::from_secs(seconds)),
-                "{text}"
-            );
+            assert_eq!(parse_duration(text), Ok(Duration::from_secs(seconds)), "{text}");
         }
-        assert_eq!(
-            parse_duration("-1s"),
-            Err(DurationError::Negative("-1s".into()))
-        );
-        assert_eq!(
-            parse_go_duration("-1s").map(GoDuration::as_duration),
-            Ok(Duration::ZERO)
-        );
-        assert_eq!(
-            parse_go_duration("-1s").map(GoDuration::is_positive),
-            Ok(false)
-        );
+        assert_eq!(parse_duration("-1s"), Err(DurationError::Negative("-1s".into())));
+        assert_eq!(parse_go_duration("-1s").map(GoDuration::as_duration), Ok(Duration::ZERO));
+        assert_eq!(parse_go_duration("-1s").map(GoDuration::is_positive), Ok(false));
     }
 
     #[test]

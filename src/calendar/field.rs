@@ -3,9 +3,8 @@
 use jiff::civil::Date;
 
 /// Names accepted in place of numbers, in order from the field's minimum value.
-const MONTHS: [&str; 12] = [
-    "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",
-];
+const MONTHS: [&str; 12] =
+    ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 const WEEKDAYS: [&str; 7] = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"];
 
 /// Allowed values of one field.
@@ -18,42 +17,12 @@ struct Bounds {
 
 /// Bounds of the six fields, in the order they appear in an expression.
 const BOUNDS: [Bounds; 6] = [
-    Bounds {
-        name: "second",
-        min: 0,
-        max: 59,
-        names: &[],
-    },
-    Bounds {
-        name: "minute",
-        min: 0,
-        max: 59,
-        names: &[],
-    },
-    Bounds {
-        name: "hour",
-        min: 0,
-        max: 23,
-        names: &[],
-    },
-    Bounds {
-        name: "day of month",
-        min: 1,
-        max: 31,
-        names: &[],
-    },
-    Bounds {
-        name: "month",
-        min: 1,
-        max: 12,
-        names: &MONTHS,
-    },
-    Bounds {
-        name: "day of week",
-        min: 0,
-        max: 6,
-        names: &WEEKDAYS,
-    },
+    Bounds { name: "second", min: 0, max: 59, names: &[] },
+    Bounds { name: "minute", min: 0, max: 59, names: &[] },
+    Bounds { name: "hour", min: 0, max: 23, names: &[] },
+    Bounds { name: "day of month", min: 1, max: 31, names: &[] },
+    Bounds { name: "month", min: 1, max: 12, names: &MONTHS },
+    Bounds { name: "day of week", min: 0, max: 6, names: &WEEKDAYS },
 ];
 
 /// Error from parsing one comma-separated item of a field.
@@ -76,11 +45,7 @@ pub(super) struct CronField {
 
 impl CronField {
     pub(super) fn contains(self, value: i8) -> bool {
-        u32::try_from(value)
-            .ok()
-            .and_then(|value| self.bits.checked_shr(value))
-            .unwrap_or(0)
-            & 1
+        u32::try_from(value).ok().and_then(|value| self.bits.checked_shr(value)).unwrap_or(0) & 1
             == 1
     }
 
@@ -107,17 +72,11 @@ impl CronField {
     /// Returns the smallest difference between consecutive values, or `None` if there are fewer
     /// than two.
     pub(super) fn shortest_step(self) -> Option<i64> {
-        self.values()
-            .zip(self.values().skip(1))
-            .map(|(value, next)| next - value)
-            .min()
+        self.values().zip(self.values().skip(1)).map(|(value, next)| next - value).min()
     }
 
     fn parse(text: &str, bounds: &Bounds) -> Result<Self, InvalidItem> {
-        let mut field = Self {
-            bits: 0,
-            star: false,
-        };
+        let mut field = Self { bits: 0, star: false };
         for item in text.split(',').filter(|item| !item.is_empty()) {
             let Self { bits, star } = parse_item(item, bounds).map_err(|reason| InvalidItem {
                 item: item.to_owned(),
@@ -146,10 +105,7 @@ impl Bounds {
 
     fn parse_value(&self, text: &str) -> Result<u64, &'static str> {
         let name = text.to_ascii_lowercase();
-        match (self.min..)
-            .zip(self.names)
-            .find(|(_, candidate)| **candidate == name)
-        {
+        match (self.min..).zip(self.names).find(|(_, candidate)| **candidate == name) {
             Some((value, _)) => Ok(value),
             None => parse_number(text),
         }
@@ -186,13 +142,8 @@ fn parse_item(item: &str, bounds: &Bounds) -> Result<CronField, &'static str> {
         return Err("has a step of 0");
     }
     let step_by = usize::try_from(step).unwrap_or(usize::MAX);
-    let bits = (start..=end)
-        .step_by(step_by)
-        .fold(0, |bits, value| bits | 1 << value);
-    Ok(CronField {
-        bits,
-        star: star && step == 1,
-    })
+    let bits = (start..=end).step_by(step_by).fold(0, |bits, value| bits | 1 << value);
+    Ok(CronField { bits, star: star && step == 1 })
 }
 
 /// Parses a non-negative number as Go's `Atoi` does.
@@ -235,9 +186,7 @@ impl CronExpression {
     /// restricted, a match of either is enough.
     pub(super) fn matches_date(&self, date: Date) -> bool {
         let day = self.day.contains(date.day());
-        let weekday = self
-            .weekday
-            .contains(date.weekday().to_sunday_zero_offset());
+        let weekday = self.weekday.contains(date.weekday().to_sunday_zero_offset());
         let both = self.day.star || self.weekday.star;
         self.month.contains(date.month()) && if both { day && weekday } else { day || weekday }
     }
@@ -251,23 +200,16 @@ impl CronExpression {
         }
         let weekday = !self.weekday.is_empty();
         let day = self.day.star || self.has_calendar_day();
-        if self.day.star || self.weekday.star {
-            day && weekday
-        } else {
-            day || weekday
-        }
+        if self.day.star || self.weekday.star { day && weekday } else { day || weekday }
     }
 
     fn has_calendar_day(&self) -> bool {
         // A leap year contains every possible date.
         const LEAP_YEAR: i16 = 2028;
-        self.month
-            .values()
-            .zip(std::iter::repeat(self.day.first()))
-            .any(|(month, first)| {
-                let date = i8::try_from(month)
-                    .and_then(|month| i8::try_from(first).map(|day| (month, day)));
-                date.is_ok_and(|(month, day)| Date::new(LEAP_YEAR, month, day).is_ok())
-            })
+        self.month.values().zip(std::iter::repeat(self.day.first())).any(|(month, first)| {
+            let date =
+                i8::try_from(month).and_then(|month| i8::try_from(first).map(|day| (month, day)));
+            date.is_ok_and(|(month, day)| Date::new(LEAP_YEAR, month, day).is_ok())
+        })
     }
 }

@@ -63,9 +63,8 @@ impl ZonedCron {
     fn gaps(&self, from: Timestamp) -> Vec<i64> {
         let today = self.zone.to_offset(from).to_datetime(from).date();
         let mut gaps = self.fields.gaps(today);
-        let year = from
-            .saturating_add(SignedDuration::from_hours(24 * DAYS_PER_YEAR))
-            .unwrap_or(from);
+        let year =
+            from.saturating_add(SignedDuration::from_hours(24 * DAYS_PER_YEAR)).unwrap_or(from);
         let changes = self.zone.following(from).map(|change| change.timestamp());
         for change in changes.take_while(|change| *change <= year) {
             gaps.extend(self.gaps_across(change));
@@ -96,17 +95,9 @@ impl CronExpression {
         let minute_wrap = (self.minute.first() - self.minute.last()) * 60 + second_wrap;
         let hour_wrap = (self.hour.first() - self.hour.last()) * 3_600 + minute_wrap;
         let second = self.second.shortest_step();
-        let minute = self
-            .minute
-            .shortest_step()
-            .map(|step| step * 60 + second_wrap);
-        let hour = self
-            .hour
-            .shortest_step()
-            .map(|step| step * 3_600 + minute_wrap);
-        let day = self
-            .shortest_gap_in_days(today)
-            .map(|step| step * SECONDS_PER_DAY + hour_wrap);
+        let minute = self.minute.shortest_step().map(|step| step * 60 + second_wrap);
+        let hour = self.hour.shortest_step().map(|step| step * 3_600 + minute_wrap);
+        let day = self.shortest_gap_in_days(today).map(|step| step * SECONDS_PER_DAY + hour_wrap);
         [second, minute, hour, day].into_iter().flatten().collect()
     }
 

@@ -106,10 +106,8 @@ pub(super) fn parse(
         }
         Some((name, body)) => (
             body,
-            resolve_zone(name, default_zone).map_err(|source| ScheduleError::Zone {
-                text: text.to_owned(),
-                source,
-            })?,
+            resolve_zone(name, default_zone)
+                .map_err(|source| ScheduleError::Zone { text: text.to_owned(), source })?,
         ),
         None if dialect == Dialect::Ours => (text.trim(), default_zone.clone()),
         None => (text, default_zone.clone()),
@@ -124,16 +122,12 @@ pub(super) fn parse(
 
 /// Splits off a time zone prefix. Returns the zone name and the rest of the input.
 fn split_zone_prefix(text: &str) -> Result<Option<(&str, &str)>, ScheduleError> {
-    let Some(rest) = text
-        .strip_prefix("TZ=")
-        .or_else(|| text.strip_prefix("CRON_TZ="))
-    else {
+    let Some(rest) = text.strip_prefix("TZ=").or_else(|| text.strip_prefix("CRON_TZ=")) else {
         return Ok(None);
     };
     // robfig/cron panics if there is no space.
-    let (name, body) = rest
-        .split_once(' ')
-        .ok_or_else(|| ScheduleError::OnlyZone(text.to_owned()))?;
+    let (name, body) =
+        rest.split_once(' ').ok_or_else(|| ScheduleError::OnlyZone(text.to_owned()))?;
     Ok(Some((name, body.trim())))
 }
 
@@ -148,15 +142,10 @@ fn resolve_zone(name: &str, default_zone: &TimeZone) -> Result<TimeZone, Unknown
 
 fn parse_descriptor(text: &str) -> Result<ParsedSchedule, ScheduleError> {
     if let Some(duration) = text.strip_prefix("@every ") {
-        let to_error = |source| ScheduleError::Every {
-            text: text.to_owned(),
-            source,
-        };
+        let to_error = |source| ScheduleError::Every { text: text.to_owned(), source };
         let duration = parse_go_duration(duration).map_err(to_error)?.nanoseconds();
         // The interval is truncated to whole seconds, with a minimum of one.
-        return Ok(ParsedSchedule::Interval {
-            seconds: (duration / 1_000_000_000).max(1),
-        });
+        return Ok(ParsedSchedule::Interval { seconds: (duration / 1_000_000_000).max(1) });
     }
     let entry = DESCRIPTORS.into_iter().find(|(name, _)| *name == text);
     let (_, fields) = entry.ok_or_else(|| ScheduleError::Descriptor(text.to_owned()))?;
@@ -187,18 +176,9 @@ fn parse_expression(text: &str, dialect: Dialect) -> Result<ParsedSchedule, Sche
 fn parse_fields(text: &str, fields: [&str; 6]) -> Result<ParsedSchedule, ScheduleError> {
     match CronExpression::parse(fields) {
         Ok(fields) => Ok(ParsedSchedule::Fields(Box::new(fields))),
-        Err(InvalidItem {
-            item,
-            field,
-            reason: why,
-            accepted,
-        }) => Err(ScheduleError::Field {
-            text: text.to_owned(),
-            field,
-            item,
-            why,
-            accepted,
-        }),
+        Err(InvalidItem { item, field, reason: why, accepted }) => {
+            Err(ScheduleError::Field { text: text.to_owned(), field, item, why, accepted })
+        }
     }
 }
 

@@ -28,18 +28,10 @@ impl AllowedHours {
     /// Fails if `from` or `to` is not a time of day.
     pub fn new(days: &[Weekday], from: &str, to: &str) -> Result<Self, WindowError> {
         let start = parse_minutes(from).ok_or_else(|| WindowError::From(from.to_owned()))?;
-        let end = if to == "24:00" {
-            Some(MINUTES_PER_DAY)
-        } else {
-            parse_minutes(to)
-        };
+        let end = if to == "24:00" { Some(MINUTES_PER_DAY) } else { parse_minutes(to) };
         let end = end.ok_or_else(|| WindowError::To(to.to_owned()))?;
         let next_day = if end <= start { MINUTES_PER_DAY } else { 0 };
-        Ok(Self {
-            days: days.to_vec(),
-            from: start,
-            to: end + next_day,
-        })
+        Ok(Self { days: days.to_vec(), from: start, to: end + next_day })
     }
 
     /// Returns the start and end of the range that starts on `date`.
@@ -79,10 +71,9 @@ fn occurrences(wall: DateTime, zone: &TimeZone) -> Option<(Timestamp, Timestamp)
             let timestamp = offset.to_timestamp(wall).ok()?;
             Some((timestamp, timestamp))
         }
-        AmbiguousOffset::Fold { before, after } => Some((
-            before.to_timestamp(wall).ok()?,
-            after.to_timestamp(wall).ok()?,
-        )),
+        AmbiguousOffset::Fold { before, after } => {
+            Some((before.to_timestamp(wall).ok()?, after.to_timestamp(wall).ok()?))
+        }
         AmbiguousOffset::Gap { before, .. } => {
             let transition = OffsetSpan::at(zone, before.to_timestamp(wall).ok()?).start;
             Some((transition, transition))

@@ -27,12 +27,7 @@ pub(super) fn next(
         return None;
     }
     let now = super::span::floor_second(after).checked_add(1)?;
-    let mut cursor = Cursor {
-        fields,
-        zone,
-        now,
-        truncated: false,
-    };
+    let mut cursor = Cursor { fields, zone, now, truncated: false };
     let last_year = cursor.wall_time()?.year().checked_add(MAX_YEARS_AHEAD)?;
     while cursor.wall_time()?.year() <= last_year {
         if cursor.seek_month()?
@@ -69,11 +64,7 @@ impl Cursor<'_> {
     fn set(&mut self, wall: DateTime) -> Option<()> {
         let utc = Offset::UTC.to_timestamp(wall).ok()?.as_second();
         let guess = self.offset(utc)?;
-        let offset = if guess == 0 {
-            0
-        } else {
-            self.offset(utc.checked_sub(guess)?)?
-        };
+        let offset = if guess == 0 { 0 } else { self.offset(utc.checked_sub(guess)?)? };
         self.now = utc.checked_sub(offset)?;
         Some(())
     }
@@ -164,7 +155,5 @@ impl Cursor<'_> {
 /// Returns the same day of the next month. Days that the month lacks overflow into the month after.
 fn same_day_next_month(date: Date) -> Option<Date> {
     let first = date.last_of_month().tomorrow().ok()?;
-    first
-        .checked_add(jiff::Span::new().days(i64::from(date.day()) - 1))
-        .ok()
+    first.checked_add(jiff::Span::new().days(i64::from(date.day()) - 1)).ok()
 }

@@ -20,19 +20,14 @@ pub(super) struct OffsetSpan {
 impl OffsetSpan {
     /// Returns the interval that contains `timestamp`.
     pub(super) fn at(zone: &TimeZone, timestamp: Timestamp) -> Self {
-        let after = timestamp
-            .saturating_add(SignedDuration::from_nanos(1))
-            .unwrap_or(timestamp);
+        let after = timestamp.saturating_add(SignedDuration::from_nanos(1)).unwrap_or(timestamp);
         let change = zone.preceding(after).next();
         let start = change.map_or(Timestamp::MIN, |change| change.timestamp());
         let offset = zone.to_offset(timestamp);
         let earlier = start.checked_sub(SignedDuration::from_secs(1));
         Self {
             start,
-            end: zone
-                .following(timestamp)
-                .next()
-                .map(|change| change.timestamp()),
+            end: zone.following(timestamp).next().map(|change| change.timestamp()),
             offset,
             previous_offset: earlier.map_or(offset, |earlier| zone.to_offset(earlier)),
         }
@@ -60,19 +55,12 @@ impl OffsetSpan {
 
     /// Returns the wall time at `start` under the old and the new offset.
     fn wall_times_at_start(&self) -> (DateTime, DateTime) {
-        (
-            self.previous_offset.to_datetime(self.start),
-            self.offset.to_datetime(self.start),
-        )
+        (self.previous_offset.to_datetime(self.start), self.offset.to_datetime(self.start))
     }
 }
 
 /// Returns the seconds since the epoch, rounded down.
 pub(super) fn floor_second(timestamp: Timestamp) -> i64 {
     let second = timestamp.as_second();
-    if timestamp.subsec_nanosecond() < 0 {
-        second.saturating_sub(1)
-    } else {
-        second
-    }
+    if timestamp.subsec_nanosecond() < 0 { second.saturating_sub(1) } else { second }
 }

@@ -37,10 +37,7 @@ pub struct Schedule {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Ticks {
-    Interval {
-        seconds: i64,
-        anchor: Option<Timestamp>,
-    },
+    Interval { seconds: i64, anchor: Option<Timestamp> },
     Cron(Box<ZonedCron>),
 }
 
@@ -70,28 +67,14 @@ impl Schedule {
     ) -> Result<Self, ScheduleError> {
         let (parsed, zone) = notation::parse(text, dialect, default_zone)?;
         let ticks = match parsed {
-            ParsedSchedule::Interval { seconds } => Ticks::Interval {
-                seconds,
-                anchor: None,
-            },
+            ParsedSchedule::Interval { seconds } => Ticks::Interval { seconds, anchor: None },
             ParsedSchedule::Fields(fields) => {
-                let matcher = fields
-                    .is_possible()
-                    .then(|| compile_matcher(&fields))
-                    .flatten();
+                let matcher = fields.is_possible().then(|| compile_matcher(&fields)).flatten();
                 let fires_once = dialect == Dialect::Ours;
-                Ticks::Cron(Box::new(ZonedCron {
-                    fields: *fields,
-                    zone,
-                    fires_once,
-                    matcher,
-                }))
+                Ticks::Cron(Box::new(ZonedCron { fields: *fields, zone, fires_once, matcher }))
             }
         };
-        Ok(Self {
-            text: text.to_owned(),
-            ticks,
-        })
+        Ok(Self { text: text.to_owned(), ticks })
     }
 
     /// Anchors an `@every` schedule, so that tick k falls k periods after `at`. Without an anchor,
@@ -154,25 +137,15 @@ fn next_interval_tick(
 ) -> Option<Timestamp> {
     let now = floor_second(timestamp);
     let start = anchor.map_or(now, floor_second);
-    let periods = now
-        .checked_sub(start)?
-        .div_euclid(seconds)
-        .max(0)
-        .checked_add(1)?;
+    let periods = now.checked_sub(start)?.div_euclid(seconds).max(0).checked_add(1)?;
     Timestamp::from_second(start.checked_add(periods.checked_mul(seconds)?)?).ok()
 }
 
 fn last_interval_tick(seconds: i64, anchor: Timestamp, timestamp: Timestamp) -> Option<Timestamp> {
     let start = floor_second(anchor);
-    let periods = floor_second(timestamp)
-        .checked_sub(start)?
-        .div_euclid(seconds);
+    let periods = floor_second(timestamp).checked_sub(start)?.div_euclid(seconds);
     let last = start.checked_add(periods.checked_mul(seconds)?)?;
-    if periods < 1 {
-        None
-    } else {
-        Timestamp::from_second(last).ok()
-    }
+    if periods < 1 { None } else { Timestamp::from_second(last).ok() }
 }
 
 impl ZonedCron {
@@ -226,53 +199,32 @@ impl ZonedCron {
     /// Whether the clock change at the start of `span` skipped a fixed time, which then fires at
     /// the change.
     fn has_skipped_tick(&self, span: &OffsetSpan) -> bool {
-        let skipped = span
-            .skipped()
-            .filter(|_| self.fires_once && !self.fields.hour_is_periodic);
+        let skipped = span.skipped().filter(|_| self.fires_once && !self.fields.hour_is_periodic);
         skipped.is_some_and(|(from, until)| self.find_next(from).is_some_and(|time| time < until))
     }
 
     /// Returns the earliest wall time that may fire in `span`, so that a fixed time is not
     /// repeated.
     fn earliest_wall_time(&self, span: &OffsetSpan) -> DateTime {
-        let repeated = span
-            .repeated()
-            .filter(|_| self.fires_once && !self.fields.hour_is_periodic);
+        let repeated = span.repeated().filter(|_| self.fires_once && !self.fields.hour_is_periodic);
         repeated.map_or(DateTime::MIN, |(_, until)| until)
     }
 
     fn find_next(&self, from: DateTime) -> Option<DateTime> {
-        self.matcher
-            .as_ref()?
-            .find_next_occurrence(&from, true)
-            .ok()
+        self.matcher.as_ref()?.find_next_occurrence(&from, true).ok()
     }
 
     fn find_previous(&self, until: DateTime) -> Option<DateTime> {
-        self.matcher
-            .as_ref()?
-            .find_previous_occurrence(&until, true)
-            .ok()
+        self.matcher.as_ref()?.find_previous_occurrence(&until, true).ok()
     }
 }
 
 /// Compiles the fields for `croner` as plain lists, the only syntax that it interprets the same
 /// way.
 fn compile_matcher(fields: &CronExpression) -> Option<Cron> {
-    let CronExpression {
-        second,
-        minute,
-        hour,
-        day,
-        month,
-        weekday,
-        ..
-    } = *fields;
+    let CronExpression { second, minute, hour, day, month, weekday, .. } = *fields;
     let texts = [second, minute, hour, day, month, weekday].map(format_list);
-    let parser = CronParser::builder()
-        .seconds(Seconds::Required)
-        .year(Year::Disallowed)
-        .build();
+    let parser = CronParser::builder().seconds(Seconds::Required).year(Year::Disallowed).build();
     parser.parse(&texts.join(" ")).ok()
 }
 
@@ -282,9 +234,5 @@ fn format_list(field: CronField) -> String {
     if field.is_star() || field.is_empty() {
         return "*".to_owned();
     }
-    field
-        .values()
-        .map(|value| value.to_string())
-        .collect::<Vec<_>>()
-        .join(",")
+    field.values().map(|value| value.to_string()).collect::<Vec<_>>().join(",")
 }

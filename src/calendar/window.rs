@@ -164,10 +164,7 @@ impl BlackoutPeriod {
     /// Fails unless `to` is after `from`.
     pub fn once(from: Timestamp, to: Timestamp) -> Result<Self, WindowError> {
         if to <= from {
-            return Err(WindowError::Backward {
-                from: from.to_string(),
-                to: to.to_string(),
-            });
+            return Err(WindowError::Backward { from: from.to_string(), to: to.to_string() });
         }
         Ok(Self::Once { from, to })
     }
@@ -188,9 +185,9 @@ impl BlackoutPeriod {
     /// Returns the next start after `timestamp`.
     fn start_after(&self, timestamp: Timestamp) -> Option<Timestamp> {
         match self {
-            Self::Recurring { schedule, duration } => schedule
-                .next_after(timestamp)
-                .filter(|_| !duration.is_zero()),
+            Self::Recurring { schedule, duration } => {
+                schedule.next_after(timestamp).filter(|_| !duration.is_zero())
+            }
             Self::Once { from, to } => Some(*from).filter(|from| timestamp < *from && from < to),
         }
     }
@@ -221,33 +218,24 @@ impl Windows {
         }
         let blackouts = self.blackouts.iter().filter_map(|blackout| {
             let at = blackout.period.start_after(now)?;
-            Some(WindowClosing {
-                by: ClosedReason::Blackout(blackout.name.clone()),
-                at,
-            })
+            Some(WindowClosing { by: ClosedReason::Blackout(blackout.name.clone()), at })
         });
-        let hours = self.end_of_allowed_hours(now).map(|at| WindowClosing {
-            by: ClosedReason::OutsideHours,
-            at,
-        });
+        let hours = self
+            .end_of_allowed_hours(now)
+            .map(|at| WindowClosing { by: ClosedReason::OutsideHours, at });
         let first = blackouts.chain(hours).min_by_key(|closing| closing.at)?;
         Some(first).filter(|first| first.at < saturating_add(now, duration))
     }
 
     /// Returns the blackouts in effect at `now`.
     pub fn blackouts_at(&self, now: Timestamp) -> impl Iterator<Item = &Blackout> {
-        self.blackouts
-            .iter()
-            .filter(move |blackout| blackout.period.end_at(now).is_some())
+        self.blackouts.iter().filter(move |blackout| blackout.period.end_at(now).is_some())
     }
 
     /// Returns why chaos is not allowed at `now`, and when that reason ends. Blackouts take
     /// precedence over allowed hours, and the blackout that ends last is reported.
     fn closed_reason_at(&self, now: Timestamp) -> Option<(ClosedReason, Option<Timestamp>)> {
-        let ends = self
-            .blackouts
-            .iter()
-            .filter_map(|b| Some((b, b.period.end_at(now)?)));
+        let ends = self.blackouts.iter().filter_map(|b| Some((b, b.period.end_at(now)?)));
         if let Some((blackout, end)) = ends.max_by_key(|(_, end)| *end) {
             return Some((ClosedReason::Blackout(blackout.name.clone()), Some(end)));
         }
@@ -260,18 +248,13 @@ impl Windows {
     fn end_of_allowed_hours(&self, now: Timestamp) -> Option<Timestamp> {
         let open = std::iter::successors(Some(now), |end| self.open_until(*end));
         let ends: Vec<_> = open.skip(1).take(MAX_ADJACENT_RANGES).collect();
-        ends.last()
-            .copied()
-            .filter(|_| ends.len() < MAX_ADJACENT_RANGES)
+        ends.last().copied().filter(|_| ends.len() < MAX_ADJACENT_RANGES)
     }
 
     /// Returns the latest end of the allowed ranges that contain `now`.
     fn open_until(&self, now: Timestamp) -> Option<Timestamp> {
         let openings = self.allowed_ranges(now, -1..1);
-        openings
-            .filter(|(from, to)| *from <= now && now < *to)
-            .map(|(_, to)| to)
-            .max()
+        openings.filter(|(from, to)| *from <= now && now < *to).map(|(_, to)| to).max()
     }
 
     fn next_opening(&self, now: Timestamp) -> Option<Timestamp> {
@@ -290,9 +273,7 @@ impl Windows {
         let today = self.zone.to_offset(now).to_datetime(now).date();
         let dates = days.filter_map(move |days| today.checked_add(days.days()).ok());
         dates.flat_map(move |date| {
-            self.allow
-                .iter()
-                .filter_map(move |o| o.range_on(date, &self.zone))
+            self.allow.iter().filter_map(move |o| o.range_on(date, &self.zone))
         })
     }
 }

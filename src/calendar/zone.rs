@@ -30,10 +30,7 @@ pub struct UnknownZone {
 pub fn zone(name: &str) -> Result<TimeZone, UnknownZone> {
     match ZONES.get(name) {
         Ok(zone) if zone.iana_name() == Some(name) => Ok(zone),
-        Ok(_) | Err(_) => Err(UnknownZone {
-            name: name.to_owned(),
-            hint: closest_name(name),
-        }),
+        Ok(_) | Err(_) => Err(UnknownZone { name: name.to_owned(), hint: closest_name(name) }),
     }
 }
 
@@ -43,9 +40,7 @@ fn closest_name(name: &str) -> String {
         return "Europe/Prague".to_owned();
     }
     let name = name.to_ascii_lowercase().replace(' ', "_");
-    let candidate = ZONES
-        .available()
-        .map(|candidate| candidate.as_str().to_owned());
+    let candidate = ZONES.available().map(|candidate| candidate.as_str().to_owned());
     candidate
         .min_by_key(|candidate| name_distance(&name, &candidate.to_ascii_lowercase()))
         .unwrap_or_default()
@@ -62,10 +57,8 @@ fn edit_distance(left: &str, right: &str) -> usize {
     for (index, letter) in left.bytes().enumerate() {
         let mut diagonal = index;
         let mut cost = index + 1;
-        for (cell, other) in row
-            .iter_mut()
-            .zip(std::iter::once(letter).chain(right.bytes()))
-            .skip(1)
+        for (cell, other) in
+            row.iter_mut().zip(std::iter::once(letter).chain(right.bytes())).skip(1)
         {
             let substitution = diagonal + usize::from(letter != other);
             diagonal = *cell;
@@ -96,15 +89,9 @@ mod tests {
         ] {
             assert!(zone(name).is_ok(), "{name}");
         }
-        for name in [
-            "",
-            "utc",
-            "europe/prague",
-            "Nope/Zone",
-            "Etc/Unknown",
-            "../etc/passwd",
-            "+02:00",
-        ] {
+        for name in
+            ["", "utc", "europe/prague", "Nope/Zone", "Etc/Unknown", "../etc/passwd", "+02:00"]
+        {
             assert!(zone(name).is_err(), "{name}");
         }
     }

@@ -45,12 +45,7 @@ pub(super) enum AstNode {
     /// A comprehension over a list or map.
     Comprehension(Box<ComprehensionAst>),
     /// `optional.optMap(name, body)`, or `optFlatMap` if `flat` is set.
-    OptMap {
-        optional: Box<Ast>,
-        name: String,
-        body: Box<Ast>,
-        flat: bool,
-    },
+    OptMap { optional: Box<Ast>, name: String, body: Box<Ast>, flat: bool },
 }
 
 /// A comprehension over a list or map.

@@ -57,10 +57,7 @@ impl Environment {
         for decl in record_decls {
             let fields = decl.fields.iter();
             let fields = fields.map(|field| (field.name, type_or_dyn(field.kind, &records)));
-            let record = RecordType {
-                name: decl.name,
-                fields: fields.collect(),
-            };
+            let record = RecordType { name: decl.name, fields: fields.collect() };
             records.push(Type::Record(Arc::new(record)));
         }
         let variable = |declaration: &Declaration| Variable {
@@ -68,9 +65,7 @@ impl Environment {
             ty: type_or_dyn(declaration.kind, &records),
             nesting: 0,
         };
-        Self {
-            variables: variables.iter().map(variable).collect(),
-        }
+        Self { variables: variables.iter().map(variable).collect() }
     }
 
     /// Declares another variable, such as `variables.owner`, with the output type of `program`.
@@ -85,9 +80,7 @@ impl Environment {
     /// Returns the index of a variable, in declaration order.
     #[must_use]
     pub fn slot(&self, name: &str) -> Option<usize> {
-        self.variables
-            .iter()
-            .position(|variable| variable.name == name)
+        self.variables.iter().position(|variable| variable.name == name)
     }
 
     /// Parses and type-checks an expression.

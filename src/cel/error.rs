@@ -12,10 +12,7 @@ pub(super) struct Span {
 impl Span {
     /// Returns the smallest span that covers both.
     pub(super) fn union(self, other: Self) -> Self {
-        Self {
-            start: self.start.min(other.start),
-            end: self.end.max(other.end),
-        }
+        Self { start: self.start.min(other.start), end: self.end.max(other.end) }
     }
 }
 
@@ -63,12 +60,7 @@ const CONTEXT_CHARS: usize = 60;
 
 impl fmt::Display for CompileError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            message,
-            line,
-            column,
-            source,
-        } = self;
+        let Self { message, line, column, source } = self;
         let from = column.saturating_sub(1).saturating_sub(CONTEXT_CHARS);
         let snippet: String = source.chars().skip(from).take(2 * CONTEXT_CHARS).collect();
         let snippet = snippet.replace('\t', " ");
@@ -89,12 +81,8 @@ pub(super) fn did_you_mean<'n>(
         (length > 3 && distance <= length.div_ceil(3)).then_some(distance)
     };
     let candidates = candidates.into_iter().filter(|other| *other != name);
-    let found = candidates
-        .filter_map(|other| Some((distance_if_close(&other)?, other)))
-        .min();
-    found.map_or_else(String::new, |(_, other)| {
-        format!("; did you mean `{other}`?")
-    })
+    let found = candidates.filter_map(|other| Some((distance_if_close(&other)?, other))).min();
+    found.map_or_else(String::new, |(_, other)| format!("; did you mean `{other}`?"))
 }
 
 #[cfg(test)]
@@ -122,10 +110,7 @@ mod tests {
     #[test]
     fn closest_name_is_suggested_only_if_similar() {
         let candidates = ["startsWith", "endsWith", "size"];
-        assert_eq!(
-            did_you_mean("startWith", candidates),
-            "; did you mean `startsWith`?"
-        );
+        assert_eq!(did_you_mean("startWith", candidates), "; did you mean `startsWith`?");
         assert_eq!(did_you_mean("frobnicate", candidates), "");
     }
 }

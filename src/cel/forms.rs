@@ -36,26 +36,17 @@ pub const SYNTAX_FORMS: &[SyntaxForm] = &[
     SyntaxForm {
         forms: &["a.?b"],
         says: "The field as an optional, which is empty if the field is absent.",
-        examples: &[
-            ("{'a': 1}.?b.hasValue()", "false"),
-            ("{'a': 1}.?a.orValue(0)", "1"),
-        ],
+        examples: &[("{'a': 1}.?b.hasValue()", "false"), ("{'a': 1}.?a.orValue(0)", "1")],
     },
     SyntaxForm {
         forms: &["a[?b]"],
         says: "The value at a key or index as an optional, which is empty if there is none.",
-        examples: &[
-            ("{'a-b': 1}[?'a-b'].orValue(0)", "1"),
-            ("[1, 2][?5].orValue(0)", "0"),
-        ],
+        examples: &[("{'a-b': 1}[?'a-b'].orValue(0)", "1"), ("[1, 2][?5].orValue(0)", "0")],
     },
     SyntaxForm {
         forms: &["[?a]", "{?k: a}"],
         says: "A list element or map entry that is omitted if the optional is empty.",
-        examples: &[
-            ("[1, ?optional.none()]", "[1]"),
-            ("{?'k': optional.of(1)}", "{\"k\": 1}"),
-        ],
+        examples: &[("[1, ?optional.none()]", "[1]"), ("{?'k': optional.of(1)}", "{\"k\": 1}")],
     },
     SyntaxForm {
         forms: &[
@@ -65,24 +56,15 @@ pub const SYNTAX_FORMS: &[SyntaxForm] = &[
             "map.all(k, v, condition)",
         ],
         says: "Whether the condition is true for all list elements or map keys; with two variables, for all index-value or key-value pairs.",
-        examples: &[
-            ("[1, 2].all(x, x > 0)", "true"),
-            ("{'a': 1}.all(k, v, v > 1)", "false"),
-        ],
+        examples: &[("[1, 2].all(x, x > 0)", "true"), ("{'a': 1}.all(k, v, v > 1)", "false")],
     },
     SyntaxForm {
         forms: &["list.exists(x, condition)", "map.exists(k, v, condition)"],
         says: "Whether the condition is true for at least one element.",
-        examples: &[
-            ("[1, 2].exists(x, x > 1)", "true"),
-            ("{'a': 1}.exists(k, v, v > 1)", "false"),
-        ],
+        examples: &[("[1, 2].exists(x, x > 1)", "true"), ("{'a': 1}.exists(k, v, v > 1)", "false")],
     },
     SyntaxForm {
-        forms: &[
-            "list.exists_one(x, condition)",
-            "map.existsOne(k, v, condition)",
-        ],
+        forms: &["list.exists_one(x, condition)", "map.existsOne(k, v, condition)"],
         says: "Whether the condition is true for exactly one element. Both spellings accept one or two variables.",
         examples: &[
             ("[1, 2, 2].exists_one(x, x == 1)", "true"),
@@ -103,21 +85,12 @@ pub const SYNTAX_FORMS: &[SyntaxForm] = &[
         ],
     },
     SyntaxForm {
-        forms: &[
-            "list.transformList(i, x, value)",
-            "map.transformList(k, v, condition, value)",
-        ],
+        forms: &["list.transformList(i, x, value)", "map.transformList(k, v, condition, value)"],
         says: "Like `map`, with two variables.",
-        examples: &[(
-            "['a', 'b'].transformList(i, x, string(i) + x)",
-            "[\"0a\", \"1b\"]",
-        )],
+        examples: &[("['a', 'b'].transformList(i, x, string(i) + x)", "[\"0a\", \"1b\"]")],
     },
     SyntaxForm {
-        forms: &[
-            "map.transformMap(k, v, value)",
-            "map.transformMap(k, v, condition, value)",
-        ],
+        forms: &["map.transformMap(k, v, value)", "map.transformMap(k, v, condition, value)"],
         says: "A map with the same keys and transformed values.",
         examples: &[("{'a': 1}.transformMap(k, v, v + 1)", "{\"a\": 2}")],
     },
@@ -127,10 +100,7 @@ pub const SYNTAX_FORMS: &[SyntaxForm] = &[
             "map.transformMapEntry(k, v, condition, entry)",
         ],
         says: "A map that merges the entries produced by each iteration. A duplicate key is an error.",
-        examples: &[(
-            "{'a': 1}.transformMapEntry(k, v, {k + k: v})",
-            "{\"aa\": 1}",
-        )],
+        examples: &[("{'a': 1}.transformMapEntry(k, v, {k + k: v})", "{\"aa\": 1}")],
     },
     SyntaxForm {
         forms: &["list.sortBy(x, key)"],
@@ -145,9 +115,6 @@ pub const SYNTAX_FORMS: &[SyntaxForm] = &[
     SyntaxForm {
         forms: &["optional.optFlatMap(x, optional)"],
         says: "Like `optMap`, for an expression that itself returns an optional.",
-        examples: &[(
-            "optional.of({'a': 1}).optFlatMap(x, x.?b).hasValue()",
-            "false",
-        )],
+        examples: &[("optional.of({'a': 1}).optFlatMap(x, x.?b).hasValue()", "false")],
     },
 ];

@@ -30,32 +30,21 @@ impl Instant {
     #[must_use]
     pub fn from_unix(seconds: i64, nanos: i32) -> Option<Self> {
         let in_range = SECONDS_RANGE.contains(&seconds) && (0..1_000_000_000).contains(&nanos);
-        in_range.then_some(Self {
-            seconds,
-            nanos,
-            offset: 0,
-        })
+        in_range.then_some(Self { seconds, nanos, offset: 0 })
     }
 
     /// Returns the earliest timestamp, `0001-01-01T00:00:00Z`.
     #[must_use]
     pub fn earliest() -> Self {
-        Self {
-            seconds: *SECONDS_RANGE.start(),
-            nanos: 0,
-            offset: 0,
-        }
+        Self { seconds: *SECONDS_RANGE.start(), nanos: 0, offset: 0 }
     }
 
     /// Parses a timestamp such as `2026-11-21T10:00:00Z` or `2026-11-21T10:00:00.5+02:00`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let mut rest = Cursor(text);
-        let [year, month, day] = [
-            rest.number(4)?,
-            rest.number_after('-', 2)?,
-            rest.number_after('-', 2)?,
-        ];
+        let [year, month, day] =
+            [rest.number(4)?, rest.number_after('-', 2)?, rest.number_after('-', 2)?];
         rest.skip(&['T'])?;
         // The time parser that Kubernetes uses also accepts a one-digit hour.
         let hour = rest.number(2).or_else(|| rest.number(1))?;
@@ -188,10 +177,7 @@ impl Cursor<'_> {
     /// Consumes a number of exactly `digits` digits.
     fn number(&mut self, digits: usize) -> Option<i32> {
         let (number, rest) = self.0.split_at_checked(digits)?;
-        let number = number
-            .bytes()
-            .all(|byte| byte.is_ascii_digit())
-            .then_some(number)?;
+        let number = number.bytes().all(|byte| byte.is_ascii_digit()).then_some(number)?;
         self.0 = rest;
         number.parse().ok()
     }
@@ -216,10 +202,7 @@ impl Cursor<'_> {
             return Some(0);
         }
         let rest = self.0.trim_start_matches(|c: char| c.is_ascii_digit());
-        let digits = self
-            .0
-            .strip_suffix(rest)
-            .filter(|digits| !digits.is_empty())?;
+        let digits = self.0.strip_suffix(rest).filter(|digits| !digits.is_empty())?;
         self.0 = rest;
         format!("{digits:0<9}").get(..9)?.parse().ok()
     }
@@ -253,9 +236,7 @@ mod tests {
         ] {
             assert_eq!(Instant::parse(text).unwrap().to_string(), text);
         }
-        let late = Instant::from_unix(*SECONDS_RANGE.end(), 0)
-            .unwrap()
-            .with_offset(3600);
+        let late = Instant::from_unix(*SECONDS_RANGE.end(), 0).unwrap().with_offset(3600);
         assert_eq!(late.to_string(), "10000-01-01T00:59:59+01:00");
     }
 
@@ -296,14 +277,8 @@ mod tests {
         let first = Instant::parse("0001-01-01T00:00:00Z").unwrap();
         let last = Instant::parse("9999-12-31T23:59:59.999999999Z").unwrap();
         assert!(first.plus(-1).is_none() && last.plus(1).is_none());
-        assert_eq!(
-            first.plus(i64::MAX).and_then(|later| later.since(first)),
-            Some(i64::MAX)
-        );
+        assert_eq!(first.plus(i64::MAX).and_then(|later| later.since(first)), Some(i64::MAX));
         assert_eq!(last.since(first), None);
-        assert_eq!(
-            last.plus(-1_000_000_000).and_then(|at| at.since(last)),
-            Some(-1_000_000_000)
-        );
+        assert_eq!(last.plus(-1_000_000_000).and_then(|at| at.since(last)), Some(-1_000_000_000));
     }
 }

@@ -29,10 +29,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
 
 /// Whether the macro accepts a filter between its variables and its body.
 fn accepts_filter(kind: ComprehensionKind) -> bool {
-    matches!(
-        kind,
-        ComprehensionKind::List | ComprehensionKind::Map | ComprehensionKind::Entries
-    )
+    matches!(kind, ComprehensionKind::List | ComprehensionKind::Map | ComprehensionKind::Entries)
 }
 
 /// A parsed call that may be a macro.
@@ -72,10 +69,7 @@ impl ParsedCall<'_> {
             Some((_, AstNode::Field(operand, field))) => Ok(AstNode::Has(operand, field)),
             found => {
                 let at = found.map_or(self.at, |(at, _)| at);
-                self.error(
-                    at,
-                    "`has` requires a field selection, such as `has(object.spec.mode)`",
-                )
+                self.error(at, "`has` requires a field selection, such as `has(object.spec.mode)`")
             }
         }
     }
@@ -83,12 +77,9 @@ impl ParsedCall<'_> {
     fn opt_map(mut self, flat: bool) -> Result<AstNode, CompileError> {
         let name = self.variable(0)?;
         match (self.target.take(), self.arguments.pop()) {
-            (Some(optional), Some(body)) => Ok(AstNode::OptMap {
-                optional,
-                name,
-                body: Box::new(body),
-                flat,
-            }),
+            (Some(optional), Some(body)) => {
+                Ok(AstNode::OptMap { optional, name, body: Box::new(body), flat })
+            }
             _ => self.error(
                 self.at,
                 "macro requires an optional receiver, a variable name and an expression",
@@ -102,16 +93,13 @@ impl ParsedCall<'_> {
         kind: ComprehensionKind,
     ) -> Result<AstNode, CompileError> {
         let first = self.variable(0)?;
-        let second = (variable_count == 2)
-            .then(|| self.variable(1))
-            .transpose()?;
+        let second = (variable_count == 2).then(|| self.variable(1)).transpose()?;
         if second.as_ref() == Some(&first) {
             return self.error(self.at, format!("duplicate iteration variable `{first}`"));
         }
         let body = self.arguments.pop();
-        let filter = (self.arguments.len() > variable_count)
-            .then(|| self.arguments.pop())
-            .flatten();
+        let filter =
+            (self.arguments.len() > variable_count).then(|| self.arguments.pop()).flatten();
         match (self.target.take(), body) {
             (Some(range), Some(body)) => Ok(AstNode::Comprehension(Box::new(ComprehensionAst {
                 kind,
@@ -121,10 +109,8 @@ impl ParsedCall<'_> {
                 filter,
                 body,
             }))),
-            _ => self.error(
-                self.at,
-                "macro requires a list or map, a variable name and an expression",
-            ),
+            _ => self
+                .error(self.at, "macro requires a list or map, a variable name and an expression"),
         }
     }
 
@@ -135,10 +121,7 @@ impl ParsedCall<'_> {
             found => {
                 let at = found.map_or(self.at, |(_, at)| at);
                 let name = &self.name;
-                self.error(
-                    at,
-                    format!("this argument of `{name}` must be a variable name"),
-                )
+                self.error(at, format!("this argument of `{name}` must be a variable name"))
             }
         }
     }
@@ -148,10 +131,8 @@ fn find_comprehension(name: &str, arguments: usize) -> Option<(usize, Comprehens
     let fits = |variable_count: usize, kind: ComprehensionKind| {
         arguments == variable_count + 1 || (accepts_filter(kind) && arguments == variable_count + 2)
     };
-    let found = COMPREHENSIONS
-        .iter()
-        .find(|(candidate, variable_count, kind)| {
-            *candidate == name && fits(*variable_count, *kind)
-        });
+    let found = COMPREHENSIONS.iter().find(|(candidate, variable_count, kind)| {
+        *candidate == name && fits(*variable_count, *kind)
+    });
     found.map(|(_, variable_count, kind)| (*variable_count, *kind))
 }

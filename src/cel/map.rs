@@ -34,11 +34,8 @@ impl<'a> MapKey<'a> {
     /// Wraps `value`, or returns `None` if its type cannot be a key.
     #[must_use]
     pub fn new(value: Value<'a>) -> Option<Self> {
-        matches!(
-            value,
-            Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::String(_)
-        )
-        .then_some(Self(value))
+        matches!(value, Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::String(_))
+            .then_some(Self(value))
     }
 
     /// Returns the key as a value.
@@ -166,8 +163,7 @@ impl<'a> Map<'a> {
 
     /// Iterates over the entries in key order.
     pub fn entries(&self) -> impl Iterator<Item = (Value<'a>, Value<'a>)> + '_ {
-        self.keys()
-            .filter_map(|key| self.get(&key).map(|value| (key, value)))
+        self.keys().filter_map(|key| self.get(&key).map(|value| (key, value)))
     }
 }
 

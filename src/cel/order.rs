@@ -92,10 +92,7 @@ fn as_integer(value: &Value<'_>) -> Option<i128> {
     }
 }
 
-#[expect(
-    clippy::cast_precision_loss,
-    reason = "rounding to the nearest double is intended"
-)]
+#[expect(clippy::cast_precision_loss, reason = "rounding to the nearest double is intended")]
 fn as_double(value: &Value<'_>) -> Option<f64> {
     match value {
         Value::Double(number) => Some(*number),

@@ -97,15 +97,9 @@ impl AstBuilder<'_> {
         let (start, last) = self.source_info.offset_for(id).unwrap_or_default();
         let byte = |at: u32| {
             let at = usize::try_from(at).unwrap_or(usize::MAX);
-            self.char_offsets
-                .get(at)
-                .copied()
-                .unwrap_or(self.source.len())
+            self.char_offsets.get(at).copied().unwrap_or(self.source.len())
         };
-        Span {
-            start: byte(start),
-            end: byte(last.saturating_add(1)),
-        }
+        Span { start: byte(start), end: byte(last.saturating_add(1)) }
     }
 
     fn error<T>(&self, at: usize, message: impl Into<String>) -> Result<T, CompileError> {
@@ -121,11 +115,7 @@ impl AstBuilder<'_> {
             );
         }
         let (node, parts) = self.node(expression, token, depth + 1)?;
-        Ok(Ast {
-            node,
-            span: self.pairs.balance(parts.union(token)),
-            at: token.start,
-        })
+        Ok(Ast { node, span: self.pairs.balance(parts.union(token)), at: token.start })
     }
 
     fn boxed(&self, expression: &IdedExpr, depth: usize) -> Result<Box<Ast>, CompileError> {
@@ -145,10 +135,7 @@ impl AstBuilder<'_> {
             Expr::Select(select) => {
                 let operand = self.boxed(&select.operand, depth)?;
                 let end = self.identifier_end(token.end, &select.field);
-                let span = Span {
-                    end,
-                    ..operand.span
-                };
+                let span = Span { end, ..operand.span };
                 (AstNode::Field(operand, select.field.clone()), span)
             }
             Expr::Call(call) => return self.call(call, token, depth),
@@ -156,10 +143,7 @@ impl AstBuilder<'_> {
                 let optional = |at: usize| list.optional_indices.contains(&at);
                 let items = list.elements.iter().enumerate();
                 let items = items.map(|(at, item)| Ok((optional(at), self.build(item, depth)?)));
-                (
-                    AstNode::List(items.collect::<Result<_, CompileError>>()?),
-                    token,
-                )
+                (AstNode::List(items.collect::<Result<_, CompileError>>()?), token)
             }
             Expr::Map(map) => {
                 let entries = map.entries.iter().map(|entry| match &entry.expr {
@@ -172,10 +156,7 @@ impl AstBuilder<'_> {
                         self.error(token.start, "expected a map entry, found a struct field")
                     }
                 });
-                (
-                    AstNode::Map(entries.collect::<Result<_, CompileError>>()?),
-                    token,
-                )
+                (AstNode::Map(entries.collect::<Result<_, CompileError>>()?), token)
             }
             Expr::Struct(message) => (AstNode::Message(message.type_name.clone()), token),
             Expr::Unspecified | Expr::Comprehension(_) => {
@@ -224,10 +205,7 @@ impl AstBuilder<'_> {
     fn name_span(&self, name: &str, token: Span) -> Span {
         let before = self.source.get(..token.start).unwrap_or_default();
         let start = before.trim_end().strip_suffix(name).map(str::len);
-        Span {
-            start: start.unwrap_or(token.start),
-            ..token
-        }
+        Span { start: start.unwrap_or(token.start), ..token }
     }
 }
 

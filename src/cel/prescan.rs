@@ -34,10 +34,7 @@ pub(super) fn check_size(source: &str) -> Result<(), CompileError> {
     let operators = source.match_indices(|c: char| ".[+-*/%<>=!?".contains(c));
     let keywords = source.match_indices("in");
     match operators.chain(keywords).nth(MAX_OPERATORS) {
-        Some((at, _)) => reject(
-            at,
-            format!("expression has more than {MAX_OPERATORS} operators"),
-        ),
+        Some((at, _)) => reject(at, format!("expression has more than {MAX_OPERATORS} operators")),
         None => Ok(()),
     }
 }
@@ -156,9 +153,6 @@ mod tests {
                 check_size(chain.get(..MAX_EXPRESSION_BYTES.min(chain.len())).unwrap()).is_err()
             );
         }
-        assert_eq!(
-            check_size(&format!("a{}", "+1".repeat(MAX_OPERATORS))),
-            Ok(())
-        );
+        assert_eq!(check_size(&format!("a{}", "+1".repeat(MAX_OPERATORS))), Ok(()));
     }
 }

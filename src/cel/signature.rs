@@ -27,9 +27,7 @@ pub(super) struct FunctionEntry {
 
 /// Looks up a function by name.
 pub(super) fn find(name: &str) -> Option<(&'static str, &'static FunctionEntry)> {
-    table()
-        .get_key_value(name)
-        .map(|(name, entry)| (*name, entry))
+    table().get_key_value(name).map(|(name, entry)| (*name, entry))
 }
 
 /// Returns the names of all functions.
@@ -51,13 +49,7 @@ fn parse_entry(function: &'static Function) -> Option<(&'static str, FunctionEnt
     let (name, _) = parsed.first()?;
     let name = *name;
     let signatures = parsed.into_iter().map(|(_, signature)| signature).collect();
-    Some((
-        name,
-        FunctionEntry {
-            function,
-            overloads: signatures,
-        },
-    ))
+    Some((name, FunctionEntry { function, overloads: signatures }))
 }
 
 /// Parses a signature such as `<string>.charAt(int) -> string` or `optional.of(T) -> optional(T)`.
@@ -72,9 +64,7 @@ fn parse_signature(text: &'static str) -> Option<(&'static str, Overload)> {
     let params = target.into_iter().chain(arguments);
     let signature = Overload {
         member: target.is_some(),
-        params: params
-            .map(|type_expr| parse_type(type_expr, &[]))
-            .collect::<Option<_>>()?,
+        params: params.map(|type_expr| parse_type(type_expr, &[])).collect::<Option<_>>()?,
         result: parse_type(result, &[])?,
         text,
     };
@@ -84,10 +74,7 @@ fn parse_signature(text: &'static str) -> Option<(&'static str, Overload)> {
 /// Parses a type expression such as `list(string)`. Record types are looked up by name in
 /// `records`.
 pub(super) fn parse_type(type_expr: &str, records: &[Type]) -> Option<Type> {
-    if let Some((name, inner)) = type_expr
-        .strip_suffix(')')
-        .and_then(|it| it.split_once('('))
-    {
+    if let Some((name, inner)) = type_expr.strip_suffix(')').and_then(|it| it.split_once('(')) {
         let type_args: Vec<Type> = split_arguments(inner)
             .into_iter()
             .map(|type_expr| parse_type(type_expr, records))
@@ -95,35 +82,23 @@ pub(super) fn parse_type(type_expr: &str, records: &[Type]) -> Option<Type> {
         return match (name, <[Type; 2]>::try_from(type_args)) {
             ("map", Ok([key, value])) => Some(Type::Map(Box::new(key), Box::new(value))),
             ("list", Err(type_args)) => type_args.into_iter().next().map(Box::new).map(Type::List),
-            ("optional", Err(type_args)) => type_args
-                .into_iter()
-                .next()
-                .map(Box::new)
-                .map(Type::Optional),
+            ("optional", Err(type_args)) => {
+                type_args.into_iter().next().map(Box::new).map(Type::Optional)
+            }
             ("type", Err(type_args)) => type_args.into_iter().next().map(Box::new).map(Type::Type),
             _ => None,
         };
     }
-    let simple = SIMPLE_TYPES
-        .iter()
-        .find(|(candidate, _)| *candidate == type_expr);
+    let simple = SIMPLE_TYPES.iter().find(|(candidate, _)| *candidate == type_expr);
     let record = || {
         let named = |ty: &&Type| matches!(ty, Type::Record(record) if record.name == type_expr);
         records.iter().find(named).cloned()
     };
     let parameter = || {
-        let letter = type_expr
-            .as_bytes()
-            .first()
-            .filter(|_| type_expr.len() == 1)?;
-        letter
-            .is_ascii_uppercase()
-            .then(|| Type::Param(u32::from(letter - b'A')))
+        let letter = type_expr.as_bytes().first().filter(|_| type_expr.len() == 1)?;
+        letter.is_ascii_uppercase().then(|| Type::Param(u32::from(letter - b'A')))
     };
-    simple
-        .map(|(_, ty)| ty.clone())
-        .or_else(record)
-        .or_else(parameter)
+    simple.map(|(_, ty)| ty.clone()).or_else(record).or_else(parameter)
 }
 
 /// Splits at commas outside parentheses.
@@ -219,9 +194,7 @@ mod tests {
                     .signatures
                     .iter()
                     .map(|text| {
-                        parse_signature(text)
-                            .unwrap_or_else(|| panic!("{library}: {text}"))
-                            .0
+                        parse_signature(text).unwrap_or_else(|| panic!("{library}: {text}")).0
                     })
                     .collect();
                 assert!(names.iter().all(|name| *name == names[0]), "{names:?}");
@@ -242,12 +215,7 @@ mod tests {
         assert_eq!((name, global.params.len()), ("optional.none", 0));
         let (_, map) = parse_signature("f(map(string, list(int))) -> type(dyn)").unwrap();
         assert_eq!(map.params[0].to_string(), "map(string, list(int))");
-        for invalid in [
-            "f(int)",
-            "f(whole) -> int",
-            "f(map(int)) -> int",
-            "f -> int",
-        ] {
+        for invalid in ["f(int)", "f(whole) -> int", "f(map(int)) -> int", "f -> int"] {
             assert_eq!(parse_signature(invalid), None, "{invalid}");
         }
     }

@@ -28,17 +28,8 @@ impl<'a> Scope<'a> for Pod {
 const COST_LIMIT: u64 = 10_000;
 
 fn environment() -> Environment {
-    let record = RecordDecl {
-        name: "Pod",
-        says: "",
-        fields: &[],
-    };
-    let pod = Declaration {
-        name: "pod",
-        kind: "Pod",
-        says: "",
-        example: "",
-    };
+    let record = RecordDecl { name: "Pod", says: "", fields: &[] };
+    let pod = Declaration { name: "pod", kind: "Pod", says: "", example: "" };
     Environment::new(&[record], &[pod])
 }
 
@@ -80,19 +71,13 @@ fn wrong_runtime_type_has_no_matching_overload() {
         ("dyn(1).major()", "major(int)"),
         ("dyn(1).masked()", "masked(int)"),
         ("dyn([1]).unwrapOpt()", "unwrapOpt(list)"),
-        (
-            "dyn(semver('1.0.0')).isInteger()",
-            "isInteger(kubernetes.Semver)",
-        ),
+        ("dyn(semver('1.0.0')).isInteger()", "isInteger(kubernetes.Semver)"),
         (
             "dyn(semver('1.0.0')).compareTo(quantity('1'))",
             "compareTo(kubernetes.Semver, kubernetes.Quantity)",
         ),
     ] {
-        assert_eq!(
-            error(expression),
-            format!("no matching overload for `{call}`")
-        );
+        assert_eq!(error(expression), format!("no matching overload for `{call}`"));
     }
 }
 
@@ -102,10 +87,7 @@ fn static_errors_fail_compilation() {
         ("Object{a: 1}", "`Object{…}` is for mutations"),
         ("JSONPatch{op: 'add'}", "`JSONPatch{…}` is for mutations"),
         ("{'a': 1}.sortBy(k, k)", "expected a list, found"),
-        (
-            "optional.of(1).optFlatMap(x, x)",
-            "expected an optional, found",
-        ),
+        ("optional.of(1).optFlatMap(x, x)", "expected an optional, found"),
         ("[1].all(x, x, true)", "duplicate iteration variable `x`"),
         ("'a'.frobnicate()", "undeclared function `frobnicate`"),
         ("duration(90)", "90 is not a duration"),
@@ -119,15 +101,9 @@ fn static_errors_fail_compilation() {
 #[test]
 fn dynamic_errors_fail_evaluation() {
     for (expression, expected) in [
-        (
-            "optional.of(1).optFlatMap(x, dyn(x))",
-            "expected an optional, found",
-        ),
+        ("optional.of(1).optFlatMap(x, dyn(x))", "expected an optional, found"),
         ("[?dyn(1)]", "expected an optional, found int"),
-        (
-            "has(dyn([1]).a)",
-            "type list does not support field selection",
-        ),
+        ("has(dyn([1]).a)", "type list does not support field selection"),
         ("dyn([1])[?0.5]", "cannot index list with double"),
         ("dyn(1)[?[1]]", "cannot index int with list"),
         (r"'%s'.format([[[b'\xff']]])", "bytes are not valid UTF-8"),
@@ -155,12 +131,9 @@ fn uncommon_expressions_evaluate_correctly() {
 
 #[test]
 fn datetime_format_requires_seconds_colons_and_no_newline() {
-    for (time, invalid) in [
-        ("10:00:00Z", false),
-        ("10:00Z", true),
-        ("10-00-00Z", true),
-        (r"10:00:00\n5Z", true),
-    ] {
+    for (time, invalid) in
+        [("10:00:00Z", false), ("10:00Z", true), ("10-00-00Z", true), (r"10:00:00\n5Z", true)]
+    {
         let expression = format!("format.datetime().validate('2020-01-01T{time}').hasValue()");
         let result = eval_bool(&expression, &mut CostBudget::new(COST_LIMIT));
         assert_eq!(result, Ok(invalid), "{time}");
@@ -169,11 +142,7 @@ fn datetime_format_requires_seconds_colons_and_no_newline() {
 
 #[test]
 fn cost_limit_error_is_never_absorbed() {
-    for expression in [
-        "1 / 0 == 1 || 1 < 2",
-        "{'a': 1}[?'a'].hasValue()",
-        "isCIDR('10.0.0.0/8')",
-    ] {
+    for expression in ["1 / 0 == 1 || 1 < 2", "{'a': 1}[?'a'].hasValue()", "isCIDR('10.0.0.0/8')"] {
         for steps in 0..cost(expression) {
             let result = eval_bool(expression, &mut CostBudget::new(steps));
             assert_eq!(result, Err(EvalError::Exhausted), "{expression}: {steps}");
@@ -183,16 +152,7 @@ fn cost_limit_error_is_never_absorbed() {
 
 #[test]
 fn url_comparison_charges_for_every_component() {
-    for template in [
-        "X://h",
-        "s:X",
-        "s://X@h",
-        "s://u:X@h",
-        "s://X",
-        "/X",
-        "/?X",
-        "/#X",
-    ] {
+    for template in ["X://h", "s:X", "s://X@h", "s://u:X@h", "s://X", "/X", "/?X", "/#X"] {
         let text = template.replace('X', &"a".repeat(500));
         let with = |body: &str| cost(&format!("[url('{text}')].all(u, {body})"));
         assert!(with("u == u") >= with("true") + 50, "{template}");

@@ -160,9 +160,7 @@ impl Unifier {
         match ty {
             Type::Param(other) => {
                 *other == var
-                    || self
-                        .binding(*other)
-                        .is_some_and(|bound| self.occurs(bound, var, depth))
+                    || self.binding(*other).is_some_and(|bound| self.occurs(bound, var, depth))
             }
             Type::List(item) | Type::Optional(item) | Type::Type(item) => {
                 self.occurs(item, var, depth)
@@ -226,10 +224,8 @@ mod tests {
     #[test]
     fn types_beyond_max_depth_are_treated_as_dyn() {
         let fit = |depth| {
-            Unifier::default().unify(
-                &nested_list(depth, Type::Int),
-                &nested_list(depth, Type::String),
-            )
+            Unifier::default()
+                .unify(&nested_list(depth, Type::Int), &nested_list(depth, Type::String))
         };
         assert!(!fit(MAX_TYPE_DEPTH - 1));
         assert!(fit(MAX_TYPE_DEPTH));

@@ -106,10 +106,9 @@ impl<'a> Value<'a> {
         match json {
             Json::Null => Self::Null,
             Json::Bool(boolean) => Self::Bool(*boolean),
-            Json::Number(number) => number.as_i64().map_or_else(
-                || Self::Double(number.as_f64().unwrap_or(f64::NAN)),
-                Self::Int,
-            ),
+            Json::Number(number) => number
+                .as_i64()
+                .map_or_else(|| Self::Double(number.as_f64().unwrap_or(f64::NAN)), Self::Int),
             Json::String(text) => Self::text(text.as_str()),
             Json::Array(items) => Self::List(List::Json(items)),
             Json::Object(entries) => Self::Map(Map::Json(entries)),

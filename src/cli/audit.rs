@@ -85,8 +85,7 @@ impl AuditArgs {
             return Ok((self.read_cluster(options)?, Extras::default()));
         }
         let (loaded, extras) =
-            args.inputs
-                .load_repository(&args.repository, &self.paths, &args.user(), options)?;
+            args.inputs.load_repository(&args.repository, &self.paths, &args.user(), options)?;
         Ok(((loaded, Vec::new()), extras))
     }
 
@@ -172,10 +171,8 @@ fn load_recorded(
     let experiments = all.filter(|it| it.object.is(GROUP, KIND)).cloned();
     let mut others: Vec<Manifest> = experiments.collect();
     let (inventory, permitted) = split_with_profiles(&mut world, Origin::Recorded, profiles);
-    let (databases, rest): (Vec<Manifest>, Vec<Manifest>) = world
-        .manifests
-        .into_iter()
-        .partition(|it| is_database(&it.object));
+    let (databases, rest): (Vec<Manifest>, Vec<Manifest>) =
+        world.manifests.into_iter().partition(|it| is_database(&it.object));
     others.extend(select_chaos(rest.into_iter(), |it| &it.object, &inventory));
     let positions_of = |it: &Manifest| ((it.file.clone(), it.line), it.positions.clone());
     let loaded = LoadedInputs {
@@ -200,9 +197,6 @@ fn manifest_subject(manifest: Manifest) -> InputRequest {
 
 impl HasInputs for AuditArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs {
-            needs_cluster: self.paths.is_empty(),
-            ..self.verdict_args.inputs()
-        }
+        Inputs { needs_cluster: self.paths.is_empty(), ..self.verdict_args.inputs() }
     }
 }

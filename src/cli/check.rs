@@ -64,13 +64,7 @@ pub(super) struct VerdictArgs {
     #[arg(long)]
     require_world: bool,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: VerdictFormat,
     /// Base URL of firebreak's `docs` directory, for links in SARIF and Markdown output
     #[arg(long, value_name = "URL", value_parser = parse_base_url)]
@@ -101,11 +95,7 @@ impl CheckArgs {
         let (mut paths, mut args) = (self.paths.clone(), self.verdict_args.clone());
         let project = self.project.load()?;
         args.require_world |= project.require_world;
-        project.fill(Inputs {
-            paths: Some(&mut paths),
-            needs_paths: true,
-            ..args.inputs()
-        })?;
+        project.fill(Inputs { paths: Some(&mut paths), needs_paths: true, ..args.inputs() })?;
         let mut overrides = PolicyOverride::read(&args.policy)?;
         let (user, with_policies) = (args.user(), !overrides.has_policies());
         let inputs = &args.inputs;
@@ -114,21 +104,13 @@ impl CheckArgs {
         if inputs.meant.is_absent()? && !with_policies {
             extras.policy_files.validate_each()?;
         }
-        overrides
-            .files
-            .merge(std::mem::take(&mut extras.policy_files));
+        overrides.files.merge(std::mem::take(&mut extras.policy_files));
         // Without a cluster, a verdict depends on all inputs.
         let file = ["FILE".to_owned()];
-        let subject: &[String] = if inputs.meant.is_absent()? {
-            &self.paths
-        } else {
-            &file
-        };
+        let subject: &[String] = if inputs.meant.is_absent()? { &self.paths } else { &file };
         let input = JudgeInput {
             command: "firebreak check",
-            exempt: self
-                .verdict_args
-                .exempt_command(subject, self.project.flags()),
+            exempt: self.verdict_args.exempt_command(subject, self.project.flags()),
             overrides,
             loaded,
             extras,
@@ -161,39 +143,23 @@ impl VerdictArgs {
         };
         let display = |path: &PathBuf| path.display().to_string();
         add("world", &mut cluster.world.iter().cloned());
-        add(
-            "kubeconfig",
-            &mut cluster.live.kubeconfig.iter().map(display),
-        );
+        add("kubeconfig", &mut cluster.live.kubeconfig.iter().map(display));
         add("context", &mut cluster.live.context.iter().cloned());
         add("policy", &mut self.policy.iter().cloned());
         add("namespace", &mut self.inputs.namespace.iter().cloned());
         add("now", &mut self.inputs.now.iter().map(ToString::to_string));
-        add(
-            "as",
-            &mut Some(user.name).into_iter().filter(|name| !name.is_empty()),
-        );
+        add("as", &mut Some(user.name).into_iter().filter(|name| !name.is_empty()));
         add("as-group", &mut user.groups.into_iter());
         add("exclude", &mut repository.exclude.iter().cloned());
         add("values", &mut repository.values.iter().map(display));
         add("release", &mut repository.release.iter().cloned());
         let quoted = |words: &[String]| -> String {
-            words
-                .iter()
-                .flat_map(|word| [" ".to_owned(), shell_quote(word)])
-                .collect()
+            words.iter().flat_map(|word| [" ".to_owned(), shell_quote(word)]).collect()
         };
         let file = ["FILE".to_owned()];
-        let paths = if paths.is_empty() && !cluster.is_absent().unwrap_or(true) {
-            &file
-        } else {
-            paths
-        };
-        format!(
-            "firebreak exempt{} --for 2h --reason TEXT{}",
-            quoted(paths),
-            quoted(&flags)
-        )
+        let paths =
+            if paths.is_empty() && !cluster.is_absent().unwrap_or(true) { &file } else { paths };
+        format!("firebreak exempt{} --for 2h --reason TEXT{}", quoted(paths), quoted(&flags))
     }
 
     /// Judges all subjects and writes the verdicts.
@@ -206,14 +172,7 @@ impl VerdictArgs {
         judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let JudgeInput {
-            command,
-            exempt,
-            overrides,
-            mut loaded,
-            extras,
-            extra_subjects,
-        } = input;
+        let JudgeInput { command, exempt, overrides, mut loaded, extras, extra_subjects } = input;
         let no_cluster = self.inputs.meant.is_absent()?;
         if no_cluster && !self.policy.is_empty() {
             // Policies among the inputs were passed in to be checked, so validate them even though
@@ -224,9 +183,7 @@ impl VerdictArgs {
         let (rules, checks) = own_kinds::choose_policies(overrides, &mut loaded)?;
         let previews = loaded.inspect_databases(&rules, backups::preview)?;
         loaded.subjects.extend(extra_subjects);
-        let policies = pending
-            .iter()
-            .filter(|object| !object.is(GROUP, backup::KIND));
+        let policies = pending.iter().filter(|object| !object.is(GROUP, backup::KIND));
         let alongside: Vec<&Object> = rules.defaults.iter().chain(policies).collect();
         let mut judged = judge_all(&mut loaded, &extras.overlays, |subject, loaded| {
             let context = Context {
@@ -255,9 +212,8 @@ impl VerdictArgs {
     }
 
     fn report_missing_pods(&self, judged: &mut [LocatedVerdict], failures: &mut Vec<InputFailure>) {
-        for LocatedVerdict {
-            source, verdict, ..
-        } in judged.iter_mut().filter(|judged| judged.lacks_pods)
+        for LocatedVerdict { source, verdict, .. } in
+            judged.iter_mut().filter(|judged| judged.lacks_pods)
         {
             if self.require_world {
                 let message = format!("{}: {NOT_EVALUATED}", verdict.subject);
@@ -303,11 +259,7 @@ fn judge_all(
             loaded.inventory = common;
         }
         let source = subject.source;
-        LocatedVerdict {
-            source,
-            verdict,
-            lacks_pods,
-        }
+        LocatedVerdict { source, verdict, lacks_pods }
     });
     let judged = judged.collect();
     bar.finish_and_clear();
@@ -332,12 +284,7 @@ fn summary(judged: &[LocatedVerdict], loaded: &LoadedInputs) -> Summary {
         skipped: loaded.skipped.len(),
         ..Summary::default()
     };
-    for LocatedVerdict {
-        verdict,
-        lacks_pods,
-        ..
-    } in judged
-    {
+    for LocatedVerdict { verdict, lacks_pods, .. } in judged {
         summary.count(verdict);
         summary.partly_judged += usize::from(*lacks_pods);
     }

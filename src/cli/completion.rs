@@ -61,18 +61,11 @@ impl Names {
         let kind = match self {
             Self::Contexts => {
                 let names = context_names(cluster.live.kubeconfig.as_deref())?;
-                return Some(
-                    names
-                        .into_iter()
-                        .map(|name| (String::new(), name))
-                        .collect(),
-                );
+                return Some(names.into_iter().map(|name| (String::new(), name)).collect());
             }
             Self::Databases => {
                 let inventory = cluster.read_visible_inventory(&[], namespace, None).ok()?;
-                let databases = inventory
-                    .groups()
-                    .filter(|(_, group)| group.database.is_some());
+                let databases = inventory.groups().filter(|(_, group)| group.database.is_some());
                 let names = databases
                     .map(|(_, group)| (group.namespace.to_string(), group.name.to_string()));
                 return Some(names.collect());
@@ -84,11 +77,7 @@ impl Names {
         let list =
             async |client| Box::pin(self.list(&DynamicClient::new(client), kind, namespace)).await;
         let references = cluster.live.with_client(list).ok()?.into_iter();
-        Some(
-            references
-                .map(|object| (object.namespace, object.name))
-                .collect(),
-        )
+        Some(references.map(|object| (object.namespace, object.name)).collect())
     }
 
     /// Lists a kind in all namespaces, or in one if that is forbidden.
@@ -100,10 +89,8 @@ impl Names {
     ) -> Vec<ObjectRef> {
         let mut objects = client.list(&kind, "", Consistency::Cached).await;
         if objects.as_ref().is_err_and(|error| error.has_code(403)) {
-            kind.namespace = namespace.map_or_else(
-                || client.client().default_namespace().to_owned(),
-                str::to_owned,
-            );
+            kind.namespace = namespace
+                .map_or_else(|| client.client().default_namespace().to_owned(), str::to_owned);
             objects = client.list(&kind, "", Consistency::Cached).await;
         }
         let mut objects = objects.unwrap_or_default();
@@ -132,18 +119,14 @@ impl Names {
             (path, _) => Some(PathBuf::from(path)),
         };
         cluster.live.kubeconfig = path("--kubeconfig");
-        cluster
-            .world
-            .extend(path("--world").map(|world| world.display().to_string()));
+        cluster.world.extend(path("--world").map(|world| world.display().to_string()));
         let selected = value("--namespace");
         let (sender, receiver) = channel();
         // The thread is never joined, because a credential plugin can block it for ever.
         std::thread::spawn(move || {
             redirect_diagnostics(|_| {});
             let names = self.read(&cluster, selected.as_deref()).unwrap_or_default();
-            let own = selected
-                .clone()
-                .or_else(|| cluster.live.default_namespace().ok());
+            let own = selected.clone().or_else(|| cluster.live.default_namespace().ok());
             let typed = |(namespace, name): (String, String)| {
                 let is_own = own.as_ref() == Some(&namespace);
                 if namespace.is_empty() {
@@ -175,14 +158,13 @@ pub(super) struct Completion<'a> {
 
 impl<'a> Completion<'a> {
     pub(super) fn new(root: &'a Command, words: &'a [OsString]) -> Self {
-        let (word, args) = words.split_last().map_or(("", words), |(word, args)| {
-            (word.to_str().unwrap_or_default(), args)
-        });
+        let (word, args) = words
+            .split_last()
+            .map_or(("", words), |(word, args)| (word.to_str().unwrap_or_default(), args));
         let command = CommandLine::split(root, args).command;
         let flags = || {
             let own = command.get_arguments();
-            own.chain(root.get_arguments())
-                .filter(|flag| flag.get_action().takes_values())
+            own.chain(root.get_arguments()).filter(|flag| flag.get_action().takes_values())
         };
         let previous = args.last().and_then(|arg| arg.to_str()).unwrap_or_default();
         let value_of = if word.starts_with('-') {
@@ -190,16 +172,9 @@ impl<'a> Completion<'a> {
             flag.zip(word.find('=').map(|index| index + 1))
         } else {
             let flag = flags().find(|flag| strip_flag(flag, previous) == Some(""));
-            flag.or_else(|| command.get_positionals().next())
-                .map(|arg| (arg, 0))
+            flag.or_else(|| command.get_positionals().next()).map(|arg| (arg, 0))
         };
-        Self {
-            root,
-            command,
-            args,
-            word,
-            value_of,
-        }
+        Self { root, command, args, word, value_of }
     }
 
     /// Returns the matching names, or `None` if the word is not the name of a context or object.
@@ -214,10 +189,8 @@ impl<'a> Completion<'a> {
     /// Returns the matching subcommands, flags or enum values, or `None` if the word may be a path.
     pub(super) fn keywords(&self) -> Option<BTreeSet<String>> {
         let Some((arg, start)) = self.value_of else {
-            let subcommands = self
-                .command
-                .get_subcommands()
-                .map(|command| command.get_name().to_owned());
+            let subcommands =
+                self.command.get_subcommands().map(|command| command.get_name().to_owned());
             let flags = self.command.get_arguments().filter_map(Arg::get_long);
             return Some(if self.word.starts_with('-') {
                 self.matching(0, flags.map(|long| format!("--{long}")))

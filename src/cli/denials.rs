@@ -21,9 +21,8 @@ use crate::terminal::columns::{columns, qualified};
 use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
 
-const HEADER: [&str; 9] = [
-    "LAST", "COUNT", "RESULT", "USER", "OBJECT", "REASONS", "POLICIES", "FIRST", "MESSAGE",
-];
+const HEADER: [&str; 9] =
+    ["LAST", "COUNT", "RESULT", "USER", "OBJECT", "REASONS", "POLICIES", "FIRST", "MESSAGE"];
 /// Number of columns without `-o wide`.
 const NARROW: usize = 7;
 
@@ -54,13 +53,7 @@ pub(super) struct DenialsArgs {
     #[arg(long)]
     now: Option<Timestamp>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: TableFormat,
 }
 
@@ -107,11 +100,7 @@ impl DenialsArgs {
     }
 
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let Denials {
-            report,
-            mut rows,
-            outcome,
-        } = self.read()?;
+        let Denials { report, mut rows, outcome } = self.read()?;
         match self.format {
             TableFormat::Json => report::write(out, &report)?,
             TableFormat::Text | TableFormat::Wide
@@ -120,11 +109,7 @@ impl DenialsArgs {
                 writeln!(out, "no denials found in what could be read")?;
             }
             TableFormat::Text | TableFormat::Wide if rows.is_empty() => {
-                writeln!(
-                    out,
-                    "no denials found in the last {}",
-                    format_duration(self.since)
-                )?;
+                writeln!(out, "no denials found in the last {}", format_duration(self.since))?;
             }
             TableFormat::Text | TableFormat::Wide => {
                 rows.insert(0, self.format.cells(HEADER, NARROW).map(str::to_owned));
@@ -139,18 +124,9 @@ fn row(denial: &DenialRecord) -> [String; 9] {
     [
         format!("{:.0}", denial.last.0),
         denial.count.to_string(),
-        if denial.audit {
-            "WouldBeDenied"
-        } else {
-            "Denied"
-        }
-        .to_owned(),
+        if denial.audit { "WouldBeDenied" } else { "Denied" }.to_owned(),
         denial.user.clone(),
-        format!(
-            "{} {}",
-            denial.kind,
-            qualified(&denial.namespace, &denial.name)
-        ),
+        format!("{} {}", denial.kind, qualified(&denial.namespace, &denial.name)),
         denial.reasons.join(","),
         denial.policies.join(","),
         format!("{:.0}", denial.first.0),

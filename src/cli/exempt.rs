@@ -68,9 +68,7 @@ fn parse_validity(text: &str) -> Result<Duration, String> {
 
 fn parse_text(text: &str) -> Result<String, &'static str> {
     let is_blank = text.trim().is_empty();
-    (!is_blank)
-        .then(|| text.to_owned())
-        .ok_or("must not be empty")
+    (!is_blank).then(|| text.to_owned()).ok_or("must not be empty")
 }
 
 /// The violations that deny an object, and how an Exemption selects it.
@@ -97,8 +95,7 @@ impl ExemptArgs {
         let user = self.submitter.user();
         let options = overrides.read_options();
         let (mut loaded, extras) =
-            self.inputs
-                .load_repository(&self.repository, &self.paths, &user, options)?;
+            self.inputs.load_repository(&self.repository, &self.paths, &user, options)?;
         if !loaded.failures.is_empty() {
             let failures: Vec<String> = loaded.failures.iter().map(ToString::to_string).collect();
             bail!("{}", failures.join("\n"));
@@ -108,10 +105,7 @@ impl ExemptArgs {
         loaded.now = Timestamp::from_second(loaded.now.as_second())?;
         let (mut names, mut denied, mut refused) = (UniqueNames::default(), 0, 0);
         for subject in &loaded.subjects {
-            let inventory = extras
-                .overlays
-                .get(&subject.source.file)
-                .unwrap_or(&loaded.inventory);
+            let inventory = extras.overlays.get(&subject.source.file).unwrap_or(&loaded.inventory);
             let context = Context::preview(inventory, &policies);
             let denial = judge(context, &subject.request, loaded.now);
             if denial.as_ref().is_ok_and(|it| it.violations.is_empty()) {
@@ -133,9 +127,7 @@ impl ExemptArgs {
             refused += 1;
             let (prefix, object) = (subject.source.prefix(), &subject.request.target);
             let remaining = remaining.join("\n  ");
-            print_diagnostic(&format!(
-                "{prefix}no Exemption can admit {object}:\n  {remaining}"
-            ));
+            print_diagnostic(&format!("{prefix}no Exemption can admit {object}:\n  {remaining}"));
         }
         if denied == 0 {
             print_diagnostic("no object is denied, so no Exemption is needed");
@@ -155,20 +147,10 @@ impl ExemptArgs {
         names: &mut UniqueNames,
         from: Timestamp,
     ) -> anyhow::Result<String> {
-        let Denial {
-            violations,
-            object,
-            experiment,
-            ..
-        } = denial;
-        let until = from
-            .checked_add(self.validity)
-            .context("--now is too late")?;
-        let name = names.next(
-            &object.name,
-            &from.strftime("%Y%m%d-%H%M%S").to_string(),
-            MAX_NAME_LEN,
-        );
+        let Denial { violations, object, experiment, .. } = denial;
+        let until = from.checked_add(self.validity).context("--now is too late")?;
+        let name =
+            names.next(&object.name, &from.strftime("%Y%m%d-%H%M%S").to_string(), MAX_NAME_LEN);
         let policies: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
         let mut permits: BTreeSet<&str> = violations.iter().map(permit::narrowest).collect();
         let mut text = comment(&format!("Admits {object}, although:"));
@@ -190,12 +172,7 @@ impl ExemptArgs {
             text += "  # Replace this with the name of the approver.\n";
         }
         writeln!(text, "  approvedBy: {}", scalar(&self.approved_by))?;
-        writeln!(
-            text,
-            "  policies: {}\n  permits: {}",
-            list(policies),
-            list(&permits)
-        )?;
+        writeln!(text, "  policies: {}\n  permits: {}", list(policies), list(&permits))?;
         if permits.iter().any(|it| permit::risks_primary(it)) {
             text += "  # Confirms that the primary of a database may be hit.\n  primary: Allowed\n";
         }
@@ -248,9 +225,7 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
     let ruling = admit(context, request, now);
     if let Some(cause) = ruling.no_run() {
         let object = &request.target;
-        print_diagnostic(&format!(
-            "warning: the runs of {object} may be denied for more: {cause}"
-        ));
+        print_diagnostic(&format!("warning: the runs of {object} may be denied for more: {cause}"));
     }
     let verdict = ruling.verdict;
     let violations: Vec<Violation> = verdict.enforced(Enforcement::Deny).cloned().collect();
@@ -274,9 +249,7 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
         }
     } else {
         let experiment = verdict.assessment.map(|it| it.experiment);
-        let mut object = experiment
-            .as_ref()
-            .map_or(verdict.subject, |it| it.object.clone());
+        let mut object = experiment.as_ref().map_or(verdict.subject, |it| it.object.clone());
         let prefix = written.and_then(|it| it.at(&["metadata", "generateName"])?.as_str());
         let prefix = prefix.filter(|_| object.name.is_empty());
         object.name += prefix.unwrap_or_default();
@@ -309,10 +282,7 @@ fn verify(
         "" => describe(it),
         remedy => format!("{}\n    {remedy}", describe(it)),
     };
-    let unconditional = denial
-        .violations
-        .iter()
-        .filter(|it| it.reason.needs_no_policy());
+    let unconditional = denial.violations.iter().filter(|it| it.reason.needs_no_policy());
     let unconditional: Vec<String> = unconditional.map(with_remedy).collect();
     if !unconditional.is_empty() {
         return Ok(unconditional);
@@ -329,18 +299,8 @@ fn verify(
     if let Some(error) = errors.first() {
         return Err(anyhow!("the Exemption would be invalid: {error}"));
     }
-    let remaining = judge(
-        Context {
-            policies: &policies,
-            ..context
-        },
-        request,
-        now,
-    );
-    Ok(remaining.map_or_else(
-        |it| it,
-        |it| it.violations.iter().map(with_remedy).collect(),
-    ))
+    let remaining = judge(Context { policies: &policies, ..context }, request, now);
+    Ok(remaining.map_or_else(|it| it, |it| it.violations.iter().map(with_remedy).collect()))
 }
 
 impl HasInputs for ExemptArgs {

@@ -39,25 +39,21 @@ const CURRENT_CONTEXT: &str = "--context=";
 pub(super) fn with_shared_flags(root: Command) -> Command {
     let flag = |id: &'static str, help: &'static str| Arg::new(id).long(&id[2..]).help(help);
     let switch = |id, help| flag(id, help).action(ArgAction::SetTrue);
-    root.mut_subcommands(with_namespace_flags)
-        .mut_subcommands(with_shared_formats)
-        .args([
-            flag("--context", "Kubeconfig context to use").value_name("NAME"),
-            flag("--kubeconfig", "Kubeconfig file to use").value_name("FILE"),
-            flag("--namespace", "Namespace to use")
-                .short('n')
-                .value_name("NAME"),
-            switch("--all-namespaces", "Use all namespaces").short('A'),
-            flag("--output", "Output format, such as json, yaml or wide")
-                .short('o')
-                .alias("format")
-                .value_name("FORMAT"),
-            flag("--contexts", "Several contexts, separated by commas").value_name("NAMES"),
-            switch("--all-contexts", "Use every context of the kubeconfig"),
-            flag("--world", "Recorded cluster state to use").value_name("PATH"),
-            flag("--project", "Project file to use").value_name("PATH"),
-            switch("--no-project", "Ignore the project file"),
-        ])
+    root.mut_subcommands(with_namespace_flags).mut_subcommands(with_shared_formats).args([
+        flag("--context", "Kubeconfig context to use").value_name("NAME"),
+        flag("--kubeconfig", "Kubeconfig file to use").value_name("FILE"),
+        flag("--namespace", "Namespace to use").short('n').value_name("NAME"),
+        switch("--all-namespaces", "Use all namespaces").short('A'),
+        flag("--output", "Output format, such as json, yaml or wide")
+            .short('o')
+            .alias("format")
+            .value_name("FORMAT"),
+        flag("--contexts", "Several contexts, separated by commas").value_name("NAMES"),
+        switch("--all-contexts", "Use every context of the kubeconfig"),
+        flag("--world", "Recorded cluster state to use").value_name("PATH"),
+        flag("--project", "Project file to use").value_name("PATH"),
+        switch("--no-project", "Ignore the project file"),
+    ])
 }
 
 /// Replaces the parser of every argument whose type is an output format.
@@ -70,28 +66,20 @@ fn with_shared_formats(command: Command) -> Command {
         format_parser::<formats::ReportFormat>(),
         format_parser::<runs::ReportFormat>(),
     ];
-    command
-        .mut_subcommands(with_shared_formats)
-        .mut_args(|arg| {
-            let parsed = arg.get_value_parser().type_id();
-            match parsers.iter().find(|parser| parser.type_id() == parsed) {
-                Some(parser) => arg.value_parser(parser.clone()),
-                None => arg,
-            }
-        })
+    command.mut_subcommands(with_shared_formats).mut_args(|arg| {
+        let parsed = arg.get_value_parser().type_id();
+        match parsers.iter().find(|parser| parser.type_id() == parsed) {
+            Some(parser) => arg.value_parser(parser.clone()),
+            None => arg,
+        }
+    })
 }
 
 fn with_namespace_flags(command: Command) -> Command {
     let is_namespace = |arg: &Arg| arg.get_long() == Some("namespace");
     let command = command
         .mut_subcommands(with_namespace_flags)
-        .mut_args(|arg| {
-            if is_namespace(&arg) {
-                arg.short('n')
-            } else {
-                arg
-            }
-        });
+        .mut_args(|arg| if is_namespace(&arg) { arg.short('n') } else { arg });
     if !ACROSS_NAMESPACES.contains(&command.get_name()) {
         return command;
     }
@@ -288,10 +276,7 @@ impl<'c> CommandLine<'c> {
         let path = self.path.join(OsStr::new(" "));
         let tip = format!("`{}` {reason}", path.display());
         error.remove(ContextKind::SuggestedArg);
-        error.insert(
-            ContextKind::Suggested,
-            ContextValue::StyledStrs(vec![tip.into()]),
-        );
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
         error
     }
 }

@@ -53,11 +53,7 @@ impl HashNamesArgs {
             write!(out, "---\n{text}")?;
         }
         for (group, kind) in &reading.none {
-            let version = if group.is_empty() {
-                "v1".to_owned()
-            } else {
-                format!("{group}/v1")
-            };
+            let version = if group.is_empty() { "v1".to_owned() } else { format!("{group}/v1") };
             write!(out, "---\n{}", empty_list(&version, kind))?;
         }
         Ok(Outcome::Fine)

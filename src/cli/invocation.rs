@@ -49,10 +49,7 @@ pub(super) fn parse_args() -> Invocation {
             let candidates = completion.names().or_else(|| completion.keywords());
             // kubectl takes the last line as a directive of Cobra: 4 turns off the completion of paths.
             let directive = if candidates.is_some() { ":4" } else { ":0" };
-            let lines = candidates
-                .into_iter()
-                .flatten()
-                .chain([directive.to_owned()]);
+            let lines = candidates.into_iter().flatten().chain([directive.to_owned()]);
             return Invocation::Completion(lines.map(|line| line + "\n").collect(), Outcome::Fine);
         }
         (_, [first, words @ ..]) if first == "__complete" => {
@@ -103,9 +100,7 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
 }
 
 fn innermost(matches: &ArgMatches) -> &ArgMatches {
-    matches
-        .subcommand()
-        .map_or(matches, |(_, inner)| innermost(inner))
+    matches.subcommand().map_or(matches, |(_, inner)| innermost(inner))
 }
 
 /// Start of the completion function for bash and zsh. The hooks below go first in it, and ask
@@ -220,14 +215,7 @@ mod tests {
         "man",
     ];
     /// Subcommands that list the objects of a cluster.
-    const LISTINGS: [&str; 6] = [
-        "audit",
-        "backups",
-        "databases",
-        "denials",
-        "risks",
-        "status",
-    ];
+    const LISTINGS: [&str; 6] = ["audit", "backups", "databases", "denials", "risks", "status"];
 
     /// Returns the words that name each subcommand without subcommands, with its definition.
     fn leaves(command: &Command) -> Vec<(String, Command)> {
@@ -237,9 +225,7 @@ mod tests {
                 return vec![(name.to_owned(), subcommand.clone())];
             }
             let inner = leaves(subcommand).into_iter();
-            inner
-                .map(|(path, leaf)| (format!("{name} {path}"), leaf))
-                .collect()
+            inner.map(|(path, leaf)| (format!("{name} {path}"), leaf)).collect()
         };
         command.get_subcommands().flat_map(below).collect()
     }
@@ -251,10 +237,7 @@ mod tests {
 
     /// Asserts that a subcommand takes flags before and after its name. clap parses what precedes `--help`.
     fn assert_takes(path: &str, flags: &str) {
-        for line in [
-            format!("{flags} {path} --help"),
-            format!("{path} {flags} --help"),
-        ] {
+        for line in [format!("{flags} {path} --help"), format!("{path} {flags} --help")] {
             let error = parse_line(&line).err().unwrap();
             assert_eq!(error.kind(), ErrorKind::DisplayHelp, "{line}: {error}");
             let usage = format!("Usage: firebreak {path} ");
@@ -267,10 +250,7 @@ mod tests {
         command().debug_assert();
         let leaves = leaves(&command());
         for (path, leaf) in &leaves {
-            let flag = |long| {
-                leaf.get_arguments()
-                    .find(|arg| arg.get_long() == Some(long))
-            };
+            let flag = |long| leaf.get_arguments().find(|arg| arg.get_long() == Some(long));
             if OFFLINE.contains(&path.as_str()) {
                 let error = parse_line(&format!("--context=prod {path}")).err().unwrap();
                 let tip = format!("`{path}` does not use a live cluster");
@@ -300,14 +280,8 @@ mod tests {
             ("-An shop status", "after the command"),
             ("stop -A", "--all"),
             ("stop drill -A", "cannot be used with"),
-            (
-                "-A run drill",
-                "`run` does not list objects across namespaces",
-            ),
-            (
-                "-n shop snapshot",
-                "`snapshot` is not limited to a namespace",
-            ),
+            ("-A run drill", "`run` does not list objects across namespaces"),
+            ("-n shop snapshot", "`snapshot` is not limited to a namespace"),
             ("report drill -o yaml -f out", "redirect standard output"),
         ] {
             let error = parse_line(line).err().unwrap().to_string();

@@ -17,13 +17,7 @@ pub use crate::compat::cli_paths::cli_kinds::*;
 #[derive(Debug, Clone, Args)]
 pub struct KindsArgs {
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
 }
 
@@ -65,9 +59,7 @@ impl KindsArgs {
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let report = KindsReport {
             version: VERSION,
-            chaos: fault::kinds()
-                .map(|(group, kind)| ChaosKind { group, kind })
-                .collect(),
+            chaos: fault::kinds().map(|(group, kind)| ChaosKind { group, kind }).collect(),
             databases: inventory::families().map(DatabaseKind::from).collect(),
             engines: inventory::engines(),
         };

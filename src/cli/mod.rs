@@ -213,28 +213,10 @@ const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
             "doctor",
         ],
     ),
-    (
-        "Policies",
-        &[
-            "init", "audit", "denials", "exempt", "test", "review", "rules", "schema",
-        ],
-    ),
-    (
-        "Experiments",
-        &["approve", "schedule", "dr", "notify", "kinds", "demo"],
-    ),
+    ("Policies", &["init", "audit", "denials", "exempt", "test", "review", "rules", "schema"]),
+    ("Experiments", &["approve", "schedule", "dr", "notify", "kinds", "demo"]),
     ("Record and replay", &["snapshot", "hash-names", "replay"]),
-    (
-        "Install and operate",
-        &[
-            "version",
-            "serve",
-            "crds",
-            "manifests",
-            "completions",
-            "man",
-        ],
-    ),
+    ("Install and operate", &["version", "serve", "crds", "manifests", "completions", "man"]),
 ];
 
 /// Makes the help of `command` list its subcommands under the headings of `COMMAND_GROUPS`.
@@ -251,9 +233,7 @@ fn with_grouped_help(command: clap::Command) -> clap::Command {
     for (heading, names) in COMMAND_GROUPS {
         let _ = writeln!(template, "\n{header}{heading}:{header:#}");
         for name in names {
-            let about = command
-                .find_subcommand(name)
-                .and_then(clap::Command::get_about);
+            let about = command.find_subcommand(name).and_then(clap::Command::get_about);
             let about = about.map(ToString::to_string).unwrap_or_default();
             let _ = writeln!(template, "  {literal}{name:<width$}{literal:#}  {about}");
         }
@@ -281,10 +261,9 @@ pub fn run() -> ExitCode {
             let flushed = out.flush();
             outcome.and_then(|outcome| Ok(flushed.map(|()| outcome)?))
         }
-        Invocation::Completion(text, outcome) => out
-            .write_all(text.as_bytes())
-            .map(|()| outcome)
-            .map_err(Into::into),
+        Invocation::Completion(text, outcome) => {
+            out.write_all(text.as_bytes()).map(|()| outcome).map_err(Into::into)
+        }
     };
     match outcome {
         Ok(Outcome::Fine) => ExitCode::SUCCESS,
@@ -349,10 +328,8 @@ mod tests {
     #[test]
     fn every_subcommand_is_in_exactly_one_group() {
         let command = Cli::command();
-        let mut defined: Vec<&str> = command
-            .get_subcommands()
-            .map(clap::Command::get_name)
-            .collect();
+        let mut defined: Vec<&str> =
+            command.get_subcommands().map(clap::Command::get_name).collect();
         let mut grouped = COMMAND_GROUPS.map(|(_, names)| names).concat();
         defined.sort_unstable();
         grouped.sort_unstable();

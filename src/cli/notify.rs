@@ -53,20 +53,11 @@ impl NotifyArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let Command::Test(test) = &self.command;
         let error = test.live.try_with_client(async |client| {
-            test.ask(Api::all_with(
-                client,
-                &ApiResource::erase::<NotificationRoute>(&()),
-            ))
-            .await
+            test.ask(Api::all_with(client, &ApiResource::erase::<NotificationRoute>(&()))).await
         })?;
-        let result = error
-            .as_ref()
-            .map_or_else(|| "delivered".to_owned(), |it| format!("failed: {it}"));
-        writeln!(
-            out,
-            "{}",
-            sanitize_text(&format!("NotificationRoute {}: {result}", test.route))
-        )?;
+        let result =
+            error.as_ref().map_or_else(|| "delivered".to_owned(), |it| format!("failed: {it}"));
+        writeln!(out, "{}", sanitize_text(&format!("NotificationRoute {}: {result}", test.route)))?;
         Ok(Outcome::from_counts(error.iter().len(), 0))
     }
 }
@@ -76,11 +67,8 @@ impl TestArgs {
     async fn ask(&self, routes: Api<DynamicObject>) -> anyhow::Result<Option<String>> {
         let (name, started) = (&self.route, Instant::now());
         let all = with_timeout(routes.list_metadata(&ListParams::default())).await;
-        let all: Vec<String> = all
-            .map_err(explain_not_installed)?
-            .iter()
-            .map(ResourceExt::name_any)
-            .collect();
+        let all: Vec<String> =
+            all.map_err(explain_not_installed)?.iter().map(ResourceExt::name_any).collect();
         if !all.contains(name) {
             let hint = did_you_mean(nearest(name, all.iter().map(String::as_str)));
             bail!("NotificationRoute {name:?} not found{hint}");

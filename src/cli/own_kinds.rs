@@ -26,11 +26,7 @@ pub(super) fn choose_policies(
 ) -> anyhow::Result<(ActivePolicies, OwnKindChecks)> {
     let files = std::mem::take(&mut overrides.files);
     let world = std::mem::take(&mut loaded.permitted);
-    let of_cluster = if overrides.has_policies() {
-        Vec::new()
-    } else {
-        world.found.clone()
-    };
+    let of_cluster = if overrides.has_policies() { Vec::new() } else { world.found.clone() };
     let active = ActivePolicies::choose(overrides, world)?;
     let selects_nothing = warn(&files, &of_cluster, &active.set, &loaded.inventory);
     Ok((active, OwnKindChecks { selects_nothing }))
@@ -103,10 +99,7 @@ fn locate_errors(verdict: &mut Verdict, subject: &InputRequest, loaded: &LoadedI
     let errors = verdict.violations.iter_mut();
     let name = &object.reference().name;
     for error in errors.filter(|it| it.reason == Reason::PolicyInvalid && it.policy == *name) {
-        let (file, position) = (
-            escape_to_one_line(&source.file),
-            positions.locate(&error.field),
-        );
+        let (file, position) = (escape_to_one_line(&source.file), positions.locate(&error.field));
         error.message = format!("{file}:{position}: {}", error.message);
     }
 }

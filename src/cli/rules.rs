@@ -78,14 +78,8 @@ impl RulesArgs {
 
 impl EvalArgs {
     fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let reader = ManifestReader {
-            namespace: &self.namespace,
-            ..ManifestReader::default()
-        };
-        let cluster = ClusterArgs {
-            world: self.world.clone(),
-            live: self.live.clone(),
-        };
+        let reader = ManifestReader { namespace: &self.namespace, ..ManifestReader::default() };
+        let cluster = ClusterArgs { world: self.world.clone(), live: self.live.clone() };
         let inventory = match self.world.as_slice() {
             _ if cluster.is_live()? => cluster.read_inventory(&[])?,
             [] => Inventory::new_unavailable("no cluster state was given; specify --world"),
@@ -108,10 +102,7 @@ impl EvalArgs {
     }
 
     fn request(&self, reader: &ManifestReader<'_>) -> anyhow::Result<Request> {
-        let user = User {
-            groups: self.groups.clone(),
-            ..User::named(&self.user)
-        };
+        let user = User { groups: self.groups.clone(), ..User::named(&self.user) };
         let request = inputs::request(read_single_object(reader, &self.object)?, &user)?;
         let Some(old) = &self.old else {
             return Ok(request);

@@ -58,13 +58,7 @@ struct NextArgs {
     #[command(flatten)]
     cluster_policies: ClusterPolicyArgs,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
 }
 
@@ -138,10 +132,7 @@ impl NextArgs {
             let paths = self.paths.join(", ");
             bail!("no schedule found in {paths}: expected a SanctionedExperiment with `schedules`");
         }
-        let report = TicksReport {
-            version: VERSION,
-            schedules,
-        };
+        let report = TicksReport { version: VERSION, schedules };
         match self.format {
             Format::Json => report::write(out, &report)?,
             Format::Text => write_sanitized(out, |out| write_text(out, &report))?,
@@ -204,9 +195,7 @@ impl NextArgs {
             experiment: experiment.map(|it| format!("{}/{}", it.namespace, it.name)),
             schedule: text.to_owned(),
             time_zone: zone_name.to_owned(),
-            unknown: experiment
-                .filter(|_| closed)
-                .and_then(|it| cluster.unknown_target_reason(it)),
+            unknown: experiment.filter(|_| closed).and_then(|it| cluster.unknown_target_reason(it)),
             ticks,
         })
     }

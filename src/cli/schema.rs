@@ -41,18 +41,14 @@ impl SchemaArgs {
         let selected = schemas().iter();
         let selected =
             selected.filter(|(kind, _)| wanted.is_none_or(|it| it.eq_ignore_ascii_case(kind)));
-        let selected: Vec<(&str, Value)> = selected
-            .map(|(kind, it)| (kind.as_str(), of_kind(kind, it)))
-            .collect();
+        let selected: Vec<(&str, Value)> =
+            selected.map(|(kind, it)| (kind.as_str(), of_kind(kind, it))).collect();
         match (selected.as_slice(), directory) {
             ([], _) => {
                 let kinds: Vec<&str> = schemas().iter().map(|(kind, _)| kind.as_str()).collect();
                 let wanted = wanted.unwrap_or_default();
                 let hint = did_you_mean(nearest(wanted, kinds.iter().copied()));
-                bail!(
-                    "unknown kind {wanted:?}, expected one of {}{hint}",
-                    kinds.join(", ")
-                );
+                bail!("unknown kind {wanted:?}, expected one of {}{hint}", kinds.join(", "));
             }
             ([(_, schema)], None) => out.write_all(print(schema).as_bytes())?,
             (all, None) => out.write_all(print(&of_any_kind(all)).as_bytes())?,
@@ -114,19 +110,14 @@ fn convert(schema: &mut Value) {
         keywords.insert("type".to_owned(), json!(["integer", "string"]));
     }
     // Only a field that selects namespaces has no type.
-    keywords
-        .entry("type")
-        .or_insert_with(|| json!(["array", "object"]));
+    keywords.entry("type").or_insert_with(|| json!(["array", "object"]));
     keywords.retain(|key, value| {
         !key.starts_with("x-kubernetes-") && (key != "format" || value == "date-time")
     });
     for nested in ["items", "additionalProperties"] {
         keywords.get_mut(nested).into_iter().for_each(convert);
     }
-    if let Some(properties) = keywords
-        .get_mut("properties")
-        .and_then(Value::as_object_mut)
-    {
+    if let Some(properties) = keywords.get_mut("properties").and_then(Value::as_object_mut) {
         properties.values_mut().for_each(convert);
         keywords.insert("additionalProperties".to_owned(), false.into());
     }

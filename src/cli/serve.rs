@@ -94,9 +94,7 @@ impl ServeArgs {
             }
         };
         let sources = ConfigSources {
-            file: file
-                .as_ref()
-                .map(|(name, text)| (name.as_str(), text.as_str())),
+            file: file.as_ref().map(|(name, text)| (name.as_str(), text.as_str())),
             variable: &env_var,
             flags: &self.flags.0,
         };

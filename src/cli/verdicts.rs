@@ -75,22 +75,12 @@ impl CheckOutput {
             policies,
             policies_from: self.rules.origin,
             results,
-            unprotected: self
-                .previews
-                .iter()
-                .filter_map(BackupPreview::unprotected)
-                .collect(),
+            unprotected: self.previews.iter().filter_map(BackupPreview::unprotected).collect(),
             skipped: self.loaded.skipped,
             failures: self.loaded.failures,
             summary: self.summary,
         };
-        report::write(
-            out,
-            &FullReport {
-                report,
-                unrendered: self.unrendered,
-            },
-        )
+        report::write(out, &FullReport { report, unrendered: self.unrendered })
     }
 
     /// Converts the results to `Findings` for the CI output formats.
@@ -102,40 +92,29 @@ impl CheckOutput {
         };
         let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
         let unprotected: BTreeMap<_, _> = unprotected.collect();
-        let judged = self.judged.iter().map(
-            |LocatedVerdict {
-                 source, verdict, ..
-             }| {
-                let location = (source.file.clone(), source.line);
-                let positions = self.loaded.places.get(&location);
-                let entry = ReportEntry {
-                    text: verdict_text(verdict, &self.exempt),
-                    ..ReportEntry::from_verdict(&tree, source, positions, verdict)
-                };
-                match unprotected.get(&key(source, &verdict.subject.name)) {
-                    Some(database) => entry.without_backups(database),
-                    None => entry,
-                }
-            },
-        );
+        let judged = self.judged.iter().map(|LocatedVerdict { source, verdict, .. }| {
+            let location = (source.file.clone(), source.line);
+            let positions = self.loaded.places.get(&location);
+            let entry = ReportEntry {
+                text: verdict_text(verdict, &self.exempt),
+                ..ReportEntry::from_verdict(&tree, source, positions, verdict)
+            };
+            match unprotected.get(&key(source, &verdict.subject.name)) {
+                Some(database) => entry.without_backups(database),
+                None => entry,
+            }
+        });
         let skipped = self.loaded.skipped.iter();
         let skipped = skipped.map(|it| ReportEntry::skipped(&tree, it, "not a Kubernetes object"));
         let failures = self.loaded.failures.iter();
         let failures = failures.map(|it| ReportEntry::from_failure(&tree, it));
-        let has_failed = |file: &str| {
-            self.loaded
-                .failures
-                .iter()
-                .any(|failure| failure.file == file)
-        };
+        let has_failed =
+            |file: &str| self.loaded.failures.iter().any(|failure| failure.file == file);
         let unrendered = (self.unrendered.iter())
             .filter(|input| !has_failed(&input.file))
             .map(|input| ReportEntry::unrendered(&tree, input));
-        let mut entries: Vec<ReportEntry> = judged
-            .chain(skipped)
-            .chain(failures)
-            .chain(unrendered)
-            .collect();
+        let mut entries: Vec<ReportEntry> =
+            judged.chain(skipped).chain(failures).chain(unrendered).collect();
         entries.sort_by(|a, b| a.place.cmp(&b.place));
         Findings {
             command: self.command,
@@ -204,10 +183,7 @@ fn counts_line(summary: &Summary, unrendered: usize) -> String {
             (summary.allowed, "allowed"),
         ],
         &[
-            (
-                summary.would_be_denied,
-                "would be denied without Audit mode",
-            ),
+            (summary.would_be_denied, "would be denied without Audit mode"),
             (summary.partly_judged, "judged without pods"),
             (footer::total(&summary.not_judged), "not judged"),
             (summary.skipped, "skipped"),

@@ -35,13 +35,7 @@ pub(super) struct VersionArgs {
     #[arg(short, long)]
     namespace: Option<String>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
     #[command(flatten)]
     live: LiveClusterArgs,
@@ -68,9 +62,7 @@ impl VersionArgs {
             out.flush()?;
         }
         let read = async |client| Box::pin(self.read(client)).await;
-        let server = (!self.client)
-            .then(|| self.live.try_with_client(read))
-            .transpose();
+        let server = (!self.client).then(|| self.live.try_with_client(read)).transpose();
         let found = server.as_ref().ok().and_then(Option::as_ref);
         match (self.format, found) {
             (Format::Json, _) => report::write(
@@ -103,10 +95,7 @@ impl VersionArgs {
         };
         Ok(Server {
             installed,
-            version: message
-                .as_deref()
-                .and_then(ping::version)
-                .map(str::to_owned),
+            version: message.as_deref().and_then(ping::version).map(str::to_owned),
             webhook,
             image: self.read_image(client).await,
             kubernetes_version,
@@ -119,19 +108,8 @@ impl VersionArgs {
             None => Api::all(client),
         };
         let params = ListParams::default().labels(&format!("app.kubernetes.io/name={NAME}"));
-        let deployment = with_timeout(deployments.list(&params))
-            .await
-            .ok()?
-            .items
-            .pop()?;
-        deployment
-            .spec
-            .template
-            .spec?
-            .containers
-            .into_iter()
-            .next()?
-            .image
+        let deployment = with_timeout(deployments.list(&params)).await.ok()?.items.pop()?;
+        deployment.spec.template.spec?.containers.into_iter().next()?.image
     }
 }
 
@@ -165,9 +143,9 @@ impl FleetCommand for VersionArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match self.format {
             Format::Json => fleet.print_json(self, Self::run, &[], out),
-            Format::Text => fleet
-                .print_text(self, Self::run, out)?
-                .conclude(|outcome| *outcome, out),
+            Format::Text => {
+                fleet.print_text(self, Self::run, out)?.conclude(|outcome| *outcome, out)
+            }
         }
     }
 }

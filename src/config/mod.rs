@@ -1,9 +1,6 @@
 //! Configuration of `firebreak serve`.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
 mod sources;
 mod table;
@@ -195,11 +192,7 @@ impl Config {
             },
         };
         check_dependencies(&mut raw);
-        if raw.problems.is_empty() {
-            Ok(config)
-        } else {
-            Err(ConfigError(raw.problems))
-        }
+        if raw.problems.is_empty() { Ok(config) } else { Err(ConfigError(raw.problems)) }
     }
 }
 
@@ -247,11 +240,7 @@ const DEPENDENCIES: &[(&str, &str, &str)] = &[
 fn check_dependencies(raw: &mut RawSettings) {
     for (key, required_key, value) in DEPENDENCIES {
         let (text, actual) = (raw.string(key), raw.string(required_key));
-        let satisfied = if value.is_empty() {
-            !actual.is_empty()
-        } else {
-            actual == *value
-        };
+        let satisfied = if value.is_empty() { !actual.is_empty() } else { actual == *value };
         if text.is_empty() || satisfied {
             continue;
         }
@@ -294,11 +283,7 @@ pub fn render_effective(sources: &ConfigSources<'_>) -> String {
         };
         let _ = writeln!(output, "{indent}{name}: {value} # {}", entry.origin);
         for alias in setting.aliases() {
-            let _ = writeln!(
-                output,
-                "{}: {value} # deprecated alias of {name}",
-                alias.key
-            );
+            let _ = writeln!(output, "{}: {value} # deprecated alias of {name}", alias.key);
         }
     }
     output

@@ -67,10 +67,7 @@ pub(super) struct RawSettings {
 impl RawSettings {
     /// Merges the defaults with `sources`.
     pub(super) fn merge(sources: &ConfigSources<'_>) -> Self {
-        let mut raw = Self {
-            entries: BTreeMap::new(),
-            problems: Vec::new(),
-        };
+        let mut raw = Self { entries: BTreeMap::new(), problems: Vec::new() };
         for setting in SETTINGS {
             raw.insert(setting, split(setting, setting.default), Origin::Default);
         }
@@ -78,9 +75,7 @@ impl RawSettings {
             raw.read_file(name, text);
         }
         for setting in SETTINGS {
-            let standard = STANDARD_ENV_VARS
-                .iter()
-                .filter(|(key, _)| *key == setting.key);
+            let standard = STANDARD_ENV_VARS.iter().filter(|(key, _)| *key == setting.key);
             let standard = standard.map(|(_, name)| (*name).to_owned());
             for variable in standard.chain(setting.spellings().map(|it| it.env_var())) {
                 if let Some(text) = (sources.variable)(&variable) {
@@ -97,8 +92,7 @@ impl RawSettings {
     }
 
     fn insert(&mut self, setting: &Setting, values: Vec<String>, origin: Origin) {
-        self.entries
-            .insert(setting.key, RawValue { values, origin });
+        self.entries.insert(setting.key, RawValue { values, origin });
     }
 
     /// Sets a value from the file, which may have it under two keys. Of those, an empty value is
@@ -126,10 +120,7 @@ impl RawSettings {
                 self.problems.push(problem);
             }
             (Some(Ok(document)), None) => {
-                let file = ConfigFile {
-                    name,
-                    positions: &document.positions,
-                };
+                let file = ConfigFile { name, positions: &document.positions };
                 self.read_section(&file, "", &document.value);
             }
         }
@@ -139,8 +130,7 @@ impl RawSettings {
         let Value::Object(members) = value else {
             if !value.is_null() {
                 let location = file.locate(section);
-                self.problems
-                    .push(format!("{location}: {value}, expected a mapping"));
+                self.problems.push(format!("{location}: {value}, expected a mapping"));
             }
             return;
         };
@@ -169,18 +159,14 @@ impl RawSettings {
             self.read_section(file, key, value);
         } else {
             let hint = suggestion(key);
-            self.problems
-                .push(format!("{location}: unknown setting \"{key}\"{hint}"));
+            self.problems.push(format!("{location}: unknown setting \"{key}\"{hint}"));
         }
     }
 
     /// Returns a string setting.
     pub(super) fn string(&self, key: &str) -> String {
         let entry = self.entries.get(key);
-        entry
-            .and_then(|entry| entry.values.first())
-            .cloned()
-            .unwrap_or_default()
+        entry.and_then(|entry| entry.values.first()).cloned().unwrap_or_default()
     }
 
     /// Returns a string setting, or `None` if it is empty.
@@ -206,15 +192,12 @@ impl RawSettings {
 
     /// Returns a list setting.
     pub(super) fn strings(&self, key: &str) -> Vec<String> {
-        self.entries
-            .get(key)
-            .map_or_else(Vec::new, |entry| entry.values.clone())
+        self.entries.get(key).map_or_else(Vec::new, |entry| entry.values.clone())
     }
 
     /// Returns a string setting, and records an error if it is empty.
     pub(super) fn required(&mut self, key: &'static str) -> String {
-        self.parse_with(key, |text| (!text.is_empty()).then(|| text.to_owned()))
-            .unwrap_or_default()
+        self.parse_with(key, |text| (!text.is_empty()).then(|| text.to_owned())).unwrap_or_default()
     }
 
     /// Parses a socket address.
@@ -231,11 +214,8 @@ impl RawSettings {
             Some(_) | None => 0,
         };
         let minimum = Duration::from_secs(minimum);
-        let read = |text: &str| {
-            parse_own_duration(text)
-                .ok()
-                .filter(|duration| *duration >= minimum)
-        };
+        let read =
+            |text: &str| parse_own_duration(text).ok().filter(|duration| *duration >= minimum);
         self.parse_with(key, read).unwrap_or_default()
     }
 
@@ -258,8 +238,7 @@ impl RawSettings {
         choices: &[(&str, T)],
     ) -> T {
         let lookup = |text: &str| choices.iter().find(|(name, _)| *name == text);
-        self.parse_with(key, |text| lookup(text).map(|(_, value)| *value))
-            .unwrap_or_default()
+        self.parse_with(key, |text| lookup(text).map(|(_, value)| *value)).unwrap_or_default()
     }
 
     fn parse_with<T>(&mut self, key: &'static str, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
@@ -298,12 +277,9 @@ fn invalid_value_message(location: &str, setting: &Setting, value: &str) -> Stri
 }
 
 fn is_section(key: &str) -> bool {
-    SETTINGS.iter().any(|setting| {
-        setting
-            .key
-            .strip_prefix(key)
-            .is_some_and(|rest| rest.starts_with('.'))
-    })
+    SETTINGS
+        .iter()
+        .any(|setting| setting.key.strip_prefix(key).is_some_and(|rest| rest.starts_with('.')))
 }
 
 /// Returns a "did you mean" hint with the closest known key, or an empty string if none is close.
@@ -311,9 +287,7 @@ fn suggestion(key: &str) -> String {
     let distance = |setting: &&Setting| strsim::osa_distance(key, setting.key);
     let closest = SETTINGS.iter().min_by_key(distance);
     let near = closest.filter(|setting| distance(setting) <= key.chars().count().div_ceil(3));
-    near.map_or_else(String::new, |setting| {
-        format!("; did you mean \"{}\"?", setting.key)
-    })
+    near.map_or_else(String::new, |setting| format!("; did you mean \"{}\"?", setting.key))
 }
 
 /// Converts a value from the file to strings. Returns `None` if it has the wrong type.

@@ -100,12 +100,7 @@ const fn setting(
     default: &'static str,
     help: &'static str,
 ) -> Setting {
-    Setting {
-        key,
-        accepts,
-        default,
-        says: help,
-    }
+    Setting { key, accepts, default, says: help }
 }
 
 /// Minimum of `staleness`, in seconds. Watches cannot be kept fresher than this.
@@ -240,12 +235,7 @@ pub const SETTINGS: &[Setting] = &[
         "info",
         "Minimum log level.",
     ),
-    setting(
-        "log.format",
-        SettingType::Word(&["Json", "Text"]),
-        "Json",
-        "Log output format.",
-    ),
+    setting("log.format", SettingType::Word(&["Json", "Text"]), "Json", "Log output format."),
     setting(
         "traces.endpoint",
         SettingType::Url,
@@ -299,11 +289,7 @@ mod tests {
 
     #[test]
     fn env_vars_do_not_collide_with_service_env_vars() {
-        let services = [
-            "FIREBREAK_SERVICE_HOST",
-            "FIREBREAK_SERVICE_PORT",
-            "FIREBREAK_PORT",
-        ];
+        let services = ["FIREBREAK_SERVICE_HOST", "FIREBREAK_SERVICE_PORT", "FIREBREAK_PORT"];
         for setting in SETTINGS {
             let variable = setting.env_var();
             assert!(!services.iter().any(|name| variable.starts_with(name)));

@@ -14,61 +14,31 @@ use crate::terminal::Outcome;
 /// Returns the action that a request names, and a description of its object. Returns `None` unless
 /// the object exists, so that no other name reaches the API server.
 fn find(snapshot: &Snapshot, params: &Params) -> Option<(Action, Value)> {
-    let (name, reason) = (
-        params.get("name").to_owned(),
-        params.get("reason").to_owned(),
-    );
+    let (name, reason) = (params.get("name").to_owned(), params.get("reason").to_owned());
     let experiment = || {
         let is_named =
             |it: &crate::object::ObjectRef| name.split_once('/') == Some((&it.namespace, &it.name));
-        let found = snapshot
-            .records
-            .experiments
-            .iter()
-            .find(|it| is_named(it.object.reference()));
+        let found = snapshot.records.experiments.iter().find(|it| is_named(it.object.reference()));
         found.map(|it| pages::experiment(it))
     };
     let run = || {
         let run = snapshot.records.run(&name)?;
-        Some(
-            json!({"hypothesis": run.stored.experiment().map(|it| &it.hypothesis),
-            "request": run.stored.approval_request(), "target": run.summary.target, "fault": run.summary.fault}),
-        )
+        Some(json!({"hypothesis": run.stored.experiment().map(|it| &it.hypothesis),
+            "request": run.stored.approval_request(), "target": run.summary.target, "fault": run.summary.fault}))
     };
     let stop = || snapshot.stops.iter().find(|it| it.name_any() == name);
     let name = name.clone();
     Some(match params.get("action") {
-        "run" => (
-            Action::Run {
-                name,
-                dry_run: params.has("dry"),
-            },
-            experiment()?,
-        ),
+        "run" => (Action::Run { name, dry_run: params.has("dry") }, experiment()?),
         "resume" => (Action::Resume(name), experiment()?),
         "approve" => (Action::Approve(name), run()?),
-        "stop" => (
-            Action::Stop {
-                run: Some(name),
-                reason,
-            },
-            run()?,
-        ),
+        "stop" => (Action::Stop { run: Some(name), reason }, run()?),
         "stop-object" => {
             let object = find_chaos(snapshot, &name)?;
-            (
-                Action::Stop {
-                    run: Some(name),
-                    reason,
-                },
-                object,
-            )
+            (Action::Stop { run: Some(name), reason }, object)
         }
         "stop-all" => (Action::Stop { run: None, reason }, json!({})),
-        "release" => (
-            Action::Release(name),
-            json!({"reason": stop()?.spec.reason}),
-        ),
+        "release" => (Action::Release(name), json!({"reason": stop()?.spec.reason})),
         _ => return None,
     })
 }
@@ -76,20 +46,12 @@ fn find(snapshot: &Snapshot, params: &Params) -> Option<(Action, Value)> {
 /// Describes the live chaos object with this stop target, and the objects that stop with it.
 fn find_chaos(snapshot: &Snapshot, target: &str) -> Option<Value> {
     // The command takes the name of a cluster-scoped object for that of a run first.
-    if snapshot
-        .records
-        .runs
-        .iter()
-        .any(|run| run.stored.name() == target)
-    {
+    if snapshot.records.runs.iter().any(|run| run.stored.name() == target) {
         return None;
     }
     let existing = chaos::existing(snapshot);
     let family = existing.active_families(|chaos| chaos::stop_target(chaos.reference()) == target);
-    let names: Vec<_> = family
-        .iter()
-        .map(|chaos| chaos.reference().to_string())
-        .collect();
+    let names: Vec<_> = family.iter().map(|chaos| chaos.reference().to_string()).collect();
     (!names.is_empty()).then(|| json!({"family": names}))
 }
 

@@ -29,10 +29,7 @@ struct Scheduled<'a> {
 
 impl Scheduled<'_> {
     fn tick_after(&self, time: Timestamp) -> Option<Timestamp> {
-        self.schedules
-            .iter()
-            .filter_map(|it| it.next_after(time))
-            .min()
+        self.schedules.iter().filter_map(|it| it.next_after(time)).min()
     }
 }
 
@@ -45,9 +42,7 @@ pub(super) fn days(snapshot: &Snapshot) -> Vec<Value> {
     }
     let mut day = |index: u32| {
         let start = today.checked_add(DAY * index).ok()?;
-        let last = start
-            .checked_add(DAY.saturating_sub(Duration::from_secs(1)))
-            .ok()?;
+        let last = start.checked_add(DAY.saturating_sub(Duration::from_secs(1))).ok()?;
         let mut ticks = Vec::new();
         for (index, it) in all.iter_mut().enumerate() {
             if let Some(tick) = it.next.filter(|tick| *tick <= last) {
@@ -69,15 +64,8 @@ pub(super) fn days(snapshot: &Snapshot) -> Vec<Value> {
 
 fn scheduled(snapshot: &Snapshot) -> Vec<Scheduled<'_>> {
     let experiments = snapshot.records.experiments.iter().filter_map(|it| {
-        let is_stopped = it
-            .status
-            .conditions
-            .iter()
-            .any(|it| it.reason == STOPPED_AFTER_FAILURES);
-        let experiment = it
-            .compiled
-            .as_ref()
-            .filter(|it| !it.spec.suspend && !is_stopped)?;
+        let is_stopped = it.status.conditions.iter().any(|it| it.reason == STOPPED_AFTER_FAILURES);
+        let experiment = it.compiled.as_ref().filter(|it| !it.spec.suspend && !is_stopped)?;
         Some(Scheduled {
             name: format!("{}/{}", experiment.namespace, experiment.name),
             schedules: experiment.timetable.schedules.clone(),
@@ -85,20 +73,14 @@ fn scheduled(snapshot: &Snapshot) -> Vec<Scheduled<'_>> {
             next: None,
         })
     });
-    let chaos = ExistingChaos::find(
-        snapshot.objects.iter().map(AsRef::as_ref),
-        &snapshot.view.inventory,
-    );
+    let chaos =
+        ExistingChaos::find(snapshot.objects.iter().map(AsRef::as_ref), &snapshot.view.inventory);
     let others = chaos.iter().filter(|it| it.is_active).filter_map(|it| {
         let recurrence = it.reading.as_ref().ok()?.as_ref()?.schedule.as_ref()?;
         let zone = zone(recurrence.time_zone.as_deref().unwrap_or("UTC")).ok()?;
         let anchor = created(it.object).unwrap_or(snapshot.now);
         let parse = |text: &String| {
-            Some(
-                Schedule::parse(text, Dialect::Standard, &zone)
-                    .ok()?
-                    .anchored(anchor),
-            )
+            Some(Schedule::parse(text, Dialect::Standard, &zone).ok()?.anchored(anchor))
         };
         Some(Scheduled {
             name: it.reference().to_string(),
@@ -128,10 +110,7 @@ fn blackouts(snapshot: &Snapshot, start: Timestamp) -> Vec<Value> {
             .into_iter()
             .flat_map(|all| all.blackouts.iter().map(move |it| (all, it)))
         {
-            let alone = Windows {
-                blackouts: vec![blackout.clone()],
-                ..windows.clone()
-            };
+            let alone = Windows { blackouts: vec![blackout.clone()], ..windows.clone() };
             found.extend(alone.closes_within(start, DAY).map(|closing| {
                 let until = alone.closed(closing.at).and_then(|it| it.until);
                 let until = until.filter(|it| it.duration_since(start).unsigned_abs() < DAY);

@@ -52,12 +52,7 @@ pub(super) fn stop_target(object: &ObjectRef) -> String {
         return object.name.clone();
     }
     let kind = format!("{}.{}", object.kind, object.group);
-    format!(
-        "{}/{}/{}",
-        kind.trim_end_matches('.'),
-        object.namespace,
-        object.name
-    )
+    format!("{}/{}/{}", kind.trim_end_matches('.'), object.namespace, object.name)
 }
 
 /// Adds the creator and the way to stop it to a serialized [`ChaosRow`].
@@ -98,11 +93,7 @@ pub(super) fn describe(
     let method = StopMethod::of(chaos);
     if matches!(method, StopMethod::Manual { .. }) {
         row["command"] = json!(method.command(chaos.reference()));
-    } else if existing
-        .lineage(chaos)
-        .filter(|member| member.is_active)
-        .all(may_stop)
-    {
+    } else if existing.lineage(chaos).filter(|member| member.is_active).all(may_stop) {
         row["stopTarget"] = json!(stop_target(chaos.reference()));
     }
     row
@@ -123,15 +114,9 @@ pub(super) fn by_database<'s>(
     rows: &'s [Value],
     snapshot: &'s Snapshot,
 ) -> BTreeMap<GroupId, DatabaseChaos<'s>> {
-    let (inventory, mut found) = (
-        &*snapshot.view.inventory,
-        BTreeMap::<_, DatabaseChaos<'_>>::new(),
-    );
-    for (index, row) in rows
-        .iter()
-        .enumerate()
-        .filter(|(_, row)| row["state"] != "Scheduled")
-    {
+    let (inventory, mut found) =
+        (&*snapshot.view.inventory, BTreeMap::<_, DatabaseChaos<'_>>::new());
+    for (index, row) in rows.iter().enumerate().filter(|(_, row)| row["state"] != "Scheduled") {
         let targets = row["targets"].as_array().into_iter().flatten();
         for (namespace, pod) in targets.filter_map(|target| target.as_str()?.split_once('/')) {
             let Some(id) = database_of(namespace, pod, inventory) else {
@@ -169,7 +154,5 @@ fn database_of(namespace: &str, pod: &str, inventory: &Inventory) -> Option<Grou
             && group.members.len() < group.size as usize
             && suffix.is_some_and(|suffix| suffix.starts_with('-') && suffix.contains(&*group.unit))
     });
-    incomplete
-        .max_by_key(|(_, group)| group.name.len())
-        .map(|(id, _)| id)
+    incomplete.max_by_key(|(_, group)| group.name.len()).map(|(id, _)| id)
 }

@@ -24,11 +24,7 @@ pub(super) struct Cluster {
 
 impl Cluster {
     pub(super) fn single(source: Source) -> Arc<Self> {
-        Arc::new(Self {
-            name: source.name.clone(),
-            source: source.into(),
-            error: Mutex::default(),
-        })
+        Arc::new(Self { name: source.name.clone(), source: source.into(), error: Mutex::default() })
     }
 
     /// Starts to watch the clusters of a fleet, on the current runtime.
@@ -42,15 +38,12 @@ impl Cluster {
             });
             clusters.push(Arc::clone(&cluster));
             let Ok(access) = access else { continue };
-            let (runtime, namespace, timeout) = (
-                Handle::current(),
-                namespace.map(str::to_owned),
-                fleet.timeout,
-            );
+            let (runtime, namespace, timeout) =
+                (Handle::current(), namespace.map(str::to_owned), fleet.timeout);
             std::thread::spawn(move || {
-                if let Err(error) = runtime.block_on(Box::pin(
-                    Arc::clone(&cluster).watch(&access, namespace, timeout),
-                )) {
+                if let Err(error) = runtime
+                    .block_on(Box::pin(Arc::clone(&cluster).watch(&access, namespace, timeout)))
+                {
                     cluster.set_error(Some(format!("{error:#}; fix this and restart the console")));
                 }
             });
@@ -78,10 +71,7 @@ impl Cluster {
                 tokio::time::sleep(PING_INTERVAL).await;
             }
         });
-        drop(
-            self.source
-                .set(Box::pin(Source::live(access, namespace)).await?),
-        );
+        drop(self.source.set(Box::pin(Source::live(access, namespace)).await?));
         Ok(())
     }
 

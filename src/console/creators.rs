@@ -22,11 +22,7 @@ pub(super) struct Creators {
 
 impl Creators {
     pub(super) fn new(client: DynamicClient, ledgers: Arc<Mirror>) -> Self {
-        Self {
-            client,
-            ledgers,
-            managers: Arc::default(),
-        }
+        Self { client, ledgers, managers: Arc::default() }
     }
 
     /// Returns the user for whom the webhook last admitted an object, if it holds a reservation.

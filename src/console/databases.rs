@@ -43,11 +43,7 @@ pub(super) fn drawing(group: &Group, inventory: &Inventory, marks: Marks<'_>) ->
     let leaders = leaders(group);
     let mut members = group.members.clone();
     members.sort_by_key(|id| {
-        (
-            !marks.worst.contains(id),
-            !leaders.contains(id),
-            inventory.pod(*id).healthy,
-        )
+        (!marks.worst.contains(id), !leaders.contains(id), inventory.pod(*id).healthy)
     });
     members.truncate(MAX_DRAWN_MEMBERS);
     members.sort_unstable();
@@ -60,9 +56,7 @@ pub(super) fn drawing(group: &Group, inventory: &Inventory, marks: Marks<'_>) ->
             "candidate": marks.candidates.binary_search(id).is_ok(), "worst": marks.worst.contains(id),
         }));
     }
-    let zones = zones
-        .into_iter()
-        .map(|(name, members)| json!({"name": name, "members": members}));
+    let zones = zones.into_iter().map(|(name, members)| json!({"name": name, "members": members}));
     json!({
         "kind": &*group.kind, "namespace": &*group.namespace, "name": &*group.name, "unit": &*group.unit,
         "size": group.size, "healthy": healthy(group, inventory), "hidden": group.members.len() - members.len(),
@@ -72,11 +66,7 @@ pub(super) fn drawing(group: &Group, inventory: &Inventory, marks: Marks<'_>) ->
 }
 
 fn healthy(group: &Group, inventory: &Inventory) -> u32 {
-    group
-        .members
-        .iter()
-        .map(|id| u32::from(inventory.pod(*id).healthy))
-        .sum()
+    group.members.iter().map(|id| u32::from(inventory.pod(*id).healthy)).sum()
 }
 
 pub(super) fn is_degraded(group: &Group, inventory: &Inventory) -> bool {
@@ -85,28 +75,21 @@ pub(super) fn is_degraded(group: &Group, inventory: &Inventory) -> bool {
 }
 
 pub(super) fn all(inventory: &Inventory) -> impl Iterator<Item = (GroupId, &Group)> {
-    inventory
-        .groups()
-        .filter(|(_, it)| it.database.is_some() && !it.is_scratch)
+    inventory.groups().filter(|(_, it)| it.database.is_some() && !it.is_scratch)
 }
 
 /// Returns `KIND/NAMESPACE/NAME`, followed by `/UNIT` if there is one.
 pub(super) fn full_name(group: &Group) -> String {
     let separator = if group.unit.is_empty() { "" } else { "/" };
-    format!(
-        "{}/{}/{}{separator}{}",
-        group.kind, group.namespace, group.name, group.unit
-    )
+    format!("{}/{}/{}{separator}{}", group.kind, group.namespace, group.name, group.unit)
 }
 
 /// Finds a database by its full name, or else by `NAMESPACE/NAME`.
 pub(super) fn find<'i>(inventory: &'i Inventory, name: &str) -> Option<(GroupId, &'i Group)> {
     let short = name.split_once('/');
-    all(inventory)
-        .find(|(_, group)| full_name(group) == name)
-        .or_else(|| {
-            all(inventory).find(|(_, group)| short == Some((&*group.namespace, &*group.name)))
-        })
+    all(inventory).find(|(_, group)| full_name(group) == name).or_else(|| {
+        all(inventory).find(|(_, group)| short == Some((&*group.namespace, &*group.name)))
+    })
 }
 
 /// The facts by which databases are filtered and sorted.
@@ -153,9 +136,7 @@ impl<'s> Row<'s> {
     }
 
     fn has_backup_problems(&self) -> bool {
-        self.backups
-            .as_ref()
-            .is_some_and(DatabaseBackups::has_problems)
+        self.backups.as_ref().is_some_and(DatabaseBackups::has_problems)
     }
 
     fn last_backup(&self) -> Option<Timestamp> {
@@ -168,13 +149,7 @@ impl<'s> Row<'s> {
     /// Orders by what needs attention now, and then by what is known to be broken.
     fn severity(&self) -> impl Ord + use<> {
         let down = if self.is_degraded { self.down + 1 } else { 0 };
-        (
-            down,
-            self.is_under_chaos,
-            self.failed,
-            self.has_backup_problems(),
-            self.may_lose == 0,
-        )
+        (down, self.is_under_chaos, self.failed, self.has_backup_problems(), self.may_lose == 0)
     }
 
     fn describe(&self, snapshot: &Snapshot) -> Value {
@@ -191,19 +166,12 @@ pub(super) fn table(snapshot: &Snapshot, params: &Params) -> Value {
     let inventory = &*snapshot.view.inventory;
     let history = snapshot.records.history();
     let coverage = Coverage::new(history.iter().map(|(run, _)| *run), inventory);
-    let live = chaos_rows(
-        snapshot.objects.iter().map(AsRef::as_ref),
-        inventory,
-        None,
-        snapshot.now,
-    );
+    let live =
+        chaos_rows(snapshot.objects.iter().map(AsRef::as_ref), inventory, None, snapshot.now);
     let live: Vec<_> = live.iter().map(|row| json!(row)).collect();
     let under_chaos = chaos::by_database(&live, snapshot);
     let found = all(inventory).filter(|(_, group)| {
-        let engine = group
-            .database
-            .as_ref()
-            .map_or("", |database| &database.engine);
+        let engine = group.database.as_ref().map_or("", |database| &database.engine);
         params.finds(&[&group.namespace, &group.name, &group.kind, engine])
     });
     let mut rows: Vec<_> = found
@@ -218,12 +186,8 @@ pub(super) fn table(snapshot: &Snapshot, params: &Params) -> Value {
         _ => true,
     };
     let counts = BTreeMap::from(
-        ["", "degraded", "chaos", "failed", "backup", "untested"].map(|filter| {
-            (
-                filter,
-                rows.iter().filter(|row| is_shown(row, filter)).count(),
-            )
-        }),
+        ["", "degraded", "chaos", "failed", "backup", "untested"]
+            .map(|filter| (filter, rows.iter().filter(|row| is_shown(row, filter)).count())),
     );
     rows.retain(|row| is_shown(row, params.get("show")));
     // The sorts are stable, so names break ties.
@@ -253,9 +217,7 @@ pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Opt
     let (DatabaseChaos { rows, runs, pods }, existing) =
         (own.unwrap_or_default(), chaos::existing(snapshot));
     let recent = coverage.runs(id).iter().take(MAX_RECENT_RUNS).map(|run| {
-        let record = snapshot
-            .records
-            .run(&format!("{}/{}", run.namespace, run.name));
+        let record = snapshot.records.run(&format!("{}/{}", run.namespace, run.name));
         json!({"run": run, "phase": record.map(|record| record.stored.narrative().phase())})
     });
     Some(json!({

@@ -88,9 +88,8 @@ fn state(webhook: Option<WebhookCheck>, ready: Option<u32>, denying: Option<usiz
 /// Returns the ready and the desired replicas of firebreak, if it is clear which Deployment that is.
 fn replicas(view: &View) -> Option<[u32; 2]> {
     let groups = view.inventory.groups().map(|(_, group)| group);
-    let mut named: Vec<_> = groups
-        .filter(|group| group.kind == "Deployment" && group.name == NAME)
-        .collect();
+    let mut named: Vec<_> =
+        groups.filter(|group| group.kind == "Deployment" && group.name == NAME).collect();
     if named.len() > 1 {
         named.retain(|group| group.namespace == NAMESPACE);
     }
@@ -111,28 +110,13 @@ mod tests {
             (Responding, Some(true), None, Some(1), State::Enforcing),
             (Responding, Some(true), Some(2), Some(0), State::NotDenying),
             (Responding, Some(true), Some(2), None, State::Unknown),
-            (
-                NotResponding,
-                Some(true),
-                Some(2),
-                Some(1),
-                State::NotEnforcing,
-            ),
+            (NotResponding, Some(true), Some(2), Some(1), State::NotEnforcing),
             (NotVerified, Some(true), Some(2), Some(1), State::Unknown),
-            (
-                NotVerified,
-                Some(false),
-                Some(2),
-                Some(1),
-                State::NotEnforcing,
-            ),
+            (NotVerified, Some(false), Some(2), Some(1), State::NotEnforcing),
             (NotVerified, None, Some(0), Some(1), State::NotEnforcing),
             (NotVerified, None, Some(2), Some(0), State::NotDenying),
         ] {
-            let check = WebhookCheck {
-                state: response,
-                configured,
-            };
+            let check = WebhookCheck { state: response, configured };
             assert_eq!(state(Some(check), ready, denying), expected);
         }
         assert_eq!(state(None, Some(2), Some(1)), State::Unknown);

@@ -19,14 +19,7 @@ const PAGE_SIZE: usize = 50;
 /// Worst first.
 const SEVERITIES: [&str; 5] = ["Critical", "High", "Medium", "Low", "Unknown"];
 /// The states of a database in a suite, worst first.
-const STATES: [&str; 6] = [
-    "Failing",
-    "CannotRun",
-    "Running",
-    "Due",
-    "Waiting",
-    "Proven",
-];
+const STATES: [&str; 6] = ["Failing", "CannotRun", "Running", "Due", "Waiting", "Proven"];
 
 /// The data of one cluster at the time of a request.
 struct ClusterView<'a> {
@@ -59,11 +52,7 @@ pub(super) fn page(
         };
         ClusterView {
             cluster,
-            link: if selected.is_none() {
-                format!("{index}/")
-            } else {
-                String::new()
-            },
+            link: if selected.is_none() { format!("{index}/") } else { String::new() },
             is_shown: selected.is_none_or(|selected| selected == index),
             snapshot: snapshot.filter(|snapshot| {
                 snapshot.view.inventory.unavailable().is_none()
@@ -100,22 +89,15 @@ impl ClusterView<'_> {
 
     /// Returns the status of each suite with its name, or the reason why they are unknown.
     fn suites(&self) -> Result<Vec<Value>, String> {
-        let (source, snapshot) = self
-            .cluster
-            .source
-            .get()
-            .zip(self.snapshot.as_ref())
-            .ok_or_else(|| self.outage())?;
+        let (source, snapshot) =
+            self.cluster.source.get().zip(self.snapshot.as_ref()).ok_or_else(|| self.outage())?;
         let suites = source.suites()?.into_iter().map(|suite| {
-            let mut status = match grid(
-                &suite,
-                &snapshot.view.inventory,
-                &snapshot.view.policies,
-                snapshot.now,
-            ) {
-                Ok(status) => json!(status),
-                Err(error) => json!({"error": error}),
-            };
+            let mut status =
+                match grid(&suite, &snapshot.view.inventory, &snapshot.view.policies, snapshot.now)
+                {
+                    Ok(status) => json!(status),
+                    Err(error) => json!({"error": error}),
+                };
             status["name"] = json!(suite.reference().name);
             self.label(status)
         });
@@ -141,10 +123,7 @@ fn text<'v>(record: &'v Value, key: &str) -> &'v str {
 }
 
 fn take_list(record: &mut Value, key: &str) -> Vec<Value> {
-    record[key]
-        .as_array_mut()
-        .map(std::mem::take)
-        .unwrap_or_default()
+    record[key].as_array_mut().map(std::mem::take).unwrap_or_default()
 }
 
 fn overview(views: &[ClusterView<'_>], _: &Params) -> Value {
@@ -174,26 +153,16 @@ fn overview(views: &[ClusterView<'_>], _: &Params) -> Value {
 
 fn risks(views: &[ClusterView<'_>], params: &Params) -> Value {
     fn level(finding: &Value) -> &str {
-        if finding["accepted"].is_null() {
-            text(finding, "severity")
-        } else {
-            "Accepted"
-        }
+        if finding["accepted"].is_null() { text(finding, "severity") } else { "Accepted" }
     }
     let (mut findings, mut gaps) = (Vec::new(), Vec::new());
     for view in views.iter().filter(|view| view.is_shown) {
-        let mut report = view
-            .risks(views)
-            .unwrap_or_else(|| json!({"gaps": [view.outage()]}));
+        let mut report = view.risks(views).unwrap_or_else(|| json!({"gaps": [view.outage()]}));
         findings.extend(
-            take_list(&mut report, "findings")
-                .into_iter()
-                .map(|finding| view.label(finding)),
+            take_list(&mut report, "findings").into_iter().map(|finding| view.label(finding)),
         );
         gaps.extend(
-            take_list(&mut report, "gaps")
-                .iter()
-                .map(|gap| view.label(json!({"message": gap}))),
+            take_list(&mut report, "gaps").iter().map(|gap| view.label(json!({"message": gap}))),
         );
     }
     let (mut counts, mut reasons, mut shown) =
@@ -227,18 +196,11 @@ fn coverage(views: &[ClusterView<'_>], params: &Params) -> Value {
         }
     }
     for (index, suite) in suites.iter_mut().enumerate() {
-        rows.extend(
-            take_list(suite, "databases")
-                .into_iter()
-                .map(|row| (index, row)),
-        );
+        rows.extend(take_list(suite, "databases").into_iter().map(|row| (index, row)));
     }
     rows.retain(|(index, row)| {
-        params.finds(&[
-            text(&suites[*index], "cluster"),
-            text(row, "namespace"),
-            text(row, "name"),
-        ]) && params.allows("state", text(row, "state"))
+        params.finds(&[text(&suites[*index], "cluster"), text(row, "namespace"), text(row, "name")])
+            && params.allows("state", text(row, "state"))
     });
     rows.sort_by_cached_key(|(_, row)| {
         STATES.iter().position(|state| *state == text(row, "state"))

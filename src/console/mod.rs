@@ -3,10 +3,7 @@
 //! `server` checks each request, and `routes` renders a template of `src/report/assets/console` from a snapshot of
 //! the `source`. Verdicts, reports and actions come from the code of the other commands.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 mod params;
 mod permissions;
@@ -86,12 +83,7 @@ pub(crate) fn serve(
     port: u16,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
-    serve_clusters(
-        async || Ok(vec![Cluster::single(source().await?)]),
-        None,
-        port,
-        out,
-    )
+    serve_clusters(async || Ok(vec![Cluster::single(source().await?)]), None, port, out)
 }
 
 fn serve_clusters(

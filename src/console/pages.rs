@@ -26,26 +26,18 @@ const WEEK: Duration = Duration::from_hours(7 * 24);
 const MAX_NAMED: usize = 12;
 
 pub(super) fn now(snapshot: &Snapshot, source: &Source, params: &Params) -> Value {
-    let Snapshot {
-        view, records, now, ..
-    } = snapshot;
+    let Snapshot { view, records, now, .. } = snapshot;
     let (mut rows, existing) = (chaos::rows(snapshot), chaos::existing(snapshot));
     rows.sort_by_key(|row| !row.has_breaches());
     let (waiting, open): (Vec<_>, Vec<_>) =
         chaos::open_runs(snapshot).partition(|run| run.stored.awaits_approval());
-    let [waiting, open] = [waiting, open].map(|runs| {
-        runs.into_iter()
-            .map(chaos::describe_run)
-            .collect::<Vec<_>>()
-    });
+    let [waiting, open] =
+        [waiting, open].map(|runs| runs.into_iter().map(chaos::describe_run).collect::<Vec<_>>());
     let blocked = records
         .experiments
         .iter()
         .filter(|it| is_stopped(it) || approval_command(&it.object).is_some());
-    let filter = DenialFilter {
-        since: now.checked_sub(WEEK).ok(),
-        ..DenialFilter::default()
-    };
+    let filter = DenialFilter { since: now.checked_sub(WEEK).ok(), ..DenialFilter::default() };
     let all = || databases::all(&view.inventory);
     json!({
         "chaos": params.page(&rows, PAGE_SIZE, |row| chaos::describe(json!(row), &existing, snapshot, source)),
@@ -60,10 +52,7 @@ pub(super) fn now(snapshot: &Snapshot, source: &Source, params: &Params) -> Valu
 }
 
 fn is_stopped(it: &ExperimentRecord) -> bool {
-    it.status
-        .conditions
-        .iter()
-        .any(|it| it.reason == STOPPED_AFTER_FAILURES)
+    it.status.conditions.iter().any(|it| it.reason == STOPPED_AFTER_FAILURES)
 }
 
 pub(super) fn experiment(it: &ExperimentRecord) -> Value {
@@ -79,23 +68,15 @@ pub(super) fn experiment(it: &ExperimentRecord) -> Value {
 
 pub(super) fn experiments(snapshot: &Snapshot, params: &Params) -> Value {
     let mut all: Vec<_> = snapshot.records.experiments.iter().collect();
-    all.retain(|it| {
-        params.finds(&[
-            &it.object.reference().namespace,
-            &it.object.reference().name,
-        ])
-    });
+    all.retain(|it| params.finds(&[&it.object.reference().namespace, &it.object.reference().name]));
     all.sort_by_key(|it| it.object.reference());
     json!({"list": params.page(&all, PAGE_SIZE, |it| experiment(it))})
 }
 
 pub(super) fn runs(snapshot: &Snapshot, params: &Params) -> Value {
     let (mut all, since) = (snapshot.records.history(), params.since(snapshot.now));
-    let faults: BTreeSet<&str> = all
-        .iter()
-        .map(|it| it.0.fault.as_str())
-        .filter(|it| !it.is_empty())
-        .collect();
+    let faults: BTreeSet<&str> =
+        all.iter().map(|it| it.0.fault.as_str()).filter(|it| !it.is_empty()).collect();
     all.retain(|(it, _)| {
         let target = it.target.as_ref().map_or("", |it| &it.name);
         let is_found =
@@ -156,45 +137,29 @@ pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {
             .filter(|it| policy.protects.covers(it, &[], inventory));
         let (databases, workloads): (Vec<&Group>, Vec<_>) =
             groups.partition(|it| it.database.is_some());
-        let named = databases
-            .iter()
-            .take(MAX_NAMED)
-            .map(|it| format!("{}/{}", it.namespace, it.name));
-        let object = snapshot
-            .policy_objects(POLICY)
-            .find(|it| it.reference().name == policy.name);
+        let named =
+            databases.iter().take(MAX_NAMED).map(|it| format!("{}/{}", it.namespace, it.name));
+        let object = snapshot.policy_objects(POLICY).find(|it| it.reference().name == policy.name);
         let clauses = object.map(clauses).unwrap_or_default();
-        let filter = DenialFilter {
-            policy: &policy.name,
-            ..DenialFilter::default()
-        };
+        let filter = DenialFilter { policy: &policy.name, ..DenialFilter::default() };
         json!({"name": policy.name, "enforcement": format!("{:?}", policy.enforcement),
             "databases": databases.len(), "workloads": workloads.len(), "named": named.collect::<BTreeSet<_>>(),
             "spec": object.map(|object| &object.value()["spec"]),
             "limits": clauses.iter().map(|it| json!({"name": it.name, "value": it.value})).collect::<Vec<_>>(),
             "requests": requests(&snapshot.records.denials(&filter).0)})
     };
-    let mut exemptions: Vec<_> = set
-        .exemptions()
-        .iter()
-        .filter(|it| it.spec().until.0 > snapshot.now)
-        .collect();
+    let mut exemptions: Vec<_> =
+        set.exemptions().iter().filter(|it| it.spec().until.0 > snapshot.now).collect();
     exemptions.sort_by_key(|it| it.spec().until);
     let exemptions = exemptions.iter().filter_map(|it| {
-        let object = snapshot
-            .policy_objects(EXEMPTION)
-            .find(|object| object.reference().name == it.name)?;
+        let object =
+            snapshot.policy_objects(EXEMPTION).find(|object| object.reference().name == it.name)?;
         let left = it.spec().until.0.duration_since(snapshot.now);
-        Some(
-            json!({"it": exemption(object), "spec": object.value()["spec"],
-             "active": it.is_active(snapshot.now), "soon": left.as_hours() < 72}),
-        )
+        Some(json!({"it": exemption(object), "spec": object.value()["spec"],
+             "active": it.is_active(snapshot.now), "soon": left.as_hours() < 72}))
     });
-    let is_unprotected = |group: &Group| {
-        set.policies()
-            .iter()
-            .all(|it| !it.protects.covers(group, &[], inventory))
-    };
+    let is_unprotected =
+        |group: &Group| set.policies().iter().all(|it| !it.protects.covers(group, &[], inventory));
     json!({
         "list": params.page(set.policies(), PAGE_SIZE / 2, describe),
         "broken": set.broken().iter().map(ToString::to_string).collect::<Vec<_>>(),

@@ -38,8 +38,7 @@ impl Params {
 
     /// Returns the start of the period that `since` selects.
     pub(super) fn since(&self, now: Timestamp) -> Option<Timestamp> {
-        now.checked_sub(parse_own_duration(self.get("since")).ok()?)
-            .ok()
+        now.checked_sub(parse_own_duration(self.get("since")).ok()?).ok()
     }
 
     pub(super) fn to_query(&self) -> String {
@@ -56,12 +55,8 @@ impl Params {
             params.0.insert("page".to_owned(), number.to_string());
             (1..=last).contains(&number).then(|| params.to_query())
         };
-        let rows: Vec<Value> = all
-            .iter()
-            .skip((number - 1) * size)
-            .take(size)
-            .map(describe)
-            .collect();
+        let rows: Vec<Value> =
+            all.iter().skip((number - 1) * size).take(size).map(describe).collect();
         json!({"rows": rows, "total": all.len(), "number": number, "pages": last,
             "previous": link(number - 1), "next": link(number + 1)})
     }

@@ -46,10 +46,7 @@ pub(super) struct Permissions {
 
 impl Permissions {
     pub(super) fn new(client: Client) -> Arc<Self> {
-        Arc::new(Self {
-            client,
-            checks: Mutex::default(),
-        })
+        Arc::new(Self { client, checks: Mutex::default() })
     }
 
     fn checks(&self) -> MutexGuard<'_, BTreeMap<String, (bool, Instant)>> {
@@ -76,15 +73,10 @@ impl Permissions {
     pub(super) async fn run(self: Arc<Self>, mirrors: Vec<Arc<Mirror>>) {
         loop {
             self.check_stops().await;
-            let objects: Vec<_> = mirrors
-                .iter()
-                .filter_map(|mirror| mirror.last_known())
-                .flatten()
-                .collect();
-            let namespaces: BTreeSet<_> = objects
-                .iter()
-                .map(|object| &object.reference().namespace)
-                .collect();
+            let objects: Vec<_> =
+                mirrors.iter().filter_map(|mirror| mirror.last_known()).flatten().collect();
+            let namespaces: BTreeSet<_> =
+                objects.iter().map(|object| &object.reference().namespace).collect();
             for action in NAMESPACED_ACTIONS {
                 if self.review(action, "").await {
                     continue;
@@ -119,8 +111,7 @@ impl Permissions {
 
     async fn review(&self, [action, verb, resource]: [&str; 3], namespace: &str) -> bool {
         let check = self.request_review([GROUP, resource, verb], namespace);
-        self.cached(format!("{action}:{namespace}"), Box::pin(check))
-            .await
+        self.cached(format!("{action}:{namespace}"), Box::pin(check)).await
     }
 
     async fn request_review(&self, [group, resource, verb]: [&str; 3], namespace: &str) -> bool {
@@ -144,11 +135,7 @@ impl Permissions {
             let result = client.dry_run_patch(run, &patch).await;
             !result.is_err_and(|error| error.is_permanent())
         };
-        self.cached(
-            format!("approve:{}/{}", run.namespace, run.name),
-            Box::pin(check),
-        )
-        .await;
+        self.cached(format!("approve:{}/{}", run.namespace, run.name), Box::pin(check)).await;
     }
 
     async fn cached(&self, key: String, check: impl Future<Output = bool>) -> bool {

@@ -10,17 +10,11 @@ pub(super) struct Problem {
 
 impl Problem {
     pub(super) fn disconnected(message: String) -> Self {
-        Self {
-            kind: ProblemKind::Disconnected,
-            message,
-        }
+        Self { kind: ProblemKind::Disconnected, message }
     }
 
     pub(super) fn connecting() -> Self {
-        Self {
-            kind: ProblemKind::Loading,
-            message: "connecting to the API server".to_owned(),
-        }
+        Self { kind: ProblemKind::Loading, message: "connecting to the API server".to_owned() }
     }
 
     /// Whether the data is missing or stale as a whole.

@@ -40,18 +40,9 @@ impl Reply {
     fn new(status: StatusCode, content_type: &'static str, body: anyhow::Result<String>) -> Self {
         let (status, content_type, body) = match body {
             Ok(body) => (status, content_type, body),
-            Err(error) => (
-                StatusCode::INTERNAL_SERVER_ERROR,
-                TEXT,
-                format!("{error:#}\n"),
-            ),
+            Err(error) => (StatusCode::INTERNAL_SERVER_ERROR, TEXT, format!("{error:#}\n")),
         };
-        Self {
-            status,
-            content_type,
-            file_name: None,
-            body,
-        }
+        Self { status, content_type, file_name: None, body }
     }
 }
 
@@ -67,10 +58,7 @@ struct PageRequest<'a> {
 /// In a fleet, the pages of each cluster are below its index, so that their relative links stay in it.
 pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Params) -> Reply {
     let prefixed = path.split_once('/').and_then(|(index, rest)| {
-        let index = index
-            .parse()
-            .ok()
-            .filter(|index| *index < console.clusters.len())?;
+        let index = index.parse().ok().filter(|index| *index < console.clusters.len())?;
         Some((Some(index), rest))
     });
     let (index, path) = prefixed.unwrap_or((None, path));
@@ -78,12 +66,7 @@ pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Param
         let text = asset(file).unwrap_or_default();
         return Reply::new(StatusCode::OK, content_type, Ok(text.to_owned()));
     }
-    let request = PageRequest {
-        console,
-        path,
-        is_post,
-        params,
-    };
+    let request = PageRequest { console, path, is_post, params };
     match (&console.fleet, index) {
         (Some(fleet), None) => route_fleet(request, fleet),
         (_, index) => route_cluster(request, index.unwrap_or(0)),
@@ -91,17 +74,8 @@ pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Param
 }
 
 fn route_fleet(request: PageRequest<'_>, fleet: &Fleet) -> Reply {
-    let PageRequest {
-        console,
-        path,
-        params,
-        ..
-    } = request;
-    let name = if ["", "now"].contains(&path) {
-        "clusters"
-    } else {
-        path
-    };
+    let PageRequest { console, path, params, .. } = request;
+    let name = if ["", "now"].contains(&path) { "clusters" } else { path };
     let is_stop = params.get("action") == "stop-all";
     let page = match (name, request.is_post) {
         ("confirm", false) if is_stop => Some(json!({"object": {}})),
@@ -110,36 +84,21 @@ fn route_fleet(request: PageRequest<'_>, fleet: &Fleet) -> Reply {
         (_, true) => None,
     };
     let contexts: Vec<_> = fleet.clusters.iter().map(|(name, _)| name).collect();
-    let states: Vec<_> = console
-        .clusters
-        .iter()
-        .map(|cluster| cluster.enforcement())
-        .collect();
+    let states: Vec<_> = console.clusters.iter().map(|cluster| cluster.enforcement()).collect();
     let header = json!({"contexts": contexts, "enforcements": states, "now": Timestamp::now(), "source": "All clusters",
         "live": true, "allowed": ["stop-all:"]});
     render_page(request, name, page, header)
 }
 
 fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
-    let PageRequest {
-        console,
-        path,
-        is_post,
-        params,
-    } = request;
+    let PageRequest { console, path, is_post, params } = request;
     let cluster = &console.clusters[index];
     let (Ok(snapshot), Some(source)) = (&cluster.snapshot(), cluster.source.get()) else {
-        let text = format!(
-            "{} is not connected; the page Clusters says why\n",
-            cluster.name
-        );
+        let text = format!("{} is not connected; the page Clusters says why\n", cluster.name);
         return Reply::new(StatusCode::SERVICE_UNAVAILABLE, TEXT, Ok(text));
     };
     let is_example = !source.examples.is_empty();
-    if let Some(mut report) = (path == "report")
-        .then(|| report(snapshot, params))
-        .flatten()
-    {
+    if let Some(mut report) = (path == "report").then(|| report(snapshot, params)).flatten() {
         report.is_example = is_example;
         let report = report.in_cluster(&source.name);
         return Reply {
@@ -161,9 +120,7 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
         ("what-if", _) => Some(what_if::chaos(snapshot, params)),
         ("what-if-policy", _) => Some(what_if::policy(snapshot, params, &source.examples)),
         ("confirm", false) => actions::confirm(snapshot, params),
-        ("result", true) => source
-            .access()
-            .and_then(|it| actions::execute(snapshot, params, it)),
+        ("result", true) => source.access().and_then(|it| actions::execute(snapshot, params, it)),
         (_, false) => fleet_pages::page(console, Some(index), name, params),
         (_, true) => None,
     };
@@ -173,9 +130,7 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
 /// Returns the data of the header and the alerts on the pages of one cluster.
 fn cluster_header(source: &Source, snapshot: &Snapshot) -> Value {
     let enforcement = source.enforcement(snapshot);
-    let webhook = enforcement["webhook"]["state"]
-        .as_str()
-        .unwrap_or("NotVerified");
+    let webhook = enforcement["webhook"]["state"].as_str().unwrap_or("NotVerified");
     json!({
         "now": snapshot.now, "source": source.name, "example": !source.examples.is_empty(),
         "live": source.access().is_some(), "stopAuthors": stop_authors(snapshot.stops.iter()),
@@ -200,11 +155,7 @@ fn render_page(request: PageRequest<'_>, name: &str, page: Option<Value>, header
             context.extend(fields);
         }
     }
-    Reply::new(
-        status,
-        HTML,
-        render(&format!("console/{name}.html"), &context),
-    )
+    Reply::new(status, HTML, render(&format!("console/{name}.html"), &context))
 }
 
 /// Returns the report of the run `name`, or else of the period `since`.

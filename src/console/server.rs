@@ -37,14 +37,8 @@ const HEADERS: [(HeaderName, &str); 6] = [
     // With `no-referrer`, a browser would not send the origin of a form.
     (header::REFERRER_POLICY, "same-origin"),
     (header::CACHE_CONTROL, "no-store"),
-    (
-        HeaderName::from_static("cross-origin-opener-policy"),
-        "same-origin",
-    ),
-    (
-        HeaderName::from_static("cross-origin-resource-policy"),
-        "same-origin",
-    ),
+    (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
+    (HeaderName::from_static("cross-origin-resource-policy"), "same-origin"),
 ];
 
 pub(super) struct Console {
@@ -70,13 +64,7 @@ impl Console {
             let bytes = bytes.map_err(|_| anyhow!("failed to generate a token"))?;
             anyhow::Ok(BASE64_URL_SAFE_NO_PAD.encode(bytes.expose()))
         };
-        Ok(Self {
-            clusters,
-            fleet,
-            token: random()?,
-            csrf: random()?,
-            port,
-        })
+        Ok(Self { clusters, fleet, token: random()?, csrf: random()?, port })
     }
 
     pub(super) fn into_router(self) -> Router {
@@ -85,17 +73,9 @@ impl Console {
 
     /// Checks the host, origin and token of a request, and returns the rest of its path.
     fn authorize<'r>(&self, request: &'r Parts) -> Result<&'r str, Rejection> {
-        let header = |name| {
-            request
-                .headers
-                .get(name)
-                .map(|it| it.to_str().unwrap_or_default())
-        };
+        let header = |name| request.headers.get(name).map(|it| it.to_str().unwrap_or_default());
         let host = header(header::HOST).unwrap_or_default();
-        if !["127.0.0.1", "localhost"]
-            .iter()
-            .any(|it| host == format!("{it}:{}", self.port))
-        {
+        if !["127.0.0.1", "localhost"].iter().any(|it| host == format!("{it}:{}", self.port)) {
             return Err((
                 StatusCode::FORBIDDEN,
                 "unexpected Host header; use 127.0.0.1 or localhost",
@@ -106,19 +86,10 @@ impl Console {
             None => request.method == Method::GET,
         };
         if !is_own_origin {
-            return Err((
-                StatusCode::FORBIDDEN,
-                "the request does not come from the console",
-            ));
+            return Err((StatusCode::FORBIDDEN, "the request does not come from the console"));
         }
-        let path = request
-            .uri
-            .path()
-            .strip_prefix('/')
-            .and_then(|it| it.split_once('/'));
-        let path = path
-            .filter(|(token, _)| is_same(token, &self.token))
-            .map(|it| it.1);
+        let path = request.uri.path().strip_prefix('/').and_then(|it| it.split_once('/'));
+        let path = path.filter(|(token, _)| is_same(token, &self.token)).map(|it| it.1);
         path.ok_or((
             StatusCode::FORBIDDEN,
             "open the link that `firebreak ui` printed; it is new for each launch",
@@ -133,25 +104,11 @@ fn is_same(given: &str, secret: &str) -> bool {
 
 async fn handle(State(console): State<Arc<Console>>, request: Request) -> Response {
     let mut response = match respond(console, request).await {
-        Ok(Reply {
-            status,
-            content_type,
-            file_name,
-            body,
-        }) => {
+        Ok(Reply { status, content_type, file_name, body }) => {
             let disposition = file_name.map(|it| {
-                [(
-                    header::CONTENT_DISPOSITION,
-                    format!("attachment; filename=\"{it}\""),
-                )]
+                [(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{it}\""))]
             });
-            (
-                status,
-                [(header::CONTENT_TYPE, content_type)],
-                disposition,
-                body,
-            )
-                .into_response()
+            (status, [(header::CONTENT_TYPE, content_type)], disposition, body).into_response()
         }
         Err((status, message)) => (status, format!("{message}\n")).into_response(),
     };
@@ -164,33 +121,23 @@ async fn respond(console: Arc<Console>, request: Request) -> Result<Reply, Rejec
     let (request, body) = request.into_parts();
     let path = console.authorize(&request)?.to_owned();
     let is_post = request.method == Method::POST;
-    let params = if is_post {
-        let body = timeout(BODY_TIMEOUT, to_bytes(body, MAX_BODY_BYTES)).await;
-        let body =
-            body.map_err(|_| (StatusCode::REQUEST_TIMEOUT, "timed out reading the request"))?;
-        Params::parse(&body.map_err(|_| {
-            (
-                StatusCode::PAYLOAD_TOO_LARGE,
-                "the request is larger than 256 KiB",
-            )
-        })?)
-    } else if request.method == Method::GET {
-        Params::parse(request.uri.query().unwrap_or_default().as_bytes())
-    } else {
-        return Err((StatusCode::METHOD_NOT_ALLOWED, "expected GET or POST"));
-    };
+    let params =
+        if is_post {
+            let body = timeout(BODY_TIMEOUT, to_bytes(body, MAX_BODY_BYTES)).await;
+            let body =
+                body.map_err(|_| (StatusCode::REQUEST_TIMEOUT, "timed out reading the request"))?;
+            Params::parse(&body.map_err(|_| {
+                (StatusCode::PAYLOAD_TOO_LARGE, "the request is larger than 256 KiB")
+            })?)
+        } else if request.method == Method::GET {
+            Params::parse(request.uri.query().unwrap_or_default().as_bytes())
+        } else {
+            return Err((StatusCode::METHOD_NOT_ALLOWED, "expected GET or POST"));
+        };
     if is_post && !is_same(params.get("csrf"), &console.csrf) {
-        return Err((
-            StatusCode::FORBIDDEN,
-            "the form is not from this console; reload the page",
-        ));
+        return Err((StatusCode::FORBIDDEN, "the form is not from this console; reload the page"));
     }
     // Rendering is CPU-bound, and actions block.
     let reply = tokio::task::spawn_blocking(move || route(&console, &path, is_post, &params)).await;
-    reply.map_err(|_| {
-        (
-            StatusCode::INTERNAL_SERVER_ERROR,
-            "failed to render the page",
-        )
-    })
+    reply.map_err(|_| (StatusCode::INTERNAL_SERVER_ERROR, "failed to render the page"))
 }

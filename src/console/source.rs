@@ -143,9 +143,7 @@ impl Source {
         let permissions = Permissions::new(client.clone());
         // The header of a page is not updated, so its emergency stop is checked before the first one.
         let (own, ()) = tokio::join!(team::namespace(&client, None), permissions.check_stops());
-        let team = namespace
-            .or(own)
-            .map(|namespace| Team::start(client.clone(), namespace));
+        let team = namespace.or(own).map(|namespace| Team::start(client.clone(), namespace));
         if let Some(team) = &team {
             client = namespaced_client(client, &team.namespace);
         }
@@ -168,10 +166,7 @@ impl Source {
         let creators = Creators::new(DynamicClient::new(client.clone()), ledgers);
         let (sender, webhook) = channel(None);
         tokio::spawn(async move {
-            while sender
-                .send(Some(Box::pin(WebhookCheck::run(&client)).await))
-                .is_ok()
-            {
+            while sender.send(Some(Box::pin(WebhookCheck::run(&client)).await)).is_ok() {
                 tokio::time::sleep(PING_INTERVAL).await;
             }
         });
@@ -184,10 +179,7 @@ impl Source {
             webhook,
             permissions,
         };
-        Ok(Self {
-            team,
-            ..Self::new(name, data)
-        })
+        Ok(Self { team, ..Self::new(name, data) })
     }
 
     /// Loads a world. Like `check`, it uses the built-in policies if the world has none.
@@ -218,13 +210,7 @@ impl Source {
     }
 
     fn new(name: String, data: Data) -> Self {
-        Self {
-            name,
-            examples: Vec::new(),
-            data,
-            team: None,
-            parser: Mutex::default(),
-        }
+        Self { name, examples: Vec::new(), data, team: None, parser: Mutex::default() }
     }
 
     /// Marks the source as the demo's.
@@ -293,20 +279,16 @@ impl Source {
     /// Returns the ExperimentSuites, or the reason why they are unknown.
     pub(super) fn suites(&self) -> Result<Vec<Arc<Object>>, String> {
         match &self.data {
-            Data::World { objects, .. } => Ok(objects
-                .iter()
-                .filter(|object| object.is(GROUP, suite::KIND))
-                .cloned()
-                .collect()),
+            Data::World { objects, .. } => {
+                Ok(objects.iter().filter(|object| object.is(GROUP, suite::KIND)).cloned().collect())
+            }
             Data::Live { .. } if self.team.is_some() => {
                 Err("ExperimentSuites are unknown, because only one namespace is read".to_owned())
             }
             Data::Live { suites, .. } => match suites.error() {
                 Some(error) => Err(format!("failed to list ExperimentSuites: {error}")),
                 None if suites.lacks_crd() => Err(not_installed(suite::KIND)),
-                None => suites
-                    .last_known()
-                    .ok_or_else(|| "listing ExperimentSuites".to_owned()),
+                None => suites.last_known().ok_or_else(|| "listing ExperimentSuites".to_owned()),
             },
         }
     }
@@ -315,36 +297,19 @@ impl Source {
         let (now, mut view, objects, own, mut problems) = match &self.data {
             Data::World { view, objects, now } => {
                 let now = now.unwrap_or_else(Timestamp::now);
-                (
-                    now,
-                    view.clone(),
-                    Arc::clone(objects),
-                    objects.to_vec(),
-                    Vec::new(),
-                )
+                (now, view.clone(), Arc::clone(objects), objects.to_vec(), Vec::new())
             }
             Data::Live { watch, mirrors, .. } => {
-                let (now, own) = (
-                    Timestamp::now(),
-                    mirrors.iter().filter_map(|it| it.last_known()),
-                );
+                let (now, own) =
+                    (Timestamp::now(), mirrors.iter().filter_map(|it| it.last_known()));
                 let view = watch.view(now);
                 let problems = live_problems(watch, &view, mirrors);
                 (now, view, watch.whole(), own.flatten().collect(), problems)
             }
         };
         let stops = read_stops(&own);
-        let mut records = self
-            .parser
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .parse(own);
-        problems.extend(
-            records
-                .gaps
-                .iter()
-                .map(|it| (ProblemKind::Unreadable, it.clone())),
-        );
+        let mut records = self.parser.lock().unwrap_or_else(PoisonError::into_inner).parse(own);
+        problems.extend(records.gaps.iter().map(|it| (ProblemKind::Unreadable, it.clone())));
         if let Some(team) = &self.team {
             problems.extend(team.complete(&mut view, &mut records).err());
         }
@@ -354,9 +319,7 @@ impl Source {
         if problems.len() > 1 {
             problems.retain(|it| it.0 != ProblemKind::Loading);
         }
-        let problems = problems
-            .into_iter()
-            .map(|(kind, message)| Problem { kind, message });
+        let problems = problems.into_iter().map(|(kind, message)| Problem { kind, message });
         Snapshot {
             now,
             view,
@@ -370,9 +333,7 @@ impl Source {
 }
 
 fn read_stops(objects: &[Arc<Object>]) -> Vec<EmergencyStop> {
-    let stops = objects
-        .iter()
-        .filter(|object| object.is(GROUP, EMERGENCY_STOP));
+    let stops = objects.iter().filter(|object| object.is(GROUP, EMERGENCY_STOP));
     let stops = stops.map(|stop| {
         let unreadable =
             || EmergencyStop::new(&stop.reference().name, EmergencyStopSpec::default());
@@ -397,18 +358,12 @@ fn live_problems(
     let of_mirror = |(mirror, (kind, _)): (&Arc<Mirror>, (&str, &str))| match mirror.error() {
         Some(error) => Some(failure(format!("failed to list {kind}s: {error}"))),
         None if !mirror.is_listed() => Some((ProblemKind::Loading, format!("listing {kind}s"))),
-        None => mirror
-            .lacks_crd()
-            .then(|| (ProblemKind::NotInstalled, not_installed(kind))),
+        None => mirror.lacks_crd().then(|| (ProblemKind::NotInstalled, not_installed(kind))),
     };
     let mut problems: Vec<_> = mirrors.iter().zip(MIRRORED).filter_map(of_mirror).collect();
     problems.extend(view.inventory.list_errors().values().cloned().map(failure));
     problems.extend(watch.not_ready_reason().map(|reason| {
-        if watch.is_synced() {
-            failure(reason)
-        } else {
-            (ProblemKind::Loading, reason)
-        }
+        if watch.is_synced() { failure(reason) } else { (ProblemKind::Loading, reason) }
     }));
     problems
 }
@@ -416,9 +371,6 @@ fn live_problems(
 impl Snapshot {
     /// Returns the objects of one of the kinds that other objects are judged by.
     pub(super) fn policy_objects(&self, kind: &'static str) -> impl Iterator<Item = &Object> {
-        self.objects
-            .iter()
-            .map(Arc::as_ref)
-            .filter(move |it| it.is(GROUP, kind))
+        self.objects.iter().map(Arc::as_ref).filter(move |it| it.is(GROUP, kind))
     }
 }

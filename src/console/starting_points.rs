@@ -32,30 +32,13 @@ pub(super) struct StartingPoint {
 
 const KILL: &str = "action: pod-kill\n  mode: one";
 
-pub(super) const KILL_ANY: StartingPoint = point(
-    "kill-one",
-    "Kill any member",
-    Targets::All,
-    "PodChaos",
-    KILL,
-);
+pub(super) const KILL_ANY: StartingPoint =
+    point("kill-one", "Kill any member", Targets::All, "PodChaos", KILL);
 
 pub(super) const ALL: [StartingPoint; 7] = [
     KILL_ANY,
-    point(
-        "kill-replica",
-        "Kill a replica",
-        Targets::Replica,
-        "PodChaos",
-        KILL,
-    ),
-    point(
-        "kill-primary",
-        "Kill the primary",
-        Targets::Primary,
-        "PodChaos",
-        KILL,
-    ),
+    point("kill-replica", "Kill a replica", Targets::Replica, "PodChaos", KILL),
+    point("kill-primary", "Kill the primary", Targets::Primary, "PodChaos", KILL),
     point(
         "zone-outage",
         "Lose a zone",
@@ -93,13 +76,7 @@ const fn point(
     kind: &'static str,
     spec: &'static str,
 ) -> StartingPoint {
-    StartingPoint {
-        name,
-        label,
-        targets,
-        kind,
-        spec,
-    }
+    StartingPoint { name, label, targets, kind, spec }
 }
 
 impl StartingPoint {
@@ -109,24 +86,15 @@ impl StartingPoint {
         match self.targets {
             Targets::All => members.collect(),
             Targets::Primary => leaders(group).iter().copied().take(1).collect(),
-            Targets::Replica => members
-                .filter(|id| !leaders(group).contains(id))
-                .take(1)
-                .collect(),
+            Targets::Replica => members.filter(|id| !leaders(group).contains(id)).take(1).collect(),
             Targets::Zone => {
                 let zone = |id: &PodId| {
-                    inventory
-                        .pod(*id)
-                        .node
-                        .map_or("", |node| &*inventory.node(node).zone)
+                    inventory.pod(*id).node.map_or("", |node| &*inventory.node(node).zone)
                 };
                 let mut placed: Vec<_> = members.filter(|id| !zone(id).is_empty()).collect();
                 placed.sort_by_key(zone);
                 let zones = placed.chunk_by(|a, b| zone(a) == zone(b));
-                zones
-                    .max_by_key(|members| members.len())
-                    .unwrap_or_default()
-                    .to_vec()
+                zones.max_by_key(|members| members.len()).unwrap_or_default().to_vec()
             }
         }
     }
@@ -152,14 +120,11 @@ impl StartingPoint {
                 scalar(key),
                 scalar(value)
             ),
-            Some(_) | None => format!(
-                "pods:\n      {namespace}: {}",
-                list(pods().map(|pod| &*pod.name))
-            ),
+            Some(_) | None => {
+                format!("pods:\n      {namespace}: {}", list(pods().map(|pod| &*pod.name)))
+            }
         };
-        let Self {
-            name, kind, spec, ..
-        } = self;
+        let Self { name, kind, spec, .. } = self;
         format!(
             "apiVersion: chaos-mesh.org/v1alpha1\nkind: {kind}\nmetadata:\n  name: {name}\n  namespace: {namespace}\n\
              spec:\n  {spec}\n  selector:\n    {selector}\n"

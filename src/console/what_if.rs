@@ -33,21 +33,14 @@ const MAX_COMPARED: usize = 200;
 const MAX_PROBED_DATABASES: usize = 50;
 
 fn read(text: &str) -> anyhow::Result<ManifestSet> {
-    Ok(ManifestReader::default()
-        .read_text("editor", text)
-        .into_result()?)
+    Ok(ManifestReader::default().read_text("editor", text).into_result()?)
 }
 
 fn judge(snapshot: &Snapshot, object: &Object, user: &str) -> Verdict {
-    let (view, request) = (
-        &snapshot.view,
-        Request::create(object.clone(), User::named(user)),
-    );
+    let (view, request) = (&snapshot.view, Request::create(object.clone(), User::named(user)));
     let own = snapshot.objects.iter().map(AsRef::as_ref);
     let context = Context {
-        alongside: &own
-            .filter(|object: &&Object| is_policy_kind(object))
-            .collect::<Vec<_>>(),
+        alongside: &own.filter(|object: &&Object| is_policy_kind(object)).collect::<Vec<_>>(),
         ..Context::preview(&view.inventory, &view.policies)
     };
     admit(context, &request, snapshot.now).verdict
@@ -66,13 +59,8 @@ pub(super) fn chaos(snapshot: &Snapshot, params: &Params) -> Value {
     let mut text = params.get("object").replace("\r\n", "\n");
     let mut chosen = None;
     if let Some(group) = group {
-        starts.extend(
-            all.iter()
-                .filter(|start| !start.members(group, inventory).is_empty()),
-        );
-        let named = starts
-            .iter()
-            .find(|start| start.name == params.get("start"));
+        starts.extend(all.iter().filter(|start| !start.members(group, inventory).is_empty()));
+        let named = starts.iter().find(|start| start.name == params.get("start"));
         if let (false, Some(start)) = (params.has("object"), named.or(starts.first())) {
             text = start.manifest(group, inventory, &start.members(group, inventory));
             chosen = Some(start.name);
@@ -105,10 +93,8 @@ fn fixed(snapshot: &Snapshot, text: &str, user: &str) -> Option<String> {
 
 fn describe(verdict: &Verdict, inventory: &Inventory) -> Value {
     let blast = verdict.assessment.as_ref().map(|it| &it.blast);
-    let mut impacts: Vec<_> = blast
-        .iter()
-        .flat_map(|it| it.impacts.iter().map(move |impact| (it, impact)))
-        .collect();
+    let mut impacts: Vec<_> =
+        blast.iter().flat_map(|it| it.impacts.iter().map(move |impact| (it, impact))).collect();
     impacts.sort_by_key(|(_, it)| (!it.primary, inventory.group(it.group).database.is_none()));
     let drawings = impacts.iter().take(MAX_DRAWINGS).map(|(blast, impact)| {
         let marks = Marks {
@@ -118,11 +104,8 @@ fn describe(verdict: &Verdict, inventory: &Inventory) -> Value {
         json!({"drawing": drawing(inventory.group(impact.group), inventory, marks), "hits": impact.hits,
             "remaining": impact.remaining, "primary": impact.primary, "quorumKept": impact.quorum_kept})
     });
-    let mut check = build_check_result(
-        SourceLocation::without_line(""),
-        verdict,
-        inventory.assumed(),
-    );
+    let mut check =
+        build_check_result(SourceLocation::without_line(""), verdict, inventory.assumed());
     let violations = take_violations(&mut check);
     json!({
         "check": check, "violations": violations,
@@ -136,15 +119,12 @@ fn take_violations(check: &mut CheckResult) -> Vec<Vec<Value>> {
     let violations = std::mem::take(&mut check.violations);
     check.warnings.retain(|warning| {
         let first_word = warning.split([' ', ':']).next();
-        violations
-            .iter()
-            .all(|violation| first_word != Some(violation.reason.as_str()))
+        violations.iter().all(|violation| first_word != Some(violation.reason.as_str()))
     });
     let (mut positions, mut groups) = (BTreeMap::new(), Vec::<Vec<Value>>::new());
     for violation in &violations {
-        let position = *positions
-            .entry((&violation.reason, &violation.message))
-            .or_insert(groups.len());
+        let position =
+            *positions.entry((&violation.reason, &violation.message)).or_insert(groups.len());
         groups.resize_with(positions.len(), Vec::new);
         groups[position].push(json!(violation));
     }
@@ -161,9 +141,7 @@ pub(super) fn policy(snapshot: &Snapshot, params: &Params, examples: &[Object]) 
         let value = json!({"apiVersion": value["apiVersion"], "kind": POLICY, "metadata": {"name": name}, "spec": value["spec"]});
         to_yaml(&Object::new(value).ok()?).ok()
     });
-    let typed = params
-        .has("policy")
-        .then(|| params.get("policy").replace("\r\n", "\n"));
+    let typed = params.has("policy").then(|| params.get("policy").replace("\r\n", "\n"));
     let text = typed.or(current).unwrap_or_default();
     let mut page = match with_edit(snapshot, edited, &text) {
         Ok(after) => compare(snapshot, &after, examples),
@@ -171,13 +149,7 @@ pub(super) fn policy(snapshot: &Snapshot, params: &Params, examples: &[Object]) 
     };
     page["text"] = json!(text);
     page["name"] = json!(edited.map(|it| &it.reference().name));
-    page["names"] = snapshot
-        .view
-        .policies
-        .policies()
-        .iter()
-        .map(|it| it.name.clone())
-        .collect();
+    page["names"] = snapshot.view.policies.policies().iter().map(|it| it.name.clone()).collect();
     page
 }
 
@@ -190,18 +162,13 @@ fn with_edit(
     let set = read(text)?;
     let typed = || set.manifests.iter().map(|it| &it.object);
     if let Some(other) = typed().find(|it| !is_policy_kind(it)) {
-        anyhow::bail!(
-            "{} is not a BlastRadiusPolicy or an Exemption",
-            other.reference()
-        );
+        anyhow::bail!("{} is not a BlastRadiusPolicy or an Exemption", other.reference());
     }
     PolicyFiles::of(&set).validate()?;
     let is_same = |a: &Object, b: &Object| {
         (&a.reference().kind, &a.reference().name) == (&b.reference().kind, &b.reference().name)
     };
-    let existing = snapshot
-        .policy_objects(POLICY)
-        .chain(snapshot.policy_objects(EXEMPTION));
+    let existing = snapshot.policy_objects(POLICY).chain(snapshot.policy_objects(EXEMPTION));
     let kept = existing.filter(|it| !typed().chain(edited).any(|other| is_same(it, other)));
     Ok(PolicySet::in_force(kept.chain(typed())))
 }
@@ -214,22 +181,15 @@ fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value
         .filter(|it| it.reference().group != crate::policy::spec::GROUP && is_chaos(it));
     let (_, chaos) = partition_owned(chaos.collect(), |it| it.as_ref());
     let experiments = snapshot.records.experiments.iter().map(|it| &*it.object);
-    let existing = chaos
-        .into_iter()
-        .map(AsRef::as_ref)
-        .chain(experiments)
-        .chain(examples);
+    let existing = chaos.into_iter().map(AsRef::as_ref).chain(experiments).chain(examples);
     let existing: Vec<&Object> = existing.collect();
     let objects = existing
         .iter()
         .take(MAX_COMPARED)
         .map(|it| (it.reference().to_string(), without_status((*it).clone())));
-    let subjects = probes(inventory)
-        .chain(objects)
-        .filter_map(|(name, object)| {
-            InputRequest::from_object(SourceLocation::without_line(name), object, &User::default())
-                .ok()
-        });
+    let subjects = probes(inventory).chain(objects).filter_map(|(name, object)| {
+        InputRequest::from_object(SourceLocation::without_line(name), object, &User::default()).ok()
+    });
     let mut inputs = ReviewInputs {
         subjects: subjects.collect(),
         inventory: inventory.clone(),
@@ -247,9 +207,7 @@ fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value
         json!({"name": it.source.file, "change": format!("{:?}", it.change()), "before": before, "after": after})
     });
     let is_protected = |set: &PolicySet, group: &Group| {
-        set.policies()
-            .iter()
-            .any(|it| it.protects.covers(group, &[], inventory))
+        set.policies().iter().any(|it| it.protects.covers(group, &[], inventory))
     };
     let exposed = databases::all(inventory)
         .filter(|(_, it)| is_protected(before, it) && !is_protected(after, it));
@@ -260,33 +218,18 @@ fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value
 
 /// Returns a kill of the primary and of another member of each database, with descriptions.
 fn probes(inventory: &Inventory) -> impl Iterator<Item = (String, Object)> {
-    databases::all(inventory)
-        .take(MAX_PROBED_DATABASES)
-        .flat_map(move |(_, group)| {
-            let is_primary = |id: &&PodId| databases::leaders(group).contains(id);
-            let primary = group.members.iter().find(is_primary);
-            let other = group.members.iter().find(|it| !is_primary(it));
-            let kills = [
-                ("the primary", primary),
-                (
-                    if primary.is_some() {
-                        "a replica"
-                    } else {
-                        "a member"
-                    },
-                    other,
-                ),
-            ];
-            kills.into_iter().filter_map(move |(role, id)| {
-                let object = read(&KILL_ANY.manifest(group, inventory, &[*id?]))
-                    .ok()?
-                    .manifests
-                    .pop()?
-                    .object;
-                Some((
-                    format!("Killing {role} of {}/{}", group.namespace, group.name),
-                    object,
-                ))
-            })
+    databases::all(inventory).take(MAX_PROBED_DATABASES).flat_map(move |(_, group)| {
+        let is_primary = |id: &&PodId| databases::leaders(group).contains(id);
+        let primary = group.members.iter().find(is_primary);
+        let other = group.members.iter().find(|it| !is_primary(it));
+        let kills = [
+            ("the primary", primary),
+            (if primary.is_some() { "a replica" } else { "a member" }, other),
+        ];
+        kills.into_iter().filter_map(move |(role, id)| {
+            let object =
+                read(&KILL_ANY.manifest(group, inventory, &[*id?])).ok()?.manifests.pop()?.object;
+            Some((format!("Killing {role} of {}/{}", group.namespace, group.name), object))
         })
+    })
 }

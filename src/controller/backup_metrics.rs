@@ -26,16 +26,13 @@ const FAMILIES: [Family; 4] = [
 
 /// Returns the leader task that updates the gauges. They are absent while the cache is stale.
 pub(crate) fn leader_task(views: &Arc<dyn ViewSource>, clock: &Clock) -> LeaderTask {
-    task(
-        (Arc::clone(views), Arc::clone(clock)),
-        |(views, clock)| async move {
-            loop {
-                let now = clock();
-                metrics().replace(&FAMILIES, &samples(&views.view(now).inventory, now));
-                sleep(UPDATE_INTERVAL).await;
-            }
-        },
-    )
+    task((Arc::clone(views), Arc::clone(clock)), |(views, clock)| async move {
+        loop {
+            let now = clock();
+            metrics().replace(&FAMILIES, &samples(&views.view(now).inventory, now));
+            sleep(UPDATE_INTERVAL).await;
+        }
+    })
 }
 
 /// Returns one sample per database and family. A database with several units reports its oldest
@@ -55,11 +52,7 @@ fn database_samples(it: Freshness<'_>) -> Vec<Sample> {
     let database = format!("{kind} {namespace}/{name}");
     let sample = |family, more: &[&str], number| {
         let labels = [&[namespace, &database], more].concat();
-        Sample {
-            family,
-            labels: labels.into_iter().map(str::to_owned).collect(),
-            number,
-        }
+        Sample { family, labels: labels.into_iter().map(str::to_owned).collect(), number }
     };
     let backup = it.last_backup().map(|(at, _)| at);
     let restorable = it.database.recovery.latest();
@@ -67,10 +60,7 @@ fn database_samples(it: Freshness<'_>) -> Vec<Sample> {
     let times = [
         (Family::DatabaseBackup, backup),
         (Family::DatabaseRestorable, restorable),
-        (
-            Family::DatabaseRestoreTest,
-            drill.map(|it| it.0.restored_at),
-        ),
+        (Family::DatabaseRestoreTest, drill.map(|it| it.0.restored_at)),
     ];
     let times = times.into_iter().filter_map(|(family, at)| {
         let at = at.filter(|at| age_of(*at, it.now).is_some())?;

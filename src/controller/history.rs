@@ -38,9 +38,7 @@ impl Archiver {
     }
 
     fn ago(&self, age: Duration) -> Timestamp {
-        (self.now)()
-            .checked_sub(age)
-            .unwrap_or(Timestamp::UNIX_EPOCH)
+        (self.now)().checked_sub(age).unwrap_or(Timestamp::UNIX_EPOCH)
     }
 
     async fn archive_loop(&self) {
@@ -48,11 +46,7 @@ impl Archiver {
         let mut passes = Passes::new(pace, [self.caches.runs.changes()]);
         let mut archived = BTreeSet::new();
         let finished = || {
-            let mut runs = self
-                .caches
-                .snapshot()
-                .map(|all| all.runs)
-                .unwrap_or_default();
+            let mut runs = self.caches.snapshot().map(|all| all.runs).unwrap_or_default();
             runs.retain(|run| run.is_finished());
             runs
         };
@@ -77,10 +71,7 @@ impl Archiver {
 
     async fn prune_loop(&self) {
         loop {
-            let first = [
-                (DENIALS, self.retention.denials),
-                (RUNS, self.retention.runs),
-            ];
+            let first = [(DENIALS, self.retention.denials), (RUNS, self.retention.runs)];
             let first = first.map(|(prefix, age)| (prefix, date_of(self.ago(age))));
             let delay = match history::prune(&self.client, first).await {
                 Ok(()) => PRUNE_INTERVAL,
@@ -94,9 +85,5 @@ impl Archiver {
 /// Logs an error. A missing CRD or permission is retried rarely.
 fn retry_delay(operation: &str, error: &ApiError) -> Duration {
     tracing::warn!(%error, "{operation}");
-    if error.is_permanent() {
-        RETRY_DELAY * 15
-    } else {
-        RETRY_DELAY
-    }
+    if error.is_permanent() { RETRY_DELAY * 15 } else { RETRY_DELAY }
 }

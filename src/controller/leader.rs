@@ -116,10 +116,7 @@ impl LeaderElector {
             if let Err(error) = self.release().await {
                 tracing::warn!(error, "failed to release leader Lease");
             }
-            tracing::info!(
-                identity = self.identity,
-                "stepped down as holder of the leader Lease"
-            );
+            tracing::info!(identity = self.identity, "stepped down as holder of the leader Lease");
             if shutting_down {
                 return;
             }
@@ -168,11 +165,7 @@ impl LeaderElector {
             return self.record_write(created, started);
         };
         let spec = lease.spec.unwrap_or_default();
-        if self
-            .observed
-            .as_ref()
-            .is_none_or(|(observed_spec, _)| *observed_spec != spec)
-        {
+        if self.observed.as_ref().is_none_or(|(observed_spec, _)| *observed_spec != spec) {
             self.observed = Some((spec.clone(), Instant::now()));
         }
         if self.is_held_by_other(&spec) {
@@ -222,20 +215,13 @@ impl LeaderElector {
         let spec = LeaseSpec {
             holder_identity: Some(self.identity.clone()),
             lease_duration_seconds: Some(i32::try_from(lease).unwrap_or(i32::MAX)),
-            acquire_time: if held {
-                before.acquire_time.clone()
-            } else {
-                now.clone()
-            },
+            acquire_time: if held { before.acquire_time.clone() } else { now.clone() },
             lease_transitions: Some(transitions.saturating_add(i32::from(!held))),
             renew_time: now,
             ..LeaseSpec::default()
         };
         Lease {
-            metadata: ObjectMeta {
-                name: Some(self.name.clone()),
-                ..metadata
-            },
+            metadata: ObjectMeta { name: Some(self.name.clone()), ..metadata },
             spec: Some(spec),
         }
     }
@@ -278,9 +264,7 @@ async fn supervise(task: Arc<LeaderTask>) {
 /// Waits until the process starts to shut down.
 async fn wait_for_shutdown(mut phase: watch::Receiver<ListenerPhase>) {
     // A dropped sender also means shutdown.
-    let _ = phase
-        .wait_for(|phase| *phase > ListenerPhase::Serving)
-        .await;
+    let _ = phase.wait_for(|phase| *phase > ListenerPhase::Serving).await;
 }
 
 /// Returns a holder identity that is unique to this process.

@@ -60,11 +60,7 @@ pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
             () = cluster.next(), if due.is_some() => {}
         }
         if let Some(cached) = store.all_cached() {
-            observe(
-                &cached,
-                &views.view(Timestamp::now()).inventory,
-                &mut observed,
-            );
+            observe(&cached, &views.view(Timestamp::now()).inventory, &mut observed);
             due = last_pass.map(|at| at + MIN_INTERVAL);
         }
     }
@@ -107,18 +103,11 @@ async fn reconcile(
         .collect();
     for (name, stored) in &stored_ledgers {
         let age = |it: &Reservation| {
-            let since = first_seen
-                .get(&reservation_key(name, it))
-                .copied()
-                .unwrap_or(now);
+            let since = first_seen.get(&reservation_key(name, it)).copied().unwrap_or(now);
             now.saturating_duration_since(since)
         };
         let mut ledger = stored.ledger.clone();
-        for it in ledger
-            .reservations
-            .iter_mut()
-            .filter(|it| it.state == State::Tentative)
-        {
+        for it in ledger.reservations.iter_mut().filter(|it| it.state == State::Tentative) {
             if observed.contains(&reservation_key(name, it)) {
                 it.state = State::Confirmed;
             }

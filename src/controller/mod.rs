@@ -1,10 +1,7 @@
 //! Leader election and the controllers: runs, backups, audits, ledgers, policy status, history,
 //! notifications, and the supervisor of admitted chaos.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "controllers do I/O and read the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "controllers do I/O and read the clock")]
 
 pub mod leader;
 mod queue;

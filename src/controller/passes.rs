@@ -24,12 +24,7 @@ pub(super) struct Pace {
 impl Pace {
     /// Returns the pace of a controller whose passes take seconds at most.
     pub(super) const fn new(name: &'static str, pause: Duration) -> Self {
-        Self {
-            name,
-            pause,
-            timeout: Duration::from_mins(2),
-            max_backoff: Duration::from_secs(15),
-        }
+        Self { name, pause, timeout: Duration::from_mins(2), max_backoff: Duration::from_secs(15) }
     }
 }
 
@@ -106,12 +101,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn pass_runs_only_after_a_change_a_deadline_or_a_timeout() {
-        let pace = Pace {
-            name: "test",
-            pause: SECOND,
-            timeout: 10 * SECOND,
-            max_backoff: SECOND,
-        };
+        let pace = Pace { name: "test", pause: SECOND, timeout: 10 * SECOND, max_backoff: SECOND };
         let sender = watch::Sender::new(());
         let (mut passes, start) = (Passes::new(pace, [Changes::of(&sender)]), Instant::now());
         let mut run = async |inputs: u64, requeue: Option<Requeue>| {

@@ -52,9 +52,7 @@ pub fn leader_task(
     auditor: &Arc<Auditor>,
 ) -> LeaderTask {
     let state = (client.clone(), Arc::clone(views), Arc::clone(auditor));
-    task(state, |(client, views, auditor)| {
-        run(client, views, auditor)
-    })
+    task(state, |(client, views, auditor)| run(client, views, auditor))
 }
 
 /// Reconciles the status of policies and exemptions until cancelled.
@@ -71,10 +69,8 @@ async fn run(client: Client, views: Arc<dyn ViewSource>, auditor: Arc<Auditor>) 
     };
     let inputs = || {
         let objects = objects();
-        let specs: Vec<_> = objects
-            .iter()
-            .map(|object| (object.uid(), object.generation()))
-            .collect();
+        let specs: Vec<_> =
+            objects.iter().map(|object| (object.uid(), object.generation())).collect();
         // A profile's resource is discovered and listed a moment after the profile is applied.
         hash_of((specs, views.view(Timestamp::now()).inventory.list_errors()))
     };
@@ -105,9 +101,7 @@ impl StatusReconciler {
                 let name = &profile.reference().name;
                 log_write_error(
                     name,
-                    self.client
-                        .merge_status(profile, &json!(status), false)
-                        .await,
+                    self.client.merge_status(profile, &json!(status), false).await,
                 );
             }
         }
@@ -147,9 +141,7 @@ impl StatusReconciler {
         if before == after || before == with_old_counts && counts_are_recent {
             return Ok(());
         }
-        self.client
-            .merge_status(policy, &json!(after), false)
-            .await?;
+        self.client.merge_status(policy, &json!(after), false).await?;
         self.counts_written_at.insert(name.clone(), Instant::now());
         Ok(())
     }
@@ -205,9 +197,7 @@ fn policy_status(
     let ready = ready_condition(&compiled, policy.generation(), now);
     let audited = audited_condition(audit, &before.conditions, now);
     let selects_nothing = selects_nothing_condition(policy, inventory, &before.conditions, now);
-    let conditions = [Some(ready), audited, selects_nothing]
-        .into_iter()
-        .flatten();
+    let conditions = [Some(ready), audited, selects_nothing].into_iter().flatten();
     let conditions = conditions.map(|it| it.preserve_transition_time(&before.conditions));
     BlastRadiusPolicyStatus {
         observed_generation: policy.generation(),
@@ -243,10 +233,7 @@ fn ready_condition(
     now: Timestamp,
 ) -> Condition {
     let (reason, message) = match compiled {
-        Ok(_) => (
-            "Compiled",
-            "chaos objects are evaluated against this policy",
-        ),
+        Ok(_) => ("Compiled", "chaos objects are evaluated against this policy"),
         Err(problems) => ("PolicyInvalid", problems.as_str()),
     };
     Condition::with_status("Ready", compiled.is_ok(), reason, message, generation, now)
@@ -264,9 +251,7 @@ fn audited_condition(
         AuditStatus::Nothing => return None,
         AuditStatus::Audited(reported, reason, message) => (reported, reason, message),
     };
-    Some(Condition::with_status(
-        AUDITED, reported, reason, &message, None, now,
-    ))
+    Some(Condition::with_status(AUDITED, reported, reason, &message, None, now))
 }
 
 /// Returns the `SelectsNothing` condition, if it holds. It is kept as it is while the inventory is
@@ -278,10 +263,7 @@ fn selects_nothing_condition(
     now: Timestamp,
 ) -> Option<Condition> {
     if inventory.unavailable().is_some() {
-        return before
-            .iter()
-            .find(|it| it.type_ == SELECTS_NOTHING)
-            .cloned();
+        return before.iter().find(|it| it.type_ == SELECTS_NOTHING).cloned();
     }
     let message = lint(policy, &[], inventory).pop()?.message;
     Some(Condition::with_status(
@@ -295,10 +277,7 @@ fn selects_nothing_condition(
 }
 
 fn stored_warnings(exemption: &Object) -> Value {
-    exemption
-        .at(&["status", "warnings"])
-        .cloned()
-        .unwrap_or_default()
+    exemption.at(&["status", "warnings"]).cloned().unwrap_or_default()
 }
 
 /// Returns `status.warnings` of an exemption. It is null if there are none, which removes the field.
@@ -360,10 +339,7 @@ mod tests {
         let broken = policy(json!({"rules": [{"name": "r", "expression": "blast.nosuch > 1"}]}));
         let status = policy_status(&broken, &cluster(), audit(), now());
         assert_eq!(status.conditions[0].status, "False");
-        assert!(
-            status.conditions[0].message.contains("nosuch"),
-            "{status:?}"
-        );
+        assert!(status.conditions[0].message.contains("nosuch"), "{status:?}");
     }
 
     #[test]
@@ -376,10 +352,7 @@ mod tests {
         let later = now() + jiff::SignedDuration::from_hours(1);
         assert_eq!(policy_status(&policy, &cluster(), audit, later), first);
         let unlisted = Inventory::new_unavailable("not listed yet");
-        assert_eq!(
-            policy_status(&policy, &unlisted, AuditStatus::AsBefore, later),
-            first
-        );
+        assert_eq!(policy_status(&policy, &unlisted, AuditStatus::AsBefore, later), first);
         let without = policy_status(&policy, &cluster(), AuditStatus::Nothing, later);
         assert_eq!(without.conditions.len(), 1);
     }
@@ -391,10 +364,7 @@ mod tests {
             policy_status(&policy, inventory, AuditStatus::Nothing, now()).conditions
         };
         let first = conditions("shpo", &Value::Null, &cluster());
-        assert_eq!(
-            (&*first[1].type_, &*first[1].status),
-            ("SelectsNothing", "True")
-        );
+        assert_eq!((&*first[1].type_, &*first[1].status), ("SelectsNothing", "True"));
         assert!(first[1].message.contains("name=shpo"), "{first:?}");
         let before = json!({"conditions": first});
         let unlisted = Inventory::new_unavailable("not listed yet");

@@ -49,10 +49,7 @@ pub(super) fn hash_of(inputs: impl Hash) -> u64 {
 
 impl WorkQueue {
     pub(super) fn new(max_backoff: Duration) -> Self {
-        Self {
-            entries: HashMap::new(),
-            max_backoff,
-        }
+        Self { entries: HashMap::new(), max_backoff }
     }
 
     /// Returns whether to reconcile an object now. If so, the caller must report the result to
@@ -80,11 +77,7 @@ impl WorkQueue {
             Requeue::After(delay) => Some(delay),
             Requeue::Never | Requeue::Backoff => None,
         };
-        entry.failures = if has_failed {
-            entry.failures.saturating_add(1)
-        } else {
-            0
-        };
+        entry.failures = if has_failed { entry.failures.saturating_add(1) } else { 0 };
         entry.deadline = delay.and_then(|it| Instant::now().checked_add(it));
         entry.in_progress = false;
     }
@@ -148,15 +141,9 @@ mod tests {
     async fn backoff_doubles_up_to_its_limit_and_resets_after_a_success() {
         let mut queue = WorkQueue::new(SECOND);
         for millis in [250, 500, 1000, 1000] {
-            assert_eq!(
-                delay(&mut queue, Requeue::Backoff).await.as_millis(),
-                millis
-            );
+            assert_eq!(delay(&mut queue, Requeue::Backoff).await.as_millis(), millis);
         }
-        assert_eq!(
-            delay(&mut queue, Requeue::After(SECOND * 9)).await,
-            SECOND * 9
-        );
+        assert_eq!(delay(&mut queue, Requeue::After(SECOND * 9)).await, SECOND * 9);
         assert_eq!(delay(&mut queue, Requeue::Backoff).await, FIRST_BACKOFF);
     }
 

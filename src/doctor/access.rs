@@ -70,12 +70,7 @@ pub(super) fn needed(served: &[ServedKind], experiments: &[Object]) -> BTreeSet<
         needed.extend(["list", "watch"].map(access));
     }
     let reviews = "subjectaccessreviews";
-    needed.insert(Access::cluster_wide(
-        Purpose::Core,
-        "create",
-        "authorization.k8s.io",
-        reviews,
-    ));
+    needed.insert(Access::cluster_wide(Purpose::Core, "create", "authorization.k8s.io", reviews));
     for role in roles_and_bindings() {
         let purpose = match role["metadata"]["name"].as_str() {
             Some("firebreak-experiments" | "firebreak-history") => Purpose::Core,
@@ -99,13 +94,7 @@ pub(super) fn needed(served: &[ServedKind], experiments: &[Object]) -> BTreeSet<
 
 /// Splits an RBAC rule into single permissions.
 fn expand(purpose: Purpose, rule: &Value) -> Vec<Access> {
-    let strings = |key: &str| {
-        rule[key]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str)
-    };
+    let strings = |key: &str| rule[key].as_array().into_iter().flatten().filter_map(Value::as_str);
     let mut all = Vec::new();
     for group in strings("apiGroups") {
         for resource in strings("resources") {
@@ -151,9 +140,7 @@ mod tests {
 
     fn listed(purpose: Purpose, served: &[ServedKind], experiments: &[Object]) -> Vec<String> {
         let all = needed(served, experiments).into_iter();
-        all.filter(|it| it.purpose == purpose)
-            .map(|it| it.to_string())
-            .collect()
+        all.filter(|it| it.purpose == purpose).map(|it| it.to_string()).collect()
     }
 
     #[test]

@@ -21,31 +21,11 @@ struct Tool {
 }
 
 const TOOLS: [Tool; 5] = [
-    Tool {
-        name: "Chaos Mesh",
-        group: "chaos-mesh.org",
-        resource: Some("workflownodes/status"),
-    },
-    Tool {
-        name: "LitmusChaos",
-        group: "litmuschaos.io",
-        resource: Some("chaosengines"),
-    },
-    Tool {
-        name: "ChaosBlade",
-        group: "chaosblade.io",
-        resource: Some("chaosblades/status"),
-    },
-    Tool {
-        name: "Argo Workflows",
-        group: "argoproj.io",
-        resource: Some("workflows"),
-    },
-    Tool {
-        name: "Krkn",
-        group: "krkn.krkn-chaos.dev",
-        resource: None,
-    },
+    Tool { name: "Chaos Mesh", group: "chaos-mesh.org", resource: Some("workflownodes/status") },
+    Tool { name: "LitmusChaos", group: "litmuschaos.io", resource: Some("chaosengines") },
+    Tool { name: "ChaosBlade", group: "chaosblade.io", resource: Some("chaosblades/status") },
+    Tool { name: "Argo Workflows", group: "argoproj.io", resource: Some("workflows") },
+    Tool { name: "Krkn", group: "krkn.krkn-chaos.dev", resource: None },
 ];
 
 /// The ServiceAccounts of the running pods, with the means to check their permissions.
@@ -66,13 +46,9 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
         ));
         return findings;
     }
-    let running = inventory
-        .pods()
-        .map(|(_, pod)| pod)
-        .filter(|it| it.phase == "Running");
-    let names: BTreeSet<_> = running
-        .map(|it| (it.namespace.as_str(), it.service_account.as_str()))
-        .collect();
+    let running = inventory.pods().map(|(_, pod)| pod).filter(|it| it.phase == "Running");
+    let names: BTreeSet<_> =
+        running.map(|it| (it.namespace.as_str(), it.service_account.as_str())).collect();
     let accounts = RunningAccounts {
         users: names
             .into_iter()
@@ -86,14 +62,8 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     };
     let tools = TOOLS.iter().filter(|it| observed.serves(it.group));
     let tools = tools.map(|it| accounts.check_tool(it));
-    findings.extend(or_note(
-        Check::Tools,
-        tools.collect(),
-        "no CRD of a chaos tool is installed",
-    ));
-    let operators = DATABASE_OPERATORS
-        .iter()
-        .filter(|it| observed.serves(it.group));
+    findings.extend(or_note(Check::Tools, tools.collect(), "no CRD of a chaos tool is installed"));
+    let operators = DATABASE_OPERATORS.iter().filter(|it| observed.serves(it.group));
     let operators = operators.map(|it| accounts.check_operator(it));
     findings.extend(or_note(
         Check::Operators,
@@ -116,10 +86,7 @@ fn events(observed: &Observation) -> Option<Finding> {
         Ok(messages) if messages.is_empty() => None,
         Ok(messages) => Some(
             Check::Tools
-                .finding(
-                    Status::Warning,
-                    "the webhook recently failed to recognize a controller",
-                )
+                .finding(Status::Warning, "the webhook recently failed to recognize a controller")
                 .details(messages.clone())
                 .fix("see docs/runbook/FirebreakControllerNotRecognized.md"),
         ),
@@ -144,14 +111,10 @@ impl RunningAccounts<'_> {
             let namespace = own_namespace(user);
             let has = |permission: Permission| self.is_granted(user, &permission);
             // An administrator has every permission, which does not show that it is this controller.
-            has(Permission::new(
-                "update",
-                tool.group,
-                resource,
-                Some(namespace),
-            )) && (self.settings.is_tool(user)
-                || has(Permission::delete_pods(Some(namespace)))
-                    && (fault::has_tool_name(user) || !has(wildcard(namespace))))
+            has(Permission::new("update", tool.group, resource, Some(namespace)))
+                && (self.settings.is_tool(user)
+                    || has(Permission::delete_pods(Some(namespace)))
+                        && (fault::has_tool_name(user) || !has(wildcard(namespace))))
         };
         let found: Vec<&User> = self.users.iter().filter(is_controller).collect();
         if found.is_empty() {
@@ -162,20 +125,11 @@ impl RunningAccounts<'_> {
         let describe = |user: &&User| {
             let is_cluster_wide = self.settings.is_tool(user)
                 || self.is_granted(user, &Permission::delete_pods(None));
-            let scope = if is_cluster_wide {
-                ""
-            } else {
-                ", where it may delete pods"
-            };
+            let scope = if is_cluster_wide { "" } else { ", where it may delete pods" };
             format!("{}{scope}", user.name)
         };
-        let message = format!(
-            "{} is installed, and its controller is recognized",
-            tool.name
-        );
-        Check::Tools
-            .finding(Status::Ok, message)
-            .details(found.iter().map(describe))
+        let message = format!("{} is installed, and its controller is recognized", tool.name);
+        Check::Tools.finding(Status::Ok, message).details(found.iter().map(describe))
     }
 
     /// Checks that an operator is recognized in every namespace that has one of its databases.
@@ -185,17 +139,12 @@ impl RunningAccounts<'_> {
         let namespaces: BTreeSet<&str> = databases.map(|it| it.namespace.as_str()).collect();
         let name = format!("{}.{}", resource.plural(), resource.group);
         if namespaces.is_empty() {
-            return Check::Operators.finding(
-                Status::Note,
-                format!("{name} is installed, and has no databases"),
-            );
+            return Check::Operators
+                .finding(Status::Note, format!("{name} is installed, and has no databases"));
         }
         let (mut found, mut unserved) = (BTreeSet::new(), Vec::new());
         for namespace in namespaces {
-            let operator = self
-                .users
-                .iter()
-                .find(|it| self.is_operator(it, resource, namespace));
+            let operator = self.users.iter().find(|it| self.is_operator(it, resource, namespace));
             match operator {
                 Some(user) => found.extend([user.name.clone()]),
                 None => unserved.push(format!("in namespace {namespace}")),
@@ -224,8 +173,7 @@ impl RunningAccounts<'_> {
 }
 
 fn own_namespace(user: &User) -> &str {
-    user.as_service_account()
-        .map_or("", |(namespace, _)| namespace)
+    user.as_service_account().map_or("", |(namespace, _)| namespace)
 }
 
 #[cfg(test)]
@@ -256,18 +204,10 @@ mod tests {
     #[test]
     fn controllers_are_recognized_by_their_permissions() {
         let tool = cluster(&["", "chaos-mesh.org"]);
-        tool.assert_finds(
-            Check::Tools,
-            Status::Ok,
-            "system:serviceaccount:tools:manager",
-        );
+        tool.assert_finds(Check::Tools, Status::Ok, "system:serviceaccount:tools:manager");
         tool.assert_finds(Check::Operators, Status::Warning, "in namespace shop");
         let operator = cluster(&["postgresql.cnpg.io", "chaos-mesh.org"]);
-        operator.assert_finds(
-            Check::Operators,
-            Status::Ok,
-            "system:serviceaccount:tools:manager",
-        );
+        operator.assert_finds(Check::Operators, Status::Ok, "system:serviceaccount:tools:manager");
         operator.assert_finds(Check::Tools, Status::Warning, "accounts.tools");
     }
 
@@ -276,10 +216,7 @@ mod tests {
         let mut observed = cluster(&["*"]);
         observed.assert_finds(Check::Tools, Status::Warning, "Chaos Mesh");
         observed.assert_finds(Check::Operators, Status::Warning, "accounts.operators");
-        observed
-            .accounts
-            .tools
-            .push("system:serviceaccount:tools:*".to_owned());
+        observed.accounts.tools.push("system:serviceaccount:tools:*".to_owned());
         observed.accounts.operators.push("manager".to_owned());
         observed.assert_finds(Check::Tools, Status::Ok, "Chaos Mesh");
         observed.assert_finds(Check::Operators, Status::Ok, "manager");

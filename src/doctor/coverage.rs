@@ -15,11 +15,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     let errors: Vec<String> = observed.list_errors().map(str::to_owned).collect();
     if let Some((first, others)) = errors.split_first() {
         let message = "the cluster could be read only in part, so what is protected is unknown";
-        findings.push(
-            Check::Cluster
-                .not_verified(message, first, VIEWER)
-                .details(others.to_vec()),
-        );
+        findings.push(Check::Cluster.not_verified(message, first, VIEWER).details(others.to_vec()));
     }
     match observed.cluster.list_error(GROUP, POLICY) {
         Some(error) => findings.push(Check::Policies.not_verified(
@@ -32,11 +28,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     if !errors.is_empty() {
         return findings;
     }
-    findings.extend(
-        set.policies()
-            .iter()
-            .map(|it| policy(it, observed, inventory)),
-    );
+    findings.extend(set.policies().iter().map(|it| policy(it, observed, inventory)));
     findings.extend((!set.is_empty()).then(|| teams(&set)));
     let before = findings.len();
     for (_, group) in inventory.groups() {
@@ -54,13 +46,8 @@ fn emergency_stops(observed: &Observation) -> impl Iterator<Item = Finding> {
     observed.cluster.all(GROUP, "EmergencyStop").map(|stop| {
         let name = &stop.reference().name;
         Check::Cluster
-            .finding(
-                Status::Warning,
-                format!("EmergencyStop {name} denies chaos in its scope"),
-            )
-            .fix(format!(
-                "when the incident is over, run `firebreak resume --stop {name}`"
-            ))
+            .finding(Status::Warning, format!("EmergencyStop {name} denies chaos in its scope"))
+            .fix(format!("when the incident is over, run `firebreak resume --stop {name}`"))
     })
 }
 
@@ -82,29 +69,18 @@ fn denies(policy: &Policy) -> bool {
 fn policy_set(set: &PolicySet) -> Option<Finding> {
     let check = Check::Policies;
     if set.is_empty() {
-        let none = check.finding(
-            Status::Problem,
-            "there is no BlastRadiusPolicy, so all chaos is admitted",
-        );
+        let none = check
+            .finding(Status::Problem, "there is no BlastRadiusPolicy, so all chaos is admitted");
         Some(none.fix("kubectl apply --filename policies/default.yaml"))
     } else if !set.broken().is_empty() {
-        let invalid = check.finding(
-            Status::Problem,
-            "a policy is invalid, so all chaos is denied",
-        );
+        let invalid = check.finding(Status::Problem, "a policy is invalid, so all chaos is denied");
         let problems = set.broken().iter().map(ToString::to_string);
-        Some(
-            invalid
-                .details(problems)
-                .fix("correct or delete the policy"),
-        )
+        Some(invalid.details(problems).fix("correct or delete the policy"))
     } else if set.policies().iter().any(denies) {
         None
     } else {
-        let lenient = check.finding(
-            Status::Warning,
-            "no policy denies chaos; violations are only reported",
-        );
+        let lenient =
+            check.finding(Status::Warning, "no policy denies chaos; violations are only reported");
         Some(lenient.fix("set `enforcement: Deny` in a policy"))
     }
 }
@@ -115,10 +91,8 @@ fn policy(policy: &Policy, observed: &Observation, inventory: &Inventory) -> Fin
     let (databases, workloads): (Vec<_>, Vec<_>) = covered.partition(|it| it.database.is_some());
     let title = format!("{} ({:?})", policy.name, policy.enforcement);
     if databases.is_empty() && workloads.is_empty() {
-        let idle = Check::Policies.finding(
-            Status::Note,
-            format!("{title} protects nothing that runs now"),
-        );
+        let idle = Check::Policies
+            .finding(Status::Note, format!("{title} protects nothing that runs now"));
         return idle.fix("if it should, check its spec.protects");
     }
     let mut objects = observed.cluster.all(GROUP, POLICY);
@@ -135,50 +109,33 @@ fn policy(policy: &Policy, observed: &Observation, inventory: &Inventory) -> Fin
 }
 
 fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inventory) -> Finding {
-    let healthy = group
-        .members
-        .iter()
-        .filter(|it| inventory.pod(**it).healthy)
-        .count();
+    let healthy = group.members.iter().filter(|it| inventory.pod(**it).healthy).count();
     let message = format!(
         "{group} ({}): {healthy} of {} members healthy, {}",
         database.engine,
         group.size,
         describe_primary(&database.writer, inventory)
     );
-    let protecting = set
-        .policies()
-        .iter()
-        .filter(|it| denies(it) && it.protects.covers(group, &[], inventory));
+    let protecting =
+        set.policies().iter().filter(|it| denies(it) && it.protects.covers(group, &[], inventory));
     let protecting: Vec<&str> = protecting.map(|it| it.name.as_str()).collect();
     let mut finding = Check::Databases.finding(Status::Ok, message);
     let mut fixes = Vec::new();
     if protecting.is_empty() {
-        finding
-            .details
-            .push("no policy with `enforcement: Deny` protects it".to_owned());
+        finding.details.push("no policy with `enforcement: Deny` protects it".to_owned());
         fixes.push("apply policies/default.yaml, or widen spec.protects of a policy".to_owned());
     } else {
-        finding
-            .details
-            .push(format!("protected by {}", protecting.join(", ")));
+        finding.details.push(format!("protected by {}", protecting.join(", ")));
     }
     finding.details.extend(database.warning.clone());
     if let Some(doubt) = &database.doubt {
-        finding
-            .details
-            .push(format!("its state may be read incorrectly: {doubt}"));
+        finding.details.push(format!("its state may be read incorrectly: {doubt}"));
         let has_operator = families().any(|it| group.api_group == it.group);
-        let fix = if has_operator {
-            "upgrade firebreak"
-        } else {
-            "annotate it as in docs/databases.md"
-        };
+        let fix =
+            if has_operator { "upgrade firebreak" } else { "annotate it as in docs/databases.md" };
         fixes.push(fix.to_owned());
     } else if matches!(database.writer, Writer::Untold { .. }) && !database.paused {
-        finding
-            .details
-            .push("every member is protected as if it were the primary".to_owned());
+        finding.details.push("every member is protected as if it were the primary".to_owned());
         fixes.push(format!(
             "if no failover is in progress, name its role label in {ROLE_LABEL} (docs/databases.md)"
         ));
@@ -198,10 +155,9 @@ fn describe_primary(writer: &Writer, inventory: &Inventory) -> String {
     let name = |pod: &PodId| inventory.pod(*pod).name.as_str();
     match writer {
         Writer::Known(pods) if pods.is_empty() => "no primary".to_owned(),
-        Writer::Known(pods) => format!(
-            "primary {}",
-            pods.iter().map(name).collect::<Vec<_>>().join(" and ")
-        ),
+        Writer::Known(pods) => {
+            format!("primary {}", pods.iter().map(name).collect::<Vec<_>>().join(" and "))
+        }
         Writer::Any { .. } => "any member may take writes".to_owned(),
         Writer::Untold { .. } => "primary unknown".to_owned(),
     }
@@ -282,19 +238,13 @@ mod tests {
     fn policy_with_match_conditions_is_marked() {
         let spec = json!({"matchConditions": [{"name": "always", "expression": "true"}]});
         let observed = Observation::with([policy(&spec), pod("shop", "web", "web")]);
-        observed.assert_finds(
-            Check::Policies,
-            Status::Ok,
-            "where its match conditions hold",
-        );
+        observed.assert_finds(Check::Policies, Status::Ok, "where its match conditions hold");
     }
 
     #[test]
     fn forbidden_lists_are_not_taken_for_empty_ones() {
         let mut observed = Observation::with([]);
-        observed
-            .cluster
-            .set_list_error(GROUP, POLICY, Some("forbidden".to_owned()));
+        observed.cluster.set_list_error(GROUP, POLICY, Some("forbidden".to_owned()));
         let findings = check(&observed, &observed.cluster.inventory());
         let statuses: Vec<Status> = findings.iter().map(|it| it.status).collect();
         assert_eq!(statuses, [Status::NotVerified; 2]);

@@ -3,10 +3,7 @@
 //! `observe` sends the requests, none of which stores anything. The checks are functions of its
 //! result.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 mod report;
 mod access;
@@ -43,13 +40,7 @@ pub(crate) struct DoctorArgs {
     #[arg(long, value_enum, value_name = "VERSION")]
     rollback_to: Option<Release>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
     #[command(flatten)]
     live: LiveClusterArgs,
@@ -96,9 +87,9 @@ impl FleetCommand for DoctorArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match self.format {
             Format::Json => fleet.print_json(self, Self::run, &["findings"], out),
-            Format::Text => fleet
-                .print_text(self, Self::run, out)?
-                .conclude(|outcome| *outcome, out),
+            Format::Text => {
+                fleet.print_text(self, Self::run, out)?.conclude(|outcome| *outcome, out)
+            }
         }
     }
 }

@@ -70,9 +70,7 @@ impl Observation {
 
     /// Returns the errors of the kinds that could not be listed.
     pub(super) fn list_errors(&self) -> impl Iterator<Item = &str> {
-        self.served
-            .iter()
-            .filter_map(|it| self.cluster.list_error(&it.group, &it.kind))
+        self.served.iter().filter_map(|it| self.cluster.list_error(&it.group, &it.kind))
     }
 }
 
@@ -99,12 +97,7 @@ mod tests {
             let served = vec![
                 ServedKind::named("", "v1", "Pod", "pods"),
                 ServedKind::named("batch", "v1", "Job", "jobs"),
-                ServedKind::named(
-                    GROUP,
-                    "v1alpha1",
-                    "BlastRadiusPolicy",
-                    "blastradiuspolicies",
-                ),
+                ServedKind::named(GROUP, "v1alpha1", "BlastRadiusPolicy", "blastradiuspolicies"),
             ];
             let webhooks = ENTRIES.iter().map(|it| Webhook {
                 name: format!("{}.firebreak.dev", it.name),

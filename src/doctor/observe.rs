@@ -45,11 +45,7 @@ pub(super) fn observe(
     namespace: Option<&str>,
 ) -> anyhow::Result<Observation> {
     let (mut served, mut cluster) = (Vec::new(), ClusterCache::default());
-    for ListedKind {
-        served: kind,
-        objects,
-    } in live.lists(|_| true, ClusterCache::put)?
-    {
+    for ListedKind { served: kind, objects } in live.lists(|_| true, ClusterCache::put)? {
         match objects {
             Ok(list) => cluster.replace_kind(&kind.group, &kind.kind, list),
             Err(error) => cluster.set_list_error(&kind.group, &kind.kind, Some(error)),
@@ -58,10 +54,7 @@ pub(super) fn observe(
     }
     live.with_client(async |client| {
         let webhooks = read_webhooks(&client, NAME).await;
-        let of_service = webhooks
-            .iter()
-            .flatten()
-            .find_map(|it| it.namespace.as_deref());
+        let of_service = webhooks.iter().flatten().find_map(|it| it.namespace.as_deref());
         let namespace = namespace.or(of_service).unwrap_or(NAMESPACE).to_owned();
         let kind = kind_ref(GROUP, VERSION, "SanctionedExperiment", "");
         let dynamic = DynamicClient::new(client.clone());
@@ -96,10 +89,7 @@ async fn impersonate(live: &LiveClusterArgs, namespace: &str) -> Result<Client, 
     let mut impersonated = live.clone();
     impersonated.read_as = Some(User::service_account(namespace, NAME).name);
     impersonated.read_as_group.clear();
-    let client = impersonated
-        .client()
-        .await
-        .map_err(|error| format!("{error:#}"))?;
+    let client = impersonated.client().await.map_err(|error| format!("{error:#}"))?;
     let user = whoami(client.clone()).await;
     user.map_err(|error| error.root_cause().to_string())?;
     Ok(client)
@@ -123,9 +113,7 @@ async fn read_webhooks(client: &Client, name: &str) -> Result<Vec<Webhook>, Stri
 fn summarize(webhook: ValidatingWebhook) -> Webhook {
     let bundle = webhook.client_config.ca_bundle.unwrap_or_default();
     let certificates = parse_certificates(&bundle.0).unwrap_or_default();
-    let certificates = certificates
-        .iter()
-        .filter_map(|it| CertInfo::from_der(it).ok());
+    let certificates = certificates.iter().filter_map(|it| CertInfo::from_der(it).ok());
     Webhook {
         name: webhook.name,
         fails_closed: webhook.failure_policy.as_deref() != Some("Ignore"),
@@ -135,10 +123,7 @@ fn summarize(webhook: ValidatingWebhook) -> Webhook {
 }
 
 pub(super) fn dry_run() -> PostParams {
-    PostParams {
-        dry_run: true,
-        ..PostParams::default()
-    }
+    PostParams { dry_run: true, ..PostParams::default() }
 }
 
 async fn create_policy(client: &Client) -> DryRun {
@@ -162,21 +147,11 @@ async fn evict_pod(client: &Client) -> DryRun {
 
 async fn read_accounts(client: &Client, namespace: &str) -> Option<Accounts> {
     let api: Api<ConfigMap> = Api::namespaced(client.clone(), namespace);
-    let text = send(api.get(NAME))
-        .await
-        .ok()?
-        .data?
-        .remove("config.yaml")?;
-    let config = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES)
-        .pop()?
-        .ok()?
-        .value;
+    let text = send(api.get(NAME)).await.ok()?.data?.remove("config.yaml")?;
+    let config = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).pop()?.ok()?.value;
     let names =
         |key: &str| serde_json::from_value(config["accounts"][key].clone()).unwrap_or_default();
-    Some(Accounts {
-        tools: names("tools"),
-        operators: names("operators"),
-    })
+    Some(Accounts { tools: names("tools"), operators: names("operators") })
 }
 
 async fn list_unrecognized(client: &Client) -> Result<Vec<String>, String> {
@@ -197,10 +172,7 @@ async fn review_all(
     let (mut waiting, mut running) = (needed.into_iter(), JoinSet::new());
     let mut granted = BTreeMap::new();
     loop {
-        for access in waiting
-            .by_ref()
-            .take(MAX_CONCURRENT_REVIEWS - running.len())
-        {
+        for access in waiting.by_ref().take(MAX_CONCURRENT_REVIEWS - running.len()) {
             running.spawn(review(client.clone(), user.clone(), access));
         }
         let Some(finished) = running.join_next().await else {
@@ -232,9 +204,7 @@ async fn review(client: Client, user: User, access: Access) -> Result<(Access, b
         ..SubjectAccessReview::default()
     };
     let api: Api<SubjectAccessReview> = Api::all(client);
-    let status = send(api.create(&PostParams::default(), &review))
-        .await?
-        .status;
+    let status = send(api.create(&PostParams::default(), &review)).await?.status;
     Ok((access, status.is_some_and(|it| it.allowed)))
 }
 
@@ -249,15 +219,9 @@ mod tests {
             r#"Internal error occurred: failed calling webhook "validate.kyverno.svc": EOF"#,
             r#"User "a" cannot create resource "blastradiuspolicies" in API group "firebreak.dev""#,
         ] {
-            assert_eq!(
-                DryRun::classify(Some(error.to_owned())),
-                DryRun::NotSent(error.to_owned())
-            );
+            assert_eq!(DryRun::classify(Some(error.to_owned())), DryRun::NotSent(error.to_owned()));
         }
         let older = r#"admission webhook "write.policy.firebreak.dev" denied the request: invalid"#;
-        assert_eq!(
-            DryRun::classify(Some(older.to_owned())),
-            DryRun::DeniedWithoutPing
-        );
+        assert_eq!(DryRun::classify(Some(older.to_owned())), DryRun::DeniedWithoutPing);
     }
 }

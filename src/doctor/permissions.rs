@@ -48,26 +48,18 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
 }
 
 fn missing(granted: &Granted, purpose: Purpose) -> Vec<String> {
-    let denied = granted
-        .iter()
-        .filter(|(access, allowed)| access.purpose == purpose && !**allowed);
-    denied
-        .map(|(access, _)| format!("cannot {access}"))
-        .collect()
+    let denied = granted.iter().filter(|(access, allowed)| access.purpose == purpose && !**allowed);
+    denied.map(|(access, _)| format!("cannot {access}")).collect()
 }
 
 fn core(granted: &Granted) -> Finding {
     let missing = missing(granted, Purpose::Core);
     if missing.is_empty() {
-        return Check::Permissions.finding(
-            Status::Ok,
-            "firebreak may watch every kind that verdicts depend on",
-        );
+        return Check::Permissions
+            .finding(Status::Ok, "firebreak may watch every kind that verdicts depend on");
     }
-    let lacking = Check::Permissions.finding(
-        Status::Problem,
-        "firebreak lacks permissions that it always needs",
-    );
+    let lacking = Check::Permissions
+        .finding(Status::Problem, "firebreak lacks permissions that it always needs");
     lacking.details(missing).fix(REINSTALL)
 }
 
@@ -101,17 +93,14 @@ fn runs(observed: &Observation, granted: &Granted, inventory: &Inventory) -> Fin
     if missing.is_empty() {
         return check.finding(Status::Ok, "firebreak may inject faults in all namespaces");
     }
-    let mut granted_for_runs = granted
-        .iter()
-        .filter(|(access, allowed)| access.purpose == Purpose::Runs && **allowed);
+    let mut granted_for_runs =
+        granted.iter().filter(|(access, allowed)| access.purpose == Purpose::Runs && **allowed);
     if granted_for_runs.any(|(it, _)| it.verb == "delete" && it.resource == "pods") {
-        let partial = check.finding(
-            Status::Warning,
-            "firebreak may inject only some kinds of faults",
-        );
-        return partial.details(missing).fix(format!(
-            "{REINSTALL}, to update the ClusterRole firebreak-injections"
-        ));
+        let partial =
+            check.finding(Status::Warning, "firebreak may inject only some kinds of faults");
+        return partial
+            .details(missing)
+            .fix(format!("{REINSTALL}, to update the ClusterRole firebreak-injections"));
     }
     runs_without_cluster_role_binding(observed, inventory)
 }
@@ -130,19 +119,13 @@ fn runs_without_cluster_role_binding(observed: &Observation, inventory: &Invento
         let permission = Permission::delete_pods(Some(namespace));
         fault::is_granted(&user, &permission, inventory.referenced_objects()) == Some(true)
     };
-    let namespaces = inventory
-        .namespaces()
-        .map(|(name, _)| name)
-        .filter(may_inject);
+    let namespaces = inventory.namespaces().map(|(name, _)| name).filter(may_inject);
     let namespaces: Vec<&str> = namespaces.collect();
     let finding = match (namespaces.as_slice(), &observed.experiments) {
         ([_, ..], _) => {
             return check.finding(
                 Status::Ok,
-                format!(
-                    "firebreak may inject faults only in {}",
-                    namespaces.join(", ")
-                ),
+                format!("firebreak may inject faults only in {}", namespaces.join(", ")),
             );
         }
         ([], Err(error)) => {
@@ -152,10 +135,9 @@ fn runs_without_cluster_role_binding(observed: &Observation, inventory: &Invento
                 VIEWER,
             );
         }
-        ([], Ok(experiments)) if experiments.iter().all(is_restore_drill) => check.finding(
-            Status::Note,
-            "runs are not enabled: firebreak may not inject faults",
-        ),
+        ([], Ok(experiments)) if experiments.iter().all(is_restore_drill) => {
+            check.finding(Status::Note, "runs are not enabled: firebreak may not inject faults")
+        }
         ([], Ok(experiments)) => {
             let faults = experiments.iter().filter(|it| !is_restore_drill(it));
             let count = counted(faults.count(), "SanctionedExperiment");
@@ -191,32 +173,25 @@ fn secrets(observed: &Observation, granted: &Granted) -> Option<Finding> {
     granted.keys().find(|it| it.purpose == Purpose::Probes)?;
     let missing = missing(granted, Purpose::Probes);
     if missing.is_empty() {
-        return Some(Check::Probes.finding(
-            Status::Ok,
-            "firebreak may read the credentials that probes name",
-        ));
+        return Some(
+            Check::Probes
+                .finding(Status::Ok, "firebreak may read the credentials that probes name"),
+        );
     }
     let fix = "add the namespace to the chart value runs.probeNamespaces, or apply manifests/probes.yaml in it";
-    let unreadable = Check::Probes.finding(
-        Status::Problem,
-        "firebreak may not read credentials that probes name",
-    );
+    let unreadable = Check::Probes
+        .finding(Status::Problem, "firebreak may not read credentials that probes name");
     Some(unreadable.details(missing).fix(fix))
 }
 
 /// Warns if the NetworkPolicies in firebreak's namespace restrict egress and open no SQL port.
 fn egress(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
     let policies = inventory.network_policies_in(&observed.namespace);
-    policies
-        .iter()
-        .find(|it| it.name == NAME && it.egress.is_some())?;
+    policies.iter().find(|it| it.name == NAME && it.egress.is_some())?;
     let mut rules = policies.iter().flat_map(|it| it.egress.iter().flatten());
     let message = "the NetworkPolicy firebreak blocks probes of databases, and the confirmation of partitions";
-    (!rules.any(opens_sql_port)).then(|| {
-        Check::Probes
-            .finding(Status::Warning, message)
-            .fix(ENABLE_RUNS)
-    })
+    (!rules.any(opens_sql_port))
+        .then(|| Check::Probes.finding(Status::Warning, message).fix(ENABLE_RUNS))
 }
 
 fn opens_sql_port(rule: &Rule) -> bool {
@@ -240,8 +215,7 @@ mod tests {
 
     fn set(observed: &mut Observation, purpose: Purpose, allowed: bool) {
         let all = observed.granted.as_mut().unwrap().iter_mut();
-        all.filter(|(it, _)| it.purpose == purpose)
-            .for_each(|(_, it)| *it = allowed);
+        all.filter(|(it, _)| it.purpose == purpose).for_each(|(_, it)| *it = allowed);
     }
 
     fn documents(text: &str) -> Vec<Value> {
@@ -296,18 +270,10 @@ mod tests {
         let needed = needed(&observed.served, &experiments).into_iter();
         observed.granted = Ok(needed.map(|it| (it, false)).collect());
         observed.experiments = Ok(experiments);
-        observed.assert_finds(
-            Check::Runs,
-            Status::Problem,
-            "1 SanctionedExperiment cannot run",
-        );
+        observed.assert_finds(Check::Runs, Status::Problem, "1 SanctionedExperiment cannot run");
         set(&mut observed, Purpose::Runs, true);
         observed.assert_finds(Check::Runs, Status::Ok, "all namespaces");
-        observed.assert_finds(
-            Check::Probes,
-            Status::Problem,
-            "cannot get secrets shop/app",
-        );
+        observed.assert_finds(Check::Probes, Status::Problem, "cannot get secrets shop/app");
         set(&mut observed, Purpose::Probes, true);
         observed.assert_finds(Check::Probes, Status::Ok, "may read");
     }

@@ -56,22 +56,14 @@ pub(super) struct Finding {
 
 impl Check {
     pub(super) fn finding(self, status: Status, message: impl Into<String>) -> Finding {
-        Finding {
-            check: self,
-            status,
-            message: message.into(),
-            details: Vec::new(),
-            fix: None,
-        }
+        Finding { check: self, status, message: message.into(), details: Vec::new(), fix: None }
     }
 
     /// Returns the finding of a check whose request failed with `error`.
     pub(super) fn not_verified(self, message: &str, error: &str, permission: &str) -> Finding {
         self.finding(Status::NotVerified, message)
             .details([error.to_owned()])
-            .fix(format!(
-                "run this command again as a user who may {permission}"
-            ))
+            .fix(format!("run this command again as a user who may {permission}"))
     }
 }
 
@@ -113,12 +105,7 @@ impl DoctorReport {
             warnings: count(Status::Warning),
             not_verified: count(Status::NotVerified),
         };
-        Self {
-            version: VERSION,
-            namespace,
-            findings,
-            summary,
-        }
+        Self { version: VERSION, namespace, findings, summary }
     }
 
     /// Returns the outcome. A check that failed to run does not count as passed.
@@ -139,9 +126,8 @@ impl DoctorReport {
             }
             let message = escape_to_one_line(&finding.message);
             let _ = writeln!(text, "  {}  {message}", label(finding.status));
-            let (shown, hidden) = finding
-                .details
-                .split_at(finding.details.len().min(MAX_SHOWN_DETAILS));
+            let (shown, hidden) =
+                finding.details.split_at(finding.details.len().min(MAX_SHOWN_DETAILS));
             let more = (!hidden.is_empty()).then(|| format!("and {} more", hidden.len()));
             let fix = finding.fix.as_ref().map(|it| format!("fix: {it}"));
             for line in shown.iter().chain(&more).chain(&fix) {
@@ -179,9 +165,7 @@ mod tests {
     use super::*;
 
     fn report(statuses: &[Status]) -> DoctorReport {
-        let findings = statuses
-            .iter()
-            .map(|it| Check::Runs.finding(*it, "message"));
+        let findings = statuses.iter().map(|it| Check::Runs.finding(*it, "message"));
         DoctorReport::new(String::new(), findings.collect())
     }
 
@@ -197,9 +181,7 @@ mod tests {
     #[test]
     fn text_shortens_details_and_lets_no_message_forge_a_line() {
         let finding = Check::Runs.finding(Status::Note, "off\n  ok  forged");
-        let finding = finding
-            .details((0..11).map(|it| it.to_string()))
-            .fix("enable");
+        let finding = finding.details((0..11).map(|it| it.to_string())).fix("enable");
         let text = DoctorReport::new(String::new(), vec![finding]).text();
         let lines: Vec<&str> = text.lines().map(str::trim).collect();
         assert!(lines[1].ends_with("forged"), "{text}");

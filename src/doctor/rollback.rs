@@ -64,15 +64,11 @@ impl Release {
             Self::V0_2 => (
                 "0.2.0",
                 include_str!("../../tests/data/released/f56bf154/install.yaml"),
-                Some(include_str!(
-                    "../../tests/data/released/f56bf154/profiles.txt"
-                )),
+                Some(include_str!("../../tests/data/released/f56bf154/profiles.txt")),
             ),
-            Self::V0_1 => (
-                "0.1.0",
-                include_str!("../../tests/data/released/6695b20/install.yaml"),
-                None,
-            ),
+            Self::V0_1 => {
+                ("0.1.0", include_str!("../../tests/data/released/6695b20/install.yaml"), None)
+            }
         };
         // Each recorded object is one line of JSON.
         let schema_of = |line: &str| {
@@ -151,9 +147,7 @@ pub(super) fn summarize(stored: &StoredObjects) -> Vec<Finding> {
         Check::Rollback
             .finding(Status::Note, message)
             .details(details)
-            .fix(format!(
-                "only before a rollback, run `firebreak doctor --rollback-to {version}`"
-            ))
+            .fix(format!("only before a rollback, run `firebreak doctor --rollback-to {version}`"))
     };
     Release::value_variants().iter().map(summary).collect()
 }
@@ -164,11 +158,7 @@ pub(super) fn check(stored: &StoredObjects, release: Release) -> Vec<Finding> {
     let version = baseline.version;
     let mut findings = Vec::new();
     for (kind, _, effect) in KINDS {
-        for object in stored
-            .objects
-            .iter()
-            .filter(|object| object.is(GROUP, kind))
-        {
+        for object in stored.objects.iter().filter(|object| object.is(GROUP, kind)) {
             let obstacles = baseline.obstacles(object);
             if obstacles.is_empty() {
                 continue;
@@ -205,10 +195,7 @@ impl Baseline {
         let Some(schema) = self.schemas.get(kind) else {
             return vec!["unknown kind".to_owned()];
         };
-        let mut validator = Validator {
-            patterns: &mut self.patterns,
-            found: Vec::new(),
-        };
+        let mut validator = Validator { patterns: &mut self.patterns, found: Vec::new() };
         let (spec, status) = (object.spec(), object.root().get("status"));
         validator.visit(&schema["properties"]["spec"], &spec, true);
         // A release ignores unknown fields in a status, but fails to parse unknown values.
@@ -290,8 +277,7 @@ impl Validator<'_> {
         let required = schema["required"].as_array().into_iter().flatten();
         for key in required.filter_map(Value::as_str) {
             if field.peek(key).is_none() {
-                self.found
-                    .push(format!("missing field {}.{key}", field.path()));
+                self.found.push(format!("missing field {}.{key}", field.path()));
             }
         }
     }
@@ -393,10 +379,7 @@ mod tests {
         };
         let mut objects = ["experiment", "open-run", "closed-run"].map(read).to_vec();
         let databases = ["*", "StatefulSet", "Cluster.postgresql.cnpg.io"];
-        objects.push(object(
-            POLICY,
-            &json!({"protects": {"databases": databases}}),
-        ));
+        objects.push(object(POLICY, &json!({"protects": {"databases": databases}})));
         let errors = Vec::new();
         let findings = summarize(&StoredObjects { objects, errors });
         assert_eq!(findings, ["0.2.0", "0.1.0"].map(nothing_found));
@@ -412,10 +395,7 @@ mod tests {
             findings.iter().map(|finding| finding.status).collect()
         };
         assert_eq!(statuses(summarize(&stored)), [Status::Note; 2]);
-        assert_eq!(
-            statuses(check(&stored, Release::V0_2)),
-            [Status::NotVerified]
-        );
+        assert_eq!(statuses(check(&stored, Release::V0_2)), [Status::NotVerified]);
         let both = [Status::Problem, Status::NotVerified];
         assert_eq!(statuses(check(&stored, Release::V0_1)), both);
     }
@@ -424,10 +404,7 @@ mod tests {
     fn every_kind_is_checked_unless_only_firebreak_writes_it() {
         let records = ["BlastLedger", "HistoryPage", "RestoreTest"];
         let covered: BTreeSet<&str> = KINDS.iter().map(|row| row.0).chain(records).collect();
-        assert_eq!(
-            covered,
-            schemas().iter().map(|(kind, _)| kind.as_str()).collect()
-        );
+        assert_eq!(covered, schemas().iter().map(|(kind, _)| kind.as_str()).collect());
         for (kind, plural, _) in KINDS {
             let names = [format!("kind: {kind}\n"), format!("plural: {plural}\n")];
             let is_crd = |crd: &&str| names.iter().all(|name| crd.contains(name.as_str()));

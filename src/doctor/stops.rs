@@ -25,10 +25,7 @@ pub(super) async fn dry_runs(
     let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
     let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
     let mut samples = BTreeMap::new();
-    for chaos in existing
-        .iter()
-        .filter(|chaos| !chaos.object.is_terminating())
-    {
+    for chaos in existing.iter().filter(|chaos| !chaos.object.is_terminating()) {
         let (reference, method) = (chaos.reference(), StopMethod::of(chaos));
         // Only `firebreak-injections` may delete pods, and a finished Job can no longer be suspended.
         let is_covered = reference.kind != "Pod" && (chaos.is_active || reference.kind != "Job");
@@ -46,23 +43,12 @@ pub(super) async fn dry_runs(
         return Ok(Vec::new());
     }
     let client = DynamicClient::new(account?).dry_run();
-    let cause = StopCause {
-        by: "firebreak doctor".to_owned(),
-        reason: String::new(),
-        stop: None,
-    };
+    let cause = StopCause { by: "firebreak doctor".to_owned(), reason: String::new(), stop: None };
     let attempts = chaos::request_each(&client, samples.values(), &cause).await;
-    let results = samples
-        .values()
-        .zip(attempts)
-        .map(|((object, _), attempt)| {
-            let error = if let Attempt::Failed(error) = attempt {
-                Some(error)
-            } else {
-                None
-            };
-            (object.reference().clone(), error)
-        });
+    let results = samples.values().zip(attempts).map(|((object, _), attempt)| {
+        let error = if let Attempt::Failed(error) = attempt { Some(error) } else { None };
+        (object.reference().clone(), error)
+    });
     Ok(results.collect())
 }
 
@@ -73,16 +59,12 @@ pub(super) fn check_dry_runs(observed: &Observation) -> Finding {
         Ok(all) => all,
         Err(error) => {
             let message = format!("by RBAC, {permitted}, but no dry run has confirmed that");
-            return Check::Stops
-                .finding(Status::Note, message)
-                .details([error.clone()])
-                .fix("run this command again as a user who may impersonate firebreak's ServiceAccount");
+            return Check::Stops.finding(Status::Note, message).details([error.clone()]).fix(
+                "run this command again as a user who may impersonate firebreak's ServiceAccount",
+            );
         }
     };
-    let errors = || {
-        all.iter()
-            .filter_map(|(object, error)| Some((object, error.as_ref()?)))
-    };
+    let errors = || all.iter().filter_map(|(object, error)| Some((object, error.as_ref()?)));
     let details = errors().map(|(object, error)| format!("{object}: {}", error.message));
     let has = |kind| errors().any(|(_, error)| error.kind == kind);
     let (status, fix) = if errors().next().is_none() {
@@ -95,10 +77,7 @@ pub(super) fn check_dry_runs(observed: &Observation) -> Finding {
             .finding(Status::Ok, format!("{permitted}; {evidence}"))
             .details(all.iter().map(|(object, _)| object.to_string()));
     } else if has(StopErrorKind::ToolDown) {
-        (
-            Status::Problem,
-            "restore the tool's controller, which serves its webhook".to_owned(),
-        )
+        (Status::Problem, "restore the tool's controller, which serves its webhook".to_owned())
     } else if has(StopErrorKind::Permanent) || has(StopErrorKind::UpdateRefused) {
         (
             Status::Problem,

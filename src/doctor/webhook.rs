@@ -18,10 +18,8 @@ const GET_CONFIGURATIONS: &str = "get validatingwebhookconfigurations";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
     if !observed.is_installed() {
-        let missing = Check::Webhook.finding(
-            Status::Problem,
-            "firebreak is not installed: its CRDs are missing",
-        );
+        let missing = Check::Webhook
+            .finding(Status::Problem, "firebreak is not installed: its CRDs are missing");
         return vec![
             missing.fix("check the kubeconfig context, or install firebreak as in docs/install.md"),
         ];
@@ -29,11 +27,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     if observed.webhooks.as_ref().is_ok_and(Vec::is_empty) {
         let message =
             "the ValidatingWebhookConfiguration firebreak does not exist, so nothing is judged";
-        return vec![
-            Check::Webhook
-                .finding(Status::Problem, message)
-                .fix(REINSTALL),
-        ];
+        return vec![Check::Webhook.finding(Status::Problem, message).fix(REINSTALL)];
     }
     let mut findings = vec![reachability(observed)];
     findings.extend(replicas(observed, inventory));
@@ -52,19 +46,14 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
 
 fn reachability(observed: &Observation) -> Finding {
     match &observed.policy_dry_run {
-        DryRun::Denied | DryRun::DeniedWithoutPing => Check::Webhook.finding(
-            Status::Ok,
-            "the webhook responds: it denied a dry run, as it must",
-        ),
+        DryRun::Denied | DryRun::DeniedWithoutPing => Check::Webhook
+            .finding(Status::Ok, "the webhook responds: it denied a dry run, as it must"),
         DryRun::Admitted => Check::Webhook
             .finding(
                 Status::Problem,
                 "a dry run that the webhook must deny was admitted, so chaos may be admitted too",
             )
-            .fix(format!(
-                "{}; if they are ready, {REINSTALL}",
-                check_pods(observed)
-            )),
+            .fix(format!("{}; if they are ready, {REINSTALL}", check_pods(observed))),
         DryRun::CallFailed(cause, error) => Check::Webhook
             .finding(
                 Status::Problem,
@@ -81,10 +70,7 @@ fn reachability(observed: &Observation) -> Finding {
 }
 
 fn check_pods(observed: &Observation) -> String {
-    format!(
-        "check the pods with `kubectl --namespace {} get pods`",
-        observed.namespace
-    )
+    format!("check the pods with `kubectl --namespace {} get pods`", observed.namespace)
 }
 
 fn fix_failed_call(observed: &Observation, cause: CallFailure) -> String {
@@ -109,16 +95,10 @@ fn fix_certificate(observed: &Observation) -> String {
 fn replicas(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
     let mut groups = inventory.groups_in(&observed.namespace);
     let (_, group) = groups.find(|(_, it)| it.kind == "Deployment" && it.name == NAME)?;
-    let ready = group
-        .members
-        .iter()
-        .filter(|it| inventory.pod(**it).is_ready())
-        .count();
+    let ready = group.members.iter().filter(|it| inventory.pod(**it).is_ready()).count();
     let message = format!("{ready} of {} replicas are ready", group.size);
     Some(if ready < usize::try_from(group.size).ok()? {
-        Check::Webhook
-            .finding(Status::Warning, message)
-            .fix(check_pods(observed))
+        Check::Webhook.finding(Status::Warning, message).fix(check_pods(observed))
     } else {
         Check::Webhook.finding(Status::Ok, message)
     })
@@ -131,11 +111,7 @@ fn configuration(webhooks: &[Webhook]) -> Option<Finding> {
         let name = format!("{}.{DOMAIN}", entry.name);
         match webhooks.iter().find(|it| it.name.ends_with(&name)) {
             None => {
-                status = if entry.closed {
-                    Status::Problem
-                } else {
-                    status
-                };
+                status = if entry.closed { Status::Problem } else { status };
                 differences.push(format!("{name} is missing"));
             }
             Some(found) if entry.closed && !found.fails_closed => {
@@ -146,28 +122,18 @@ fn configuration(webhooks: &[Webhook]) -> Option<Finding> {
     }
     (!differences.is_empty()).then(|| {
         Check::Webhook
-            .finding(
-                status,
-                "the webhook configuration guards less than the shipped one",
-            )
+            .finding(status, "the webhook configuration guards less than the shipped one")
             .details(differences)
-            .fix(format!(
-                "{REINSTALL}; the chart needs webhooks.failurePolicy=Fail"
-            ))
+            .fix(format!("{REINSTALL}; the chart needs webhooks.failurePolicy=Fail"))
     })
 }
 
 fn certificate(observed: &Observation, webhooks: &[Webhook]) -> Finding {
     let bad = |status, message: String| {
-        Check::Certificate
-            .finding(status, message)
-            .fix(fix_certificate(observed))
+        Check::Certificate.finding(status, message).fix(fix_certificate(observed))
     };
     let Some(expiry) = webhooks.iter().map(|it| it.ca_expiry).min().flatten() else {
-        return bad(
-            Status::Problem,
-            "a webhook has no CA certificate in its caBundle".to_owned(),
-        );
+        return bad(Status::Problem, "a webhook has no CA certificate in its caBundle".to_owned());
     };
     let date = expiry.strftime("%F");
     let remaining = expiry.duration_since(observed.now);

@@ -87,10 +87,7 @@ impl Permission {
 
     /// Limits the permission to one object.
     pub(crate) fn on(self, name: &str) -> Self {
-        Self {
-            name: Some(name.to_owned()),
-            ..self
-        }
+        Self { name: Some(name.to_owned()), ..self }
     }
 
     pub(crate) fn delete_pods(namespace: Option<&str>) -> Self {
@@ -166,10 +163,7 @@ pub struct Accounts {
 
 impl Accounts {
     /// Only the built-in lists.
-    pub const BUILT_IN: &'static Self = &Self {
-        tools: Vec::new(),
-        operators: Vec::new(),
-    };
+    pub const BUILT_IN: &'static Self = &Self { tools: Vec::new(), operators: Vec::new() };
 
     /// Whether the user is the controller of a chaos tool.
     #[must_use]
@@ -225,9 +219,7 @@ mod tests {
     #[test]
     fn operator_is_recognized_by_service_account_name_in_any_namespace() {
         let recognized = |name| Accounts::BUILT_IN.is_operator(&user(name));
-        assert!(recognized(
-            "system:serviceaccount:pxc:percona-xtradb-cluster-operator"
-        ));
+        assert!(recognized("system:serviceaccount:pxc:percona-xtradb-cluster-operator"));
         assert!(recognized("system:serviceaccount:cnpg-system:cnpg-manager"));
         assert!(!recognized("cnpg-manager"));
         assert!(!recognized("system:serviceaccount:cnpg-manager:default"));

@@ -34,11 +34,7 @@ pub(crate) fn recorded_error(object: &Object) -> Option<&str> {
 
 /// Returns true if an update leaves the spec, the labels and the annotations as they are.
 pub(crate) fn writes_only_status(old: &Object, new: &Object) -> bool {
-    let paths: [&[&str]; 3] = [
-        &["spec"],
-        &["metadata", "labels"],
-        &["metadata", "annotations"],
-    ];
+    let paths: [&[&str]; 3] = [&["spec"], &["metadata", "labels"], &["metadata", "annotations"]];
     paths.into_iter().all(|path| old.at(path) == new.at(path))
 }
 

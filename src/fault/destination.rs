@@ -12,14 +12,8 @@ impl FaultTarget {
         let (Self::Pods(from), true) = (&self, is_limited) else {
             return self;
         };
-        let query = PodQuery {
-            addresses: Some(addresses),
-            ..PodQuery::default()
-        };
-        Self::Cut {
-            from: from.clone(),
-            to: Target::all_of(query, field),
-        }
+        let query = PodQuery { addresses: Some(addresses), ..PodQuery::default() };
+        Self::Cut { from: from.clone(), to: Target::all_of(query, field) }
     }
 }
 

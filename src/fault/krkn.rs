@@ -7,14 +7,7 @@ use super::{Fault, ReadResult, ReferencedObjects, Tool, Unreadable};
 use crate::object::{Field, Object};
 
 /// Image names, without registry and tag.
-const IMAGES: &[&str] = &[
-    "krkn",
-    "krkn-hub",
-    "kraken",
-    "kraken-hub",
-    "krkn-ai",
-    "krknctl",
-];
+const IMAGES: &[&str] = &["krkn", "krkn-hub", "kraken", "kraken-hub", "krkn-ai", "krknctl"];
 
 /// Executable names that may appear in a command.
 const EXECUTABLES: &[&str] = &["run_kraken.py", "krknctl"];

@@ -55,10 +55,7 @@ pub(super) fn enrols(old: &Object, new: &Object) -> bool {
 
 /// Reads the labels of a workload. kube-monkey skips a workload whose labels it cannot parse, which
 /// is not what the author wrote, so those are reported as errors.
-#[expect(
-    clippy::unnecessary_wraps,
-    reason = "must match the signature of a reader"
-)]
+#[expect(clippy::unnecessary_wraps, reason = "must match the signature of a reader")]
 pub(super) fn read(object: &Object, _: &ReferencedObjects) -> ReadResult {
     if !is_enrolled(object) {
         return Ok(None);
@@ -81,10 +78,8 @@ fn read_enrolment(object: &Object, labels: &Field<'_>) -> Result<Experiment, Unr
         return Err(mtbf.unreadable("a quoted integer number of days, at least 1"));
     }
     let fault = kill_fault(object, labels)?;
-    let notes = [
-        Some((labels.path(), DEFAULTS_ASSUMED_NOTE)),
-        identifier_mismatch(object, labels)?,
-    ];
+    let notes =
+        [Some((labels.path(), DEFAULTS_ASSUMED_NOTE)), identifier_mismatch(object, labels)?];
     let note = |(field, message): (&str, &str)| Note {
         field: field.to_owned(),
         message: message.to_owned(),
@@ -127,10 +122,7 @@ fn victims(
     };
     let carried =
         identifier_mismatch(object, labels)?.is_none() && !own.labels.requirements.is_empty();
-    Ok([Some(identified), carried.then_some(own)]
-        .into_iter()
-        .flatten()
-        .collect())
+    Ok([Some(identified), carried.then_some(own)].into_iter().flatten().collect())
 }
 
 fn kill_fault(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> {
@@ -138,13 +130,8 @@ fn kill_fault(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> 
     let requirement = Requirement::equals(IDENTIFIER, identifier.required_string()?);
     let query = PodQuery {
         namespaces: Namespaces::of(&object.reference().namespace),
-        labels: LabelSelector {
-            requirements: vec![requirement],
-        },
-        phases: Phases {
-            include: vec!["Running".to_owned()],
-            exclude: Vec::new(),
-        },
+        labels: LabelSelector { requirements: vec![requirement] },
+        phases: Phases { include: vec!["Running".to_owned()], exclude: Vec::new() },
         ..PodQuery::default()
     };
     let (mode, value) = (labels.get(KILL_MODE), labels.get(KILL_VALUE));
@@ -163,10 +150,7 @@ fn kill_fault(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> 
         }),
         lifetime: Lifetime::Instant,
         overlap: Overlap::AtMost(1),
-        intensity: Intensity {
-            grace: Some(GRACE_PERIOD),
-            ..Intensity::default()
-        },
+        intensity: Intensity { grace: Some(GRACE_PERIOD), ..Intensity::default() },
         field: labels.path().to_owned(),
         duration_field: String::new(),
         later: true,
@@ -183,10 +167,9 @@ fn read_mode(mode: &Field<'_>, value: &Field<'_>) -> Result<Mode, Unreadable> {
     match mode.required_string()? {
         "kill-all" => Ok(Mode::All),
         "fixed" => Ok(Mode::Fixed(number(u64::MAX, "a quoted integer")?)),
-        "fixed-percent" | "random-max-percent" => Ok(Mode::Nearest {
-            percent: u32::try_from(percent()?).unwrap_or(100),
-            most: u64::MAX,
-        }),
+        "fixed-percent" | "random-max-percent" => {
+            Ok(Mode::Nearest { percent: u32::try_from(percent()?).unwrap_or(100), most: u64::MAX })
+        }
         _ => Err(mode.unreadable(MODES)),
     }
 }
@@ -204,10 +187,7 @@ mod tests {
             let labels = Field::at("metadata.labels", &labels);
             read_mode(&labels.get("mode"), &labels.get("value")).ok()
         };
-        let all = Mode::Nearest {
-            percent: 100,
-            most: u64::MAX,
-        };
+        let all = Mode::Nearest { percent: 100, most: u64::MAX };
         assert_eq!(drawn("100"), Some(all));
         assert_eq!(drawn("101"), None);
     }
@@ -223,9 +203,7 @@ mod tests {
             }))
             .unwrap();
             let labels = object.root().get("metadata").get("labels");
-            victims(&object, &labels, PodQuery::default())
-                .unwrap()
-                .len()
+            victims(&object, &labels, PodQuery::default()).unwrap().len()
         };
         let own = json!({"matchLabels": {"app": "pg"}});
         assert_eq!(queries(&own, "pg"), 2);

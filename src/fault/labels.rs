@@ -9,9 +9,8 @@ pub const PROGRAM_LABELS: &[&str] = &["chaos-experiment", "chaos-type"];
 pub const POLICY_LABELS: &[&str] = &["chaos-experiment", "chaos-type", "chaos"];
 
 /// Label values that declare that the object is not chaos.
-pub(crate) const NEGATIVE_VALUES: &[&str] = &[
-    "disabled", "Disabled", "false", "False", "no", "none", "off",
-];
+pub(crate) const NEGATIVE_VALUES: &[&str] =
+    &["disabled", "Disabled", "false", "False", "no", "none", "off"];
 
 /// Returns true if `metadata` has one of these labels with a value that is not negative.
 pub(super) fn declares_chaos(metadata: Option<&Value>, keys: &[&str]) -> bool {

@@ -158,46 +158,14 @@ const READERS: &[Reader] = &[
     reader(KRKN, ANY_KIND, krkn::read_object),
     reader(KRKN_LEGACY, ANY_KIND, krkn::read_object),
     reader_with_refs("networking.k8s.io", "NetworkPolicy", raw::read_policy),
-    reader(
-        "cilium.io",
-        "CiliumClusterwideNetworkPolicy",
-        raw::read_third_party_policy,
-    ),
-    reader(
-        "cilium.io",
-        "CiliumNetworkPolicy",
-        raw::read_third_party_policy,
-    ),
-    reader(
-        "crd.projectcalico.org",
-        "GlobalNetworkPolicy",
-        raw::read_third_party_policy,
-    ),
-    reader(
-        "crd.projectcalico.org",
-        "NetworkPolicy",
-        raw::read_third_party_policy,
-    ),
-    reader(
-        "projectcalico.org",
-        "GlobalNetworkPolicy",
-        raw::read_third_party_policy,
-    ),
-    reader(
-        "projectcalico.org",
-        "NetworkPolicy",
-        raw::read_third_party_policy,
-    ),
-    reader(
-        "policy.networking.k8s.io",
-        ANY_KIND,
-        raw::read_third_party_policy,
-    ),
-    reader(
-        "networking.istio.io",
-        "VirtualService",
-        raw::read_third_party_policy,
-    ),
+    reader("cilium.io", "CiliumClusterwideNetworkPolicy", raw::read_third_party_policy),
+    reader("cilium.io", "CiliumNetworkPolicy", raw::read_third_party_policy),
+    reader("crd.projectcalico.org", "GlobalNetworkPolicy", raw::read_third_party_policy),
+    reader("crd.projectcalico.org", "NetworkPolicy", raw::read_third_party_policy),
+    reader("projectcalico.org", "GlobalNetworkPolicy", raw::read_third_party_policy),
+    reader("projectcalico.org", "NetworkPolicy", raw::read_third_party_policy),
+    reader("policy.networking.k8s.io", ANY_KIND, raw::read_third_party_policy),
+    reader("networking.istio.io", "VirtualService", raw::read_third_party_policy),
     reader_with_refs("", "Pod", workload::read),
     reader_with_refs("", "ReplicationController", workload::read),
     reader_with_refs("apps", "DaemonSet", workload::read),
@@ -301,9 +269,7 @@ pub(crate) fn read_suspicion(
 /// Whether updates of this object may be chaos, although the object itself is not.
 #[must_use]
 pub fn acts_by_change(object: &Object) -> bool {
-    CHANGE_READERS
-        .iter()
-        .any(|(group, kind, _)| object.is(group, kind))
+    CHANGE_READERS.iter().any(|(group, kind, _)| object.is(group, kind))
 }
 
 /// Reads the effect of an update; `None` if it has none.
@@ -322,11 +288,7 @@ pub fn read_change(old: &Object, new: &Object) -> ReadResult {
 /// of a group that has no earlier row; such objects are denied.
 pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     let readers = readers().map(|reader| (reader.group, reader.kind));
-    readers.chain(
-        CHANGE_READERS
-            .iter()
-            .map(|(group, kind, _)| (*group, *kind)),
-    )
+    readers.chain(CHANGE_READERS.iter().map(|(group, kind, _)| (*group, *kind)))
 }
 
 /// API groups of chaos tools, whose objects serve only for chaos.
@@ -480,11 +442,8 @@ mod tests {
 
     #[test]
     fn unknown_chaos_mesh_kind_is_unreadable() {
-        let error = read(
-            &object("chaos-mesh.org/v1alpha1", "MoonChaos"),
-            ReferencedObjects::NONE,
-        )
-        .unwrap_err();
+        let error = read(&object("chaos-mesh.org/v1alpha1", "MoonChaos"), ReferencedObjects::NONE)
+            .unwrap_err();
         assert_eq!(error.field, "kind");
         assert_eq!(error.found, "\"MoonChaos\" in chaos-mesh.org");
     }
@@ -506,10 +465,7 @@ mod tests {
         let workflow = object("chaos-mesh.org/v1", "Workflow");
         let mut workflow = workflow.reference().clone();
         assert!(is_step_of(&step, &workflow));
-        let elsewhere = ObjectRef {
-            namespace: "web".to_owned(),
-            ..workflow.clone()
-        };
+        let elsewhere = ObjectRef { namespace: "web".to_owned(), ..workflow.clone() };
         assert!(!is_step_of(&step, &elsewhere));
         workflow.name = "y".to_owned();
         assert!(!is_step_of(&step, &workflow));
@@ -520,9 +476,7 @@ mod tests {
         let kill = json!({"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["db"]}});
         let schedule = json!({"schedule": "@every 1h", "concurrencyPolicy": "Forbid",
             "type": "PodChaos", "podChaos": kill});
-        let mut workflow = object("chaos-mesh.org/v1alpha1", "Workflow")
-            .value()
-            .clone();
+        let mut workflow = object("chaos-mesh.org/v1alpha1", "Workflow").value().clone();
         workflow["spec"] = json!({"entry": "all", "templates": [
             {"name": "all", "templateType": "Parallel", "children": ["once", "again"]},
             {"name": "once", "templateType": "PodChaos", "deadline": "1m", "podChaos": kill},
@@ -538,31 +492,20 @@ mod tests {
             let faults = experiment.faults.into_iter();
             faults.map(|fault| fault.field).collect()
         };
-        let (once, again) = (
-            "spec.templates[1].podChaos",
-            "spec.templates[2].schedule.podChaos",
-        );
+        let (once, again) = ("spec.templates[1].podChaos", "spec.templates[2].schedule.podChaos");
         assert_eq!(fields(recurring()), [once, again]);
-        assert_eq!(
-            fields(without_scheduled_faults(recurring()).unwrap()),
-            [once]
-        );
+        assert_eq!(fields(without_scheduled_faults(recurring()).unwrap()), [once]);
     }
 
     #[test]
     fn run_may_belong_to_any_scheduled_workflow_in_namespace() {
-        let mut run = object("chaos-mesh.org/v1alpha1", "PodChaos")
-            .value()
-            .clone();
+        let mut run = object("chaos-mesh.org/v1alpha1", "PodChaos").value().clone();
         run["metadata"]["ownerReferences"] =
             json!([{"kind": "Schedule", "name": "again", "controller": true}]);
         let run = Object::new(run).unwrap();
         let workflow = recurring();
         assert!(may_be_run_in(&run, &workflow));
-        let once = Experiment {
-            schedule: None,
-            ..workflow.clone()
-        };
+        let once = Experiment { schedule: None, ..workflow.clone() };
         let mut elsewhere = workflow.clone();
         elsewhere.object.namespace = "web".to_owned();
         let mut schedule = workflow;

@@ -102,10 +102,7 @@ impl NetworkPolicy {
     #[must_use]
     pub fn isolates(&self) -> bool {
         let blocks = |rules: &Vec<Rule>| !rules.iter().any(Rule::allows_all);
-        [&self.ingress, &self.egress]
-            .into_iter()
-            .flatten()
-            .any(blocks)
+        [&self.ingress, &self.egress].into_iter().flatten().any(blocks)
     }
 }
 
@@ -119,11 +116,7 @@ impl Rule {
 fn types(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
     let types = field.strings()?.unwrap_or_default();
     let is_valid = |each: &String| ["Ingress", "Egress"].contains(&each.as_str());
-    if types.iter().all(is_valid) {
-        Ok(types)
-    } else {
-        Err(field.unreadable(EXPECTED_POLICY_TYPE))
-    }
+    if types.iter().all(is_valid) { Ok(types) } else { Err(field.unreadable(EXPECTED_POLICY_TYPE)) }
 }
 
 /// Reads the rules of one direction. A null rule is skipped and allows nothing.
@@ -158,9 +151,7 @@ fn peer(field: &Field<'_>) -> Result<Peer, Unreadable> {
     }
     let named = namespaces.is_set();
     Ok(Peer::Pods {
-        namespaces: named
-            .then(|| LabelSelector::read(&namespaces))
-            .transpose()?,
+        namespaces: named.then(|| LabelSelector::read(&namespaces)).transpose()?,
         pods: LabelSelector::read(&pods)?,
     })
 }
@@ -178,10 +169,7 @@ fn cidr(field: &Field<'_>) -> Result<String, Unreadable> {
             IpAddr::V4(_) => 32,
             IpAddr::V6(_) => 128,
         };
-        prefix
-            .parse()
-            .ok()
-            .filter(|prefix: &u32| *prefix <= max_prefix)
+        prefix.parse().ok().filter(|prefix: &u32| *prefix <= max_prefix)
     };
     text.split_once('/')
         .and_then(read)
@@ -225,9 +213,7 @@ fn port_number(field: &Field<'_>, end: &Field<'_>) -> Result<PortNumber, Unreada
 }
 
 fn number(field: &Field<'_>) -> Result<u32, Unreadable> {
-    let number = field
-        .integer()?
-        .and_then(|number| u16::try_from(number).ok());
+    let number = field.integer()?.and_then(|number| u16::try_from(number).ok());
     match number {
         Some(number) if number > 0 => Ok(number.into()),
         Some(_) | None => Err(field.unreadable(EXPECTED_PORT)),
@@ -270,9 +256,7 @@ mod tests {
         assert!(!isolates(json!({"ingress": [{}]})));
         assert!(!isolates(json!({"ingress": [{"from": [], "ports": null}]})));
         assert!(isolates(json!({"ingress": [{"ports": [{"port": 1}]}]})));
-        assert!(isolates(
-            json!({"ingress": [{}], "egress": [{"to": [{"podSelector": {}}]}]})
-        ));
+        assert!(isolates(json!({"ingress": [{}], "egress": [{"to": [{"podSelector": {}}]}]})));
     }
 
     #[test]
@@ -289,14 +273,8 @@ mod tests {
                 ingress(json!({"from": [{"ipBlock": {"cidr": "10.0.0.0/33"}}]})),
                 "spec.ingress[0].from[0].ipBlock.cidr",
             ),
-            (
-                ingress(json!({"ports": [{"port": 0}]})),
-                "spec.ingress[0].ports[0].port",
-            ),
-            (
-                ingress(json!({"ports": [{"port": ""}]})),
-                "spec.ingress[0].ports[0].port",
-            ),
+            (ingress(json!({"ports": [{"port": 0}]})), "spec.ingress[0].ports[0].port"),
+            (ingress(json!({"ports": [{"port": ""}]})), "spec.ingress[0].ports[0].port"),
             (
                 ingress(json!({"ports": [{"port": "postgres", "endPort": 9}]})),
                 "spec.ingress[0].ports[0].port",

@@ -23,10 +23,7 @@ pub(super) fn read_change(old: &Object, new: &Object) -> ReadResult {
     let mut faults = Vec::new();
     let mut notes = Vec::new();
     for taint in new.spec().get("taints").items()? {
-        if taint
-            .value()
-            .is_some_and(|taint| existing.iter().any(|it| is_same_taint(it, taint)))
-        {
+        if taint.value().is_some_and(|taint| existing.iter().any(|it| is_same_taint(it, taint))) {
             continue;
         }
         // On a node that is not ready, this taint only removes pods that are already lost.
@@ -61,17 +58,12 @@ const UNSCHEDULABLE_NOTE: &str = "no pod is evicted, but a deleted pod cannot be
     this node; the evictions of a drain are judged one by one";
 
 fn note(field: &Field<'_>, message: &str) -> Note {
-    Note {
-        field: field.path().to_owned(),
-        message: message.to_owned(),
-    }
+    Note { field: field.path().to_owned(), message: message.to_owned() }
 }
 
 /// Whether two taints are equal, ignoring `timeAdded`.
 fn is_same_taint(one: &Value, other: &Value) -> bool {
-    ["key", "value", "effect"]
-        .iter()
-        .all(|key| taint_field(one, key) == taint_field(other, key))
+    ["key", "value", "effect"].iter().all(|key| taint_field(one, key) == taint_field(other, key))
 }
 
 fn taint_field<'a>(taint: &'a Value, key: &str) -> &'a str {
@@ -86,18 +78,10 @@ fn is_cordoned(node: &Object) -> bool {
 /// evicted, now or after a delay.
 fn eviction_fault(node: &Object, taint: &Field<'_>) -> Fault {
     let field = taint.path().to_owned();
-    let key = |name| {
-        taint
-            .value()
-            .map_or("", |it| taint_field(it, name))
-            .to_owned()
-    };
+    let key = |name| taint.value().map_or("", |it| taint_field(it, name)).to_owned();
     let query = PodQuery {
         fields: vec![(PodField::NodeName, node.reference().name.clone())],
-        expelled_by: Some(Taint {
-            key: key("key"),
-            value: key("value"),
-        }),
+        expelled_by: Some(Taint { key: key("key"), value: key("value") }),
         ..PodQuery::default()
     };
     Fault {

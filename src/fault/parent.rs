@@ -7,11 +7,8 @@ use super::{CHAOS_MESH, LITMUS, ReferencedObjects, argo, workflow_of};
 use crate::object::{Object, ObjectRef};
 
 /// API group and kind of the schedules that repeatedly create and own objects of their own group.
-const SCHEDULES: &[(&str, &str)] = &[
-    (argo::GROUP, "CronWorkflow"),
-    ("batch", "CronJob"),
-    (CHAOS_MESH, "Schedule"),
-];
+const SCHEDULES: &[(&str, &str)] =
+    &[(argo::GROUP, "CronWorkflow"), ("batch", "CronJob"), (CHAOS_MESH, "Schedule")];
 
 /// Returns the workflow that an object claims to be a step of, or the schedule that it claims to be
 /// a run of. Any user can write that metadata, so it is reliable only from the controller that
@@ -69,34 +66,19 @@ mod tests {
             (chaos, step, Some("Workflow db/drill")),
             (chaos, owned("CronJob"), None),
             (chaos, json!({}), None),
-            (
-                ("batch/v1", "Job"),
-                owned("CronJob"),
-                Some("CronJob db/nightly"),
-            ),
+            (("batch/v1", "Job"), owned("CronJob"), Some("CronJob db/nightly")),
             (("v1", "Pod"), owned("ReplicaSet"), None),
         ];
         for ((api_version, kind), metadata, expected) in rows {
-            let parent = parent_of(
-                &object(api_version, kind, &metadata),
-                ReferencedObjects::NONE,
-            );
+            let parent = parent_of(&object(api_version, kind, &metadata), ReferencedObjects::NONE);
             let parent = parent.map(|it| it.to_string());
-            assert_eq!(
-                parent.as_deref(),
-                expected,
-                "{api_version} {kind} {metadata}"
-            );
+            assert_eq!(parent.as_deref(), expected, "{api_version} {kind} {metadata}");
         }
     }
 
     #[test]
     fn engine_is_linked_to_its_schedule_by_uid() {
-        let schedule = object(
-            "litmuschaos.io/v1alpha1",
-            "ChaosSchedule",
-            &json!({"uid": "u1"}),
-        );
+        let schedule = object("litmuschaos.io/v1alpha1", "ChaosSchedule", &json!({"uid": "u1"}));
         let referenced = ReferencedObjects::of(&[schedule]);
         let parent = |uid: &str| {
             let metadata = json!({"labels": {"chaosUID": uid}});
@@ -117,11 +99,7 @@ mod tests {
             (("argoproj.io/v1alpha1", "Workflow"), None),
         ] {
             let parent = object(api_version, kind, &json!({}));
-            assert_eq!(
-                child_creator_account(parent.reference()),
-                expected,
-                "{api_version} {kind}"
-            );
+            assert_eq!(child_creator_account(parent.reference()), expected, "{api_version} {kind}");
         }
     }
 }

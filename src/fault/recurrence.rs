@@ -59,17 +59,9 @@ impl Cadence {
     /// Returns how many runs of this duration may be in effect at the same time. A pod that was
     /// taken down needs time to recover after its run.
     pub(super) fn runs_in_effect(self, duration: Duration, effect: Effect) -> u128 {
-        let recovery = if effect >= Effect::Down {
-            ASSUMED_RECOVERY
-        } else {
-            Duration::ZERO
-        };
+        let recovery = if effect >= Effect::Down { ASSUMED_RECOVERY } else { Duration::ZERO };
         // The next run may wait for the end of this one, but not for the recovery of its victims.
-        let gap = if self.allows_overlap {
-            self.gap
-        } else {
-            self.gap.max(duration)
-        };
+        let gap = if self.allows_overlap { self.gap } else { self.gap.max(duration) };
         let impact_time = duration.saturating_add(recovery);
         impact_time.as_nanos().div_ceil(gap.as_nanos().max(1))
     }
@@ -125,12 +117,7 @@ pub(super) fn parse_recurrence(
         [only] => shortest_gap(only),
         several => shortest_combined_gap(several),
     };
-    Ok(Recurrence {
-        schedules,
-        field,
-        time_zone,
-        shortest_gap,
-    })
+    Ok(Recurrence { schedules, field, time_zone, shortest_gap })
 }
 
 /// Returns the shortest time between any two ticks of several schedules within a year. Returns zero
@@ -143,17 +130,11 @@ fn shortest_combined_gap(schedules: &[Schedule]) -> Duration {
     }
     let periods = schedules.iter().map(|it| it.period(SAMPLE_YEAR));
     let period = periods.max().unwrap_or_default();
-    let mut next: Vec<Option<Timestamp>> = schedules
-        .iter()
-        .map(|schedule| schedule.next_after(SAMPLE_YEAR))
-        .collect();
+    let mut next: Vec<Option<Timestamp>> =
+        schedules.iter().map(|schedule| schedule.next_after(SAMPLE_YEAR)).collect();
     let (mut gap, mut last) = (NEVER, None);
     for _ in 0..MAX_TICKS {
-        let soonest = next
-            .iter()
-            .enumerate()
-            .filter_map(|(at, tick)| Some(((*tick)?, at)))
-            .min();
+        let soonest = next.iter().enumerate().filter_map(|(at, tick)| Some(((*tick)?, at))).min();
         let Some((tick, at)) = soonest else {
             return gap;
         };
@@ -186,11 +167,7 @@ mod tests {
     fn downed_victims_overlap_with_the_next_run() {
         let in_effect = |allows_overlap, gap, duration, effect| {
             let [gap, duration] = [gap, duration].map(Duration::from_mins);
-            Cadence {
-                gap,
-                allows_overlap,
-            }
-            .runs_in_effect(duration, effect)
+            Cadence { gap, allows_overlap }.runs_in_effect(duration, effect)
         };
         assert_eq!(in_effect(false, 10, 8, Effect::Down), 2);
         assert_eq!(in_effect(false, 13, 8, Effect::Down), 1);
@@ -203,10 +180,7 @@ mod tests {
     fn gap_of_several_schedules_is_between_any_two_ticks() {
         assert_eq!(gap(&["0 2 * * *", "0 3 * * *"]), Duration::from_hours(1));
         assert_eq!(gap(&["0 2 * * *", "0 2 * * 1"]), Duration::ZERO);
-        assert_eq!(
-            gap(&["0 0 30 2 *", "0 2 1 1 *"]),
-            Duration::from_hours(24 * 365)
-        );
+        assert_eq!(gap(&["0 0 30 2 *", "0 2 1 1 *"]), Duration::from_hours(24 * 365));
         assert_eq!(gap(&["* * * * *", "30 2 * * *"]), Duration::ZERO);
         // The first day on which both tick is the last day that is checked.
         assert_eq!(gap(&["0 0 2 1 *", "5 0 * 1 6"]), Duration::from_mins(5));
@@ -239,10 +213,7 @@ mod tests {
     #[test]
     fn endless_runs_stack_only_if_overlap_is_allowed() {
         let stacked = |allows_overlap| {
-            let cadence = Cadence {
-                gap: Duration::from_mins(10),
-                allows_overlap,
-            };
+            let cadence = Cadence { gap: Duration::from_mins(10), allows_overlap };
             let mut fault = Fault::unresolved("spec", "it is code");
             cadence.multiply_overlap(std::slice::from_mut(&mut fault));
             fault.overlap
@@ -258,19 +229,13 @@ mod tests {
 
     #[test]
     fn shorter_runs_start_more_often_during_recovery() {
-        let cadence = Cadence {
-            gap: Duration::from_mins(1),
-            allows_overlap: false,
-        };
+        let cadence = Cadence { gap: Duration::from_mins(1), allows_overlap: false };
         for (lifetime, runs) in [
             (Lifetime::Instant, 5),
             (Lifetime::For(Duration::from_mins(2)), 3),
             (Lifetime::Forever, 1),
         ] {
-            assert_eq!(
-                cadence.runs_during_recovery(lifetime),
-                Overlap::AtMost(runs)
-            );
+            assert_eq!(cadence.runs_during_recovery(lifetime), Overlap::AtMost(runs));
         }
     }
 
@@ -278,10 +243,7 @@ mod tests {
     fn endless_fault_has_no_required_gap() {
         let schedules = vec!["* * * * *".to_owned()];
         let often = parse_recurrence(schedules, String::new(), None, Dialect::Standard).unwrap();
-        assert_eq!(
-            often.required_gap(Lifetime::Instant),
-            Some(ASSUMED_RECOVERY)
-        );
+        assert_eq!(often.required_gap(Lifetime::Instant), Some(ASSUMED_RECOVERY));
         assert_eq!(often.required_gap(Lifetime::Forever), None);
     }
 }

@@ -41,27 +41,18 @@ pub struct ReferencedObjects {
 
 impl ReferencedObjects {
     /// No objects are known.
-    pub const NONE: &Self = &Self {
-        kinds: BTreeMap::new(),
-        complete_kinds: BTreeSet::new(),
-        listed_targets: None,
-    };
+    pub const NONE: &Self =
+        &Self { kinds: BTreeMap::new(), complete_kinds: BTreeSet::new(), listed_targets: None };
 
     pub(super) fn with_listed_targets(&self, listed: usize) -> Self {
-        Self {
-            listed_targets: Some(listed),
-            ..self.clone()
-        }
+        Self { listed_targets: Some(listed), ..self.clone() }
     }
 
     /// Returns the worst case for a workload: no RBAC permissions are known, and there is no
     /// ChaosEngine to account for a Litmus workload.
     #[must_use]
     pub fn worst_case() -> Self {
-        Self {
-            complete_kinds: BTreeSet::from([(LITMUS, "ChaosEngine")]),
-            ..Self::default()
-        }
+        Self { complete_kinds: BTreeSet::from([(LITMUS, "ChaosEngine")]), ..Self::default() }
     }
 
     /// Collects the `objects` that a chaos object may refer to. Of two with the same name, the
@@ -109,8 +100,7 @@ impl ReferencedObjects {
     #[must_use]
     pub fn has(&self, reference: &ObjectRef) -> bool {
         let kind = (reference.group.as_str(), reference.kind.as_str());
-        self.find(kind, &reference.namespace, &reference.name)
-            .is_some()
+        self.find(kind, &reference.namespace, &reference.name).is_some()
     }
 
     /// Removes an object.
@@ -123,14 +113,9 @@ impl ReferencedObjects {
 
     /// Replaces all objects of a kind with those in `others`, and marks the kind as fully known.
     pub fn adopt(&mut self, kind: Kind<'_>, others: &Self) {
-        if let Some(stored_kind) = KINDS
-            .iter()
-            .copied()
-            .find(|stored_kind| *stored_kind == kind)
-        {
+        if let Some(stored_kind) = KINDS.iter().copied().find(|stored_kind| *stored_kind == kind) {
             let namespaces = others.kinds.get(&stored_kind).cloned();
-            self.kinds
-                .insert(stored_kind, namespaces.unwrap_or_default());
+            self.kinds.insert(stored_kind, namespaces.unwrap_or_default());
             self.complete_kinds.insert(stored_kind);
         }
     }
@@ -158,12 +143,8 @@ impl ReferencedObjects {
     #[must_use]
     pub fn without_rbac(&self) -> Self {
         let mut referenced = self.clone();
-        referenced
-            .kinds
-            .retain(|(group, _), _| *group != RBAC_GROUP);
-        referenced
-            .complete_kinds
-            .retain(|(group, _)| *group != RBAC_GROUP);
+        referenced.kinds.retain(|(group, _), _| *group != RBAC_GROUP);
+        referenced.complete_kinds.retain(|(group, _)| *group != RBAC_GROUP);
         referenced
     }
 
@@ -224,29 +205,17 @@ mod tests {
             .unwrap()
         };
         let referenced = ReferencedObjects::of(&[object("old")]).with(&[object("new")]);
-        assert_eq!(
-            referenced.find(CHAOS_EXPERIMENT, "db", "x"),
-            Some(&object("new"))
-        );
+        assert_eq!(referenced.find(CHAOS_EXPERIMENT, "db", "x"), Some(&object("new")));
         assert!(referenced.knows(CHAOS_EXPERIMENT));
-        assert!(
-            !ReferencedObjects::NONE
-                .with(&[object("new")])
-                .knows(CHAOS_EXPERIMENT)
-        );
+        assert!(!ReferencedObjects::NONE.with(&[object("new")]).knows(CHAOS_EXPERIMENT));
     }
 
     #[test]
     fn kinds_that_no_reader_needs_are_not_stored() {
-        let objects = [
-            object("litmuschaos.io/v1alpha1", "ChaosExperiment"),
-            object("apps/v1", "Deployment"),
-        ];
+        let objects =
+            [object("litmuschaos.io/v1alpha1", "ChaosExperiment"), object("apps/v1", "Deployment")];
         let referenced = ReferencedObjects::of(&objects);
-        assert_eq!(
-            referenced.find(CHAOS_EXPERIMENT, "db", "x"),
-            Some(&objects[0])
-        );
+        assert_eq!(referenced.find(CHAOS_EXPERIMENT, "db", "x"), Some(&objects[0]));
         assert_eq!(referenced.find(CHAOS_EXPERIMENT, "web", "x"), None);
         assert_eq!(referenced.within(CHAOS_EXPERIMENT, "db").count(), 1);
         assert!(!referenced.knows(("apps", "Deployment")));
@@ -257,10 +226,7 @@ mod tests {
         let object = object("litmuschaos.io/v1alpha1", "ChaosExperiment");
         let mut referenced = ReferencedObjects::default();
         assert!(!referenced.has(object.reference()));
-        referenced.adopt(
-            CHAOS_EXPERIMENT,
-            &ReferencedObjects::of(std::slice::from_ref(&object)),
-        );
+        referenced.adopt(CHAOS_EXPERIMENT, &ReferencedObjects::of(std::slice::from_ref(&object)));
         assert!(referenced.has(object.reference()));
         referenced.remove(object.reference());
         assert!(!referenced.has(object.reference()));

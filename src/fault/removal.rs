@@ -26,11 +26,7 @@ pub fn read_removal(object: &Object, grace: Option<i64>) -> Result<Option<Experi
     }
     let reference = object.reference();
     if reference.name.is_empty() {
-        return Err(Unreadable::new(
-            NAME_FIELD,
-            "missing",
-            "the name of the pod",
-        ));
+        return Err(Unreadable::new(NAME_FIELD, "missing", "the name of the pod"));
     }
     let note = (grace == Some(0)).then(|| Note {
         field: "gracePeriodSeconds".to_owned(),
@@ -62,10 +58,7 @@ fn kill_fault(pod: &ObjectRef, grace: Option<i64>) -> Fault {
         aim: FaultTarget::Pods(target),
         lifetime: Lifetime::Instant,
         overlap: Overlap::AtMost(1),
-        intensity: Intensity {
-            grace: seconds.map(Duration::from_secs),
-            ..Intensity::default()
-        },
+        intensity: Intensity { grace: seconds.map(Duration::from_secs), ..Intensity::default() },
         field: NAME_FIELD.to_owned(),
         duration_field: String::new(),
         later: false,
@@ -83,12 +76,9 @@ mod tests {
         let metadata = json!({"name": "pg-0", "namespace": "db"});
         let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata});
         let pod = Object::new(pod).unwrap();
-        for (requested, seconds) in [
-            (None, None),
-            (Some(0), Some(0)),
-            (Some(30), Some(30)),
-            (Some(-1), Some(1)),
-        ] {
+        for (requested, seconds) in
+            [(None, None), (Some(0), Some(0)), (Some(30), Some(30)), (Some(-1), Some(1))]
+        {
             let found = read_removal(&pod, requested).unwrap().unwrap();
             let grace = found.faults[0].intensity.grace;
             assert_eq!(grace, seconds.map(Duration::from_secs), "{requested:?}");

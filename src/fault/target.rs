@@ -26,10 +26,7 @@ impl Target {
     /// selector.
     pub(super) fn all_of(query: PodQuery, field: &str) -> Self {
         Self {
-            selection: Selection {
-                queries: vec![query],
-                list: Listing::WithRepeats,
-            },
+            selection: Selection { queries: vec![query], list: Listing::WithRepeats },
             mode: Mode::All,
             mode_field: field.to_owned(),
             value_field: field.to_owned(),

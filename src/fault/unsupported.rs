@@ -26,18 +26,8 @@ pub(crate) struct UnsupportedKind {
 pub(crate) const UNSUPPORTED_KINDS: &[UnsupportedKind] = &[
     row("Datadog", DATADOG, "Disruption", "disruptions"),
     row("Datadog", DATADOG, "DisruptionCron", "disruptioncrons"),
-    row(
-        "Datadog",
-        DATADOG,
-        "DisruptionRollout",
-        "disruptionrollouts",
-    ),
-    row(
-        "Chaos Toolkit",
-        CHAOS_TOOLKIT,
-        "ChaosToolkitExperiment",
-        "chaosexperiments",
-    ),
+    row("Datadog", DATADOG, "DisruptionRollout", "disruptionrollouts"),
+    row("Chaos Toolkit", CHAOS_TOOLKIT, "ChaosToolkitExperiment", "chaosexperiments"),
     row("ChaosMeta", CHAOSMETA, "Experiment", "experiments"),
     row("ChaosMeta", CHAOSMETA, "LoadTest", "loadtests"),
     row("ChaosMeta", CHAOSMETA_LEGACY, "Experiment", "experiments"),
@@ -50,12 +40,7 @@ const fn row(
     kind: &'static str,
     plural: &'static str,
 ) -> UnsupportedKind {
-    UnsupportedKind {
-        tool,
-        group,
-        kind,
-        plural,
-    }
+    UnsupportedKind { tool, group, kind, plural }
 }
 
 fn find(object: &ObjectRef) -> Option<&'static UnsupportedKind> {
@@ -69,20 +54,15 @@ pub(crate) fn is_unsupported(object: &ObjectRef) -> bool {
 }
 
 /// Reads an object as one fault with an unknown target.
-#[expect(
-    clippy::unnecessary_wraps,
-    reason = "must match the signature of a reader"
-)]
+#[expect(clippy::unnecessary_wraps, reason = "must match the signature of a reader")]
 pub(super) fn read(object: &Object) -> ReadResult {
     let kind = &object.reference().kind;
-    Ok(
-        find(object.reference()).map(|UnsupportedKind { tool, .. }| {
-            let cause =
-                format!("{kind} is a chaos object of {tool}, which firebreak does not understand");
-            let faults = vec![Fault::unresolved("spec", cause)];
-            experiment(object, Tool::Kubernetes, faults)
-        }),
-    )
+    Ok(find(object.reference()).map(|UnsupportedKind { tool, .. }| {
+        let cause =
+            format!("{kind} is a chaos object of {tool}, which firebreak does not understand");
+        let faults = vec![Fault::unresolved("spec", cause)];
+        experiment(object, Tool::Kubernetes, faults)
+    }))
 }
 
 /// Whether an update saves a status or changes finalizers. A controller that does so writes the

@@ -13,13 +13,8 @@ use crate::object::{Field, Object};
 type WorkloadReader = fn(&Object, &ReferencedObjects) -> ReadResult;
 
 /// All readers that may find chaos in a workload. Their results are merged.
-const WORKLOAD_READERS: &[WorkloadReader] = &[
-    raw::read_workload,
-    krkn::read,
-    litmus::read_program,
-    kube_monkey::read,
-    chaoskube::read,
-];
+const WORKLOAD_READERS: &[WorkloadReader] =
+    &[raw::read_workload, krkn::read, litmus::read_program, kube_monkey::read, chaoskube::read];
 
 /// Path of the pod template, by API group and kind.
 const TEMPLATES: &[(&str, &str, &[&str])] = &[
@@ -30,11 +25,7 @@ const TEMPLATES: &[(&str, &str, &[&str])] = &[
     ("apps", "ReplicaSet", &["spec", "template"]),
     ("apps", "StatefulSet", &["spec", "template"]),
     ("batch", "Job", &["spec", "template"]),
-    (
-        "batch",
-        "CronJob",
-        &["spec", "jobTemplate", "spec", "template"],
-    ),
+    ("batch", "CronJob", &["spec", "jobTemplate", "spec", "template"]),
 ];
 
 /// Reads all chaos in a workload, assuming that it all happens at the same time.
@@ -67,9 +58,7 @@ pub fn may_be_live(object: &Object) -> bool {
 /// is audited through that owner.
 pub(crate) fn runs_for_audit(object: &Object) -> bool {
     let is_found = |read: ReadResult| {
-        read.ok()
-            .flatten()
-            .is_some_and(|it| it.faults.iter().any(is_active_fault))
+        read.ok().flatten().is_some_and(|it| it.faults.iter().any(is_active_fault))
     };
     object.controller().is_none()
         && is_workload(object)
@@ -106,17 +95,9 @@ pub(super) fn merge(one: Experiment, other: Experiment) -> Experiment {
         notes: concat::<Note>(one.notes, other.notes),
         refusals: concat::<Unreadable>(one.refusals, other.refusals),
         // Only one schedule can be reported. Each fault's overlap already reflects its own.
-        schedule: one
-            .schedule
-            .into_iter()
-            .chain(other.schedule)
-            .min_by_key(gap),
+        schedule: one.schedule.into_iter().chain(other.schedule).min_by_key(gap),
         // Prefer the tool whose runs do not pass through admission.
-        tool: if other.tool.runs_are_objects() {
-            one.tool
-        } else {
-            other.tool
-        },
+        tool: if other.tool.runs_are_objects() { one.tool } else { other.tool },
         dormant: one.dormant && other.dormant,
         declared: one.declared || other.declared,
         ..one
@@ -146,9 +127,7 @@ fn running_template(object: &Object) -> Option<Field<'_>> {
 
 /// Returns the pod template, or the Pod itself, regardless of the replica count.
 fn template(object: &Object) -> Option<Field<'_>> {
-    let (_, _, path) = TEMPLATES
-        .iter()
-        .find(|(group, kind, _)| object.is(group, kind))?;
+    let (_, _, path) = TEMPLATES.iter().find(|(group, kind, _)| object.is(group, kind))?;
     Some(path.iter().fold(object.root(), |field, key| field.get(key)))
 }
 
@@ -172,9 +151,7 @@ pub(super) fn unresolved_faults(
 ) -> Result<Vec<Fault>, Unreadable> {
     let containers = containers(object)?;
     let running = containers.iter().filter(|it| predicate(it));
-    Ok(running
-        .map(|it| Fault::unresolved(it.path(), description))
-        .collect())
+    Ok(running.map(|it| Fault::unresolved(it.path(), description)).collect())
 }
 
 /// Returns the name of a container's image, without registry, tag and digest.
@@ -182,10 +159,7 @@ pub(super) fn image<'a>(container: &Field<'a>) -> &'a str {
     let image = container.peek("image").and_then(Value::as_str);
     let untagged = image.unwrap_or_default().split('@').next();
     let name = untagged.unwrap_or_default().rsplit('/').next();
-    name.unwrap_or_default()
-        .split(':')
-        .next()
-        .unwrap_or_default()
+    name.unwrap_or_default().split(':').next().unwrap_or_default()
 }
 
 /// Returns a container's `command` followed by its `args`. Either is ignored unless it is a list of
@@ -277,10 +251,6 @@ mod tests {
         });
         assert!(is_live("v1", "Pod", &kill));
         assert!(!is_live("v1", "Pod", &mount));
-        assert!(!is_live(
-            "apps/v1",
-            "Deployment",
-            &json!({"template": {"spec": kill}})
-        ));
+        assert!(!is_live("apps/v1", "Deployment", &json!({"template": {"spec": kill}})));
     }
 }

@@ -42,12 +42,7 @@ const SUSPEND_FIELDS: &[(&str, &str)] = &[
 ];
 
 /// Kinds that Chaos Mesh writes for its own use. Written manually, they inject without a selector.
-pub const INTERNAL: &[&str] = &[
-    "PodNetworkChaos",
-    "PodIOChaos",
-    "PodHttpChaos",
-    "WorkflowNode",
-];
+pub const INTERNAL: &[&str] = &["PodNetworkChaos", "PodIOChaos", "PodHttpChaos", "WorkflowNode"];
 
 /// Spec fields of internal objects that list the faults and their targets.
 pub(super) const RULE_FIELDS: &[&str] = &["actions", "ipsets", "iptables", "rules", "tcs"];
@@ -73,16 +68,16 @@ pub fn forged_status(object: &Object) -> Option<Unreadable> {
     if object.reference().group != CHAOS_MESH {
         return None;
     }
-    [(RECORDS, "records"), (DESIRED_PHASE, "a desired phase")]
-        .into_iter()
-        .find_map(|(path, description)| {
+    [(RECORDS, "records"), (DESIRED_PHASE, "a desired phase")].into_iter().find_map(
+        |(path, description)| {
             let value = non_empty_at(object, path)?;
             Some(Unreadable::new(
                 path.join("."),
                 format!("{description} set manually ({value})"),
                 "an object without status",
             ))
-        })
+        },
+    )
 }
 
 /// Returns an error for a change of records that only the tool may make. The tool would select
@@ -212,10 +207,7 @@ fn is_stopped(object: &Object) -> bool {
 /// Reads the experiment of an object without its referenced objects, and drops the notes.
 pub(super) fn read_without_notes(object: &Object) -> Result<Option<Experiment>, Unreadable> {
     let read = super::read(object, ReferencedObjects::NONE)?;
-    Ok(read.map(|it| Experiment {
-        notes: Vec::new(),
-        ..it
-    }))
+    Ok(read.map(|it| Experiment { notes: Vec::new(), ..it }))
 }
 
 /// Whether Litmus is still running an engine or would start it immediately, regardless of its
@@ -322,11 +314,7 @@ mod tests {
     use super::*;
 
     fn object(api_version: &str, labels: &Value, spec: &Value) -> Object {
-        let kind = if api_version == "apps/v1" {
-            "StatefulSet"
-        } else {
-            "Job"
-        };
+        let kind = if api_version == "apps/v1" { "StatefulSet" } else { "Job" };
         let metadata = json!({"name": "x", "namespace": "db", "labels": labels});
         let value =
             json!({"apiVersion": api_version, "kind": kind, "metadata": metadata, "spec": spec});
@@ -342,12 +330,7 @@ mod tests {
             ("batch/v1", &none, json!({"suspend": false}), false),
             ("apps/v1", &none, json!({"replicas": 0}), true),
             ("apps/v1", &none, json!({"replicas": 1}), false),
-            (
-                "apps/v1",
-                &none,
-                json!({"replicas": 0, "template": {}}),
-                false,
-            ),
+            ("apps/v1", &none, json!({"replicas": 0, "template": {}}), false),
             ("apps/v1", &none, json!({"suspend": true}), false),
             ("apps/v1", &enrolled, json!({"replicas": 0}), false),
         ];

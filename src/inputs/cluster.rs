@@ -90,10 +90,8 @@ impl ClusterArgs {
         let with_policies = options.with_policies;
         let profiles = &[&valid_profiles(manifests)?, options.profiles].concat();
         if self.is_live()? {
-            let LiveClusterState { cluster, permitted } = self.live.read_with(ReadOptions {
-                with_policies,
-                profiles,
-            })?;
+            let LiveClusterState { cluster, permitted } =
+                self.live.read_with(ReadOptions { with_policies, profiles })?;
             return Ok((cluster.inventory(), permitted));
         }
         if self.world.is_empty() {
@@ -110,10 +108,7 @@ impl ClusterArgs {
         if !self.world.is_empty() {
             return Ok(self.clone());
         }
-        Ok(Self {
-            world: Vec::new(),
-            live: self.live.for_team(requested)?,
-        })
+        Ok(Self { world: Vec::new(), live: self.live.for_team(requested)? })
     }
 
     /// Like [`Self::read_inventory`], but falls back to one namespace and says so. The name of the
@@ -136,10 +131,7 @@ impl ClusterArgs {
     /// context.
     pub(crate) fn read_inventory(&self, profiles: &[Object]) -> anyhow::Result<Inventory> {
         let read = |with_policies| -> anyhow::Result<(Inventory, WorldPolicies)> {
-            let options = ReadOptions {
-                with_policies,
-                profiles,
-            };
+            let options = ReadOptions { with_policies, profiles };
             if !self.world.is_empty() {
                 return self.read_with(&mut ManifestSet::default(), options);
             }
@@ -172,14 +164,8 @@ pub(crate) fn split_with_profiles(
     origin: Origin,
     profiles: &[Object],
 ) -> (Inventory, WorldPolicies) {
-    let world_policies = WorldPolicies {
-        found: take_policies(source),
-        untold: None,
-    };
-    (
-        inventory_with_profiles(source, origin, profiles),
-        world_policies,
-    )
+    let world_policies = WorldPolicies { found: take_policies(source), untold: None };
+    (inventory_with_profiles(source, origin, profiles), world_policies)
 }
 
 /// Reads all manifests of a world, which is a snapshot or a repository.
@@ -218,20 +204,12 @@ pub fn exclude_world(inputs: &mut ManifestSet, paths: &[String], world: &[String
     }
     let is_outside_world = |file: &Path| {
         let file = file.canonicalize();
-        file.map_or(true, |file| {
-            !roots.iter().any(|root| file.starts_with(root))
-        })
+        file.map_or(true, |file| !roots.iter().any(|root| file.starts_with(root)))
     };
-    inputs
-        .manifests
-        .retain(|it| is_outside_world(Path::new(&it.file)));
-    inputs
-        .skipped
-        .retain(|it| is_outside_world(Path::new(&it.file)));
+    inputs.manifests.retain(|it| is_outside_world(Path::new(&it.file)));
+    inputs.skipped.retain(|it| is_outside_world(Path::new(&it.file)));
     // Drop read errors for `--world` files: `read_world` reads them without the size limit.
-    inputs
-        .failures
-        .retain(|it| is_outside_world(Path::new(&it.file)));
+    inputs.failures.retain(|it| is_outside_world(Path::new(&it.file)));
     let path_error = |path: &Path| {
         if !is_outside_world(path) {
             return Some(INSIDE_WORLD);
@@ -281,10 +259,7 @@ fn inventory_with_profiles(
     profiles: &[Object],
 ) -> Inventory {
     let objects = manifest_set.manifests.iter().map(|it| &it.object);
-    let objects = objects
-        .filter(|it| is_cluster_state(it))
-        .chain(profiles)
-        .cloned();
+    let objects = objects.filter(|it| is_cluster_state(it)).chain(profiles).cloned();
     match origin {
         Origin::Manifests => Inventory::from_objects(&objects.collect::<Vec<_>>(), origin),
         Origin::Recorded => {
@@ -294,15 +269,10 @@ fn inventory_with_profiles(
             }
             objects.for_each(|object| cluster.put(object));
             // A Pod without a status is a manifest, and says nothing about the pods of workloads.
-            let mut objects = manifest_set
-                .manifests
-                .iter()
-                .map(|manifest| &manifest.object);
+            let mut objects = manifest_set.manifests.iter().map(|manifest| &manifest.object);
             if objects.any(|object| {
                 object.is("", "Pod")
-                    && object.value()["status"]
-                        .as_object()
-                        .is_some_and(|status| !status.is_empty())
+                    && object.value()["status"].as_object().is_some_and(|status| !status.is_empty())
             }) {
                 cluster.inventory()
             } else {

@@ -38,9 +38,7 @@ impl DatabaseQuery<'_> {
     /// Returns the assumptions made so far about state that the manifests do not contain.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
-        self.lookup
-            .map(ManifestLookup::take_assumptions)
-            .unwrap_or_default()
+        self.lookup.map(ManifestLookup::take_assumptions).unwrap_or_default()
     }
 
     /// Whether the input is manifests and the CRD of the database is not among them.
@@ -91,12 +89,7 @@ impl BackupContextSource {
                 let mut results = Vec::new();
                 for subject in subjects {
                     let with_context = |context: &InjectionContext<'_>| {
-                        inspect(&DatabaseQuery {
-                            subject,
-                            defaults,
-                            known: context,
-                            lookup: None,
-                        })
+                        inspect(&DatabaseQuery { subject, defaults, known: context, lookup: None })
                     };
                     let target = &subject.request.target;
                     results.extend(injector.with_context(target, cache, with_context).await);
@@ -116,17 +109,8 @@ fn inspect_offline<T>(
 ) -> Vec<T> {
     let results = subjects.iter().filter_map(|subject| {
         let schema = lookup.schema(subject.request.object.as_ref()?.reference());
-        let context = InjectionContext {
-            schema: schema.as_ref(),
-            around: lookup,
-            operators: &[],
-        };
-        inspect(&DatabaseQuery {
-            subject,
-            defaults,
-            known: &context,
-            lookup: Some(lookup),
-        })
+        let context = InjectionContext { schema: schema.as_ref(), around: lookup, operators: &[] };
+        inspect(&DatabaseQuery { subject, defaults, known: &context, lookup: Some(lookup) })
     });
     results.collect()
 }

@@ -29,14 +29,8 @@ const NON_CHAOS_DIRS: [&str; 3] = ["world/", DATABASES_DIR, "playground/"];
 
 /// The built-in BackupDefaults.
 const BACKUP_DEFAULTS: [(&str, &str); 2] = [
-    (
-        "policies/backup-defaults.yaml",
-        include_str!("../../policies/backup-defaults.yaml"),
-    ),
-    (
-        "policies/backup-defaults-all.yaml",
-        include_str!("../../policies/backup-defaults-all.yaml"),
-    ),
+    ("policies/backup-defaults.yaml", include_str!("../../policies/backup-defaults.yaml")),
+    ("policies/backup-defaults-all.yaml", include_str!("../../policies/backup-defaults-all.yaml")),
 ];
 
 /// An example request and its expected response.
@@ -72,9 +66,7 @@ pub fn world() -> anyhow::Result<Vec<Manifest>> {
     let mut all = Vec::new();
     for (file, text) in files() {
         if file.starts_with("world/") {
-            all.extend(require_all(
-                ManifestReader::default().read_text(&file, text),
-            )?);
+            all.extend(require_all(ManifestReader::default().read_text(&file, text))?);
         }
     }
     Ok(all)
@@ -98,8 +90,7 @@ fn files() -> Vec<(String, &'static str)> {
 }
 
 fn is_yaml(path: &std::path::Path) -> bool {
-    path.extension()
-        .is_some_and(|extension| extension == "yaml")
+    path.extension().is_some_and(|extension| extension == "yaml")
 }
 
 /// Returns the manifests, provided that every document was parsed.
@@ -147,10 +138,7 @@ pub fn databases() -> anyhow::Result<ExampleDatabases> {
                 expected.with_context(|| format!("examples/{file}: missing `# expect:` line"))?;
             databases.expected.push(expected.to_owned());
             databases.subjects.push(InputRequest {
-                source: SourceLocation {
-                    file: format!("examples/{file}"),
-                    line: manifest.line,
-                },
+                source: SourceLocation { file: format!("examples/{file}"), line: manifest.line },
                 request: Request::create(manifest.object, User::named("engineer")),
             });
         }
@@ -165,9 +153,7 @@ pub fn databases() -> anyhow::Result<ExampleDatabases> {
 pub fn backup_default_objects() -> anyhow::Result<Vec<Object>> {
     let mut all = Vec::new();
     for (file, text) in BACKUP_DEFAULTS {
-        all.extend(require_all(
-            ManifestReader::default().read_text(file, text),
-        )?);
+        all.extend(require_all(ManifestReader::default().read_text(file, text))?);
     }
     Ok(all.into_iter().map(|it| it.object).collect())
 }
@@ -196,11 +182,7 @@ pub fn examples() -> anyhow::Result<Vec<Example>> {
         let expected = parse_expectation(text).with_context(|| format!("examples/{file}"))?;
         for manifest in require_all(ManifestReader::default().read_text(&file, text))? {
             let review = review(&manifest.object, &format!("example-{}", examples.len()));
-            examples.push(Example {
-                file: file.clone(),
-                review,
-                expected: expected.clone(),
-            });
+            examples.push(Example { file: file.clone(), review, expected: expected.clone() });
         }
     }
     Ok(examples)
@@ -212,25 +194,15 @@ pub fn examples() -> anyhow::Result<Vec<Example>> {
 /// Fails if the first line has another form.
 pub fn parse_expectation(text: &str) -> anyhow::Result<Expectation> {
     let line = text.lines().next().unwrap_or_default();
-    let expected = line
-        .strip_prefix("# expect: ")
-        .context("the first line must be `# expect: …`")?;
-    let (decision, reasons) = expected
-        .trim()
-        .split_once(' ')
-        .unwrap_or((expected.trim(), ""));
+    let expected =
+        line.strip_prefix("# expect: ").context("the first line must be `# expect: …`")?;
+    let (decision, reasons) = expected.trim().split_once(' ').unwrap_or((expected.trim(), ""));
     ensure!(
         matches!(decision, "Allow" | "Warn" | "Deny"),
         "invalid decision \"{decision}\": expected Allow, Warn or Deny"
     );
-    let reasons = reasons
-        .split(',')
-        .map(str::trim)
-        .filter(|reason| !reason.is_empty());
-    Ok(Expectation {
-        decision: decision.to_owned(),
-        reasons: reasons.map(str::to_owned).collect(),
-    })
+    let reasons = reasons.split(',').map(str::trim).filter(|reason| !reason.is_empty());
+    Ok(Expectation { decision: decision.to_owned(), reasons: reasons.map(str::to_owned).collect() })
 }
 
 /// Builds the AdmissionReview that the API server would send to create `object`.

@@ -154,8 +154,5 @@ fn read_bounded(stream: impl Read, expected_size: usize) -> Result<String, Strin
 }
 
 fn too_large() -> String {
-    format!(
-        "input exceeds the size limit of {} MiB",
-        MAX_FILE_BYTES >> 20
-    )
+    format!("input exceeds the size limit of {} MiB", MAX_FILE_BYTES >> 20)
 }

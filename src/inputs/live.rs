@@ -111,20 +111,14 @@ impl LiveClusterArgs {
                 did_you_mean(nearest(name, known()))
             )),
         };
-        Ok(names
-            .into_iter()
-            .map(|name| (name.to_owned(), access(name)))
-            .collect())
+        Ok(names.into_iter().map(|name| (name.to_owned(), access(name))).collect())
     }
 
     /// Limits reads to one namespace if the user may not read more; see [`team::namespace`].
     pub(crate) fn for_team(&self, requested: Option<&str>) -> anyhow::Result<Self> {
         let team =
             self.with_client(async |client| Box::pin(team::namespace(&client, requested)).await)?;
-        Ok(Self {
-            team,
-            ..self.clone()
-        })
+        Ok(Self { team, ..self.clone() })
     }
 
     /// Returns the namespace that reads are limited to.
@@ -250,11 +244,8 @@ impl LiveClusterArgs {
     /// Returns the name of the context, if it is known, and the address of its API server.
     pub(crate) async fn describe(&self) -> anyhow::Result<String> {
         let url = self.config().await?.cluster_url;
-        let address = format!(
-            "{}:{}",
-            url.host().unwrap_or_default(),
-            url.port_u16().unwrap_or(443)
-        );
+        let address =
+            format!("{}:{}", url.host().unwrap_or_default(), url.port_u16().unwrap_or(443));
         let context = self.with_context_name().context.filter(|it| !it.is_empty());
         Ok(context.map_or(address.clone(), |name| format!("{name} ({address})")))
     }
@@ -314,9 +305,7 @@ fn runtime() -> anyhow::Result<Runtime> {
 #[must_use]
 pub fn list_failures(cluster: &ClusterCache, missed: &str) -> Vec<InputFailure> {
     let kinds: BTreeSet<(&str, &str)> = fault::kinds().collect();
-    let reason = kinds
-        .into_iter()
-        .filter_map(|(group, kind)| cluster.list_error(group, kind));
+    let reason = kinds.into_iter().filter_map(|(group, kind)| cluster.list_error(group, kind));
     let failure = |reason: &str| {
         let message = format!("{reason}; objects of this kind were not {missed}");
         InputFailure::at(SourceLocation::without_line("the live cluster"), message)

@@ -54,12 +54,7 @@ impl InputFailure {
     /// Creates a failure at a location, without a column.
     #[must_use]
     pub fn at(SourceLocation { file, line }: SourceLocation, message: impl Into<String>) -> Self {
-        Self {
-            file,
-            line,
-            column: 0,
-            message: message.into(),
-        }
+        Self { file, line, column: 0, message: message.into() }
     }
 }
 

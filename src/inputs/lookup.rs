@@ -34,11 +34,7 @@ impl NotFound {
     /// Turns a `NotFound` into an ordinary error unless every kind was listed, because the object may
     /// exist after all.
     pub(crate) fn only_if(is_complete: bool, error: anyhow::Error) -> anyhow::Error {
-        if !is_complete && error.is::<Self>() {
-            anyhow!("{error:#}")
-        } else {
-            error
-        }
+        if !is_complete && error.is::<Self>() { anyhow!("{error:#}") } else { error }
     }
 }
 
@@ -150,10 +146,7 @@ impl NamespacedName {
             bail!("the namespace of {text:?} does not match --namespace {namespace_flag:?}");
         }
         Ok(Self {
-            namespace: prefix
-                .or(namespace_flag)
-                .unwrap_or(default_namespace)
-                .to_owned(),
+            namespace: prefix.or(namespace_flag).unwrap_or(default_namespace).to_owned(),
             name: name.to_owned(),
         })
     }
@@ -161,10 +154,7 @@ impl NamespacedName {
     /// Returns the namespace and name of `object`.
     #[must_use]
     pub fn from_object<K: Resource>(object: &K) -> Self {
-        Self {
-            namespace: object.namespace().unwrap_or_default(),
-            name: object.name_any(),
-        }
+        Self { namespace: object.namespace().unwrap_or_default(), name: object.name_any() }
     }
 
     /// Builds a "not found" error that suggests similar names from `existing`.
@@ -176,17 +166,11 @@ impl NamespacedName {
         });
         let mut similar: Vec<(usize, bool, Self)> = similar.collect();
         similar.sort();
-        let similar = similar
-            .iter()
-            .take(MAX_SUGGESTIONS)
-            .map(|(_, _, it)| it.to_string());
+        let similar = similar.iter().take(MAX_SUGGESTIONS).map(|(_, _, it)| it.to_string());
         let similar: Vec<String> = similar.collect();
         NotFound(match similar.as_slice() {
             [] => format!("{kind} {self} not found"),
-            similar => format!(
-                "{kind} {self} not found; similar names: {}",
-                similar.join(", ")
-            ),
+            similar => format!("{kind} {self} not found; similar names: {}", similar.join(", ")),
         })
         .into()
     }
@@ -263,9 +247,6 @@ mod tests {
             message("pxc-pod-delte"),
             "SanctionedExperiment team/pxc-pod-delte not found; similar names: db/pxc-pod-delete, team/pxc-pod-delete-2"
         );
-        assert_eq!(
-            message("failover"),
-            "SanctionedExperiment team/failover not found"
-        );
+        assert_eq!(message("failover"), "SanctionedExperiment team/failover not found");
     }
 }

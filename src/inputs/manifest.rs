@@ -116,10 +116,7 @@ pub struct ManifestReader<'a> {
 
 impl Default for ManifestReader<'_> {
     fn default() -> Self {
-        Self {
-            namespace: "default",
-            largest: yaml::MAX_DOCUMENT_BYTES,
-        }
+        Self { namespace: "default", largest: yaml::MAX_DOCUMENT_BYTES }
     }
 }
 
@@ -138,20 +135,14 @@ impl<'a> ManifestReader<'a> {
     /// Creates a reader with this default namespace.
     #[must_use]
     pub fn with_namespace(namespace: &'a str) -> Self {
-        Self {
-            namespace,
-            ..Self::default()
-        }
+        Self { namespace, ..Self::default() }
     }
 
     /// Removes the document size limit. In a recorded world, one list may hold all objects of a
     /// kind.
     #[must_use]
     pub fn without_size_limit(self) -> Self {
-        Self {
-            largest: usize::MAX,
-            ..self
-        }
+        Self { largest: usize::MAX, ..self }
     }
 
     /// Reads files and directories. `-` reads from `stdin`.
@@ -162,9 +153,7 @@ impl<'a> ManifestReader<'a> {
             let path = Path::new(input);
             if input == "-" {
                 let text = files::read_stream(&mut *stdin);
-                self.parser(input, &mut output)
-                    .with_warnings()
-                    .read_named(text.as_deref());
+                self.parser(input, &mut output).with_warnings().read_named(text.as_deref());
             } else if path.is_dir() {
                 self.directory(path, &mut output);
             } else {
@@ -196,9 +185,7 @@ impl<'a> ManifestReader<'a> {
     /// Parses like [`Self::read_discovered`], and prints warnings on standard error.
     pub(super) fn read_with_warnings(&self, file: &str, text: &str) -> ManifestSet {
         let mut output = ManifestSet::default();
-        self.parser(file, &mut output)
-            .with_warnings()
-            .read_discovered(Ok(text));
+        self.parser(file, &mut output).with_warnings().read_discovered(Ok(text));
         output
     }
 
@@ -207,11 +194,7 @@ impl<'a> ManifestReader<'a> {
     pub fn read_embedded(&self, file: &str, value: Value, positions: Positions) -> ManifestSet {
         let mut output = ManifestSet::default();
         let line = positions.start().line;
-        let part = Document {
-            value,
-            line,
-            positions,
-        };
+        let part = Document { value, line, positions };
         self.parser(file, &mut output).document(part, Origin::Named);
         output
     }
@@ -235,12 +218,7 @@ impl<'a> ManifestReader<'a> {
     }
 
     fn parser<'s>(&'s self, file: &'s str, output: &'s mut ManifestSet) -> FileParser<'s> {
-        FileParser {
-            file,
-            reader: self,
-            prints_warnings: false,
-            output,
-        }
+        FileParser { file, reader: self, prints_warnings: false, output }
     }
 }
 
@@ -283,10 +261,7 @@ impl FileParser<'_> {
         for document in yaml::read_with_duplicates(text, self.reader.largest) {
             count += 1;
             match document {
-                Ok(ParsedDocument {
-                    document,
-                    duplicates,
-                }) => {
+                Ok(ParsedDocument { document, duplicates }) => {
                     let first = self.output.manifests.len();
                     self.document(document, origin);
                     self.report_duplicates(&duplicates, first, text);
@@ -306,15 +281,10 @@ impl FileParser<'_> {
         };
         let objects = self.output.manifests.get(first..).unwrap_or_default();
         // Without `---` between two objects, the second replaces the first.
-        let may_hide_chaos = duplicates
-            .iter()
-            .any(|it| it.key == "kind" && it.position.column == 1)
-            && recognize::looks_like_chaos(text);
-        if may_hide_chaos
-            || objects
-                .iter()
-                .any(|it| recognize::is_chaos_or_policy(&it.object))
-        {
+        let may_hide_chaos =
+            duplicates.iter().any(|it| it.key == "kind" && it.position.column == 1)
+                && recognize::looks_like_chaos(text);
+        if may_hide_chaos || objects.iter().any(|it| recognize::is_chaos_or_policy(&it.object)) {
             self.output.manifests.truncate(first);
             self.fail(Some(position), format!("{message}, expected each key once"));
         } else if self.prints_warnings && !objects.is_empty() {
@@ -355,10 +325,7 @@ impl FileParser<'_> {
                 ListShape::NotAList(value) => self.object(value, positions, origin),
                 ListShape::Malformed => {
                     let position = positions.locate("items");
-                    self.fail(
-                        Some(position),
-                        "items is not a list, expected a list of objects",
-                    );
+                    self.fail(Some(position), "items is not a list, expected a list of objects");
                 }
             }
         }
@@ -367,10 +334,9 @@ impl FileParser<'_> {
     fn object(&mut self, value: Value, positions: Positions, origin: Origin) {
         let start = positions.start();
         if origin == Origin::Directory && value.get("kind").is_none() && !has_chaos_group(&value) {
-            self.output.skipped.push(SkippedDocument {
-                file: self.file.to_owned(),
-                line: start.line,
-            });
+            self.output
+                .skipped
+                .push(SkippedDocument { file: self.file.to_owned(), line: start.line });
             return;
         }
         match parse_object(value) {

@@ -150,9 +150,7 @@ fn storage_reachable(defaults: &Value) -> Option<bool> {
     let is = |it: &Value, key: &str, expected: &str| {
         it.get(key).and_then(Value::as_str) == Some(expected)
     };
-    let found = conditions
-        .iter()
-        .find(|it| is(it, "type", STORAGE_REACHABLE))?;
+    let found = conditions.iter().find(|it| is(it, "type", STORAGE_REACHABLE))?;
     Some(is(found, "status", "True"))
 }
 
@@ -174,10 +172,8 @@ mod tests {
         assert_eq!(lookup.secret("shop", "keys"), SecretState::Keyless);
         assert!(lookup.is_reachable("default"));
         assert!(lookup.namespace("shop").is_some());
-        let expected = [
-            "Secret shop/keys exists",
-            "the storage of BackupDefaults default is reachable",
-        ];
+        let expected =
+            ["Secret shop/keys exists", "the storage of BackupDefaults default is reachable"];
         assert_eq!(lookup.take_assumptions(), expected);
         assert!(lookup.take_assumptions().is_empty());
     }
@@ -194,10 +190,7 @@ mod tests {
         assert_eq!(lookup.secret("shop", "keys"), SecretState::Present(keys));
         assert!(!lookup.is_reachable("default"));
         assert!(lookup.take_assumptions().is_empty());
-        assert!(
-            !format!("{lookup:?}").contains("\"x\""),
-            "Secret values must not be stored"
-        );
+        assert!(!format!("{lookup:?}").contains("\"x\""), "Secret values must not be stored");
     }
 
     #[test]

@@ -1,10 +1,7 @@
 //! Inputs of commands: the objects to judge, the `cluster` to judge them against, and the
 //! `policies`.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 pub mod cluster;
 pub mod databases;
@@ -86,10 +83,7 @@ impl SubmitterArgs {
     /// Returns the submitting user.
     #[must_use]
     pub fn user(&self) -> User {
-        User {
-            groups: self.groups.clone(),
-            ..User::named(&self.user)
-        }
+        User { groups: self.groups.clone(), ..User::named(&self.user) }
     }
 }
 
@@ -312,10 +306,7 @@ impl InputRequest {
 /// Fails if the object is an invalid AdmissionReview.
 pub fn request(object: Object, user: &User) -> anyhow::Result<Request> {
     if !object.is("admission.k8s.io", "AdmissionReview") {
-        return Ok(Request::create(
-            object.without_managed_fields(),
-            user.clone(),
-        ));
+        return Ok(Request::create(object.without_managed_fields(), user.clone()));
     }
     let body = serde_json::to_vec(object.value()).context("AdmissionReview")?;
     let (_, request) = review::read(&body)?;
@@ -324,19 +315,13 @@ pub fn request(object: Object, user: &User) -> anyhow::Result<Request> {
 
 impl From<&Manifest> for SourceLocation {
     fn from(manifest: &Manifest) -> Self {
-        Self {
-            file: manifest.file.clone(),
-            line: manifest.line,
-        }
+        Self { file: manifest.file.clone(), line: manifest.line }
     }
 }
 
 impl From<&SkippedDocument> for SourceLocation {
     fn from(skipped: &SkippedDocument) -> Self {
-        Self {
-            file: skipped.file.clone(),
-            line: skipped.line,
-        }
+        Self { file: skipped.file.clone(), line: skipped.line }
     }
 }
 

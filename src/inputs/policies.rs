@@ -42,11 +42,7 @@ impl WorldPolicies {
     /// Applies the isolation of these policies to an inventory, or that of the built-in ones if there are none.
     pub(crate) fn isolate(&self, inventory: &Inventory) -> Inventory {
         let own = PolicySet::in_force(&self.found);
-        let policies = if own.is_empty() {
-            PolicySet::built_in()
-        } else {
-            &own
-        };
+        let policies = if own.is_empty() { PolicySet::built_in() } else { &own };
         policies.isolate(inventory).into_owned()
     }
 
@@ -96,17 +92,9 @@ impl PolicyOverride {
         let (set, defaults) = (compile(&objects)?, backup_defaults(&objects));
         let has_only_profiles = set.is_empty() && defaults.is_empty();
         if has_only_profiles && profiles.is_empty() {
-            bail!(
-                "no BlastRadiusPolicy in {}, expected at least one",
-                paths.join(", ")
-            );
+            bail!("no BlastRadiusPolicy in {}, expected at least one", paths.join(", "));
         }
-        Ok(Self {
-            set,
-            defaults: (!has_only_profiles).then_some(defaults),
-            profiles,
-            files,
-        })
+        Ok(Self { set, defaults: (!has_only_profiles).then_some(defaults), profiles, files })
     }
 
     /// Whether there is at least one policy. With only BackupDefaults, the policies of the cluster
@@ -122,10 +110,7 @@ impl PolicyOverride {
 
     /// Returns how the cluster is read with these overrides.
     pub(crate) fn read_options(&self) -> ReadOptions<'_> {
-        ReadOptions {
-            with_policies: !self.has_policies(),
-            profiles: &self.profiles,
-        }
+        ReadOptions { with_policies: !self.has_policies(), profiles: &self.profiles }
     }
 }
 
@@ -140,17 +125,11 @@ pub(crate) struct ReadOptions<'o> {
 
 impl ReadOptions<'_> {
     pub(crate) fn with_profiles(self, profiles: &[Object]) -> ReadOptions<'_> {
-        ReadOptions {
-            with_policies: self.with_policies,
-            profiles,
-        }
+        ReadOptions { with_policies: self.with_policies, profiles }
     }
 
     pub(crate) fn new(with_policies: bool) -> Self {
-        Self {
-            with_policies,
-            profiles: &[],
-        }
+        Self { with_policies, profiles: &[] }
     }
 }
 
@@ -179,10 +158,7 @@ impl ActivePolicies {
                 defaults: overrides.defaults.unwrap_or_default(),
             });
         }
-        let WorldPolicies {
-            found,
-            untold: list_error,
-        } = world;
+        let WorldPolicies { found, untold: list_error } = world;
         let defaults = overrides.defaults;
         let defaults = defaults.unwrap_or_else(|| backup_defaults(&found));
         let set = match list_error {
@@ -191,21 +167,13 @@ impl ActivePolicies {
         };
         if !set.is_empty() {
             let origin = PolicyOrigin::World;
-            return Ok(Self {
-                set,
-                origin,
-                defaults,
-            });
+            return Ok(Self { set, origin, defaults });
         }
         let builtin =
             ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
         let mut objects = into_objects(builtin)?;
         objects.extend(found);
-        Ok(Self {
-            set: compile(&objects)?,
-            origin: PolicyOrigin::Shipped,
-            defaults,
-        })
+        Ok(Self { set: compile(&objects)?, origin: PolicyOrigin::Shipped, defaults })
     }
 
     /// Compiles the BackupDefaults.
@@ -228,9 +196,7 @@ fn backup_defaults(objects: &[Object]) -> Vec<Object> {
 }
 
 fn into_objects(manifest_set: ManifestSet) -> anyhow::Result<Vec<Object>> {
-    let manifest_set = manifest_set
-        .into_result()
-        .context("failed to read policy")?;
+    let manifest_set = manifest_set.into_result().context("failed to read policy")?;
     let manifests = manifest_set.manifests.into_iter();
     Ok(manifests.map(|manifest| manifest.object).collect())
 }

@@ -78,10 +78,7 @@ impl PolicyFiles {
         let mut errors = self.own_errors();
         for (object, problem) in compile_errors(&self.objects().collect::<Vec<_>>()) {
             // Of two objects that conflict, the later one is rejected.
-            let index = self
-                .0
-                .iter()
-                .rposition(|it| *it.object.reference() == object);
+            let index = self.0.iter().rposition(|it| *it.object.reference() == object);
             if errors.iter().all(|(_, _, other)| *other != problem) {
                 errors.extend(index.and_then(|it| Some((it, self.0.get(it)?, problem))));
             }

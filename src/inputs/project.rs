@@ -80,10 +80,7 @@ pub(crate) struct Inputs<'a> {
 impl<'a> Inputs<'a> {
     /// Returns the inputs of a command that needs a live cluster.
     pub(crate) fn of_live(live: &'a mut LiveClusterArgs) -> Self {
-        Self {
-            live: Some(live),
-            ..Self::default()
-        }
+        Self { live: Some(live), ..Self::default() }
     }
 
     pub(super) fn into_live(self) -> Option<&'a mut LiveClusterArgs> {
@@ -105,12 +102,7 @@ impl<'a> Inputs<'a> {
         cluster: &'a mut ClusterArgs,
         policies: Option<&'a mut Vec<String>>,
     ) -> Self {
-        Self {
-            cluster: Some(cluster),
-            policies,
-            needs_cluster: true,
-            ..Self::default()
-        }
+        Self { cluster: Some(cluster), policies, needs_cluster: true, ..Self::default() }
     }
 }
 
@@ -140,13 +132,8 @@ impl<T: clap::Args + Clone + HasInputs> InProject<T> {
 impl ProjectArgs {
     /// Returns these arguments as they were given.
     pub(crate) fn flags(&self) -> Vec<String> {
-        let project = self
-            .project
-            .iter()
-            .map(|path| format!("--project={}", path.display()));
-        project
-            .chain(self.no_project.then(|| "--no-project".to_owned()))
-            .collect()
+        let project = self.project.iter().map(|path| format!("--project={}", path.display()));
+        project.chain(self.no_project.then(|| "--no-project".to_owned())).collect()
     }
 
     /// Reads the project. Without one, all settings are empty.
@@ -163,15 +150,13 @@ impl ProjectArgs {
         let project = self.load_with(|file| match read_file(file) {
             Ok(text)
                 if !mentions_contexts(&text)
-                    && yaml::read(&text, yaml::MAX_DOCUMENT_BYTES)
-                        .iter()
-                        .any(Result::is_err) =>
+                    && yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).iter().any(Result::is_err) =>
             {
                 Ok(Project::default())
             }
-            Ok(_) | Err(_) => Project::read(file, |key| {
-                nearest_key(&key.to_lowercase()) == Some("contexts")
-            }),
+            Ok(_) | Err(_) => {
+                Project::read(file, |key| nearest_key(&key.to_lowercase()) == Some("contexts"))
+            }
         });
         project.context(
             "failed to read the project's contexts; specify --context, --contexts or --no-project",
@@ -196,18 +181,13 @@ impl ProjectArgs {
 }
 
 fn file_in(dir: &Path) -> Option<PathBuf> {
-    FILE_NAMES
-        .iter()
-        .map(|it| normalize(&dir.join(it)))
-        .find(|it| it.exists())
+    FILE_NAMES.iter().map(|it| normalize(&dir.join(it))).find(|it| it.exists())
 }
 
 /// Searches the working directory, and its parents within the same repository.
 fn discover() -> Option<PathBuf> {
     let working_dir = std::env::current_dir().ok()?;
-    let depth = working_dir
-        .ancestors()
-        .position(|it| it.join(".git").exists());
+    let depth = working_dir.ancestors().position(|it| it.join(".git").exists());
     (0..=depth.unwrap_or(0)).find_map(|levels| file_in(Path::new(&"../".repeat(levels))))
 }
 
@@ -266,10 +246,7 @@ impl Project {
 
     /// Returns the project that checks all of a directory.
     fn whole(dir: &Path) -> Self {
-        let mut project = Self {
-            dir: dir.to_owned(),
-            ..Self::default()
-        };
+        let mut project = Self { dir: dir.to_owned(), ..Self::default() };
         project.paths.push(project.resolve("."));
         project
     }
@@ -283,13 +260,7 @@ impl Project {
         let mut project = Self::whole(file.parent().unwrap_or(Path::new(".")));
         let (fields, positions) = match documents.as_slice() {
             [] => return Ok(project),
-            [
-                Document {
-                    value: Value::Object(fields),
-                    positions,
-                    ..
-                },
-            ] => (fields, positions),
+            [Document { value: Value::Object(fields), positions, .. }] => (fields, positions),
             _ => bail!("{name}: expected one map with the keys {}", KEYS.join(", ")),
         };
         let mut problems = Vec::new();
@@ -299,29 +270,16 @@ impl Project {
             }
         }
         problems.sort();
-        let lines = problems
-            .iter()
-            .map(|(at, problem)| format!("\n  {name}:{at}: {problem}"));
-        ensure!(
-            problems.is_empty(),
-            "invalid project file:{}",
-            lines.collect::<Vec<_>>().concat()
-        );
+        let lines = problems.iter().map(|(at, problem)| format!("\n  {name}:{at}: {problem}"));
+        ensure!(problems.is_empty(), "invalid project file:{}", lines.collect::<Vec<_>>().concat());
         Ok(project)
     }
 
     fn set(&mut self, key: &str, value: &Value) -> Result<(), String> {
         let string = || {
-            value
-                .as_str()
-                .map(str::to_owned)
-                .ok_or_else(|| format!("{value}, expected a string"))
+            value.as_str().map(str::to_owned).ok_or_else(|| format!("{value}, expected a string"))
         };
-        let boolean = || {
-            value
-                .as_bool()
-                .ok_or_else(|| format!("{value}, expected true or false"))
-        };
+        let boolean = || value.as_bool().ok_or_else(|| format!("{value}, expected true or false"));
         match key {
             _ if value.is_null() && KEYS.contains(&key) => {}
             "paths" if value.as_array().is_some_and(Vec::is_empty) => {
@@ -358,9 +316,7 @@ impl Project {
     fn existing_paths(&self, value: &Value) -> Result<Vec<String>, String> {
         let paths = self.resolve_all(value)?;
         match paths.iter().find(|it| !Path::new(it).exists()) {
-            Some(path) => Err(format!(
-                "{path:?} does not exist, expected a file or directory"
-            )),
+            Some(path) => Err(format!("{path:?} does not exist, expected a file or directory")),
             None => Ok(paths),
         }
     }
@@ -385,14 +341,10 @@ fn nearest_key(key: &str) -> Option<&'static str> {
 
 /// Reads a list of strings, or a single string.
 fn strings(value: &Value) -> Result<Vec<String>, String> {
-    let items = value
-        .as_array()
-        .map_or(std::slice::from_ref(value), Vec::as_slice);
+    let items = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
     let string = |item: &Value| match item.as_str() {
         Some(text) if !text.trim().is_empty() => Ok(text.to_owned()),
-        _ => Err(format!(
-            "{item}, expected a non-empty string or a list of them"
-        )),
+        _ => Err(format!("{item}, expected a non-empty string or a list of them")),
     };
     items.iter().map(string).collect()
 }

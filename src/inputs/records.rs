@@ -78,9 +78,7 @@ impl RecordParser {
         let (mut known, mut records) = (std::mem::take(&mut self.0), Records::default());
         for object in objects {
             let address = Arc::as_ptr(&object).addr();
-            let record = known
-                .remove(&address)
-                .map_or_else(|| parse(&object), |it| it.1);
+            let record = known.remove(&address).map_or_else(|| parse(&object), |it| it.1);
             match record.clone() {
                 Some(Record::Run(it)) => records.runs.push(it),
                 Some(Record::Experiment(it)) => records.experiments.push(it),
@@ -175,11 +173,7 @@ records.gaps.append(&mut gaps);
         let mut all: Vec<_> = existing.map(|it| (&it.summary, Some(&**it))).collect();
         let known: BTreeSet<_> = all.iter().map(|it| it.0.key()).collect();
         let archived = self.archived.iter().flat_map(|runs| runs.iter());
-        all.extend(
-            archived
-                .filter(|it| !known.contains(&it.key()))
-                .map(|it| (it, None)),
-        );
+        all.extend(archived.filter(|it| !known.contains(&it.key())).map(|it| (it, None)));
         all.sort_by_key(|it| Reverse(it.0.key()));
         all
     }
@@ -203,17 +197,10 @@ records.gaps.append(&mut gaps);
                 && has(&it.policies, filter.policy)
                 && filter.audit.is_none_or(|audit| audit == it.audit)
         };
-        let mut all: Vec<_> = self
-            .pages
-            .iter()
-            .flat_map(|it| &it.denials)
-            .filter(matches)
-            .collect();
+        let mut all: Vec<_> =
+            self.pages.iter().flat_map(|it| &it.denials).filter(matches).collect();
         all.sort_by_key(|it| Reverse(it.last));
-        let pages = self
-            .pages
-            .iter()
-            .filter(|it| it.denials.iter().any(is_recent));
+        let pages = self.pages.iter().filter(|it| it.denials.iter().any(is_recent));
         (all, pages.map(|it| it.dropped).fold(0, u64::saturating_add))
     }
 
@@ -236,9 +223,7 @@ async fn list(client: &Client, kind: &str, namespace: &str) -> anyhow::Result<Ve
         let list = with_timeout(api.list(&params)).await?;
         for item in &list.items {
             let object = Object::new(serde_json::to_value(item)?);
-            objects.push(Arc::new(
-                object.with_context(|| format!("failed to read a {kind}"))?,
-            ));
+            objects.push(Arc::new(object.with_context(|| format!("failed to read a {kind}"))?));
         }
         params.continue_token = list.metadata.continue_.filter(|it| !it.is_empty());
         if params.continue_token.is_none() {

@@ -31,10 +31,7 @@ pub fn read_document(file: &Path) -> anyhow::Result<Document> {
 pub fn read_scenarios(file: &Path) -> anyhow::Result<ScenarioList> {
     let list = disaster::read(&read_document(file)?.value, None);
     if list.scenarios.is_empty() {
-        bail!(
-            "{}: expected a list with at least one scenario",
-            file.display()
-        );
+        bail!("{}: expected a list with at least one scenario", file.display());
     }
     Ok(list)
 }

@@ -21,10 +21,7 @@ const OTHER_CLUSTER_SCOPED: [(&str, &[&str]); 7] = [
     ("cert-manager.io", &["ClusterIssuer"]),
     ("firebreak.dev", &["EmergencyStop"]),
     ("scheduling.k8s.io", &["PriorityClass"]),
-    (
-        "storage.k8s.io",
-        &["CSIDriver", "CSINode", "StorageClass", "VolumeAttachment"],
-    ),
+    ("storage.k8s.io", &["CSIDriver", "CSINode", "StorageClass", "VolumeAttachment"]),
 ];
 
 /// Whether objects of this kind are cluster-scoped.

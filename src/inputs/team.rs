@@ -39,9 +39,7 @@ pub(crate) async fn namespace(client: &Client, requested: Option<&str>) -> Optio
 
 async fn try_list(client: &Client, kind: ObjectRef) -> Result<(), ApiError> {
     let api = DynamicClient::new(client.clone()).api(&kind)?;
-    with_timeout(api.list(&ListParams::default().limit(1)))
-        .await
-        .map(drop)
+    with_timeout(api.list(&ListParams::default().limit(1))).await.map(drop)
 }
 
 /// Reads the denials of a namespace from its Events, because a HistoryPage holds those of all teams.

@@ -92,10 +92,7 @@ impl ClusterPolicyArgs {
         if let Some(broken) = policies.broken().first() {
             bail!("failed to load policies, specify them with --policy: {broken}");
         }
-        Ok(ClusterPolicies {
-            inventory,
-            policies,
-        })
+        Ok(ClusterPolicies { inventory, policies })
     }
 }
 
@@ -110,21 +107,14 @@ impl ClusterPolicies {
         tick: Timestamp,
     ) -> Vec<BlockingWindow> {
         let resolved = sanctioned.map(|it| {
-            closed_windows(
-                it,
-                &account(NAMESPACE),
-                &self.inventory,
-                &self.policies,
-                tick,
-            )
+            closed_windows(it, &account(NAMESPACE), &self.inventory, &self.policies, tick)
         });
         let duration = sanctioned.map_or(Duration::ZERO, |it| it.plan.max_duration());
         let (windows, certain) = match resolved {
             Some(Ok(windows)) => (windows, true),
-            Some(Err(_)) | None => (
-                possibly_closed_windows(&self.policies, (tick, duration)),
-                false,
-            ),
+            Some(Err(_)) | None => {
+                (possibly_closed_windows(&self.policies, (tick, duration)), false)
+            }
         };
         let convert = |window: ClosedWindow| BlockingWindow {
             policy: window.policy,
@@ -139,14 +129,7 @@ impl ClusterPolicies {
     #[must_use]
     pub fn unknown_target_reason(&self, sanctioned: &CompiledExperiment) -> Option<String> {
         let at = Timestamp::UNIX_EPOCH;
-        closed_windows(
-            sanctioned,
-            &account(NAMESPACE),
-            &self.inventory,
-            &self.policies,
-            at,
-        )
-        .err()
+        closed_windows(sanctioned, &account(NAMESPACE), &self.inventory, &self.policies, at).err()
     }
 }
 
@@ -156,11 +139,7 @@ pub fn describe_closed(closed: &[BlockingWindow]) -> String {
     let Some(first) = closed.first() else {
         return String::new();
     };
-    let label = if first.certain {
-        "skipped"
-    } else {
-        "may be skipped"
-    };
+    let label = if first.certain { "skipped" } else { "may be skipped" };
     let all: Vec<&str> = closed.iter().map(|it| it.message.as_str()).collect();
     format!("{label}: {}", all.join("; "))
 }

@@ -57,11 +57,7 @@ impl PausedRun {
             fault::Lifetime::Forever => None,
             fault::Lifetime::Instant | fault::Lifetime::Never => return None,
         };
-        Some(Self {
-            schedule: schedule.to_owned(),
-            faults: experiment.faults,
-            ends,
-        })
+        Some(Self { schedule: schedule.to_owned(), faults: experiment.faults, ends })
     }
 }
 
@@ -135,9 +131,9 @@ impl ActiveExperiment {
         let namespaces = self.target_namespaces(pods)?;
         let spreads = match self.experiment.spillover() {
             Spillover::Nobody => self.experiment.stresses_memory(),
-            Spillover::SharedNetwork => namespaces
-                .iter()
-                .any(|namespace| host_network_namespaces.contains(*namespace)),
+            Spillover::SharedNetwork => {
+                namespaces.iter().any(|namespace| host_network_namespaces.contains(*namespace))
+            }
             Spillover::Node => true,
         };
         (!spreads).then_some(namespaces)
@@ -174,10 +170,9 @@ fn listed_namespaces(selection: &Selection) -> Option<Vec<&str>> {
     let mut all = Vec::new();
     for query in &selection.queries {
         match &query.namespaces {
-            Namespaces::Named(names)
-            | Namespaces::Annotated {
-                of: Some(names), ..
-            } => all.extend(names.iter().map(String::as_str)),
+            Namespaces::Named(names) | Namespaces::Annotated { of: Some(names), .. } => {
+                all.extend(names.iter().map(String::as_str))
+            }
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { of: None, .. } => {
                 return None;
             }
@@ -215,11 +210,7 @@ impl ActiveIndex {
                 }
             }
         }
-        Self {
-            all,
-            by_namespace,
-            cluster_wide: anywhere,
-        }
+        Self { all, by_namespace, cluster_wide: anywhere }
     }
 
     /// Returns the indexes of the experiments that may reach any of these namespaces.
@@ -228,11 +219,7 @@ impl ActiveIndex {
         namespaces: impl Iterator<Item = &'a str>,
     ) -> BTreeSet<usize> {
         let indexes = namespaces.filter_map(|name| self.by_namespace.get(name));
-        indexes
-            .flatten()
-            .chain(&self.cluster_wide)
-            .copied()
-            .collect()
+        indexes.flatten().chain(&self.cluster_wide).copied().collect()
     }
 }
 
@@ -251,11 +238,7 @@ pub(super) fn workflow_steps(
     let step = |schedule: &Object| {
         let (kind, name) = schedule.controller()?;
         let own = schedule.reference();
-        let node = ObjectRef {
-            kind: kind.to_owned(),
-            name: name.to_owned(),
-            ..own.clone()
-        };
+        let node = ObjectRef { kind: kind.to_owned(), name: name.to_owned(), ..own.clone() };
         let workflow = fault::parent_of(nodes.get(&node)?, inventory.referenced_objects())?;
         Some((own.clone(), workflow))
     };

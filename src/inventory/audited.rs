@@ -13,9 +13,6 @@ pub(crate) fn is_audited(object: &Object, inventory: &Inventory) -> bool {
         |it: Experiment| !it.declared && it.faults.iter().any(|it| hits_a_database(it, inventory));
     let runs = fault::is_workload(object) || object.is("argoproj.io", "CronWorkflow");
     runs && !is_finished(object)
-        && (fault::read(object, referenced)
-            .ok()
-            .flatten()
-            .is_some_and(is_evidence)
+        && (fault::read(object, referenced).ok().flatten().is_some_and(is_evidence)
             || fault::read_suspicion(object, referenced).is_some())
 }

@@ -122,9 +122,7 @@ fn budget(
     spec: &PdbSpec,
 ) -> Option<DisruptionBudget> {
     let selector = spec.selector.clone()?;
-    let pods = inventory
-        .select(&label_selection(namespace, selector), SelectionTime::Now)
-        .pods;
+    let pods = inventory.select(&label_selection(namespace, selector), SelectionTime::Now).pods;
     let healthy = pods.iter().filter(|id| inventory.pod(**id).healthy).count();
     let expected = expected_pods(world, inventory, &pods);
     let allowed = spec.disruptions_allowed;

@@ -46,9 +46,7 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
         unlistable: world.unlistable.clone(),
         ..Resources::default()
     };
-    let stops = world
-        .all(kinds::EMERGENCY_STOP)
-        .map(super::ActiveStop::read);
+    let stops = world.all(kinds::EMERGENCY_STOP).map(super::ActiveStop::read);
     let mut inventory = Inventory {
         pods: Arc::new(pods),
         resources: Arc::new(resources),
@@ -96,10 +94,7 @@ fn pods(world: &World<'_>, nodes: &[Node]) -> Vec<Pod> {
 /// node name get one placeholder that represents all nodes.
 fn infer_nodes(pods: &[Pod]) -> Vec<Node> {
     let needs_node = |pod: &&Pod| pod.assumed || !pod.node_name.is_empty();
-    let names = pods
-        .iter()
-        .filter(needs_node)
-        .map(|pod| pod.node_name.as_str());
+    let names = pods.iter().filter(needs_node).map(|pod| pod.node_name.as_str());
     let names: BTreeSet<&str> = names.collect();
     names.into_iter().map(Node::inferred).collect()
 }
@@ -149,14 +144,7 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
 }
 
 fn sort_key(group: &Group) -> [&str; 5] {
-    let Group {
-        namespace,
-        kind,
-        name,
-        api_group,
-        unit,
-        ..
-    } = group;
+    let Group { namespace, kind, name, api_group, unit, .. } = group;
     [namespace, kind, name, api_group, unit]
 }
 
@@ -196,10 +184,7 @@ fn services(world: &World<'_>, inventory: &Inventory) -> Vec<Service> {
         pods: service_backends(address, inventory, &databases),
     };
     let by_namespace = world.store.services.values();
-    by_namespace
-        .flat_map(BTreeMap::values)
-        .map(service)
-        .collect()
+    by_namespace.flat_map(BTreeMap::values).map(service).collect()
 }
 
 /// Databases by namespace and name.
@@ -210,10 +195,7 @@ fn databases(inventory: &Inventory) -> Databases<'_> {
     for (_, group) in inventory.groups() {
         if group.database.is_some() {
             let by_db_name = found.entry(group.namespace.as_str()).or_default();
-            by_db_name
-                .entry(group.name.as_str())
-                .or_default()
-                .push(group);
+            by_db_name.entry(group.name.as_str()).or_default().push(group);
         }
     }
     found
@@ -229,9 +211,8 @@ fn service_backends(
         return Vec::new();
     }
     let labels = address.selector.iter();
-    let labels: BTreeMap<String, String> = labels
-        .map(|(key, value)| (key.to_owned(), value.to_owned()))
-        .collect();
+    let labels: BTreeMap<String, String> =
+        labels.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
     if labels.is_empty() {
         return selectorless_backends(address, inventory, databases);
     }

@@ -30,10 +30,7 @@ impl ClusterCache {
     /// can be recorded. The extra memory equals the size of a snapshot of the cluster.
     #[must_use]
     pub fn recording() -> Self {
-        Self {
-            trimmed_objects: Some(TrimmedObjects::default()),
-            ..Self::default()
-        }
+        Self { trimmed_objects: Some(TrimmedObjects::default()), ..Self::default() }
     }
 
     /// Stores the data that verdicts need from an object, replacing any entry with the same name.
@@ -130,19 +127,12 @@ impl ClusterCache {
     /// manifests, because otherwise no fault could hit anything.
     #[must_use]
     pub fn inventory_from_files(&self) -> Inventory {
-        if self.count("", "Pod") == 0 {
-            self.inventory_from_manifests()
-        } else {
-            self.inventory()
-        }
+        if self.count("", "Pod") == 0 { self.inventory_from_manifests() } else { self.inventory() }
     }
 
     /// Returns the Namespaces by name.
     pub(crate) fn namespaces(&self) -> impl Iterator<Item = (&str, &Arc<Namespace>)> {
-        self.store
-            .namespaces
-            .iter()
-            .map(|(name, namespace)| (name.as_str(), namespace))
+        self.store.namespaces.iter().map(|(name, namespace)| (name.as_str(), namespace))
     }
 
     /// Builds an inventory that treats the objects as manifests: a workload without known pods gets
@@ -169,9 +159,7 @@ impl ClusterCache {
         let trimmed_objects = self.trimmed_objects.as_ref();
         let trimmed_objects =
             trimmed_objects.map(|it| Arc::new(it.with_unlistable(self.unlistable.kinds())));
-        let inventory = inventory
-            .with_live(live)
-            .with_list_errors(unbounded, budgets);
+        let inventory = inventory.with_live(live).with_list_errors(unbounded, budgets);
         inventory.with_trimmed_objects(trimmed_objects)
     }
 }

@@ -3,9 +3,8 @@
 use super::{Inventory, Pod};
 
 /// Parts of a PVC name that mark it as something other than data.
-const AUXILIARY: &[&str] = &[
-    "archive", "backup", "config", "dump", "export", "import", "script", "snapshot", "tmp",
-];
+const AUXILIARY: &[&str] =
+    &["archive", "backup", "config", "dump", "export", "import", "script", "snapshot", "tmp"];
 
 /// Likelihood that a PVC holds a member's data, in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,11 +37,7 @@ impl Inventory {
             }
         }
         // The PVCs that a StatefulSet would create for an assumed pod are not listed.
-        let least = if pod.assumed {
-            Likelihood::Exclusive
-        } else {
-            Likelihood::SharedByMembers
-        };
+        let least = if pod.assumed { Likelihood::Exclusive } else { Likelihood::SharedByMembers };
         let all = pod.claims.iter().map(|it| self.likelihood(pod, it));
         self.likelihood(pod, claim) >= all.fold(least, Ord::max)
     }

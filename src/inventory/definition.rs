@@ -40,12 +40,7 @@ pub(super) fn definitions(
 impl Definition {
     fn of(world: &World<'_>, pods: &[Pod], group: &Group) -> Self {
         let in_namespace = |(api_group, kind): (&str, &str)| {
-            world
-                .store
-                .objects
-                .get(api_group)?
-                .get(kind)?
-                .get(&group.namespace)
+            world.store.objects.get(api_group)?.get(kind)?.get(&group.namespace)
         };
         let kind = (group.api_group.as_str(), group.kind.as_str());
         let resource = in_namespace(kind)
@@ -86,11 +81,7 @@ impl Definition {
                 Some((key.strip_prefix(ACCEPT_RISK)?.to_owned(), value.to_owned()))
             })
             .collect();
-        Self {
-            resource: resource.cloned(),
-            backup_objects,
-            accepted_risks,
-        }
+        Self { resource: resource.cloned(), backup_objects, accepted_risks }
     }
 }
 

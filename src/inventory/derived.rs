@@ -36,9 +36,7 @@ impl Inventory {
     #[must_use]
     pub(crate) fn with_input(mut self, input: &[&Object], is_source: bool) -> Self {
         let resources = Arc::make_mut(&mut self.resources);
-        let rbac = input
-            .iter()
-            .filter(|it| it.reference().group == "rbac.authorization.k8s.io");
+        let rbac = input.iter().filter(|it| it.reference().group == "rbac.authorization.k8s.io");
         resources.referenced_objects = Arc::new(resources.referenced_objects.with(rbac.copied()));
         let other_api = (input.iter().map(|object| object.reference()))
             .find_map(|object| super::traffic::other_policy_api(&object.group, &object.kind));
@@ -46,16 +44,10 @@ impl Inventory {
         if is_source {
             resources.network_policies.clear();
         }
-        let policies = input
-            .iter()
-            .filter(|it| it.is("networking.k8s.io", "NetworkPolicy"));
+        let policies = input.iter().filter(|it| it.is("networking.k8s.io", "NetworkPolicy"));
         for policy in policies.filter_map(|it| NetworkPolicy::read(it).ok()) {
             let namespace = namespace_or_default(&policy.namespace).to_owned();
-            resources
-                .pending_policies
-                .entry(namespace)
-                .or_default()
-                .push(policy);
+            resources.pending_policies.entry(namespace).or_default().push(policy);
         }
         self
     }
@@ -70,11 +62,7 @@ impl Inventory {
     #[must_use]
     pub fn with_active(mut self, active: Vec<ActiveExperiment>) -> Self {
         let host_network_namespaces = &self.resources.host_network_namespaces;
-        self.active = Arc::new(ActiveIndex::new(
-            active,
-            &self.pods,
-            host_network_namespaces,
-        ));
+        self.active = Arc::new(ActiveIndex::new(active, &self.pods, host_network_namespaces));
         self
     }
 
@@ -97,18 +85,12 @@ impl Inventory {
     /// Ready.
     #[must_use]
     pub fn with_live(mut self, live: LiveChaos) -> Self {
-        let failed: Vec<PodId> = live
-            .experiments
-            .iter()
-            .flat_map(ActiveExperiment::failed_pods)
-            .collect();
+        let failed: Vec<PodId> =
+            live.experiments.iter().flat_map(ActiveExperiment::failed_pods).collect();
         self.mark_unhealthy(&failed);
         self.unreadable = live.unread;
-        self.history = Arc::new(History {
-            past: live.past,
-            steps: live.steps,
-            paused: live.paused,
-        });
+        self.history =
+            Arc::new(History { past: live.past, steps: live.steps, paused: live.paused });
         self.inactive = Arc::new(live.over);
         self.versions = Arc::new(live.written);
         self.with_active(live.experiments)
@@ -133,10 +115,7 @@ impl Inventory {
         let others: Vec<ActiveExperiment> = others.cloned().collect();
         let mut inventory = self.clone();
         inventory.set_health(&own, Pod::serves);
-        let failed: Vec<PodId> = others
-            .iter()
-            .flat_map(ActiveExperiment::failed_pods)
-            .collect();
+        let failed: Vec<PodId> = others.iter().flat_map(ActiveExperiment::failed_pods).collect();
         inventory.mark_unhealthy(&failed);
         Cow::Owned(inventory.with_active(others))
     }
@@ -166,9 +145,7 @@ impl Inventory {
         if database.is_none_or(|database| database.replication.current_timeline.is_none()) {
             return;
         }
-        let group = Arc::make_mut(&mut self.resources)
-            .groups
-            .get_mut(id.0 as usize);
+        let group = Arc::make_mut(&mut self.resources).groups.get_mut(id.0 as usize);
         if let Some(database) = group.and_then(|group| group.database.as_mut()) {
             database.replication.current_timeline = None;
         }

@@ -38,9 +38,7 @@ impl EmptyWorkload {
         Self {
             group,
             labels: template.map(|it| it.labels.clone()),
-            annotations: template
-                .map(|it| it.annotations.clone())
-                .unwrap_or_default(),
+            annotations: template.map(|it| it.annotations.clone()).unwrap_or_default(),
         }
     }
 
@@ -56,10 +54,7 @@ impl EmptyWorkload {
             && !query.except.iter().any(|it| it.matches(labels))
             && query.annotations.matches(&self.annotations)
             && owner.is_none_or(|it| is_kind(&it.kind) && it.names.as_ref().is_none_or(is_listed))
-            && !query
-                .not_owned_by
-                .iter()
-                .any(|it| group.kind.as_str() == it)
+            && !query.not_owned_by.iter().any(|it| group.kind.as_str() == it)
     }
 }
 
@@ -105,13 +100,7 @@ pub(super) fn workloads(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Ve
     let owners = members.filter_map(|pod| Some((&pod.namespace, pod.owner.as_deref()?)));
     let owners: BTreeSet<(&SharedStr, &Owner)> = owners.collect();
     let has_pods = |empty: &EmptyWorkload| {
-        let Group {
-            namespace,
-            kind,
-            name,
-            api_group,
-            ..
-        } = &empty.group;
+        let Group { namespace, kind, name, api_group, .. } = &empty.group;
         let key = [namespace, kind, name, api_group];
         let order = |it: &Group| [&it.namespace, &it.kind, &it.name, &it.api_group].cmp(&key);
         let owner = Owner::from(&empty.group);

@@ -30,9 +30,7 @@ const CONTROLLERS: &[(Kind, Naming)] = &[
 
 /// Returns the pods that the controllers would have, for each controller without recorded pods.
 pub(super) fn pods(world: &World<'_>, nodes: &[Node], recorded: &[Pod]) -> Vec<Pod> {
-    let owners = recorded
-        .iter()
-        .filter_map(|pod| Some((&pod.namespace, pod.owner.as_deref()?)));
+    let owners = recorded.iter().filter_map(|pod| Some((&pod.namespace, pod.owner.as_deref()?)));
     let owners: BTreeSet<_> = owners.collect();
     let controllers = CONTROLLERS.iter().flat_map(|(kind, naming)| {
         let all = world.workloads(*kind);
@@ -79,10 +77,7 @@ fn expand_workload(kind: Kind, workload: &Workload, slots: Vec<PodSlot>) -> Vec<
 
 /// Adds the labels that the StatefulSet controller sets on its pods.
 pub(super) fn with_stateful_set_labels(pod: Pod) -> Pod {
-    let stateful = pod
-        .owner
-        .as_ref()
-        .is_some_and(|owner| owner.kind == "StatefulSet");
+    let stateful = pod.owner.as_ref().is_some_and(|owner| owner.kind == "StatefulSet");
     let name = pod.name.clone();
     match name.rsplit_once('-') {
         Some((_, ordinal)) if stateful => pod
@@ -140,9 +135,7 @@ pub(super) fn suffix(name: &str, index: u32) -> String {
     // One step of a full-period generator over the 27^5 suffixes, seeded by the name.
     const PERIOD: u64 = 14_348_907;
     const STRIDE: u64 = 6_700_417;
-    let start = name
-        .bytes()
-        .fold(7_u64, |sum, byte| (sum * 31 + u64::from(byte)) % PERIOD);
+    let start = name.bytes().fold(7_u64, |sum, byte| (sum * 31 + u64::from(byte)) % PERIOD);
     let mut rest = (start + u64::from(index) * STRIDE) % PERIOD;
     let mut letter = || {
         let at = rest % 27;
@@ -159,9 +152,8 @@ mod tests {
 
     #[test]
     fn generated_suffixes_are_distinct() {
-        let names: BTreeSet<String> = (0..MAX_EXPANDED_PODS)
-            .map(|index| suffix("api", index))
-            .collect();
+        let names: BTreeSet<String> =
+            (0..MAX_EXPANDED_PODS).map(|index| suffix("api", index)).collect();
         assert_eq!(names.len(), MAX_EXPANDED_PODS as usize);
         assert_ne!(suffix("api", 0), suffix("web", 0));
     }

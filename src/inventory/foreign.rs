@@ -65,12 +65,8 @@ impl Inventory {
         let Some(foreign) = &self.foreign_claims else {
             return Cow::Borrowed(self);
         };
-        let rejected: BTreeSet<Claim> = foreign
-            .claims
-            .iter()
-            .filter(|claim| rejects(claim))
-            .cloned()
-            .collect();
+        let rejected: BTreeSet<Claim> =
+            foreign.claims.iter().filter(|claim| rejects(claim)).cloned().collect();
         if rejected.is_empty() {
             return Cow::Borrowed(self);
         }
@@ -79,18 +75,10 @@ impl Inventory {
             world.rejected_claims.clone_from(&rejected);
             build::groups_only(&world)
         };
-        let (cached_for, cached) = foreign
-            .rebuilt
-            .get_or_init(|| (rejected.clone(), rebuild()));
-        let mut inventory = Self {
-            foreign_claims: None,
-            ..self.clone()
-        };
-        Arc::make_mut(&mut inventory.resources).groups = if *cached_for == rejected {
-            cached.clone()
-        } else {
-            rebuild()
-        };
+        let (cached_for, cached) = foreign.rebuilt.get_or_init(|| (rejected.clone(), rebuild()));
+        let mut inventory = Self { foreign_claims: None, ..self.clone() };
+        Arc::make_mut(&mut inventory.resources).groups =
+            if *cached_for == rejected { cached.clone() } else { rebuild() };
         Cow::Owned(inventory)
     }
 }

@@ -111,9 +111,7 @@ impl Labels {
     /// Returns the keys and values, sorted by key.
     #[must_use]
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&str, &str)> {
-        self.0
-            .iter()
-            .map(|(key, value)| (key.as_str(), value.as_str()))
+        self.0.iter().map(|(key, value)| (key.as_str(), value.as_str()))
     }
 
     /// Whether both are the same interned value. Equal labels usually are.
@@ -227,8 +225,7 @@ impl Interner {
         self.templates.retain(|it| Arc::strong_count(it) > 1);
         self.owners.retain(|it| Arc::strong_count(it) > 1);
         self.labels.retain(|it| Arc::strong_count(&it.0) > 1);
-        self.strings
-            .retain(|it| ArcStr::strong_count(&it.0) > Some(1));
+        self.strings.retain(|it| ArcStr::strong_count(&it.0) > Some(1));
         self.gc_threshold = self.strings.len().saturating_mul(2);
     }
 }
@@ -253,10 +250,7 @@ mod tests {
         assert!(Arc::ptr_eq(&one.0, &other.0));
         assert_eq!((one.get("app"), one.get("none")), (Some("pg"), None));
         let more = one.with("app", "web").with("zone", "a");
-        assert_eq!(
-            format!("{more:?}"),
-            r#"{"app": "web", "tier": "db", "zone": "a"}"#
-        );
+        assert_eq!(format!("{more:?}"), r#"{"app": "web", "tier": "db", "zone": "a"}"#);
         assert_eq!(one.get("app"), Some("pg"));
     }
 

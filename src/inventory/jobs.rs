@@ -12,18 +12,13 @@ pub(super) fn jobs(world: &World<'_>) -> BTreeMap<SharedStr, BTreeSet<SharedStr>
     let mut found = BTreeMap::<SharedStr, BTreeSet<SharedStr>>::new();
     for job in world.workloads(kinds::JOB) {
         let namespace_name = job.namespace.clone();
-        found
-            .entry(namespace_name)
-            .or_default()
-            .insert(job.name.clone());
+        found.entry(namespace_name).or_default().insert(job.name.clone());
     }
     found
 }
 
 pub(super) fn chaos_cron_jobs(world: &World<'_>) -> BTreeSet<(String, String)> {
-    let labelled = world
-        .all(kinds::CRON_JOB)
-        .filter(|it| is_labelled_as_chaos(it));
+    let labelled = world.all(kinds::CRON_JOB).filter(|it| is_labelled_as_chaos(it));
     let key = |it: &Object| (namespace(it).to_owned(), it.reference().name.clone());
     labelled.map(key).collect()
 }

@@ -71,9 +71,7 @@ pub(super) fn string_map<'v>(value: &'v Value, pointer: &str) -> BTreeMap<&'v st
 /// Returns an owned copy of the string entries of the map at a JSON pointer.
 pub(super) fn map(value: &Value, pointer: &str) -> BTreeMap<String, String> {
     let texts = string_map(value, pointer).into_iter();
-    texts
-        .map(|(key, value)| (key.to_owned(), value.to_owned()))
-        .collect()
+    texts.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
 /// Returns the timestamp at a JSON pointer.

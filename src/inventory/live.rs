@@ -28,29 +28,13 @@ type StaticStrings = &'static [&'static str];
 /// Other kinds have no such values, and many accept any status that a user writes.
 const TERMINAL_STATES: &[(&str, StaticStrings, StaticStrings)] = &[
     ("", &["Pod"], &["Succeeded", "Failed"]),
-    (
-        "argoproj.io",
-        &["Workflow"],
-        &["Succeeded", "Failed", "Error"],
-    ),
+    ("argoproj.io", &["Workflow"], &["Succeeded", "Failed", "Error"]),
     ("batch", &["Job"], &["Complete", "Failed"]),
     ("chaos-mesh.org", &["Workflow"], &["Accomplished"]),
     // A leaf is never accomplished.
-    (
-        "chaos-mesh.org",
-        &["WorkflowNode"],
-        &["Accomplished", "DeadlineExceed", "Aborted"],
-    ),
-    (
-        "krkn.krkn-chaos.dev",
-        RUNS_OF_KRKN,
-        &["Succeeded", "Failed"],
-    ),
-    (
-        "krkn-chaos.krkn-chaos.dev",
-        RUNS_OF_KRKN,
-        &["Succeeded", "Failed"],
-    ),
+    ("chaos-mesh.org", &["WorkflowNode"], &["Accomplished", "DeadlineExceed", "Aborted"]),
+    ("krkn.krkn-chaos.dev", RUNS_OF_KRKN, &["Succeeded", "Failed"]),
+    ("krkn-chaos.krkn-chaos.dev", RUNS_OF_KRKN, &["Succeeded", "Failed"]),
 ];
 
 /// The live and past chaos of a cluster.
@@ -82,9 +66,9 @@ impl LiveChaos {
                 let found = own_experiment(object, experiment, inventory);
                 match (found, injected_at) {
                     (Some((active, true)), _) if !finished => self.experiments.push(active),
-                    (Some((previous, _)), Some(at)) => self
-                        .past
-                        .push(past_experiment(object, previous, at, inventory)),
+                    (Some((previous, _)), Some(at)) => {
+                        self.past.push(past_experiment(object, previous, at, inventory))
+                    }
                     (Some(_), None) | (None, _) => {}
                 }
             }
@@ -178,9 +162,7 @@ pub(super) fn find_live_among(objects: &[&Object], inventory: &Inventory) -> Liv
     }
     live.add_orphaned_rules(&rules, inventory);
     live.past.sort_by_key(|it| Reverse(it.struck));
-    let paused = objects
-        .iter()
-        .filter_map(|it| PausedRun::read(it, inventory));
+    let paused = objects.iter().filter_map(|it| PausedRun::read(it, inventory));
     live.paused = paused.collect();
     live.steps = workflow_steps(objects, inventory);
     live.assign_workflows(objects, inventory);
@@ -203,15 +185,10 @@ const MAX_FINISHED_OBJECTS: usize = 1000;
 
 /// Returns the finished objects that injected most recently.
 fn most_recent(over: Vec<&Object>) -> impl Iterator<Item = &Object> {
-    let timed = over
-        .into_iter()
-        .filter_map(|it| Some((Reverse(last_injection(it)?), it)));
+    let timed = over.into_iter().filter_map(|it| Some((Reverse(last_injection(it)?), it)));
     let mut timed: Vec<(Reverse<Timestamp>, &Object)> = timed.collect();
     timed.sort_by_key(|(injected_at, _)| *injected_at);
-    timed
-        .into_iter()
-        .take(MAX_FINISHED_OBJECTS)
-        .map(|(_, it)| it)
+    timed.into_iter().take(MAX_FINISHED_OBJECTS).map(|(_, it)| it)
 }
 
 /// Whether an existing chaos object may still inject: it is live, or it will be started again.
@@ -240,11 +217,8 @@ fn own_experiment(
     experiment: Experiment,
     inventory: &Inventory,
 ) -> Option<(ActiveExperiment, bool)> {
-    let experiment = relevant_faults(
-        object,
-        fault::without_scheduled_faults(experiment)?,
-        inventory,
-    )?;
+    let experiment =
+        relevant_faults(object, fault::without_scheduled_faults(experiment)?, inventory)?;
     let records = records(object);
     let resumes = experiment.dormant && fault::awaits_schedule(object);
     let is_live = match records {
@@ -298,27 +272,19 @@ fn database_namespaces<'i>(
     fault: &Fault,
     inventory: &'i Inventory,
 ) -> impl Iterator<Item = &'i str> {
-    let selected = |target: &Target| {
-        inventory
-            .select(&target.selection, SelectionTime::Later)
-            .pods
-    };
+    let selected = |target: &Target| inventory.select(&target.selection, SelectionTime::Later).pods;
     let pods = match &fault.aim {
         FaultTarget::Pods(target) | FaultTarget::Each { target, .. } => selected(target),
         FaultTarget::Cut { from, to } => [selected(from), selected(to)].concat(),
         FaultTarget::Nodes(target) => {
-            let nodes = inventory
-                .select_nodes(target, SelectionTime::Later)
-                .into_iter();
+            let nodes = inventory.select_nodes(target, SelectionTime::Later).into_iter();
             let hosted = nodes.flat_map(|node| &inventory.node(node).pods);
             hosted.copied().collect()
         }
         FaultTarget::Isolation(isolation) => {
             let policy = &isolation.policy;
-            let in_namespace = inventory
-                .resources
-                .index
-                .span(namespace_or_default(&policy.namespace));
+            let in_namespace =
+                inventory.resources.index.span(namespace_or_default(&policy.namespace));
             let selects = |pod: &PodId| policy.pods.matches(&inventory.pod(*pod).labels);
             in_namespace.map(PodId).filter(selects).collect()
         }

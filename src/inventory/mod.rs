@@ -196,20 +196,14 @@ impl Inventory {
     pub fn from_objects(objects: &[Object], origin: Origin) -> Self {
         let referenced = Arc::new(ReferencedObjects::of(objects));
         let store = Store::from_objects(objects);
-        build::inventory(
-            &World::new(&store, origin, &UnlistableKinds::default()),
-            referenced,
-        )
+        build::inventory(&World::new(&store, origin, &UnlistableKinds::default()), referenced)
     }
 
     /// Creates the inventory of a cluster that has not been listed yet, or whose cache is stale.
     /// The reason is a phrase for messages. Every verdict on this inventory is a denial.
     #[must_use]
     pub fn new_unavailable(reason: impl Into<String>) -> Self {
-        Self {
-            unavailable: Some(reason.into()),
-            ..Self::default()
-        }
+        Self { unavailable: Some(reason.into()), ..Self::default() }
     }
 
     /// Returns the reason if the cluster state is unavailable.
@@ -275,10 +269,7 @@ impl Inventory {
     /// Returns all pods, sorted by namespace and name.
     #[must_use]
     pub fn pods(&self) -> impl ExactSizeIterator<Item = (PodId, &Pod)> {
-        self.pods
-            .iter()
-            .enumerate()
-            .map(|(index, pod)| (PodId(to_u32(index)), pod))
+        self.pods.iter().enumerate().map(|(index, pod)| (PodId(to_u32(index)), pod))
     }
 
     /// Returns the pod with this ID.
@@ -296,11 +287,7 @@ impl Inventory {
     /// Returns all nodes, sorted by name.
     #[must_use]
     pub fn nodes(&self) -> impl ExactSizeIterator<Item = (NodeId, &Node)> {
-        self.resources
-            .nodes
-            .iter()
-            .enumerate()
-            .map(|(index, node)| (NodeId(to_u32(index)), node))
+        self.resources.nodes.iter().enumerate().map(|(index, node)| (NodeId(to_u32(index)), node))
     }
 
     /// Returns the node with this ID.
@@ -377,23 +364,14 @@ impl Inventory {
     /// Returns the index range of a namespace in [`Inventory::budgets`].
     #[must_use]
     pub fn budgets_in(&self, namespace: &str) -> Range<usize> {
-        let start = self
-            .resources
-            .budgets
-            .partition_point(|it| it.namespace.as_str() < namespace);
-        let end = self
-            .resources
-            .budgets
-            .partition_point(|it| it.namespace.as_str() <= namespace);
+        let start = self.resources.budgets.partition_point(|it| it.namespace.as_str() < namespace);
+        let end = self.resources.budgets.partition_point(|it| it.namespace.as_str() <= namespace);
         start..end
     }
 
     /// Returns the databases and workloads of a namespace.
     pub fn groups_in(&self, namespace: &str) -> impl Iterator<Item = (GroupId, &Group)> {
-        let start = self
-            .resources
-            .groups
-            .partition_point(|it| it.namespace.as_str() < namespace);
+        let start = self.resources.groups.partition_point(|it| it.namespace.as_str() < namespace);
         let ids = (to_u32(start)..).map(GroupId);
         let in_namespace = self.resources.groups.iter().skip(start);
         let in_namespace = in_namespace.take_while(move |it| it.namespace == namespace);

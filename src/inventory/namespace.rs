@@ -66,8 +66,7 @@ pub(super) fn trimmed(namespace: &Value) -> Value {
     let metadata = namespace.get("metadata").and_then(Value::as_object);
     let retained = metadata.into_iter().flatten();
     let retained = retained.filter(|(name, _)| METADATA_FIELDS.contains(&name.as_str()));
-    let metadata: serde_json::Map<String, Value> = retained
-        .map(|(name, value)| (name.clone(), value.clone()))
-        .collect();
+    let metadata: serde_json::Map<String, Value> =
+        retained.map(|(name, value)| (name.clone(), value.clone())).collect();
     json!({"metadata": metadata, "spec": namespace["spec"], "status": namespace["status"]})
 }

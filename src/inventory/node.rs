@@ -34,10 +34,8 @@ pub struct Node {
 }
 
 /// The zone label and its deprecated predecessor.
-const ZONE_LABELS: [&str; 2] = [
-    "topology.kubernetes.io/zone",
-    "failure-domain.beta.kubernetes.io/zone",
-];
+const ZONE_LABELS: [&str; 2] =
+    ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 
 impl Node {
     pub(super) fn from_object(object: &Object, interner: &mut Interner) -> Self {
@@ -47,9 +45,7 @@ impl Node {
             name: interner.string(&object.reference().name),
             zone: interner.string(zone.unwrap_or_default()),
             labels,
-            machine: text(object.value(), "/spec/providerID")
-                .to_lowercase()
-                .into(),
+            machine: text(object.value(), "/spec/providerID").to_lowercase().into(),
             allocatable_cpu: interner.string(text(object.value(), "/status/allocatable/cpu")),
             allocatable_memory: interner.string(text(object.value(), "/status/allocatable/memory")),
             pods: Vec::new(),
@@ -60,10 +56,7 @@ impl Node {
 
     /// Creates a node that is known only from its pods.
     pub(super) fn inferred(name: &str) -> Self {
-        Self {
-            name: name.into(),
-            ..Self::default()
-        }
+        Self { name: name.into(), ..Self::default() }
     }
 }
 

@@ -84,20 +84,12 @@ pub struct Owner {
 impl Owner {
     /// Creates an owner in the API group `apps`.
     pub(super) fn app(kind: &str, name: impl Into<SharedStr>) -> Self {
-        Self {
-            api_group: "apps".into(),
-            kind: kind.into(),
-            name: name.into(),
-        }
+        Self { api_group: "apps".into(), kind: kind.into(), name: name.into() }
     }
 
     /// Creates the owner of a pod without a controller, which is its own workload.
     pub(super) fn bare(pod: &PodFacts) -> Self {
-        Self {
-            kind: "Pod".into(),
-            name: pod.name.clone(),
-            ..Self::default()
-        }
+        Self { kind: "Pod".into(), name: pod.name.clone(), ..Self::default() }
     }
 
     /// Returns the API group and kind.

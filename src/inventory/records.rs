@@ -21,34 +21,16 @@ pub(super) fn injection_times(records: &[Value]) -> impl Iterator<Item = Timesta
 
 /// Returns the Chaos Mesh records of the pods that an experiment affects.
 pub(super) fn records(object: &Object) -> Option<&[Value]> {
-    let records = object
-        .value()
-        .pointer("/status/experiment/containerRecords");
+    let records = object.value().pointer("/status/experiment/containerRecords");
     records.and_then(Value::as_array).map(Vec::as_slice)
 }
 
 /// Whether the records show that a fault is, or will be, injected.
 pub(super) fn is_injecting(experiment: &Experiment, records: &[Value], stopped: bool) -> bool {
-    let phase = |record: &Value| {
-        record
-            .get("phase")
-            .and_then(Value::as_str)
-            .map(str::to_owned)
-    };
-    let all = |wanted: &str| {
-        records
-            .iter()
-            .all(|record| phase(record).as_deref() == Some(wanted))
-    };
-    let instant = experiment
-        .faults
-        .iter()
-        .all(|fault| fault.lifetime == Lifetime::Instant);
-    if instant {
-        !all("Injected")
-    } else {
-        !(stopped && all("Not Injected"))
-    }
+    let phase = |record: &Value| record.get("phase").and_then(Value::as_str).map(str::to_owned);
+    let all = |wanted: &str| records.iter().all(|record| phase(record).as_deref() == Some(wanted));
+    let instant = experiment.faults.iter().all(|fault| fault.lifetime == Lifetime::Instant);
+    if instant { !all("Injected") } else { !(stopped && all("Not Injected")) }
 }
 
 /// Whether its records name machines, or pods of another cluster. Its targets in this cluster then

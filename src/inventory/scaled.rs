@@ -40,10 +40,7 @@ impl Scalable {
     /// Whether scaling to `remaining` pods removes this pod. Any pod of a Deployment may be
     /// removed.
     fn loses(&self, pod: &Pod, remaining: u32) -> bool {
-        let ordinal = pod
-            .name
-            .rsplit_once('-')
-            .and_then(|(_, end)| end.parse().ok());
+        let ordinal = pod.name.rsplit_once('-').and_then(|(_, end)| end.parse().ok());
         match (self.kind, ordinal) {
             ("StatefulSet", Some(ordinal)) => {
                 u32::saturating_sub(ordinal, self.first_ordinal) >= remaining
@@ -83,11 +80,7 @@ impl<'s> ScaleMatcher<'s> {
             let first = chosen.len().saturating_mul(percent) / 100;
             chosen.truncate(first.max(1));
         }
-        Self {
-            known,
-            chosen,
-            remaining: scaling.keeps,
-        }
+        Self { known, chosen, remaining: scaling.keeps }
     }
 
     /// Whether the scaling affects a pod of this kind. An unknown workload counts as affected.

@@ -54,10 +54,7 @@ impl Inventory {
         let mut found = Vec::new();
         for query in &selection.queries {
             let Some(search) = PodSearch::new(self, query, self.effective_time(time)) else {
-                return Candidates {
-                    fails: true,
-                    ..Candidates::default()
-                };
+                return Candidates { fails: true, ..Candidates::default() };
             };
             search.run(&mut found);
         }
@@ -88,10 +85,7 @@ impl Inventory {
             Namespaces::Labelled(labels) => {
                 self.namespace_may_match(name, |it| labels.matches(&it.labels))
             }
-            Namespaces::Annotated {
-                annotation: (key, value),
-                of,
-            } => {
+            Namespaces::Annotated { annotation: (key, value), of } => {
                 of.as_ref().is_none_or(|names| listed(names))
                     && self.namespace_may_match(name, |it| it.annotations.get(key) == Some(value))
             }
@@ -109,11 +103,7 @@ impl Inventory {
     }
 
     fn effective_time(&self, time: SelectionTime) -> SelectionTime {
-        if self.assumed() {
-            SelectionTime::Later
-        } else {
-            time
-        }
+        if self.assumed() { SelectionTime::Later } else { time }
     }
 
     fn node_ids(&self) -> impl Iterator<Item = NodeId> {
@@ -151,11 +141,7 @@ impl Inventory {
                 names.collect::<BTreeSet<_>>().len()
             }
         };
-        Candidates {
-            pods,
-            listed,
-            fails: false,
-        }
+        Candidates { pods, listed, fails: false }
     }
 }
 
@@ -219,27 +205,19 @@ impl<'s> PodSearch<'s> {
             // Pod names are looked up in one namespace at a time.
             Namespaces::All if self.query.names.is_none() => Vec::from([inventory.pod_range()]),
             Namespaces::Named(names) => names.iter().map(|name| index.span(name)).collect(),
-            Namespaces::Annotated {
-                of: Some(names), ..
-            } => {
+            Namespaces::Annotated { of: Some(names), .. } => {
                 let matching = names.iter().filter(|name| is_match(name));
                 matching.map(|name| index.span(name)).collect()
             }
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { of: None, .. } => {
-                let matching = inventory
-                    .resources
-                    .namespaces
-                    .keys()
-                    .filter(|name| is_match(name));
+                let matching = inventory.resources.namespaces.keys().filter(|name| is_match(name));
                 matching.map(|name| index.span(name)).collect()
             }
         }
     }
 
     fn by_name(&self, span: &PodRange, names: &[String], found: &mut Vec<PodId>) {
-        let ids = names
-            .iter()
-            .filter_map(|name| self.inventory.find_in(span, name));
+        let ids = names.iter().filter_map(|name| self.inventory.find_in(span, name));
         found.extend(ids.filter(|id| self.matches(*id)));
     }
 
@@ -275,44 +253,23 @@ impl<'s> PodSearch<'s> {
     fn matches(&self, id: PodId) -> bool {
         let (pod, query) = (self.inventory.pod(id), self.query);
         query.labels.matches(&pod.labels)
-            && !query
-                .except
-                .iter()
-                .any(|labels| labels.matches(&pod.labels))
+            && !query.except.iter().any(|labels| labels.matches(&pod.labels))
             && annotations_match(query, pod)
-            && query
-                .owner
-                .as_ref()
-                .is_none_or(|owner| self.is_owned(owner, pod))
+            && query.owner.as_ref().is_none_or(|owner| self.is_owned(owner, pod))
             && self.scaled.as_ref().is_none_or(|it| it.affects(pod))
             && !has_excluded_owner(query, pod)
-            && !query
-                .not_of
-                .iter()
-                .any(|object| is_self_or_owner(object, pod))
-            && !query
-                .expelled_by
-                .as_ref()
-                .is_some_and(|taint| tolerates(pod, taint))
-            && query
-                .fields
-                .iter()
-                .all(|field| self.field_matches(field, pod))
+            && !query.not_of.iter().any(|object| is_self_or_owner(object, pod))
+            && !query.expelled_by.as_ref().is_some_and(|taint| tolerates(pod, taint))
+            && query.fields.iter().all(|field| self.field_matches(field, pod))
             && (self.later || phase_matches(&query.phases, pod))
             && self.mounts(pod)
             && self.on_node(pod)
-            && self
-                .addresses
-                .as_ref()
-                .is_none_or(|reach| reach.covers(id, pod))
+            && self.addresses.as_ref().is_none_or(|reach| reach.covers(id, pod))
     }
 
     fn mounts(&self, pod: &Pod) -> bool {
         let holds = |claim: &String| self.inventory.holds_data(pod, claim);
-        self.query
-            .claims
-            .as_ref()
-            .is_none_or(|claims| claims.iter().any(holds))
+        self.query.claims.as_ref().is_none_or(|claims| claims.iter().any(holds))
     }
 
     fn is_owned(&self, query: &OwnerQuery, pod: &Pod) -> bool {
@@ -334,8 +291,7 @@ impl<'s> PodSearch<'s> {
         let Some(nodes) = &self.nodes else {
             return true;
         };
-        pod.node
-            .is_some_and(|node| nodes.binary_search(&node).is_ok())
+        pod.node.is_some_and(|node| nodes.binary_search(&node).is_ok())
     }
 }
 
@@ -357,10 +313,7 @@ fn tolerates(pod: &Pod, taint: &Taint) -> bool {
 
 fn has_excluded_owner(query: &PodQuery, pod: &Pod) -> bool {
     let owner = pod.owner.as_ref().map(|owner| owner.kind.as_str());
-    query
-        .not_owned_by
-        .iter()
-        .any(|kind| owner == Some(kind.as_str()))
+    query.not_owned_by.iter().any(|kind| owner == Some(kind.as_str()))
 }
 
 fn owned_by(kind: &str, pod: &Pod) -> bool {
@@ -409,17 +362,12 @@ pub(super) fn label_selection(namespace: &str, labels: LabelSelector) -> Selecti
         labels,
         ..PodQuery::default()
     };
-    Selection {
-        queries: vec![query],
-        list: Listing::WithRepeats,
-    }
+    Selection { queries: vec![query], list: Listing::WithRepeats }
 }
 
 /// Finds a pod by name among those of one namespace, which are sorted by name.
 pub(super) fn find(pods: &[Pod], span: &Range<u32>, name: &str) -> Option<PodId> {
     let namespace = pods.get(span.start as usize..span.end as usize)?;
     let at = namespace.binary_search_by(|pod| pod.name.as_str().cmp(name));
-    u32::try_from(at.ok()?)
-        .ok()
-        .map(|at| PodId(span.start + at))
+    u32::try_from(at.ok()?).ok().map(|at| PodId(span.start + at))
 }

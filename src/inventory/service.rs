@@ -92,9 +92,7 @@ impl ResolvedAddresses {
                 resolved.pods.extend(backends_in_block(services, block));
             } else {
                 let matching = services_for_host(services, host);
-                resolved
-                    .pods
-                    .extend(matching.iter().flat_map(|it| &it.pods));
+                resolved.pods.extend(matching.iter().flat_map(|it| &it.pods));
                 let aliases = matching.iter().map(|it| it.facts.external_name.as_str());
                 let aliases = aliases.filter(|it| !it.is_empty() && !hosts.contains(it));
                 let aliases: Vec<&str> = aliases.collect();
@@ -118,13 +116,7 @@ impl Inventory {
     /// host is outside the cluster. There are none if only its name shows that it is a Service.
     pub(crate) fn backends_of_url(&self, url: &str, namespace: &str) -> Option<Vec<PodId>> {
         let services = &self.resources.services;
-        let authority = url
-            .rsplit("://")
-            .next()?
-            .split('/')
-            .next()?
-            .rsplit('@')
-            .next()?;
+        let authority = url.rsplit("://").next()?.split('/').next()?.rsplit('@').next()?;
         if let Some(block) = IpBlock::read(authority) {
             return Some(backends_in_block(services, block)).filter(|pods| !pods.is_empty());
         }
@@ -137,9 +129,8 @@ impl Inventory {
             }
             _ => return None,
         };
-        let found = services.binary_search_by_key(&key, |service| {
-            (&service.facts.namespace, &service.facts.name)
-        });
+        let found = services
+            .binary_search_by_key(&key, |service| (&service.facts.namespace, &service.facts.name));
         match found.ok().and_then(|index| services.get(index)) {
             // Without a selector, it is an alias or has endpoints that may be anywhere.
             Some(service) => {
@@ -157,10 +148,7 @@ impl Inventory {
         let mut services = self.resources.services.iter();
         services.find(is_api_server).is_some_and(|own| {
             // The Service has no known backends, so use a placeholder pod.
-            let placeholder = Service {
-                facts: own.facts.clone(),
-                pods: vec![PodId(0)],
-            };
+            let placeholder = Service { facts: own.facts.clone(), pods: vec![PodId(0)] };
             let all = self.resources.services.iter();
             let aliases = all.filter(|it| !it.facts.external_name.is_empty()).cloned();
             let known: Vec<Service> = aliases.chain([placeholder]).collect();
@@ -187,11 +175,7 @@ fn services_for_host<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service
     let end = (2..parts.len()).find(|at| parts[*at] == "svc");
     parts.truncate(end.unwrap_or(parts.len()));
     let is = |service: &Service, name: &str, namespace: &str| {
-        let ServiceFacts {
-            name: own,
-            namespace: own_namespace,
-            ..
-        } = &service.facts;
+        let ServiceFacts { name: own, namespace: own_namespace, .. } = &service.facts;
         own == name && (namespace.is_empty() || own_namespace == namespace)
     };
     let matching = |service: &&Service| match *parts.as_slice() {
@@ -215,18 +199,12 @@ impl IpBlock {
     pub(super) fn read(text: &str) -> Option<Self> {
         if let Some((address, prefix)) = text.split_once('/') {
             let (address, prefix) = (address.parse().ok()?, prefix.parse().ok()?);
-            return Some(Self {
-                ip: address,
-                prefix,
-            });
+            return Some(Self { ip: address, prefix });
         }
         let host = text.rsplit_once(':').map_or(text, |(host, _)| host);
         let host = host.trim_matches(['[', ']']);
         let address = text.parse().or_else(|_| host.parse()).ok()?;
-        Some(Self {
-            ip: address,
-            prefix: u32::MAX,
-        })
+        Some(Self { ip: address, prefix: u32::MAX })
     }
 
     /// Parses a pod's IP-based DNS name, such as `10-0-0-1.namespace.pod.cluster.local` or
@@ -237,10 +215,7 @@ impl IpBlock {
         let is_pod = rest.split('.').nth(1) == Some("pod");
         let read = |separator: &str| address.replace('-', separator).parse::<IpAddr>().ok();
         let address = read(".").or_else(|| read(":"))?;
-        is_pod.then_some(Self {
-            ip: address,
-            prefix: u32::MAX,
-        })
+        is_pod.then_some(Self { ip: address, prefix: u32::MAX })
     }
 
     pub(super) fn contains(self, ip: IpAddr) -> bool {
@@ -269,10 +244,7 @@ mod tests {
             addresses: [IpAddr::from([10, 96, 0, u8::try_from(pod).unwrap()])].into(),
             ..ServiceFacts::default()
         };
-        Service {
-            facts: address,
-            pods: vec![PodId(pod)],
-        }
+        Service { facts: address, pods: vec![PodId(pod)] }
     }
 
     fn reached(address: &str) -> Vec<u32> {
@@ -334,14 +306,8 @@ mod tests {
     #[test]
     fn pod_resolves_by_ip_based_dns_name() {
         let found = |host: &str| IpBlock::from_pod_dns_name(host).map(|block| block.ip.to_string());
-        assert_eq!(
-            found("10-0-0-1.db.pod.cluster.local").as_deref(),
-            Some("10.0.0.1")
-        );
-        assert_eq!(
-            found("fd00--1.db.pod.cluster.local").as_deref(),
-            Some("fd00::1")
-        );
+        assert_eq!(found("10-0-0-1.db.pod.cluster.local").as_deref(), Some("10.0.0.1"));
+        assert_eq!(found("fd00--1.db.pod.cluster.local").as_deref(), Some("fd00::1"));
         assert_eq!(found("10-0-0-1.pg.db.svc.cluster.local"), None);
         assert_eq!(found("pg-0.db.pod"), None);
     }

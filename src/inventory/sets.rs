@@ -22,11 +22,7 @@ impl Inventory {
         let part = |mut pods: Vec<PodId>| {
             let listed = pods.len().saturating_add(repeats);
             pods.dedup();
-            Candidates {
-                pods,
-                listed,
-                fails: candidates.fails,
-            }
+            Candidates { pods, listed, fails: candidates.fails }
         };
         parts.into_values().map(part).collect()
     }

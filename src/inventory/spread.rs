@@ -35,9 +35,7 @@ impl SpreadRule {
 
     /// Returns `None` for a rule without a selector, which matches no pod.
     fn read(rule: &Value, is_anti_affinity: bool) -> Option<Self> {
-        let selector = rule
-            .get("labelSelector")
-            .filter(|selector| selector.is_object())?;
+        let selector = rule.get("labelSelector").filter(|selector| selector.is_object())?;
         Some(Self {
             topology_key: text(rule, "/topologyKey").to_owned(),
             is_anti_affinity,

@@ -117,10 +117,7 @@ impl Inventory {
 
     /// Returns a copy in which these stops are in force instead.
     pub(crate) fn with_stops(&self, stops: Vec<ActiveStop>) -> Self {
-        Self {
-            stops: Arc::new(stops),
-            ..self.clone()
-        }
+        Self { stops: Arc::new(stops), ..self.clone() }
     }
 
     /// Returns a copy without stops, for questions about policies alone.

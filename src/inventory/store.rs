@@ -56,10 +56,7 @@ impl Store {
         let reference = object.reference();
         let interner = &mut self.interner;
         interner.collect_garbage();
-        let (ns, name) = (
-            interner.string(namespace(object)),
-            interner.string(&reference.name),
-        );
+        let (ns, name) = (interner.string(namespace(object)), interner.string(&reference.name));
         let kind = (reference.group.as_str(), reference.kind.as_str());
         if kind == kinds::POD {
             let facts = Arc::new(PodFacts::from_object(object, interner));
@@ -108,10 +105,7 @@ impl Store {
             return None;
         }
         let interner = &mut self.interner;
-        let (ns, name) = (
-            interner.string(namespace(object)),
-            interner.string(&reference.name),
-        );
+        let (ns, name) = (interner.string(namespace(object)), interner.string(&reference.name));
         let kinds = entry(&mut self.objects, &reference.group, interner);
         let by_namespace = entry(kinds, &reference.kind, interner);
         let names = by_namespace.entry(ns).or_default();
@@ -123,10 +117,7 @@ impl Store {
     /// Removes an object.
     pub(super) fn remove(&mut self, reference: &ObjectRef) {
         let kind = (reference.group.as_str(), reference.kind.as_str());
-        let (ns, name) = (
-            namespace_or_default(&reference.namespace),
-            reference.name.as_str(),
-        );
+        let (ns, name) = (namespace_or_default(&reference.namespace), reference.name.as_str());
         if kind == kinds::POD {
             remove_entry(&mut self.pods, ns, name);
         } else if kind == kinds::SERVICE {
@@ -151,11 +142,7 @@ impl Store {
         if let Some(by_namespace) =
             of_kind_mut(&mut self.objects, &reference.group, &reference.kind)
         {
-            remove_entry(
-                by_namespace,
-                namespace_or_default(&reference.namespace),
-                &reference.name,
-            );
+            remove_entry(by_namespace, namespace_or_default(&reference.namespace), &reference.name);
         }
     }
 
@@ -203,9 +190,8 @@ impl Store {
         group: &str,
         kind: &str,
     ) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
-        let by_namespace = of_kind(&self.objects, group, kind)
-            .into_iter()
-            .flat_map(BTreeMap::values);
+        let by_namespace =
+            of_kind(&self.objects, group, kind).into_iter().flat_map(BTreeMap::values);
         by_namespace.flat_map(BTreeMap::values)
     }
 
@@ -288,20 +274,10 @@ fn redact(object: &Object, value: &mut Value) {
         return;
     }
     for list in ["containers", "initContainers"] {
-        let containers = template
-            .get_mut("spec")
-            .and_then(|it| it.get_mut(list)?.as_array_mut());
-        for container in containers
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_object_mut)
-        {
+        let containers = template.get_mut("spec").and_then(|it| it.get_mut(list)?.as_array_mut());
+        for container in containers.into_iter().flatten().filter_map(Value::as_object_mut) {
             let env_vars = container.get_mut("env").and_then(Value::as_array_mut);
-            for env_var in env_vars
-                .into_iter()
-                .flatten()
-                .filter_map(Value::as_object_mut)
-            {
+            for env_var in env_vars.into_iter().flatten().filter_map(Value::as_object_mut) {
                 env_var.remove("value");
             }
             container

@@ -45,9 +45,7 @@ impl SharedPodSpec {
     /// Reads the spec of a pod or pod template, applying API defaults.
     pub(super) fn read(value: &Value, interner: &mut Interner) -> Self {
         let containers = list(value, "/spec/containers");
-        let names = containers
-            .iter()
-            .map(|it| interner.string(text(it, "/name")));
+        let names = containers.iter().map(|it| interner.string(text(it, "/name")));
         let names = names.collect();
         let served = containers.iter().filter(|it| !is_exporter(it));
         let served = served.flat_map(|it| ports(it).iter().filter(|port| !is_exporter(port)));
@@ -66,10 +64,7 @@ impl SharedPodSpec {
             host_network: is_true(value, "/spec/hostNetwork"),
             tolerations: Toleration::from_pod(value),
             spread: SpreadRule::from_pod(value),
-            programs: containers
-                .iter()
-                .map(|it| ContainerSummary::read(it, interner))
-                .collect(),
+            programs: containers.iter().map(|it| ContainerSummary::read(it, interner)).collect(),
             containers: names,
             unlimited_memory,
             ports,

@@ -31,10 +31,7 @@ impl Toleration {
             _ => None,
         };
         let value = value.filter(|_| is_no_execute && !has_time_limit)?;
-        Some(Self {
-            key: (!key.is_empty()).then(|| key.to_owned()),
-            value,
-        })
+        Some(Self { key: (!key.is_empty()).then(|| key.to_owned()), value })
     }
 
     /// Whether it tolerates this taint.
@@ -51,10 +48,7 @@ mod tests {
     use super::*;
 
     fn tolerates(toleration: &Value) -> bool {
-        let taint = Taint {
-            key: "dedicated".to_owned(),
-            value: "db".to_owned(),
-        };
+        let taint = Taint { key: "dedicated".to_owned(), value: "db".to_owned() };
         let pod = json!({"spec": {"tolerations": [toleration]}});
         let all = Toleration::from_pod(&pod);
         all.iter().any(|it| it.covers(&taint))
@@ -63,9 +57,7 @@ mod tests {
     #[test]
     fn toleration_matches_taints_as_in_kubernetes() {
         assert!(tolerates(&json!({"operator": "Exists"})));
-        assert!(tolerates(
-            &json!({"key": "dedicated", "operator": "Exists"})
-        ));
+        assert!(tolerates(&json!({"key": "dedicated", "operator": "Exists"})));
         assert!(tolerates(&json!({"key": "dedicated", "value": "db"})));
         assert!(tolerates(
             &json!({"key": "dedicated", "operator": "Equal", "value": "db", "effect": "NoExecute"})
@@ -78,9 +70,7 @@ mod tests {
         assert!(!tolerates(
             &json!({"key": "dedicated", "operator": "Exists", "tolerationSeconds": 300})
         ));
-        assert!(!tolerates(
-            &json!({"key": "dedicated", "operator": "Gt", "value": "1"})
-        ));
+        assert!(!tolerates(&json!({"key": "dedicated", "operator": "Gt", "value": "1"})));
         assert!(!tolerates(&json!({})));
     }
 }

@@ -9,18 +9,12 @@ use crate::object::namespace_or_default;
 use crate::selector::LabelSelector;
 
 /// API groups whose policies can allow traffic that NetworkPolicies block.
-const OTHER_POLICY_APIS: [&str; 4] = [
-    "cilium.io",
-    "crd.projectcalico.org",
-    "projectcalico.org",
-    "policy.networking.k8s.io",
-];
+const OTHER_POLICY_APIS: [&str; 4] =
+    ["cilium.io", "crd.projectcalico.org", "projectcalico.org", "policy.networking.k8s.io"];
 
 /// Returns the API group of a kind of network policy other than Kubernetes' NetworkPolicy.
 pub(super) fn other_policy_api(group: &str, kind: &str) -> Option<&'static str> {
-    OTHER_POLICY_APIS
-        .into_iter()
-        .find(|api| *api == group && kind.ends_with("NetworkPolicy"))
+    OTHER_POLICY_APIS.into_iter().find(|api| *api == group && kind.ends_with("NetworkPolicy"))
 }
 
 impl Inventory {
@@ -55,10 +49,7 @@ impl<'i> Traffic<'i> {
         inventory: &'i Inventory,
         policies: impl Iterator<Item = &'i NetworkPolicy>,
     ) -> Self {
-        Self {
-            inventory,
-            policies: policies.collect(),
-        }
+        Self { inventory, policies: policies.collect() }
     }
 
     /// Returns the rules for a pod and direction, each with its policy. Returns `None` if no policy
@@ -155,29 +146,16 @@ impl<'i> Traffic<'i> {
             let mut selected =
                 names.filter(|name| self.namespace_matches(policy, namespaces.as_ref(), name));
             // Most pods satisfy the predicate, so the search ends early.
-            return selected.any(|name| {
-                self.inventory
-                    .resources
-                    .index
-                    .span(name)
-                    .map(PodId)
-                    .any(&predicate)
-            });
+            return selected
+                .any(|name| self.inventory.resources.index.span(name).map(PodId).any(&predicate));
         }
         let namespaces = match namespaces {
             None => Namespaces::Named(vec![namespace_or_default(&policy.namespace).to_owned()]),
             Some(labels) if labels.is_empty() => Namespaces::All,
             Some(labels) => Namespaces::Labelled(labels.clone()),
         };
-        let query = PodQuery {
-            namespaces,
-            labels: pods.clone(),
-            ..PodQuery::default()
-        };
-        let selection = Selection {
-            queries: vec![query],
-            list: Listing::WithRepeats,
-        };
+        let query = PodQuery { namespaces, labels: pods.clone(), ..PodQuery::default() };
+        let selection = Selection { queries: vec![query], list: Listing::WithRepeats };
         let found = self.inventory.select(&selection, SelectionTime::Now).pods;
         found.into_iter().any(predicate)
     }

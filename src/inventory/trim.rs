@@ -16,13 +16,8 @@ use crate::object::Object;
 type Paths = &'static [&'static str];
 
 /// Fields that identify any object.
-const IDENTITY: Paths = &[
-    "apiVersion",
-    "kind",
-    "metadata/name",
-    "metadata/namespace",
-    "metadata/deletionTimestamp",
-];
+const IDENTITY: Paths =
+    &["apiVersion", "kind", "metadata/name", "metadata/namespace", "metadata/deletionTimestamp"];
 
 /// Fields to retain for kinds that are stored as facts. Pod template fields, and the Namespace
 /// object that rules see, are added separately.
@@ -45,12 +40,8 @@ const SERVICE: Paths = &[
     "status/loadBalancer/ingress/*/ip",
 ];
 
-const BUDGET: Paths = &[
-    "spec/selector",
-    "spec/minAvailable",
-    "spec/maxUnavailable",
-    "status/disruptionsAllowed",
-];
+const BUDGET: Paths =
+    &["spec/selector", "spec/minAvailable", "spec/maxUnavailable", "status/disruptionsAllowed"];
 
 const NODE: Paths = &[
     "metadata/labels",
@@ -115,11 +106,8 @@ pub fn trim_for_recording(object: &Object) -> Option<Object> {
     let stored_as_facts = is_stored_as_facts(object);
     // Facts are enough for a workload that is evidence of backups, and its commands may contain
     // credentials.
-    let needs_full_object = if stored_as_facts {
-        fault::may_be_live(object)
-    } else {
-        needs_full_object(object)
-    };
+    let needs_full_object =
+        if stored_as_facts { fault::may_be_live(object) } else { needs_full_object(object) };
     let needs_full_object = needs_full_object || ReferencedObjects::stores_kind_of(object);
     if needs_full_object || !stored_as_facts {
         return (needs_full_object || may_own_pods(object)).then(|| strip_unused(object));
@@ -165,17 +153,13 @@ fn select_fields(value: &Value, paths: &[&str]) -> Value {
         return value.clone();
     }
     let subpaths = |name: &str| -> Vec<&str> {
-        let parts = paths
-            .iter()
-            .map(|it| it.split_once('/').unwrap_or((it, "")));
+        let parts = paths.iter().map(|it| it.split_once('/').unwrap_or((it, "")));
         let matching = parts.filter(|(first, _)| *first == name);
         matching.map(|(_, rest)| rest).collect()
     };
     match value {
         Value::Object(fields) => {
-            let retained = fields
-                .iter()
-                .map(|(name, field)| (name, field, subpaths(name)));
+            let retained = fields.iter().map(|(name, field)| (name, field, subpaths(name)));
             let retained = retained.filter(|(.., paths)| !paths.is_empty());
             let retained =
                 retained.map(|(name, field, paths)| (name.clone(), select_fields(field, &paths)));

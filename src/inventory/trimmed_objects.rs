@@ -93,10 +93,7 @@ impl TrimmedObjects {
 
     /// Returns a copy in which these kinds are marked as not listable.
     pub(super) fn with_unlistable(&self, unlistable: &BTreeMap<Kind, String>) -> Self {
-        Self {
-            unlistable: unlistable.clone(),
-            ..self.clone()
-        }
+        Self { unlistable: unlistable.clone(), ..self.clone() }
     }
 
     pub(super) fn put(&mut self, object: &Object) {
@@ -104,13 +101,7 @@ impl TrimmedObjects {
             self.remove(object.reference());
             return;
         };
-        let ObjectRef {
-            group,
-            kind,
-            namespace,
-            name,
-            ..
-        } = object.reference().clone();
+        let ObjectRef { group, kind, namespace, name, .. } = object.reference().clone();
         let entry = TrimmedObject {
             json: trimmed.value().to_string().into(),
             matters_everywhere: matters_everywhere(object),
@@ -139,8 +130,6 @@ impl TrimmedObjects {
 /// Whether an object can affect verdicts outside its own namespace. Pods, workloads and objects
 /// that select pods cannot, unless they are chaos.
 fn matters_everywhere(object: &Object) -> bool {
-    let is_numerous = NUMEROUS_KINDS
-        .iter()
-        .any(|(group, kind)| object.is(group, kind));
+    let is_numerous = NUMEROUS_KINDS.iter().any(|(group, kind)| object.is(group, kind));
     !(is_numerous || is_stored_as_facts(object)) || fault::may_be_live(object)
 }

@@ -77,10 +77,7 @@ pub(super) struct UnlistableLookups<'u> {
 
 impl<'u> UnlistableLookups<'u> {
     pub(super) fn new(unlistable: &'u UnlistableKinds) -> Self {
-        Self {
-            unlistable: Some(unlistable),
-            last: Cell::new(None),
-        }
+        Self { unlistable: Some(unlistable), last: Cell::new(None) }
     }
 
     /// Records a lookup of this kind.
@@ -93,11 +90,7 @@ impl<'u> UnlistableLookups<'u> {
     /// Returns a message if a kind that cannot be listed was looked up since the last call.
     pub(super) fn take(&self) -> Option<String> {
         let kind = self.last.take()?;
-        Some(list_error_message(
-            kind.group,
-            kind.name,
-            self.reason(kind)?,
-        ))
+        Some(list_error_message(kind.group, kind.name, self.reason(kind)?))
     }
 
     fn reason(&self, kind: Kind) -> Option<&'u str> {

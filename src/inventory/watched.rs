@@ -5,14 +5,8 @@ use super::shipped_profiles;
 use crate::fault;
 
 /// API groups that every cluster serves.
-const BUILT_IN: &[&str] = &[
-    "",
-    "apps",
-    "batch",
-    "networking.k8s.io",
-    "policy",
-    "rbac.authorization.k8s.io",
-];
+const BUILT_IN: &[&str] =
+    &["", "apps", "batch", "networking.k8s.io", "policy", "rbac.authorization.k8s.io"];
 
 /// A kind that verdicts depend on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,9 +34,7 @@ pub fn watched_kinds() -> Vec<WatchedKind> {
     let chaos = fault::live_kinds().map(|kind| (kind, "may be live chaos"));
     let referenced =
         fault::ReferencedObjects::kinds().map(|kind| (kind, "referenced by chaos objects"));
-    let resources = shipped_profiles()
-        .iter()
-        .flat_map(|profile| profile.kinds());
+    let resources = shipped_profiles().iter().flat_map(|profile| profile.kinds());
     let resources = resources.map(|it| ((&*it.group, &*it.kind), "read by a shipped profile"));
     let mut all: Vec<WatchedKind> = rows
         .chain(chaos)

@@ -176,21 +176,13 @@ pub(super) fn groups(
     claimed: &[bool],
 ) -> Vec<(Group, Vec<PodId>)> {
     let mut workloads = BTreeMap::<(&SharedStr, Owner), Vec<PodId>>::new();
-    for ((id, pod), _) in (0..)
-        .zip(pods)
-        .zip(claimed)
-        .filter(|(_, claimed)| !**claimed)
-    {
+    for ((id, pod), _) in (0..).zip(pods).zip(claimed).filter(|(_, claimed)| !**claimed) {
         let owner = pod.workload();
-        workloads
-            .entry((&pod.namespace, owner))
-            .or_default()
-            .push(PodId(id));
+        workloads.entry((&pod.namespace, owner)).or_default().push(PodId(id));
     }
     let workloads = workloads.into_iter();
-    let mut groups: Vec<_> = workloads
-        .map(|((ns, owner), all)| (group(world, pods, ns, owner, &all), all))
-        .collect();
+    let mut groups: Vec<_> =
+        workloads.map(|((ns, owner), all)| (group(world, pods, ns, owner, &all), all)).collect();
     // The finished pods of a database's workload are no second workload that has lost all its pods.
     for (group, all) in &mut groups {
         let finished = all.first().and_then(|id| pods.get(id.0 as usize));
@@ -207,10 +199,7 @@ pub(super) fn groups(
 }
 
 fn group(world: &World<'_>, pods: &[Pod], ns: &SharedStr, owner: Owner, all: &[PodId]) -> Group {
-    let is_unfinished = |id: &&PodId| {
-        pods.get(id.0 as usize)
-            .is_some_and(|pod| !pod.is_finished())
-    };
+    let is_unfinished = |id: &&PodId| pods.get(id.0 as usize).is_some_and(|pod| !pod.is_finished());
     let members: Vec<PodId> = all.iter().filter(is_unfinished).copied().collect();
     let done = members.is_empty() && owner.kind == "Job";
     let size = size(world, ns, &owner, members.len());

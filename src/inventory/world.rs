@@ -44,8 +44,7 @@ impl<'a> World<'a> {
     }
 
     pub(super) fn volume_copies(&self) -> &VolumeCopies {
-        self.volume_copies
-            .get_or_init(|| VolumeCopies::of(self.store))
+        self.volume_copies.get_or_init(|| VolumeCopies::of(self.store))
     }
 
     /// Returns all objects of a kind, sorted by namespace and name.
@@ -60,9 +59,7 @@ impl<'a> World<'a> {
         kind: Kind,
         ns: &str,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
-        let ns = self
-            .of_kind(kind)
-            .and_then(|by_namespace| by_namespace.get(ns));
+        let ns = self.of_kind(kind).and_then(|by_namespace| by_namespace.get(ns));
         let objects = ns.into_iter().flat_map(BTreeMap::values);
         objects.map(Arc::as_ref)
     }
@@ -89,15 +86,8 @@ impl<'a> World<'a> {
     pub(super) fn related(&self, kinds: &[ResourceKind], ns: &str) -> Result<Related<'a>, String> {
         let mut related = Vec::new();
         for kind in kinds {
-            let objects = self
-                .custom_resources(kind)?
-                .and_then(|objects| objects.get(ns));
-            related.extend(
-                objects
-                    .into_iter()
-                    .flat_map(BTreeMap::values)
-                    .map(Arc::as_ref),
-            );
+            let objects = self.custom_resources(kind)?.and_then(|objects| objects.get(ns));
+            related.extend(objects.into_iter().flat_map(BTreeMap::values).map(Arc::as_ref));
         }
         Ok(Related(related))
     }
@@ -133,9 +123,7 @@ impl<'a> World<'a> {
     /// Returns all workloads of a kind, sorted by namespace and name.
     pub(super) fn workloads(&self, kind: Kind) -> impl Iterator<Item = &'a Workload> + use<'a> {
         let by_namespace = self.workloads_of(kind.group, kind.name).into_iter();
-        by_namespace
-            .flat_map(BTreeMap::values)
-            .flat_map(BTreeMap::values)
+        by_namespace.flat_map(BTreeMap::values).flat_map(BTreeMap::values)
     }
 
     /// Looks up the workload that an owner reference in this namespace points to.

@@ -19,11 +19,8 @@ use crate::request::{Operation, Request, User};
 /// With more namespaces than this, the permission is checked cluster-wide.
 const MAX_NAMESPACES: usize = 16;
 /// Verbs and subresources of a custom resource of which its operator has one, and its users none.
-const OPERATOR_WRITES: [(&str, &str); 3] = [
-    ("patch", "status"),
-    ("update", "status"),
-    ("update", "finalizers"),
-];
+const OPERATOR_WRITES: [(&str, &str); 3] =
+    [("patch", "status"), ("update", "status"), ("update", "finalizers")];
 /// Key in `userInfo.extra` under which the API server reports the name of the pod that a token is
 /// bound to.
 const POD_NAME_EXTRA: &str = "authentication.kubernetes.io/pod-name";
@@ -41,11 +38,7 @@ pub(crate) struct Check {
 
 impl Check {
     fn tool(required: Vec<Permission>) -> Self {
-        Self {
-            role: Recognition::Tool,
-            required,
-            wildcard: None,
-        }
+        Self { role: Recognition::Tool, required, wildcard: None }
     }
 
     /// Returns every permission that the check depends on.
@@ -63,12 +56,7 @@ pub(crate) fn recognize(
     let mut is_certain = true;
     for check in checks {
         let not_wildcard = check.wildcard.iter().map(|it| is_granted(it).map(|it| !it));
-        let results: Vec<_> = check
-            .required
-            .iter()
-            .map(&is_granted)
-            .chain(not_wildcard)
-            .collect();
+        let results: Vec<_> = check.required.iter().map(&is_granted).chain(not_wildcard).collect();
         if results.iter().all(|it| *it == Some(true)) {
             return Some(check.role);
         }
@@ -98,11 +86,7 @@ pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
         return Vec::new();
     };
     if fault::is_tool_object(object) || fault::acts_through_others(object) {
-        return tool_checks(
-            request.old_object.as_ref(),
-            object,
-            inventory.referenced_objects(),
-        );
+        return tool_checks(request.old_object.as_ref(), object, inventory.referenced_objects());
     }
     if !fault::is_workload(object) {
         return Vec::new();
@@ -110,10 +94,7 @@ pub(crate) fn checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
     let namespace = &object.reference().namespace;
     if owner_group(object) == Some("argoproj.io") {
         let workflows = Permission::new("update", "argoproj.io", "workflows", Some(namespace));
-        return vec![Check::tool(vec![
-            workflows,
-            Permission::delete_pods(Some(namespace)),
-        ])];
+        return vec![Check::tool(vec![workflows, Permission::delete_pods(Some(namespace))])];
     }
     if object.label(fault::STOP_LABEL).is_some() {
         // Litmus creates this for a ChaosEngine, and it may reach any namespace.
@@ -144,10 +125,7 @@ fn is_removal(request: &Request) -> bool {
 }
 
 fn owner_group(object: &Object) -> Option<&str> {
-    let mut owners = object
-        .at(&["metadata", "ownerReferences"])?
-        .as_array()?
-        .iter();
+    let mut owners = object.at(&["metadata", "ownerReferences"])?.as_array()?.iter();
     let controller = owners.find(|it| it["controller"] == true)?;
     Some(group_version(controller.get("apiVersion")?.as_str()?).0)
 }
@@ -181,9 +159,7 @@ fn tool_checks(old: Option<&Object>, new: &Object, referenced: &ReferencedObject
     if namespaces.contains(&None) || namespaces.len() > MAX_NAMESPACES {
         namespaces = BTreeSet::from([None]);
     }
-    let required = namespaces
-        .iter()
-        .map(|it| Permission::delete_pods(it.as_deref()));
+    let required = namespaces.iter().map(|it| Permission::delete_pods(it.as_deref()));
     vec![Check::tool(required.collect())]
 }
 
@@ -222,15 +198,9 @@ fn pod_removal_controller_checks(request: &Request, inventory: &Inventory) -> Ve
     let database = inventory.group(inventory.pod(pod).group);
     let operators = DATABASE_OPERATORS.iter();
     let operators = operators.filter(|it| database.api_group == it.group);
-    let mut checks: Vec<Check> = operators
-        .flat_map(|it| operator_checks(it, namespace, user))
-        .collect();
-    checks.extend(owner_checks(
-        [inventory.pod(pod).group],
-        namespace,
-        user,
-        inventory,
-    ));
+    let mut checks: Vec<Check> =
+        operators.flat_map(|it| operator_checks(it, namespace, user)).collect();
+    checks.extend(owner_checks([inventory.pod(pod).group], namespace, user, inventory));
     let chaosblade = Permission::new("update", "chaosblade.io", "chaosblades/status", None);
     for required in [chaos_mesh_permissions(Some(namespace)), vec![chaosblade]] {
         checks.push(Check {
@@ -244,18 +214,8 @@ fn pod_removal_controller_checks(request: &Request, inventory: &Inventory) -> Ve
 /// Permissions of Chaos Mesh's controller in every installation mode. A tenant cannot grant the cluster-scoped one.
 fn chaos_mesh_permissions(namespace: Option<&str>) -> Vec<Permission> {
     vec![
-        Permission::new(
-            "update",
-            "chaos-mesh.org",
-            "workflownodes/status",
-            namespace,
-        ),
-        Permission::new(
-            "create",
-            "authorization.k8s.io",
-            "subjectaccessreviews",
-            None,
-        ),
+        Permission::new("update", "chaos-mesh.org", "workflownodes/status", namespace),
+        Permission::new("create", "authorization.k8s.io", "subjectaccessreviews", None),
     ]
 }
 
@@ -323,12 +283,7 @@ fn is_named_after(user: &User, group: &str) -> bool {
 
 /// Returns a permission that only a rule for all API groups grants.
 pub(crate) fn wildcard(namespace: &str) -> Permission {
-    Permission::new(
-        "patch",
-        "wildcard.firebreak.dev",
-        "wildcards",
-        Some(namespace),
-    )
+    Permission::new("patch", "wildcard.firebreak.dev", "wildcards", Some(namespace))
 }
 
 /// Returns true if a pod is removed, or a node changed, by the `chaosServiceAccount` of a live
@@ -353,22 +308,13 @@ pub(super) fn stopped_engine<'i>(
     if let Some((pod, label)) = sender.and_then(|pod| Some((pod, pod.labels.get(STOP_LABEL)?))) {
         let referenced = inventory.referenced_objects();
         engines.retain(|engine| {
-            let ObjectRef {
-                group,
-                kind,
-                namespace,
-                name,
-                ..
-            } = &engine.object;
+            let ObjectRef { group, kind, namespace, name, .. } = &engine.object;
             let stored = referenced.find((group, kind), namespace, name);
             stored.is_some_and(|stored| fault::is_created_for_engine(&pod.namespace, label, stored))
         });
     }
     let first = engines.first()?;
-    engines
-        .iter()
-        .all(|engine| engine.dormant)
-        .then_some(&first.object)
+    engines.iter().all(|engine| engine.dormant).then_some(&first.object)
 }
 
 /// Returns the pod whose token authenticated a request, if the API server reports it.
@@ -387,15 +333,13 @@ fn acting_engines<'i>(
     let pod = inventory.find_pod(&target.namespace, &target.name);
     let live = inventory.active().iter().map(|it| &*it.experiment);
     live.filter(move |engine| {
-        fault::is_account_of_engine(
-            &request.user,
-            &engine.object,
-            inventory.referenced_objects(),
-        ) && {
-            let blast = blast::measure(engine, inventory);
-            let mut nodes = blast.faults.iter().flat_map(|it| &it.nodes);
-            pod.is_some_and(|pod| blast.candidates.contains(&pod))
-                || target.kind == "Node" && nodes.any(|id| inventory.node(*id).name == target.name)
-        }
+        fault::is_account_of_engine(&request.user, &engine.object, inventory.referenced_objects())
+            && {
+                let blast = blast::measure(engine, inventory);
+                let mut nodes = blast.faults.iter().flat_map(|it| &it.nodes);
+                pod.is_some_and(|pod| blast.candidates.contains(&pod))
+                    || target.kind == "Node"
+                        && nodes.any(|id| inventory.node(*id).name == target.name)
+            }
     })
 }

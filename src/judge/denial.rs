@@ -165,11 +165,7 @@ fn unconditional_violation(
 /// Describes a problem as a sentence. Some problems need the field, because their `found` may be a bare
 /// value.
 fn message(reason: Reason, problem: &Unreadable) -> String {
-    let Unreadable {
-        field,
-        found: violation,
-        ..
-    } = problem;
+    let Unreadable { field, found: violation, .. } = problem;
     if reason == Reason::ForgedStatus {
         format!("{field} belongs to the chaos tool's controller, but the request has {violation}")
     } else if reason != Reason::Unreadable || field.is_empty() {
@@ -200,9 +196,6 @@ mod tests {
         assert_eq!(forbidden.decision, Decision::Deny);
         let violation = &forbidden.violations[0];
         assert_eq!(violation.reason, Reason::NotOfItsRun);
-        assert_eq!(
-            [violation.policy.as_str(), violation.field.as_str()],
-            ["", "metadata"]
-        );
+        assert_eq!([violation.policy.as_str(), violation.field.as_str()], ["", "metadata"]);
     }
 }

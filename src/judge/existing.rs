@@ -19,9 +19,7 @@ impl JudgeContext<'_> {
         read: impl Fn(&Object) -> Option<Experiment>,
     ) -> Option<&'static str> {
         let Some(old) = &self.request.old_object else {
-            return self
-                .is_child_of_existing(experiment, object)
-                .then_some(CHILD);
+            return self.is_child_of_existing(experiment, object).then_some(CHILD);
         };
         self.request.object.as_ref()?;
         let before = read(old)?;
@@ -61,10 +59,7 @@ impl JudgeContext<'_> {
                     && fault.intensity == before.intensity
                     && fault.lifetime <= before.lifetime
                     && reach.hits <= reached.hits
-                    && reach
-                        .candidates
-                        .iter()
-                        .all(|it| reached.candidates.contains(it))
+                    && reach.candidates.iter().all(|it| reached.candidates.contains(it))
             })
         };
         gap(new) >= gap(old) && new.faults.iter().zip(&reaches).all(is_known)

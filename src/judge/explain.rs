@@ -69,10 +69,7 @@ pub(super) fn headline(
 }
 
 fn describe_impact(experiment: &Experiment, impact: &Impact, inventory: &Inventory) -> String {
-    let reaching = impact
-        .faults
-        .iter()
-        .filter_map(|index| experiment.faults.get(*index));
+    let reaching = impact.faults.iter().filter_map(|index| experiment.faults.get(*index));
     let faults: Vec<&Fault> = reaching.collect();
     let mut text = format!(
         "it can hit {} of {} pods of {}",
@@ -138,10 +135,7 @@ fn describe_mode(mode: Mode) -> String {
 pub(super) fn exemption_warnings(verdict: &Verdict) -> impl Iterator<Item = String> {
     verdict.violations.iter().filter_map(|violation| {
         let exemption = violation.exempted_by.as_ref()?;
-        Some(format!(
-            "{} is lifted by Exemption {exemption}",
-            violation.reason_name()
-        ))
+        Some(format!("{} is lifted by Exemption {exemption}", violation.reason_name()))
     })
 }
 
@@ -319,14 +313,8 @@ mod tests {
 
     #[test]
     fn describes_capped_percentage_and_expired_lifetime() {
-        let bounded = Mode::Nearest {
-            percent: 50,
-            most: 2,
-        };
+        let bounded = Mode::Nearest { percent: 50, most: 2 };
         assert_eq!(describe_mode(bounded), "50%, at most 2");
-        assert_eq!(
-            describe_lifetime(Lifetime::Never),
-            "never, because it has already ended"
-        );
+        assert_eq!(describe_lifetime(Lifetime::Never), "never, because it has already ended");
     }
 }

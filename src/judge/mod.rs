@@ -55,15 +55,9 @@ pub fn judge(
     let is_unchecked = policies.trust().recognition == Recognition::Unchecked
         && (!fault::is_system_account(&request.user) || policies.judges_autoscaler(request));
     let recognition = is_unchecked.then(|| controller::recognize_by_rbac(request, inventory));
-    let recognized = recognition
-        .flatten()
-        .map(|it| policies.with_recognition(it));
-    let context = JudgeContext {
-        inventory,
-        policies: recognized.as_ref().unwrap_or(policies),
-        request,
-        now,
-    };
+    let recognized = recognition.flatten().map(|it| policies.with_recognition(it));
+    let context =
+        JudgeContext { inventory, policies: recognized.as_ref().unwrap_or(policies), request, now };
     let mut verdict = context.verdict();
     if verdict.decision == Decision::Deny
         && let Some(hint) = context.controller_hint()
@@ -204,10 +198,7 @@ impl JudgeContext<'_> {
             (RequestClass::Change { .. } | RequestClass::Removal(_), None)
                 if controller::is_by_live_engine(request, inventory) =>
             {
-                Verdict::passed(
-                    request,
-                    "it is the fault of a ChaosEngine, which was judged",
-                )
+                Verdict::passed(request, "it is the fault of a ChaosEngine, which was judged")
             }
             (RequestClass::Change { old, new }, None) => {
                 self.judge_parsed(fault::read_change(old, new), new)
@@ -227,27 +218,17 @@ impl JudgeContext<'_> {
     fn judge_injection(self, object: &Object) -> Verdict {
         let object = &*parse::with_inherited_label(object, self.inventory);
         let parsed = parse::read(self, object);
-        let resumed = parsed
-            .iter()
-            .flatten()
-            .find_map(|it| self.resumed_runs(it, object));
-        let is_undeclared = parsed
-            .as_ref()
-            .is_ok_and(|it| it.as_ref().is_none_or(|it| !it.declared));
+        let resumed = parsed.iter().flatten().find_map(|it| self.resumed_runs(it, object));
+        let is_undeclared =
+            parsed.as_ref().is_ok_and(|it| it.as_ref().is_none_or(|it| !it.declared));
         let others = inventory_without_duplicates(self, object);
-        let context = JudgeContext {
-            inventory: &others,
-            ..self
-        };
+        let context = JudgeContext { inventory: &others, ..self };
         let mut verdict = context.judge_parsed(parsed, object);
         if let Some(resumed) = resumed {
             let of_runs = context.judge_experiment(resumed, object);
             if of_runs.decision > verdict.decision {
                 // No change to the Schedule moves a run off its recorded pods.
-                verdict = Verdict {
-                    suggestion: None,
-                    ..of_runs
-                };
+                verdict = Verdict { suggestion: None, ..of_runs };
                 for violation in &mut verdict.violations {
                     violation.field.clear();
                     RESUMED_RUN_REMEDY.clone_into(&mut violation.remedy);
@@ -270,18 +251,13 @@ impl JudgeContext<'_> {
         let runs = self.inventory.paused_runs(&schedule.reference().name);
         let runs = runs.filter(|it| it.ends.is_none_or(|ends| self.now < ends));
         let faults: Vec<Fault> = runs.flat_map(|it| it.faults.iter().cloned()).collect();
-        (!faults.is_empty()).then(|| Experiment {
-            faults,
-            schedule: None,
-            ..experiment.clone()
-        })
+        (!faults.is_empty()).then(|| Experiment { faults, schedule: None, ..experiment.clone() })
     }
 
     /// Names the setting to use if a denied request looks like a controller's own.
     fn controller_hint(self) -> Option<String> {
         let (user, new) = (&self.request.user, self.request.object.as_ref()?);
-        user.as_service_account()
-            .filter(|_| fault::is_tool_object(new) && !self.is_by_tool())?;
+        user.as_service_account().filter(|_| fault::is_tool_object(new) && !self.is_by_tool())?;
         let old = self.request.old_object.as_ref();
         let writes_status = old.is_some_and(|old| old.at(&["status"]) != new.at(&["status"]));
         (writes_status || fault::is_internal(new)).then(|| {
@@ -301,10 +277,7 @@ impl JudgeContext<'_> {
             Ok(None) => Verdict::passed(self.request, "no chaos object"),
             Ok(Some(experiment)) => {
                 let others = inventory_without_sender(self, &experiment);
-                let context = JudgeContext {
-                    inventory: &others,
-                    ..self
-                };
+                let context = JudgeContext { inventory: &others, ..self };
                 context.judge_experiment(experiment, object)
             }
             Err(problem) => self.refuse(Reason::Unreadable, &problem),
@@ -346,9 +319,7 @@ impl JudgeContext<'_> {
         let assessment = Assessment { experiment, blast };
         verdict.warnings = explain::warnings(&assessment, &verdict, self);
         verdict.warnings.extend(network_policy::warnings(&blocked));
-        verdict
-            .warnings
-            .extend(existing.filter(|_| is_downgraded).map(str::to_owned));
+        verdict.warnings.extend(existing.filter(|_| is_downgraded).map(str::to_owned));
         // Without an assessment nothing is reserved, so the request does not depend on the ledger either.
         verdict.assessment = existing.is_none().then(|| Box::new(assessment));
         verdict

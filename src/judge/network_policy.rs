@@ -66,9 +66,6 @@ impl JudgeContext<'_> {
                 finding.enforcement = finding.enforcement.min(policy::Enforcement::Warn);
             }
         }
-        Verdict {
-            warnings: warnings(blocked).collect(),
-            ..Verdict::of(self.request, findings)
-        }
+        Verdict { warnings: warnings(blocked).collect(), ..Verdict::of(self.request, findings) }
     }
 }

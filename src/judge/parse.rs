@@ -23,11 +23,7 @@ pub(super) fn read(
         read_checking_engine_label(context, object, context.inventory.referenced_objects())?
     else {
         let changed = context.request.old_object.is_some();
-        return if changed {
-            fault::read_opened(object)
-        } else {
-            Ok(None)
-        };
+        return if changed { fault::read_opened(object) } else { Ok(None) };
     };
     let inventory = context.inventory;
     let listed = |fault: &Fault| listed_targets(fault, inventory);
@@ -69,10 +65,9 @@ pub(crate) fn end_with_workflow(experiment: &mut Experiment, step: &Object, inve
 /// inventory shows no evidence of chaos.
 pub(super) fn lacks_evidence(context: JudgeContext<'_>, class: &RequestClass<'_>) -> bool {
     let (read, object) = match *class {
-        RequestClass::Injection(object) if !fault::is_tool_object(object) => (
-            read_checking_engine_label(context, object, &ReferencedObjects::worst_case()),
-            object,
-        ),
+        RequestClass::Injection(object) if !fault::is_tool_object(object) => {
+            (read_checking_engine_label(context, object, &ReferencedObjects::worst_case()), object)
+        }
         RequestClass::Change { old, new } => (fault::read_change(old, new), new),
         RequestClass::Removal(object) => (fault::read_removal(object, None), object),
         RequestClass::Injection(_)
@@ -83,9 +78,7 @@ pub(super) fn lacks_evidence(context: JudgeContext<'_>, class: &RequestClass<'_>
         }
     };
     let before = |old: &Object| {
-        read_checking_engine_label(context, old, &ReferencedObjects::worst_case())
-            .ok()
-            .flatten()
+        read_checking_engine_label(context, old, &ReferencedObjects::worst_case()).ok().flatten()
     };
     let is_ordinary = |it: Experiment| {
         context.continues_existing(&it, object, before).is_some()
@@ -107,9 +100,7 @@ pub(super) fn with_inherited_label<'o>(
     }
     let mut value = object.value().clone();
     value["metadata"]["labels"] = json!({fault::PROGRAM_LABELS[0]: "inherited"});
-    Object::new(value).map_or(Cow::Borrowed(object), |it| {
-        Cow::Owned(it.in_namespace(namespace))
-    })
+    Object::new(value).map_or(Cow::Borrowed(object), |it| Cow::Owned(it.in_namespace(namespace)))
 }
 
 /// Parses an object, honouring its `chaosUID` label only if the sender is trusted. The label names
@@ -259,10 +250,7 @@ mod tests {
         let request = Request::create(object(created), User::named(user));
         let now = "2026-11-21T10:00:00Z".parse().unwrap();
         let verdict = judge(world, &policies, &request, now);
-        let reasons = verdict
-            .violations
-            .iter()
-            .map(|it| it.reason_name().to_owned());
+        let reasons = verdict.violations.iter().map(|it| it.reason_name().to_owned());
         reasons.collect()
     }
 
@@ -276,28 +264,19 @@ mod tests {
     #[test]
     fn forged_step_does_not_inherit_workflow_deadline() {
         let reasons = step_reasons("jane", Some("5m"));
-        assert!(
-            reasons.contains(&"DurationMissing".to_owned()),
-            "{reasons:?}"
-        );
+        assert!(reasons.contains(&"DurationMissing".to_owned()), "{reasons:?}");
     }
 
     #[test]
     fn schedule_step_and_its_runs_count_as_part_of_the_workflow() {
         let world = world(Some("5m"), true);
-        assert_eq!(
-            violation_reasons(CONTROLLER, step(), &world),
-            Vec::<String>::new()
-        );
+        assert_eq!(violation_reasons(CONTROLLER, step(), &world), Vec::<String>::new());
         let run = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": "b-x7f2p-9qwer", "namespace": "db", "labels": {"managed-by": "b-x7f2p"},
                 "ownerReferences": [{"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
                     "name": "b-x7f2p", "controller": true}]},
             "spec": kill()});
-        assert_eq!(
-            violation_reasons(CONTROLLER, run.clone(), &world),
-            Vec::<String>::new()
-        );
+        assert_eq!(violation_reasons(CONTROLLER, run.clone(), &world), Vec::<String>::new());
         assert!(!violation_reasons("jane", run, &world).is_empty());
     }
 
@@ -354,10 +333,7 @@ mod tests {
             [{"name": "a", "image": "a", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]});
         let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
             "metadata": {"name": "short"}, "spec": {"limits": {"maxDuration": "10m"}}});
-        let accounts = Accounts {
-            operators: vec!["widget-*".to_owned()],
-            ..Accounts::default()
-        };
+        let accounts = Accounts { operators: vec!["widget-*".to_owned()], ..Accounts::default() };
         let policies = PolicySet::compile(&[object(policy)]).unwrap();
         let world = Inventory::from_objects(&[set, member].map(object), Origin::Recorded);
         let request = Request::create(object(build(spec)), User::named(user));
@@ -378,10 +354,7 @@ mod tests {
             let denied = judge_owned_pod(user);
             assert_eq!(denied.decision, Decision::Deny, "{user}");
             let mut warnings = denied.warnings.iter();
-            assert!(
-                warnings.any(|it| it.contains("accounts.operators")),
-                "{user}"
-            );
+            assert!(warnings.any(|it| it.contains("accounts.operators")), "{user}");
         }
     }
 

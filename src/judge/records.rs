@@ -53,9 +53,7 @@ impl JudgeContext<'_> {
             Some(Lifetime::Instant | Lifetime::Forever | Lifetime::Never) | None => false,
         };
         let is_safe = |(before, after): (&Value, &Value)| {
-            let is_same = ["id", "selectorKey"]
-                .iter()
-                .all(|key| before[key] == after[key]);
+            let is_same = ["id", "selectorKey"].iter().all(|key| before[key] == after[key]);
             is_same && (is_stopping || is_pending(before) || !is_pending(after))
         };
         before.len() == after.len() && before.iter().zip(after).all(is_safe)
@@ -65,9 +63,7 @@ impl JudgeContext<'_> {
     /// Injected records count too, because the rules at the other end are built from them.
     fn could_draw_ends(self, ends: [Option<Target>; 2], object: &Object) -> bool {
         let could_draw = |(end, is_target): (Option<Target>, bool)| {
-            let all = fault::records(object)
-                .iter()
-                .zip(fault::recorded_pods(object));
+            let all = fault::records(object).iter().zip(fault::recorded_pods(object));
             let own = all.filter(|(record, _)| (record["selectorKey"] == ".Target") == is_target);
             let find = |(namespace, name)| self.inventory.find_pod(namespace, name);
             let pods: BTreeSet<_> = own.map(|(_, pod)| pod.and_then(find)).collect();
@@ -106,9 +102,5 @@ fn traffic_ends(experiment: &Experiment) -> Option<[Option<Target>; 2]> {
 }
 
 fn created(object: &Object) -> Option<Timestamp> {
-    object
-        .at(&["metadata", "creationTimestamp"])?
-        .as_str()?
-        .parse()
-        .ok()
+    object.at(&["metadata", "creationTimestamp"])?.as_str()?.parse().ok()
 }

@@ -24,12 +24,7 @@ pub fn judge_again(
     let creates = request.operation == Operation::Create;
     let object = request.object.as_ref().filter(|_| creates);
     let others = object.map(|object| inventory.without(object));
-    judge(
-        others.as_deref().unwrap_or(inventory),
-        policies,
-        request,
-        now,
-    )
+    judge(others.as_deref().unwrap_or(inventory), policies, request, now)
 }
 
 /// Returns the names of the policies that applied to a verdict. The set is empty if no blast radius
@@ -81,13 +76,7 @@ pub(crate) fn judge_without_object(
 ) -> Verdict {
     let inventory = &*policies.isolate(inventory);
     let blast = blast::measure(&experiment, inventory);
-    let case = PolicyCase {
-        request,
-        experiment: &experiment,
-        blast: &blast,
-        inventory,
-        now,
-    };
+    let case = PolicyCase { request, experiment: &experiment, blast: &blast, inventory, now };
     let verdict = Verdict::of(request, policy::evaluate(policies, &case));
     let mut warnings: Vec<String> = explain::exemption_warnings(&verdict).collect();
     if verdict.decision != Decision::Deny {

@@ -26,10 +26,7 @@ pub(crate) fn merge_violations<'v>(
         match merged.get_mut(position) {
             Some(same) if same.policies.contains(&violation.policy.as_str()) => {}
             Some(same) => same.policies.push(&violation.policy),
-            None => merged.push(MergedViolation {
-                violation,
-                policies: vec![&violation.policy],
-            }),
+            None => merged.push(MergedViolation { violation, policies: vec![&violation.policy] }),
         }
     }
     merged
@@ -57,11 +54,7 @@ impl MergedViolation<'_> {
         let label = label.map_or_else(String::new, |it| format!("{it}{mode}: "));
         let indent = format!("\n  {:width$}  ", "");
         let message = violation.message.replace('\n', &indent);
-        let _ = write!(
-            text,
-            "  {:width$}  {label}{message}",
-            violation.reason_name()
-        );
+        let _ = write!(text, "  {:width$}  {label}{message}", violation.reason_name());
         let is_named = violation.message.starts_with(&violation.field);
         let location = (!is_named).then(|| format!("at {}", violation.field));
         let remedy = (!violation.remedy.is_empty()).then(|| violation.remedy.clone());
@@ -107,10 +100,7 @@ impl Verdict {
             }
         }
         let suggestion = self.suggestion.as_ref().map(Suggestion::sentence);
-        let advice: Vec<String> = suggestion
-            .into_iter()
-            .chain(self.exception(exempt))
-            .collect();
+        let advice: Vec<String> = suggestion.into_iter().chain(self.exception(exempt)).collect();
         if !advice.is_empty() {
             let _ = writeln!(text, "\n  {}", advice.join("\n  "));
         }
@@ -157,9 +147,8 @@ impl Suggestion {
     #[must_use]
     pub fn sentence(&self) -> String {
         let changes = self.changes.iter();
-        let changes: Vec<String> = changes
-            .map(|change| format!("{}: {}", change.field, change.value))
-            .collect();
+        let changes: Vec<String> =
+            changes.map(|change| format!("{}: {}", change.field, change.value)).collect();
         format!("the request would be allowed with {}", changes.join(", "))
     }
 }

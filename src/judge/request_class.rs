@@ -36,13 +36,7 @@ pub enum RequestClass<'a> {
 #[must_use]
 pub fn classify_request<'r>(request: &'r Request, accounts: &Accounts) -> RequestClass<'r> {
     let recognition = Recognition::Unchecked;
-    classify(
-        request,
-        ControllerTrust {
-            accounts,
-            recognition,
-        },
-    )
+    classify(request, ControllerTrust { accounts, recognition })
 }
 
 pub(super) fn classify<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> RequestClass<'r> {
@@ -231,10 +225,7 @@ mod tests {
             old_object: Some(old),
             ..Request::create(new, User::named(user))
         };
-        matches!(
-            classify_request(&request, Accounts::BUILT_IN),
-            RequestClass::Pass(_)
-        )
+        matches!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(_))
     }
 
     #[test]
@@ -262,23 +253,12 @@ mod tests {
         let (idle, busy) = (json!({"template": {}}), json!({"template": {"spec": {}}}));
         for user in [ARGO, LITMUS] {
             assert!(
-                !passes(
-                    user,
-                    "networking.k8s.io/v1",
-                    "NetworkPolicy",
-                    [&open, &closed]
-                ),
+                !passes(user, "networking.k8s.io/v1", "NetworkPolicy", [&open, &closed]),
                 "{user}"
             );
             assert!(!passes(user, "batch/v1", "Job", [&idle, &busy]), "{user}");
-            assert!(
-                passes(user, "apps/v1", "StatefulSet", [&few, &many]),
-                "{user}"
-            );
-            assert!(
-                !passes(user, "apps/v1", "StatefulSet", [&idle, &busy]),
-                "{user}"
-            );
+            assert!(passes(user, "apps/v1", "StatefulSet", [&few, &many]), "{user}");
+            assert!(!passes(user, "apps/v1", "StatefulSet", [&idle, &busy]), "{user}");
         }
     }
 
@@ -294,10 +274,7 @@ mod tests {
         let original = schedule("", "app=a");
         for state in ["active", "complete"] {
             let updated = schedule(state, "app=a");
-            assert!(
-                passes(SCHEDULER, api, kind, [&original, &updated]),
-                "{state}"
-            );
+            assert!(passes(SCHEDULER, api, kind, [&original, &updated]), "{state}");
         }
         let other = schedule("active", "app=b");
         assert!(!passes(SCHEDULER, api, kind, [&original, &other]));
@@ -340,12 +317,7 @@ mod tests {
     #[test]
     fn pod_attach_and_binding_pass() {
         for (operation, subresource, kind, reason) in [
-            (
-                Operation::Connect,
-                "attach",
-                "PodAttachOptions",
-                "a connection",
-            ),
+            (Operation::Connect, "attach", "PodAttachOptions", "a connection"),
             (Operation::Create, "binding", "Binding", "a subresource"),
         ] {
             let object = Object::new(json!({"apiVersion": "v1", "kind": kind})).unwrap();
@@ -354,10 +326,7 @@ mod tests {
                 subresource: subresource.to_owned(),
                 ..Request::create(object, User::named("jane"))
             };
-            assert_eq!(
-                classify_request(&request, Accounts::BUILT_IN),
-                RequestClass::Pass(reason)
-            );
+            assert_eq!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(reason));
         }
     }
 }

@@ -49,18 +49,10 @@ fn is_lookalike(object: &Object) -> bool {
     let is_installed =
         it.group == "networking.k8s.io" && labels.all(|key| object.label(key).is_none());
     // Operators copy the labels of a database to its Jobs.
-    let owners = object
-        .at(&["metadata", "ownerReferences"])
-        .and_then(Value::as_array);
-    let mut owners = owners
-        .into_iter()
-        .flatten()
-        .filter_map(|it| it["apiVersion"].as_str());
-    let is_database = |owner| {
-        DATABASE_OPERATORS
-            .iter()
-            .any(|it| it.group == group_version(owner).0)
-    };
+    let owners = object.at(&["metadata", "ownerReferences"]).and_then(Value::as_array);
+    let mut owners = owners.into_iter().flatten().filter_map(|it| it["apiVersion"].as_str());
+    let is_database =
+        |owner| DATABASE_OPERATORS.iter().any(|it| it.group == group_version(owner).0);
     PASSIVE_KINDS.contains(&it.kind.as_str())
         || is_installed
         || fault::is_workload(object) && owners.any(is_database)
@@ -81,9 +73,7 @@ pub(crate) fn is_in_scope(
         Ok(Some(experiment)) if !experiment.faults.is_empty() => experiment,
         Ok(_) => {
             // Chaos Mesh may have failed to remove the last rules from a pod.
-            let ObjectRef {
-                namespace, name, ..
-            } = object.reference();
+            let ObjectRef { namespace, name, .. } = object.reference();
             let pod = PodRules::of(object).and_then(|_| inventory.find_pod(namespace, name));
             let group = pod.map(|pod| inventory.group(inventory.pod(pod).group));
             return group.is_some_and(|group| stop.covers_group(group, inventory))
@@ -96,10 +86,7 @@ pub(crate) fn is_in_scope(
     let later = blast.faults.iter().flat_map(|it| &it.addressable).copied();
     let empty = blast.faults.iter().flat_map(|it| &it.empty);
     let empty = empty.filter_map(|at| Some(&inventory.empty_workloads().get(*at)?.group));
-    let mut groups = reached
-        .chain(later)
-        .map(|id| inventory.group(id))
-        .chain(empty);
+    let mut groups = reached.chain(later).map(|id| inventory.group(id)).chain(empty);
     blast.unknown.iter().any(|it| it.fault.is_some())
         || groups.any(|group| stop.covers_group(group, inventory))
 }
@@ -113,10 +100,7 @@ impl JudgeContext<'_> {
             (format!("chaos is stopped by {stop}"), remedy)
         } else if let Some(engine) = controller::stopped_engine(self.request, self.inventory) {
             let remedy = "restart the engine, so that it is judged again".to_owned();
-            (
-                format!("{engine} has been stopped, so it may not remove pods"),
-                remedy,
-            )
+            (format!("{engine} has been stopped, so it may not remove pods"), remedy)
         } else {
             return;
         };
@@ -148,9 +132,7 @@ impl JudgeContext<'_> {
             return None;
         }
         let mut stops = stops.iter();
-        stops
-            .find(|stop| is_in_scope(stop, object, &reading, self.inventory))
-            .cloned()
+        stops.find(|stop| is_in_scope(stop, object, &reading, self.inventory)).cloned()
     }
 
     /// Whether the request creates an object, or lets an existing one do something new.

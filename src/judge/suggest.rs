@@ -24,10 +24,7 @@ pub struct Change {
 
 impl Change {
     fn new(field: &str, value: impl Into<Value>) -> Self {
-        Self {
-            field: field.to_owned(),
-            value: value.into(),
-        }
+        Self { field: field.to_owned(), value: value.into() }
     }
 }
 
@@ -109,14 +106,8 @@ impl Trial<'_> {
         let changed = apply(self.object, changes)?;
         let experiment = parse::read(self.context, &changed).ok()??;
         // CEL rules read the object from the request.
-        let request = Request {
-            object: Some(changed),
-            ..self.context.request.clone()
-        };
-        let context = JudgeContext {
-            request: &request,
-            ..self.context
-        };
+        let request = Request { object: Some(changed), ..self.context.request.clone() };
+        let context = JudgeContext { request: &request, ..self.context };
         let (_, mut violations) = context.violations(&experiment);
         violations.retain(is_denying);
         Some(violations)
@@ -124,19 +115,13 @@ impl Trial<'_> {
 
     fn allows(self, changes: &[Change]) -> bool {
         !changes.is_empty()
-            && self
-                .denying_violations(changes)
-                .is_some_and(|remaining| remaining.is_empty())
+            && self.denying_violations(changes).is_some_and(|remaining| remaining.is_empty())
     }
 
     /// Returns changes that shorten durations enough to satisfy every time limit.
     fn shorten(self, experiment: &Experiment, denied: &[&Violation]) -> Option<Vec<Change>> {
-        let bounds = denied
-            .iter()
-            .filter(|it| DURATION_REASONS.contains(&it.reason));
-        let bound = bounds
-            .filter_map(|it| parse_duration(&it.permitted).ok())
-            .min();
+        let bounds = denied.iter().filter(|it| DURATION_REASONS.contains(&it.reason));
+        let bound = bounds.filter_map(|it| parse_duration(&it.permitted).ok()).min();
         let is_too_long = |changes: &[Change]| {
             let remaining = self.denying_violations(changes);
             remaining.is_none_or(|all| all.iter().any(|it| DURATION_REASONS.contains(&it.reason)))
@@ -158,11 +143,7 @@ impl Trial<'_> {
     /// Suggests the largest allowed number of pods below the current one.
     fn reduce_pods(self, experiment: &Experiment, changes: &[Change]) -> Option<Suggestion> {
         let targets = self.targets(experiment);
-        let separate = if targets.len() <= MAX_SEPARATE_TARGETS {
-            targets.len()
-        } else {
-            0
-        };
+        let separate = if targets.len() <= MAX_SEPARATE_TARGETS { targets.len() } else { 0 };
         let mut groups: Vec<&[SizedTarget]> = targets.chunks(1).take(separate).collect();
         groups.push(&targets);
         groups.into_iter().find_map(|draws| {
@@ -181,10 +162,7 @@ impl Trial<'_> {
         let all = experiment.faults.iter().flat_map(targets);
         for target in all.filter(|it| !it.is_recorded()) {
             let draws = SizedTarget::of(target, self.context, experiment.tool);
-            if !distinct
-                .iter()
-                .any(|other| other.target.mode_field == target.mode_field)
-            {
+            if !distinct.iter().any(|other| other.target.mode_field == target.mode_field) {
                 distinct.push(draws);
             }
         }
@@ -245,11 +223,7 @@ struct SizedTarget<'a> {
 impl<'a> SizedTarget<'a> {
     fn of(target: &'a Target, context: JudgeContext<'_>, tool: Tool) -> Self {
         let listed = |view| context.inventory.select(&target.selection, view).listed;
-        Self {
-            target,
-            listed: listed(SelectionTime::Now).max(listed(SelectionTime::Later)),
-            tool,
-        }
+        Self { target, listed: listed(SelectionTime::Now).max(listed(SelectionTime::Later)), tool }
     }
 
     fn max_draws(&self) -> u64 {

@@ -18,9 +18,7 @@ pub(super) fn evidence(experiment: &Experiment, inventory: &Inventory) -> Option
         let mut candidates = reaches.next().into_iter().flat_map(|it| &it.candidates);
         candidates.any(|pod| is_member(*pod, inventory))
             && (!is_isolation(fault)
-                || blocked_by(fault, inventory)
-                    .iter()
-                    .any(|cut| cut.is_certain))
+                || blocked_by(fault, inventory).iter().any(|cut| cut.is_certain))
     });
     (!experiment.faults.is_empty()).then_some(experiment)
 }
@@ -48,9 +46,7 @@ impl JudgeContext<'_> {
                 finding.enforcement = finding.enforcement.min(Enforcement::Warn);
             }
         }
-        let warned = findings
-            .iter()
-            .filter(|it| it.enforcement == Enforcement::Warn);
+        let warned = findings.iter().filter(|it| it.enforcement == Enforcement::Warn);
         let warned = super::merge_violations(warned);
         let summaries = warned.iter().map(super::render::MergedViolation::summary);
         verdict.warnings.extend(summaries);

@@ -54,10 +54,7 @@ impl fmt::Display for ImpactSummary {
 
 impl From<&str> for ImpactSummary {
     fn from(sentence: &str) -> Self {
-        Self {
-            sentence: sentence.to_owned(),
-            witness: String::new(),
-        }
+        Self { sentence: sentence.to_owned(), witness: String::new() }
     }
 }
 
@@ -96,10 +93,7 @@ impl Verdict {
     /// Returns the verdict for a request that is passed without being judged.
     #[must_use]
     pub fn passed(request: &Request, reason: &'static str) -> Self {
-        Self {
-            passed: Some(reason),
-            ..Self::of(request, Vec::new())
-        }
+        Self { passed: Some(reason), ..Self::of(request, Vec::new()) }
     }
 
     /// Returns the verdict that results from these violations.
@@ -140,9 +134,7 @@ impl Verdict {
 
     /// Returns the names of the Exemptions that lift a violation.
     pub(crate) fn exemptions(&self) -> BTreeSet<String> {
-        (self.violations.iter())
-            .filter_map(|violation| violation.exempted_by.clone())
-            .collect()
+        (self.violations.iter()).filter_map(|violation| violation.exempted_by.clone()).collect()
     }
 
     /// Whether the request is admitted only because a policy is in Audit mode.
@@ -152,9 +144,7 @@ impl Verdict {
 }
 
 fn decide(violations: &[Violation]) -> Decision {
-    let enforced = violations
-        .iter()
-        .filter(|violation| violation.exempted_by.is_none());
+    let enforced = violations.iter().filter(|violation| violation.exempted_by.is_none());
     match enforced.map(|violation| violation.enforcement).max() {
         Some(Enforcement::Deny) => Decision::Deny,
         Some(Enforcement::Warn) => Decision::Warn,

@@ -38,19 +38,14 @@ fn kinds() -> impl Iterator<Item = Kind> {
         let restores = it.restores.map(|restores| (it.group, restores));
         [Some((it.group, it.kind)), restores].into_iter().flatten()
     });
-    databases
-        .chain(backup::COMPANIONS.iter().copied())
-        .chain(EXTRA_KINDS.iter().copied())
+    databases.chain(backup::COMPANIONS.iter().copied()).chain(EXTRA_KINDS.iter().copied())
 }
 
 impl BackupCache {
     /// Creates an unavailable cache, with the reason.
     #[must_use]
     pub fn unknown(reason: &str) -> Self {
-        Self {
-            unknown: Some(reason.to_owned()),
-            ..Self::default()
-        }
+        Self { unknown: Some(reason.to_owned()), ..Self::default() }
     }
 
     /// Whether a change to objects of this kind can change the cache.
@@ -146,11 +141,7 @@ impl BackupCache {
         let all = all?.1.as_ref().ok()?.iter();
         let in_namespace =
             |it: &&Arc<Object>| namespace.is_empty() || it.reference().namespace == namespace;
-        Some(
-            all.filter(in_namespace)
-                .map(|it| Object::clone(it))
-                .collect(),
-        )
+        Some(all.filter(in_namespace).map(|it| Object::clone(it)).collect())
     }
 
     /// Whether the storage of the named BackupDefaults was verified for their current generation.
@@ -205,12 +196,7 @@ mod tests {
         cluster.put(defaults("good", "PerconaXtraDBCluster", 2));
         cluster.put(defaults("bad", "Nonsense", 2));
         let cache = BackupCache::from_cluster(&cluster);
-        let names: Vec<&str> = cache
-            .defaults()
-            .all()
-            .iter()
-            .map(|it| it.name.as_str())
-            .collect();
+        let names: Vec<&str> = cache.defaults().all().iter().map(|it| it.name.as_str()).collect();
         assert_eq!(names, ["good"]);
         assert_eq!(cache.broken.len(), 1);
         assert_eq!(cache.defaults_objects().count(), 2);
@@ -242,9 +228,6 @@ mod tests {
         assert_eq!(stores, Some(Vec::new()));
         assert_eq!(cache.objects_of_kind("", "ConfigMap", "shop"), None);
         cluster.set_list_error(GROUP, KIND, Some("forbidden".to_owned()));
-        assert_eq!(
-            BackupCache::from_cluster(&cluster).unavailable_reason(),
-            Some("forbidden")
-        );
+        assert_eq!(BackupCache::from_cluster(&cluster).unavailable_reason(), Some("forbidden"));
     }
 }

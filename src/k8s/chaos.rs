@@ -45,15 +45,10 @@ pub(crate) async fn list(client: &DynamicClient) -> ChaosListing {
         listed.map_err(|error| format!("failed to list {}s: {error}", kind.kind))
     };
     let labels = PROGRAM_LABELS.iter().chain([&STOP_LABEL]);
-    let pods: Vec<_> = labels
-        .map(|label| list(kind_ref("", "v1", "Pod", ""), label))
-        .collect();
+    let pods: Vec<_> = labels.map(|label| list(kind_ref("", "v1", "Pod", ""), label)).collect();
     let api = client.client();
     let (watched, mut others) = tokio::join!(watch::read(&api, is_wanted, put), join_all(pods));
-    let has_argo = watched
-        .iter()
-        .flatten()
-        .any(|it| it.served.group == "argoproj.io");
+    let has_argo = watched.iter().flatten().any(|it| it.served.group == "argoproj.io");
     if has_argo {
         others.push(list(kind_ref("argoproj.io", "v1alpha1", "Workflow", ""), "").await);
     }
@@ -120,11 +115,7 @@ async fn stop_one(
                 Some(attempt) => attempt,
                 None => send(client, object, &method, cause).await,
             };
-            if attempt.is_update_refused() {
-                Attempt::LeftToParent
-            } else {
-                attempt
-            }
+            if attempt.is_update_refused() { Attempt::LeftToParent } else { attempt }
         }
         Some(_) | None => request(client, object, &method, cause).await,
     };
@@ -182,10 +173,7 @@ async fn send(
         let uid = object.uid().unwrap_or_default();
         result = client.delete(it, uid, None).await;
     }
-    result.map_or_else(
-        |error| Attempt::Failed(stop_error(&error)),
-        |()| Attempt::Accepted,
-    )
+    result.map_or_else(|error| Attempt::Failed(stop_error(&error)), |()| Attempt::Accepted)
 }
 
 /// Ends the experiments of a ChaosEngine without Litmus' operator, which stops engines one at a time
@@ -221,9 +209,7 @@ fn stop_error(error: &ApiError) -> StopError {
 
 /// Returns the objects that an EmergencyStop of this name has stopped and that are still stopped.
 pub(crate) fn stopped_by(chaos: &ExistingChaos<'_>, stop: &str) -> Vec<StoppedObject> {
-    let marked = chaos
-        .iter()
-        .filter(|it| it.object.annotation(STOPPED_BY_STOP) == Some(stop));
+    let marked = chaos.iter().filter(|it| it.object.annotation(STOPPED_BY_STOP) == Some(stop));
     marked
         .map(|chaos| (chaos, StopMethod::of(chaos)))
         .filter(|(chaos, method)| method.is_requested(chaos.object))

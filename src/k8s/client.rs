@@ -64,19 +64,13 @@ pub async fn connect(access: &ClientOptions) -> anyhow::Result<Client> {
 pub fn client(config: Config, access: &ClientOptions) -> anyhow::Result<Client> {
     let server = config.cluster_url.clone();
     let mut config = configure(config, access);
-    let oidc = config
-        .auth_info
-        .auth_provider
-        .take_if(|it| it.name == "oidc");
+    let oidc = config.auth_info.auth_provider.take_if(|it| it.name == "oidc");
     let client = Client::try_from(config)
         .with_context(|| format!("failed to create a client for the API server at {server}"))?;
     let Some(oidc) = oidc else {
         return Ok(client);
     };
-    let provider = OidcProvider {
-        settings: oidc.config,
-        files: access.place.files(),
-    };
+    let provider = OidcProvider { settings: oidc.config, files: access.place.files() };
     Ok(provider.authenticate(client))
 }
 
@@ -134,17 +128,9 @@ impl ConfigSource {
         let listed = std::env::var_os("KUBECONFIG").filter(|it| !it.is_empty());
         match (self, listed) {
             (Self::InCluster, _) => Vec::new(),
-            (
-                Self::Kubeconfig {
-                    path: Some(path), ..
-                },
-                _,
-            ) => vec![path.clone()],
+            (Self::Kubeconfig { path: Some(path), .. }, _) => vec![path.clone()],
             (_, Some(listed)) => std::env::split_paths(&listed).collect(),
-            (_, None) => std::env::home_dir()
-                .iter()
-                .map(|it| it.join(".kube/config"))
-                .collect(),
+            (_, None) => std::env::home_dir().iter().map(|it| it.join(".kube/config")).collect(),
         }
     }
 }
@@ -200,10 +186,7 @@ mod tests {
             path: Some(path.into()),
             context: context.map(str::to_owned),
         };
-        ClientOptions {
-            place: source,
-            ..ClientOptions::default()
-        }
+        ClientOptions { place: source, ..ClientOptions::default() }
     }
 
     #[tokio::test]
@@ -222,17 +205,8 @@ mod tests {
             groups: vec!["dba".to_owned()],
             ..ClientOptions::default()
         };
-        let config = configure(
-            Config::new(http::Uri::from_static("http://localhost")),
-            &access,
-        );
-        assert!(
-            config.headers[0]
-                .1
-                .to_str()
-                .unwrap()
-                .starts_with("firebreak/")
-        );
+        let config = configure(Config::new(http::Uri::from_static("http://localhost")), &access);
+        assert!(config.headers[0].1.to_str().unwrap().starts_with("firebreak/"));
         assert_eq!(config.auth_info.impersonate.as_deref(), Some("jane"));
         assert_eq!(config.auth_info.impersonate_groups, Some(access.groups));
         assert!(!config.default_retry);

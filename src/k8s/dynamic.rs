@@ -80,11 +80,7 @@ impl ApiError {
 
     /// Returns the message of a request for a run, and how to grant a missing permission.
     pub(crate) fn with_injection_hint(&self) -> String {
-        if self.lacks_permission() {
-            format!("{self}; {RBAC_HINT}")
-        } else {
-            self.to_string()
-        }
+        if self.lacks_permission() { format!("{self}; {RBAC_HINT}") } else { self.to_string() }
     }
 
     /// Whether the response had this status code.
@@ -133,14 +129,13 @@ pub(crate) async fn with_timeout<T>(
         Ok(Err(kube::Error::Api(status))) if is_transient_denial(&status) => {
             Err(ApiError::Unavailable(status.message.clone()))
         }
-        Ok(Err(kube::Error::Api(status))) => Err(ApiError::Rejected {
-            code: status.code,
-            message: status.message.clone(),
-        }),
+        Ok(Err(kube::Error::Api(status))) => {
+            Err(ApiError::Rejected { code: status.code, message: status.message.clone() })
+        }
         Ok(Err(error)) => Err(ApiError::Unavailable(error.to_string())),
-        Err(_) => Err(ApiError::Unavailable(format!(
-            "request timed out after {REQUEST_TIMEOUT:?}"
-        ))),
+        Err(_) => {
+            Err(ApiError::Unavailable(format!("request timed out after {REQUEST_TIMEOUT:?}")))
+        }
     }
 }
 
@@ -162,18 +157,12 @@ pub(crate) struct DynamicClient {
 
 impl DynamicClient {
     pub(crate) fn new(client: Client) -> Self {
-        Self {
-            client,
-            dry_run: false,
-        }
+        Self { client, dry_run: false }
     }
 
     /// Returns a client that sends patches and deletions as dry runs.
     pub(crate) fn dry_run(&self) -> Self {
-        Self {
-            dry_run: true,
-            ..self.clone()
-        }
+        Self { dry_run: true, ..self.clone() }
     }
 
     pub(crate) fn client(&self) -> Client {
@@ -210,10 +199,7 @@ impl DynamicClient {
         let api = self.api(object.reference())?;
         let data = serde_json::from_value(object.value().clone());
         let data: DynamicObject = data.map_err(|error| ApiError::Unavailable(error.to_string()))?;
-        let params = PostParams {
-            dry_run,
-            ..PostParams::default()
-        };
+        let params = PostParams { dry_run, ..PostParams::default() };
         to_object(&with_timeout(api.create(&params, &data)).await?)
     }
 
@@ -222,9 +208,7 @@ impl DynamicClient {
         let (api, name) = (self.api(object.reference())?, &object.reference().name);
         let data: DynamicObject = serde_json::from_value(object.value().clone())
             .map_err(|error| ApiError::Unavailable(error.to_string()))?;
-        with_timeout(api.replace(name, &PostParams::default(), &data))
-            .await
-            .map(drop)
+        with_timeout(api.replace(name, &PostParams::default(), &data)).await.map(drop)
     }
 
     /// Replaces the status of an object, with a `resourceVersion` precondition.
@@ -257,21 +241,14 @@ impl DynamicClient {
         }
         let (api, name) = (self.api(object.reference())?, &object.reference().name);
         let (params, patch) = (PatchParams::default(), Patch::Merge(patch));
-        with_timeout(api.patch_status(name, &params, &patch))
-            .await
-            .map(drop)
+        with_timeout(api.patch_status(name, &params, &patch)).await.map(drop)
     }
 
     /// Applies a merge patch. A `uid` or `resourceVersion` in the patch acts as a precondition.
     pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), ApiError> {
-        let params = PatchParams {
-            dry_run: self.dry_run,
-            ..PatchParams::default()
-        };
+        let params = PatchParams { dry_run: self.dry_run, ..PatchParams::default() };
         let (api, patch) = (self.api(it)?, Patch::Merge(patch));
-        with_timeout(api.patch(&it.name, &params, &patch))
-            .await
-            .map(drop)
+        with_timeout(api.patch(&it.name, &params, &patch)).await.map(drop)
     }
 
     /// Sends a merge patch as a dry run.
@@ -297,10 +274,8 @@ impl DynamicClient {
             propagation_policy: Some(PropagationPolicy::Background),
             ..DeleteParams::default()
         };
-        let params = params.preconditions(Preconditions {
-            uid: Some(uid.to_owned()),
-            resource_version: None,
-        });
+        let params = params
+            .preconditions(Preconditions { uid: Some(uid.to_owned()), resource_version: None });
         match with_timeout(api.delete(&it.name, &params)).await {
             Ok(_) => Ok(()),
             Err(gone) if gone.is_not_found() || gone.is_conflict() => Ok(()),
@@ -311,14 +286,9 @@ impl DynamicClient {
     /// Sends a deletion as a dry run.
     pub(crate) async fn dry_run_delete(&self, it: &ObjectRef, uid: &str) -> Result<(), ApiError> {
         let api = self.api(it)?;
-        let params = DeleteParams {
-            dry_run: true,
-            ..DeleteParams::default()
-        };
-        let params = params.preconditions(Preconditions {
-            uid: Some(uid.to_owned()),
-            resource_version: None,
-        });
+        let params = DeleteParams { dry_run: true, ..DeleteParams::default() };
+        let params = params
+            .preconditions(Preconditions { uid: Some(uid.to_owned()), resource_version: None });
         with_timeout(api.delete(&it.name, &params)).await.map(drop)
     }
 
@@ -338,11 +308,7 @@ impl DynamicClient {
             params = params.match_any();
         }
         match with_timeout(self.api(kind)?.list(&params)).await {
-            Ok(found) => found
-                .items
-                .iter()
-                .map(|it| list_item_to_object(it, kind))
-                .collect(),
+            Ok(found) => found.items.iter().map(|it| list_item_to_object(it, kind)).collect(),
             Err(missing) if missing.is_not_found() => Ok(Vec::new()),
             Err(other) => Err(other),
         }

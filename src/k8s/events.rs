@@ -127,10 +127,7 @@ impl Event {
             type_: Some("Warning".to_owned()),
             reason: Some(self.reason.clone()),
             message: self.truncated_message(),
-            source: Some(EventSource {
-                component: Some("firebreak".to_owned()),
-                host: None,
-            }),
+            source: Some(EventSource { component: Some("firebreak".to_owned()), host: None }),
             first_timestamp: Some(Time(self.time)),
             last_timestamp: Some(Time(self.time)),
             count: Some(1),
@@ -166,11 +163,7 @@ pub(crate) struct OnceEmitter {
 
 impl OnceEmitter {
     pub(crate) fn new(client: Client, now: Clock) -> Self {
-        Self {
-            client,
-            now,
-            emitted: Arc::default(),
-        }
+        Self { client, now, emitted: Arc::default() }
     }
 
     /// Emits an Event and returns its task, unless one with this object, reason and `key` was

@@ -30,18 +30,11 @@ impl BatchId {
     fn record(self, page: &mut HistoryPage) -> bool {
         let writer = format!("{:x}:", self.writer);
         let own = format!("{writer}{}", self.sequence);
-        let stored = page
-            .annotations_mut()
-            .entry(LAST_BATCHES.to_owned())
-            .or_default();
+        let stored = page.annotations_mut().entry(LAST_BATCHES.to_owned()).or_default();
         let is_new = stored.split_whitespace().all(|batch| batch != own);
-        let others = stored
-            .split_whitespace()
-            .filter(|batch| !batch.starts_with(&writer));
-        let batches: Vec<&str> = std::iter::once(own.as_str())
-            .chain(others)
-            .take(MAX_WRITERS)
-            .collect();
+        let others = stored.split_whitespace().filter(|batch| !batch.starts_with(&writer));
+        let batches: Vec<&str> =
+            std::iter::once(own.as_str()).chain(others).take(MAX_WRITERS).collect();
         *stored = batches.join(" ");
         is_new
     }
@@ -68,10 +61,7 @@ async fn update(
     name: &str,
     change: impl Fn(&mut HistoryPage),
 ) -> Result<(), ApiError> {
-    let (api, params) = (
-        Api::<HistoryPage>::all(client.clone()),
-        PostParams::default(),
-    );
+    let (api, params) = (Api::<HistoryPage>::all(client.clone()), PostParams::default());
     let mut result = Ok(());
     for _ in 0..MAX_ATTEMPTS {
         let stored = with_timeout(api.get_opt(name)).await?;
@@ -80,9 +70,7 @@ async fn update(
         change(&mut page);
         result = match stored {
             Some(stored) if stored.spec == page.spec => Ok(()),
-            Some(_) => with_timeout(api.replace(name, &params, &page))
-                .await
-                .map(drop),
+            Some(_) => with_timeout(api.replace(name, &params, &page)).await.map(drop),
             None => with_timeout(api.create(&params, &page)).await.map(drop),
         };
         if !result.as_ref().is_err_and(ApiError::is_conflict) {
@@ -95,11 +83,7 @@ async fn update(
 /// Adds the summaries of finished runs to their pages. Dry runs are left out.
 pub(crate) async fn archive(client: &Client, runs: &[&StoredRun]) -> Result<(), ApiError> {
     let mut pages = BTreeMap::<String, Vec<ReportedRun>>::new();
-    for summary in runs
-        .iter()
-        .filter(|it| !it.spec.dry_run)
-        .map(|it| it.summary())
-    {
+    for summary in runs.iter().filter(|it| !it.spec.dry_run).map(|it| it.summary()) {
         let page = pages.entry(page_name(RUNS, summary.time.0)).or_default();
         page.push(summary);
     }
@@ -153,17 +137,9 @@ mod tests {
         };
         let mut page = HistoryPage::new("runs", HistoryPageSpec::default());
         add_runs(&mut page, &[run("a", false), run("b", true)]);
-        add_runs(
-            &mut page,
-            &[run("b", true), run("c", false), run("d", true)],
-        );
-        let read = page
-            .spec
-            .reported_runs(&page.annotations()[UNMEASURED_RUNS]);
-        let flags: Vec<bool> = read
-            .iter()
-            .map(|run| run.availability_not_measured)
-            .collect();
+        add_runs(&mut page, &[run("b", true), run("c", false), run("d", true)]);
+        let read = page.spec.reported_runs(&page.annotations()[UNMEASURED_RUNS]);
+        let flags: Vec<bool> = read.iter().map(|run| run.availability_not_measured).collect();
         assert_eq!(flags, [false, true, false, true]);
     }
 }

@@ -113,9 +113,7 @@ impl LedgerStore for KubeLedgerStore {
 
     fn all_cached(&self) -> Option<Vec<(String, VersionedLedger)>> {
         let all = self.cache.objects()?.ok()?;
-        let ledgers = all
-            .iter()
-            .filter_map(|it| BlastLedger::deserialize(it.value()).ok());
+        let ledgers = all.iter().filter_map(|it| BlastLedger::deserialize(it.value()).ok());
         Some(ledgers.filter_map(parse_named).collect())
     }
 
@@ -147,10 +145,7 @@ impl LedgerStore for KubeLedgerStore {
     ) -> BoxFuture<'a, Result<(), StoreError>> {
         Box::pin(async move {
             let mut object = BlastLedger::new(name, versioned.ledger.to_spec());
-            object
-                .metadata
-                .resource_version
-                .clone_from(&versioned.version);
+            object.metadata.resource_version.clone_from(&versioned.version);
             let params = PostParams::default();
             let result = if versioned.version.is_some() {
                 let replaced = self.ledgers.replace(name, &params, &object).await;
@@ -197,14 +192,9 @@ fn parse_named(object: BlastLedger) -> Option<(String, VersionedLedger)> {
 }
 
 fn parse(object: BlastLedger) -> Result<VersionedLedger, StoreError> {
-    let ObjectMeta {
-        resource_version, ..
-    } = object.metadata;
+    let ObjectMeta { resource_version, .. } = object.metadata;
     let ledger = Ledger::from_spec(object.spec).map_err(StoreError::Failed)?;
-    Ok(VersionedLedger {
-        ledger,
-        version: resource_version,
-    })
+    Ok(VersionedLedger { ledger, version: resource_version })
 }
 
 fn read_error(error: &Error) -> StoreError {

@@ -1,9 +1,6 @@
 //! Access to the Kubernetes API server: clients, watches, and the cached view of the cluster.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
 pub(crate) mod proxy;
 mod kubeconfig;

@@ -92,13 +92,9 @@ impl OidcProvider {
         let endpoint =
             endpoint.with_context(|| format!("{issuer} has no token_endpoint ({status})"))?;
         // Issuers expect the client's credentials either in a header or in the form.
-        let mut response = self
-            .send(self.token_request(endpoint, refresh_token, true)?)
-            .await?;
+        let mut response = self.send(self.token_request(endpoint, refresh_token, true)?).await?;
         if response.0.is_client_error() {
-            response = self
-                .send(self.token_request(endpoint, refresh_token, false)?)
-                .await?;
+            response = self.send(self.token_request(endpoint, refresh_token, false)?).await?;
         }
         let (status, body) = response;
         let field = |name: &str| body.get(name)?.as_str().filter(|it| !it.is_empty());
@@ -147,16 +143,11 @@ impl OidcProvider {
             Some(self.setting("idp-certificate-authority")),
         )
         .context("failed to load idp-certificate-authority")?;
-        let response = Client::try_from(config)?
-            .send(request.map(Body::from))
-            .await;
+        let response = Client::try_from(config)?.send(request.map(Body::from)).await;
         let (head, body) = response.with_context(|| url.to_string())?.into_parts();
         let body = Limited::new(body, MAX_RESPONSE_BYTES).collect().await;
         let body = body.map_err(|error| anyhow!("{url}: {error}"))?.to_bytes();
-        Ok((
-            head.status,
-            serde_json::from_slice(&body).unwrap_or_default(),
-        ))
+        Ok((head.status, serde_json::from_slice(&body).unwrap_or_default()))
     }
 }
 

@@ -15,10 +15,7 @@ pub(crate) fn from_env(server: &Uri) -> anyhow::Result<Option<Uri>> {
 fn select(server: &Uri, env: impl Fn(&str) -> Option<String>) -> anyhow::Result<Option<Uri>> {
     let variable = |name: &str| {
         let names = [name.to_owned(), name.to_lowercase()];
-        names
-            .iter()
-            .filter_map(|it| env(it))
-            .find(|it| !it.is_empty())
+        names.iter().filter_map(|it| env(it)).find(|it| !it.is_empty())
     };
     let (name, default_port) = match server.scheme_str() {
         Some("http") => ("HTTP_PROXY", 80),
@@ -40,13 +37,8 @@ fn select(server: &Uri, env: impl Fn(&str) -> Option<String>) -> anyhow::Result<
 pub(super) fn parse(url: &str, source: &str) -> anyhow::Result<Uri> {
     let scheme = if url.contains("://") { "" } else { "http://" };
     let uri = format!("{scheme}{url}").parse::<Uri>().ok();
-    uri.filter(|it| {
-        matches!(
-            it.scheme_str(),
-            Some("http" | "https" | "socks5" | "socks5h")
-        )
-    })
-    .with_context(|| format!("invalid {source}, expected an http, https or socks5 URL"))
+    uri.filter(|it| matches!(it.scheme_str(), Some("http" | "https" | "socks5" | "socks5h")))
+        .with_context(|| format!("invalid {source}, expected an http, https or socks5 URL"))
 }
 
 /// Whether an entry of `NO_PROXY` matches a server.
@@ -65,10 +57,7 @@ fn matches(entry: &str, host: &str, port: u16) -> bool {
         _ => entry,
     };
     let domain = name.trim_start_matches('*').trim_start_matches('.');
-    let is_subdomain = || {
-        host.strip_suffix(domain)
-            .is_some_and(|it| it.ends_with('.'))
-    };
+    let is_subdomain = || host.strip_suffix(domain).is_some_and(|it| it.ends_with('.'));
     entry == "*"
         || match address {
             Some(address) => name.parse() == Ok(address),

@@ -143,18 +143,10 @@ const TABLE: &[(&str, AdmissionClass, &[ResourceRow])] = &[
             ("CronWorkflow", "cronworkflows", Namespaced),
             ("Workflow", "workflows", Namespaced),
             ("WorkflowTemplate", "workflowtemplates", Namespaced),
-            (
-                "ClusterWorkflowTemplate",
-                "clusterworkflowtemplates",
-                Cluster,
-            ),
+            ("ClusterWorkflowTemplate", "clusterworkflowtemplates", Cluster),
         ],
     ),
-    (
-        "chaosblade.io",
-        Chaos,
-        &[("ChaosBlade", "chaosblades", Cluster), ("*", "*", Any)],
-    ),
+    ("chaosblade.io", Chaos, &[("ChaosBlade", "chaosblades", Cluster), ("*", "*", Any)]),
     (
         "krkn.krkn-chaos.dev",
         Chaos,
@@ -166,20 +158,12 @@ const TABLE: &[(&str, AdmissionClass, &[ResourceRow])] = &[
         ],
     ),
     ("krkn-chaos.krkn-chaos.dev", Chaos, &[("*", "*", Any)]),
-    (
-        "networking.k8s.io",
-        Network,
-        &[("NetworkPolicy", "networkpolicies", Namespaced)],
-    ),
+    ("networking.k8s.io", Network, &[("NetworkPolicy", "networkpolicies", Namespaced)]),
     (
         "cilium.io",
         Foreign,
         &[
-            (
-                "CiliumClusterwideNetworkPolicy",
-                "ciliumclusterwidenetworkpolicies",
-                Cluster,
-            ),
+            ("CiliumClusterwideNetworkPolicy", "ciliumclusterwidenetworkpolicies", Cluster),
             ("CiliumNetworkPolicy", "ciliumnetworkpolicies", Namespaced),
         ],
     ),
@@ -204,37 +188,14 @@ const TABLE: &[(&str, AdmissionClass, &[ResourceRow])] = &[
         Foreign,
         &[
             ("AdminNetworkPolicy", "adminnetworkpolicies", Cluster),
-            (
-                "BaselineAdminNetworkPolicy",
-                "baselineadminnetworkpolicies",
-                Cluster,
-            ),
+            ("BaselineAdminNetworkPolicy", "baselineadminnetworkpolicies", Cluster),
             ("ClusterNetworkPolicy", "clusternetworkpolicies", Cluster),
         ],
     ),
-    (
-        "networking.istio.io",
-        Foreign,
-        &[("VirtualService", "virtualservices", Namespaced)],
-    ),
+    ("networking.istio.io", Foreign, &[("VirtualService", "virtualservices", Namespaced)]),
     ("", Program, &[("Pod", "pods", Namespaced)]),
-    (
-        "batch",
-        Program,
-        &[
-            ("CronJob", "cronjobs", Namespaced),
-            ("Job", "jobs", Namespaced),
-        ],
-    ),
-    (
-        "",
-        Workload,
-        &[(
-            "ReplicationController",
-            "replicationcontrollers",
-            Namespaced,
-        )],
-    ),
+    ("batch", Program, &[("CronJob", "cronjobs", Namespaced), ("Job", "jobs", Namespaced)]),
+    ("", Workload, &[("ReplicationController", "replicationcontrollers", Namespaced)]),
     (
         "apps",
         Workload,
@@ -277,9 +238,7 @@ pub fn resources() -> impl Iterator<Item = Resource> {
             guard,
         })
     };
-    let others = UNGUARDED
-        .iter()
-        .map(|&(group, rows)| (group, AdmissionClass::Unguarded, rows));
+    let others = UNGUARDED.iter().map(|&(group, rows)| (group, AdmissionClass::Unguarded, rows));
     let unsupported = UNSUPPORTED_KINDS.iter().map(|it| Resource {
         group: it.group,
         kind: it.kind,
@@ -288,29 +247,23 @@ pub fn resources() -> impl Iterator<Item = Resource> {
         guard: Chaos,
     });
     let known = TABLE.iter().copied().chain(others).flat_map(rows);
-    let of_operators = (DATABASE_OPERATORS
-        .iter()
-        .flat_map(|operator| operator.watched))
-    .flat_map(|&(group, kinds)| {
-        kinds.iter().map(move |&(kind, plural)| Resource {
-            group,
-            kind,
-            plural,
-            scope: Namespaced,
-            guard: AdmissionClass::Unguarded,
-        })
-    });
-    known
-        .chain(of_operators)
-        .chain(unsupported)
-        .chain(PROFILE_RESOURCES.iter().copied())
+    let of_operators = (DATABASE_OPERATORS.iter().flat_map(|operator| operator.watched)).flat_map(
+        |&(group, kinds)| {
+            kinds.iter().map(move |&(kind, plural)| Resource {
+                group,
+                kind,
+                plural,
+                scope: Namespaced,
+                guard: AdmissionClass::Unguarded,
+            })
+        },
+    );
+    known.chain(of_operators).chain(unsupported).chain(PROFILE_RESOURCES.iter().copied())
 }
 
 /// The custom resources that shipped profiles read.
 static PROFILE_RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
-    let kinds = shipped_profiles()
-        .iter()
-        .flat_map(|profile| profile.kinds());
+    let kinds = shipped_profiles().iter().flat_map(|profile| profile.kinds());
     let rows = kinds.map(|it| Resource {
         group: &it.group,
         kind: &it.kind,

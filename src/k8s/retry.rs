@@ -52,9 +52,7 @@ mod tests {
             std::future::ready(Ok::<_, Infallible>(response.body(Body::empty()).unwrap()))
         });
         let client = retrying_client(Client::new(server, "default"));
-        let request = Request::builder()
-            .method(method)
-            .uri("/api/v1/pods?limit=1");
+        let request = Request::builder().method(method).uri("/api/v1/pods?limit=1");
         let response = client.send(request.body(Body::empty()).unwrap()).await;
         let status = response.unwrap().status().as_u16();
         (status, count.load(Ordering::Relaxed))

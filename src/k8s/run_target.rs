@@ -140,11 +140,7 @@ fn member(inventory: &Inventory, id: PodId, object: &Object) -> Member {
 /// Whether a chaos tool has recorded an active fault in this pod.
 fn has_recorded_fault(inventory: &Inventory, id: PodId) -> bool {
     let mut active = inventory.active().iter();
-    active.any(|it| {
-        it.records
-            .as_ref()
-            .is_some_and(|records| records.contains(&id))
-    })
+    active.any(|it| it.records.as_ref().is_some_and(|records| records.contains(&id)))
 }
 
 /// Builds a `Member` from the pod object alone.

@@ -72,10 +72,7 @@ pub(crate) struct StoredRun {
 
 /// Returns the names of the Exemptions that a status records.
 pub(crate) fn exemptions_of(status: &ExperimentRunStatus) -> impl Iterator<Item = &str> {
-    status
-        .timeline
-        .iter()
-        .filter_map(|entry| entry.what.strip_prefix(EXEMPTED_BY))
+    status.timeline.iter().filter_map(|entry| entry.what.strip_prefix(EXEMPTED_BY))
 }
 
 impl StoredRun {
@@ -140,22 +137,15 @@ impl StoredRun {
     }
 
     pub(crate) fn summary(&self) -> ReportedRun {
-        let mut summary = RunSummary::new(
-            self.object.reference(),
-            self.created(),
-            &self.spec,
-            &self.status,
-        );
+        let mut summary =
+            RunSummary::new(self.object.reference(), self.created(), &self.spec, &self.status);
         if let Some(approver) = self.object.annotation(APPROVER) {
             summary.approved_by = Some(approver.to_owned());
         }
         ReportedRun {
             recovery_deadline_seconds: (self.status.recovery.as_ref())
                 .map(RecoveryStatus::allowed_seconds),
-            ..ReportedRun::new(
-                summary,
-                availability::is_unmeasured(&self.spec, &self.status),
-            )
+            ..ReportedRun::new(summary, availability::is_unmeasured(&self.spec, &self.status))
         }
     }
 
@@ -165,10 +155,7 @@ impl StoredRun {
 
     /// Names the approver for display.
     pub(crate) fn approver(&self) -> Option<String> {
-        identity::describe(
-            self.object.annotation(APPROVER),
-            self.spec.approved_by.as_deref(),
-        )
+        identity::describe(self.object.annotation(APPROVER), self.spec.approved_by.as_deref())
     }
 
     /// Returns the names of the Exemptions that admitted the run.
@@ -193,9 +180,8 @@ impl StoredRun {
 
     /// Whether the run starts only once a user approves it.
     pub(crate) fn awaits_approval(&self) -> bool {
-        let is_required = self
-            .experiment()
-            .is_some_and(|it| it.approval == ApprovalPolicy::Required);
+        let is_required =
+            self.experiment().is_some_and(|it| it.approval == ApprovalPolicy::Required);
         let is_pending = self.status.phase == RunPhase::Pending && !self.spec.abort;
         let is_missing = is_required && !self.spec.dry_run && self.spec.approved_by.is_none();
         is_pending && (is_missing || self.approval_request().is_some())
@@ -306,12 +292,7 @@ impl LoadedRun {
             unreadable: sanctioned.as_ref().err().cloned(),
             status: stored.status.clone(),
         };
-        Some(Self {
-            stored,
-            run,
-            spec,
-            sanctioned,
-        })
+        Some(Self { stored, run, spec, sanctioned })
     }
 }
 
@@ -381,10 +362,7 @@ mod tests {
         let stored = run(&json!({"experiment": "drill", "frozen": frozen}));
         let loaded = LoadedRun::load(stored, ReferencedObjects::NONE).unwrap();
         let error = loaded.run.unreadable.unwrap();
-        assert!(
-            error.starts_with("spec.new: unknown field `new`"),
-            "{error}"
-        );
+        assert!(error.starts_with("spec.new: unknown field `new`"), "{error}");
         assert_eq!(loaded.spec.workload.unwrap().name, "ledger");
         let other = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": "drill-2"}, "spec": {"experiment": "drill", "new": true}});

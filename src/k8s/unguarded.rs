@@ -16,21 +16,11 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
             ("Endpoints", "endpoints", Namespaced),
             ("ServiceAccount", "serviceaccounts", Namespaced),
             ("PersistentVolume", "persistentvolumes", Cluster),
-            (
-                "PersistentVolumeClaim",
-                "persistentvolumeclaims",
-                Namespaced,
-            ),
+            ("PersistentVolumeClaim", "persistentvolumeclaims", Namespaced),
         ],
     ),
-    (
-        "discovery.k8s.io",
-        &[("EndpointSlice", "endpointslices", Namespaced)],
-    ),
-    (
-        "policy",
-        &[("PodDisruptionBudget", "poddisruptionbudgets", Namespaced)],
-    ),
+    ("discovery.k8s.io", &[("EndpointSlice", "endpointslices", Namespaced)]),
+    ("policy", &[("PodDisruptionBudget", "poddisruptionbudgets", Namespaced)]),
     (
         "rbac.authorization.k8s.io",
         &[
@@ -40,29 +30,19 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
             ("RoleBinding", "rolebindings", Namespaced),
         ],
     ),
-    (
-        "snapshot.storage.k8s.io",
-        &[("VolumeSnapshot", "volumesnapshots", Namespaced)],
-    ),
+    ("snapshot.storage.k8s.io", &[("VolumeSnapshot", "volumesnapshots", Namespaced)]),
     (
         "velero.io",
         &[
             ("Backup", "backups", Namespaced),
-            (
-                "BackupStorageLocation",
-                "backupstoragelocations",
-                Namespaced,
-            ),
+            ("BackupStorageLocation", "backupstoragelocations", Namespaced),
             ("DataUpload", "datauploads", Namespaced),
             ("PodVolumeBackup", "podvolumebackups", Namespaced),
             ("Restore", "restores", Namespaced),
             ("Schedule", "schedules", Namespaced),
         ],
     ),
-    (
-        "volsync.backube",
-        &[("ReplicationSource", "replicationsources", Namespaced)],
-    ),
+    ("volsync.backube", &[("ReplicationSource", "replicationsources", Namespaced)]),
     ("k8up.io", &[("Snapshot", "snapshots", Namespaced)]),
     // The webhook writes these while it handles a request, which must not trigger another admission
     // request.
@@ -70,16 +50,10 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
     // Only firebreak writes these.
     (
         GROUP,
-        &[
-            ("HistoryPage", "historypages", Cluster),
-            ("RestoreTest", "restoretests", Namespaced),
-        ],
+        &[("HistoryPage", "historypages", Cluster), ("RestoreTest", "restoretests", Namespaced)],
     ),
     // Its schema validates it fully.
-    (
-        GROUP,
-        &[("NotificationRoute", "notificationroutes", Cluster)],
-    ),
+    (GROUP, &[("NotificationRoute", "notificationroutes", Cluster)]),
     // A stop must work while the webhook is down.
     (
         GROUP,

@@ -168,9 +168,7 @@ pub fn build_reservation(
     let pods = witness.take(MAX_LISTED_PODS).map(|id| inventory.pod(*id));
     Some(Reservation {
         uid: object.uid().unwrap_or_default().to_owned(),
-        pods: pods
-            .map(|pod| format!("{}/{}", pod.namespace, pod.name))
-            .collect(),
+        pods: pods.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect(),
         object,
         state: State::Tentative,
         since: now.to_string(),
@@ -186,10 +184,7 @@ impl Ledger {
     pub fn from_spec(spec: BlastLedgerSpec) -> Result<Self, String> {
         let reservation = |it: ReservationSpec| {
             let object = Object::new(it.object).map_err(|problem| {
-                format!(
-                    "invalid reservation of {} {}: {problem}",
-                    it.holder.kind, it.holder.name
-                )
+                format!("invalid reservation of {} {}: {problem}", it.holder.kind, it.holder.name)
             })?;
             Ok(Reservation {
                 object,
@@ -245,10 +240,7 @@ impl Ledger {
         new: &'l Reservation,
         inventory: &'l Inventory,
     ) -> impl Iterator<Item = &'l Reservation> {
-        let others = self
-            .reservations
-            .iter()
-            .filter(|it| !it.is_superseded_by(new));
+        let others = self.reservations.iter().filter(|it| !it.is_superseded_by(new));
         others.filter(|it| !it.is_live_in(inventory))
     }
 }
@@ -304,12 +296,7 @@ impl fmt::Display for Reservation {
             State::Confirmed => "it exists in the cluster",
             State::Releasing => "it has ended, but not all of its victims have recovered",
         };
-        write!(
-            f,
-            "{} (admitted at {}) counts as live: {state}",
-            self.holder(),
-            self.since
-        )
+        write!(f, "{} (admitted at {}) counts as live: {state}", self.holder(), self.since)
     }
 }
 
@@ -395,10 +382,7 @@ mod tests {
         let expected =
             "PodChaos db/kill (admitted at ten) counts as live: it exists in the cluster";
         assert_eq!(pod_kill_reservation("", "one").to_string(), expected);
-        let over = Reservation {
-            state: State::Releasing,
-            ..pod_kill_reservation("", "one")
-        };
+        let over = Reservation { state: State::Releasing, ..pod_kill_reservation("", "one") };
         let expected = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered";
         assert_eq!(over.to_string(), format!("PodChaos db/kill {expected}"));
     }
@@ -418,11 +402,7 @@ mod tests {
         let one = pod_kill_reservation("a", "one");
         for (uid, mode, expected) in [("a", "one", true), ("b", "one", false), ("a", "all", false)]
         {
-            assert_eq!(
-                one.is_same(&pod_kill_reservation(uid, mode)),
-                expected,
-                "{uid} {mode}"
-            );
+            assert_eq!(one.is_same(&pod_kill_reservation(uid, mode)), expected, "{uid} {mode}");
         }
     }
 

@@ -27,16 +27,9 @@ pub fn settle(
     let state = |it: &Reservation| next_state(it, ledger, inventory, waited(it));
     let retained = ledger.reservations.iter().filter_map(|it| {
         let state = state(it)?;
-        Some(Reservation {
-            state,
-            ..it.clone()
-        })
+        Some(Reservation { state, ..it.clone() })
     });
-    Ledger {
-        of: ledger.of.clone(),
-        healthy: ledger.healthy,
-        reservations: retained.collect(),
-    }
+    Ledger { of: ledger.of.clone(), healthy: ledger.healthy, reservations: retained.collect() }
 }
 
 /// Returns the next state of a reservation, or `None` if it is no longer needed. Once the object

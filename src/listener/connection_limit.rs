@@ -36,11 +36,7 @@ impl ConnectionCounts {
 impl Drop for ConnectionPermit {
     fn drop(&mut self) {
         let mut open = self.counts.lock();
-        let remaining = open
-            .get(&self.address)
-            .copied()
-            .unwrap_or(0)
-            .saturating_sub(1);
+        let remaining = open.get(&self.address).copied().unwrap_or(0).saturating_sub(1);
         if remaining == 0 {
             open.remove(&self.address);
         } else {

@@ -1,9 +1,6 @@
 //! Accepts connections, enforces their limits, and shuts them down gracefully.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 mod connection_limit;
 
@@ -125,14 +122,8 @@ impl Listener {
     ) -> anyhow::Result<Self> {
         let socket =
             TcpListener::bind(address).with_context(|| format!("failed to listen on {address}"))?;
-        socket
-            .set_nonblocking(true)
-            .context("failed to make the listening socket non-blocking")?;
-        Ok(Self {
-            socket,
-            tls,
-            limits,
-        })
+        socket.set_nonblocking(true).context("failed to make the listening socket non-blocking")?;
+        Ok(Self { socket, tls, limits })
     }
 
     /// Returns the bound address.
@@ -140,9 +131,7 @@ impl Listener {
     /// # Errors
     /// Fails if the socket is no longer valid.
     pub fn address(&self) -> anyhow::Result<SocketAddr> {
-        self.socket
-            .local_addr()
-            .context("failed to get the address of the listening socket")
+        self.socket.local_addr().context("failed to get the address of the listening socket")
     }
 
     /// Serves until the phase is `Closing`, then waits up to `drain_timeout` for open connections
@@ -207,9 +196,7 @@ async fn accept_until_closing(
 
 /// Waits until the phase is `Closing` or its sender is dropped.
 async fn wait_for_closing(phase: &mut watch::Receiver<ListenerPhase>) {
-    let _ = phase
-        .wait_for(|phase| *phase == ListenerPhase::Closing)
-        .await;
+    let _ = phase.wait_for(|phase| *phase == ListenerPhase::Closing).await;
 }
 
 /// Spawns a task to serve a connection, unless its address has reached the limit.
@@ -240,10 +227,7 @@ async fn handle_connection(stream: TcpStream, context: ConnectionContext) {
         Ok(Ok(secured)) => {
             let router = match secured.caller.as_slice() {
                 [] => context.router.clone(),
-                names => context
-                    .router
-                    .clone()
-                    .layer(Extension(ClientNames::new(names))),
+                names => context.router.clone().layer(Extension(ClientNames::new(names))),
             };
             serve_http(secured.stream, secured.protocol, router, &context).await;
         }
@@ -398,9 +382,7 @@ mod tests {
         let read = |body: Bytes| async move { body.len().to_string() };
         let (_serving, phase) = watch::channel(ListenerPhase::Serving);
         let context = test_context(phase);
-        let router = Router::new()
-            .route("/unread", post(unread))
-            .route("/read", post(read));
+        let router = Router::new().route("/unread", post(unread)).route("/read", post(read));
         let (client_io, server_io) = tokio::io::duplex(1 << 16);
         tokio::spawn(
             async move { serve_http(server_io, HttpVersion::Http2, router, &context).await },

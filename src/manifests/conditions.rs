@@ -94,10 +94,9 @@ impl MatchCondition {
             Self::NotTheCluster => format!("!({IS_SYSTEM_USER})"),
             Self::NotInternal => format!("!({})", is_chaos_mesh_internal()),
             Self::NotLeaving => "!has(object.metadata.deletionTimestamp)".to_owned(),
-            Self::NotLeavingAsItWas => format!(
-                "!has(object.metadata.deletionTimestamp) || {}",
-                changed("spec")
-            ),
+            Self::NotLeavingAsItWas => {
+                format!("!has(object.metadata.deletionTimestamp) || {}", changed("spec"))
+            }
             Self::NotGoing => "!has(oldObject.metadata.deletionTimestamp)".to_owned(),
             Self::DeclaredNetwork => labelled(fault::POLICY_LABELS),
             Self::UndeclaredNetwork => format!("!({})", labelled(fault::POLICY_LABELS)),

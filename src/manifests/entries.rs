@@ -59,10 +59,7 @@ pub const ENTRIES: &[WebhookEntry] = &[
         name: "update.chaos",
         operations: &["UPDATE"],
         guards: &[AdmissionClass::Chaos],
-        conditions: &[
-            MatchCondition::NotItsBooks,
-            MatchCondition::NotLeavingAsItWas,
-        ],
+        conditions: &[MatchCondition::NotItsBooks, MatchCondition::NotLeavingAsItWas],
         ..DEFAULT_ENTRY
     },
     WebhookEntry {

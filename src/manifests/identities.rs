@@ -21,10 +21,8 @@ const DEFINITIONS: [(&str, Scope); 3] = [
 ];
 
 /// Resources by which chaos is stopped.
-const CONTROLS: [(&str, Scope); 2] = [
-    ("emergencystops", Scope::Cluster),
-    ("experimentruns", Scope::Namespaced),
-];
+const CONTROLS: [(&str, Scope); 2] =
+    [("emergencystops", Scope::Cluster), ("experimentruns", Scope::Namespaced)];
 
 pub(super) fn webhooks(support: MatchConditionSupport) -> Vec<Value> {
     if support == MatchConditionSupport::Unknown {
@@ -48,21 +46,9 @@ pub(super) fn webhooks(support: MatchConditionSupport) -> Vec<Value> {
     );
     let is_anonymous = format!("{keys}.all(key, {new} == '')");
     [
-        (
-            webhook("author", WRITES, &DEFINITIONS, true),
-            "edits-or-approves",
-            edits,
-        ),
-        (
-            webhook("approver", WRITES, &CONTROLS, true),
-            "approves-or-names-a-user",
-            claims,
-        ),
-        (
-            webhook("creator", &["CREATE"], &CONTROLS, false),
-            "names-no-user",
-            is_anonymous,
-        ),
+        (webhook("author", WRITES, &DEFINITIONS, true), "edits-or-approves", edits),
+        (webhook("approver", WRITES, &CONTROLS, true), "approves-or-names-a-user", claims),
+        (webhook("creator", &["CREATE"], &CONTROLS, false), "names-no-user", is_anonymous),
     ]
     .map(|(mut webhook, name, expression)| {
         webhook["matchConditions"] = json!([{"name": name, "expression": expression}]);
@@ -77,9 +63,8 @@ fn webhook(
     resources: &[(&str, Scope)],
     fails_closed: bool,
 ) -> Value {
-    let rules = resources
-        .iter()
-        .map(|(plural, scope)| rule(GROUP, ANY, operations, &[plural], *scope));
+    let rules =
+        resources.iter().map(|(plural, scope)| rule(GROUP, ANY, operations, &[plural], *scope));
     let timeout = if fails_closed { 5 } else { 2 };
     let mut webhook = base_webhook(
         &format!("{name}.identity"),

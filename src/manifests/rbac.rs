@@ -88,11 +88,7 @@ pub(super) fn watch_rules(verbs: &[&str]) -> Value {
 }
 
 fn history_rules() -> Value {
-    json!([rule(
-        GROUP,
-        &["historypages"],
-        &["create", "delete", "get", "list", "update"]
-    )])
+    json!([rule(GROUP, &["historypages"], &["create", "delete", "get", "list", "update"])])
 }
 
 fn route_rules() -> Value {
@@ -103,10 +99,7 @@ fn route_rules() -> Value {
 }
 
 fn route_secret_rules() -> Value {
-    json!([with_resource_names(
-        rule("", &["secrets"], &["get"]),
-        &[DEFAULT_SECRET]
-    )])
+    json!([with_resource_names(rule("", &["secrets"], &["get"]), &[DEFAULT_SECRET])])
 }
 
 /// Cluster-wide rules of the webhook server. It injects the CA into its own webhook configurations
@@ -117,17 +110,10 @@ fn webhook_rules() -> Value {
     let names = [NAME, "firebreak-deletions"];
     let configurations = rule(
         group,
-        &[
-            "mutatingwebhookconfigurations",
-            "validatingwebhookconfigurations",
-        ],
+        &["mutatingwebhookconfigurations", "validatingwebhookconfigurations"],
         &["get", "patch"],
     );
-    let crds = rule(
-        "apiextensions.k8s.io",
-        &["customresourcedefinitions"],
-        &["list", "watch"],
-    );
+    let crds = rule("apiextensions.k8s.io", &["customresourcedefinitions"], &["list", "watch"]);
     let statuses = [
         "backupdefaults/status",
         "blastradiuspolicies/status",
@@ -139,11 +125,7 @@ fn webhook_rules() -> Value {
         crds,
         rule("firebreak.dev", &statuses, &["patch"]),
         rule("events.k8s.io", &["events"], &["create", "patch"]),
-        rule(
-            "authorization.k8s.io",
-            &["subjectaccessreviews"],
-            &["create"]
-        ),
+        rule("authorization.k8s.io", &["subjectaccessreviews"], &["create"]),
     ])
 }
 
@@ -151,10 +133,7 @@ fn webhook_rules() -> Value {
 /// RBAC cannot allow checking that a Secret exists without allowing reading it. Probes use `get`, so
 /// the API server refuses them these Secrets.
 fn secret_rules() -> Value {
-    json!([with_resource_names(
-        rule("", &["secrets"], &["list"]),
-        BACKUP_SECRETS
-    )])
+    json!([with_resource_names(rule("", &["secrets"], &["list"]), BACKUP_SECRETS)])
 }
 
 /// Rules for the backup objects that are created alongside databases, in all namespaces.
@@ -162,8 +141,7 @@ fn companion_rules() -> Value {
     let verbs = ["create", "delete", "patch"];
     let kinds = backup::COMPANIONS.iter();
     let rows = kinds.flat_map(|(group, kind)| of_kind(group, kind));
-    rows.map(|row| rule(row.group, &[row.plural], &verbs))
-        .collect()
+    rows.map(|row| rule(row.group, &[row.plural], &verbs)).collect()
 }
 
 /// Rules for the kinds of sanctioned experiments, their status and Events, and their target pods.
@@ -178,11 +156,7 @@ fn experiment_rules() -> Value {
     ];
     json!([
         rule(group, &["sanctionedexperiments"], &["get", "list", "watch"]),
-        rule(
-            group,
-            &["experimentruns"],
-            &["create", "delete", "get", "list", "patch", "watch"]
-        ),
+        rule(group, &["experimentruns"], &["create", "delete", "get", "list", "patch", "watch"]),
         rule(group, &["experimentsuites"], WATCH_VERBS),
         rule(group, &["emergencystops"], &["create", "list"]),
         rule(group, &statuses, &["update"]),
@@ -205,11 +179,7 @@ fn injection_rules() -> Value {
         rule("batch", &["jobs"], &lifecycle_verbs),
         rule("batch", &["cronjobs"], &["get"]),
         rule("networking.k8s.io", &["networkpolicies"], &lifecycle_verbs),
-        rule(
-            "postgres-operator.crunchydata.com",
-            &["postgresclusters"],
-            &["get", "patch"],
-        ),
+        rule("postgres-operator.crunchydata.com", &["postgresclusters"], &["get", "patch"]),
     ];
     rules.extend(rules_by_group(pin::kinds(), &lifecycle_verbs));
     let pod_rules = fault::POD_RULE_KINDS.map(|(_, kind)| ("chaos-mesh.org", kind));
@@ -220,11 +190,7 @@ fn injection_rules() -> Value {
 
 /// Rules for the experiments of suites. The role is not bound by default.
 fn suite_rules() -> Value {
-    json!([rule(
-        GROUP,
-        &["sanctionedexperiments"],
-        &["create", "delete", "update"]
-    )])
+    json!([rule(GROUP, &["sanctionedexperiments"], &["create", "delete", "update"])])
 }
 
 /// Rules for the scratch instances of restore drills, and for their results. The role is not bound
@@ -235,24 +201,12 @@ fn restore_rules() -> Value {
     let mut rules = rules_by_group(kinds, &["create", "delete", "get"]);
     rules.extend([
         rule("pxc.percona.com", &["perconaxtradbclusters"], &["patch"]),
-        rule(
-            "postgres-operator.crunchydata.com",
-            &["postgresclusters"],
-            &["patch"],
-        ),
-        rule(
-            "",
-            &["persistentvolumeclaims"],
-            &["create", "delete", "list"],
-        ),
+        rule("postgres-operator.crunchydata.com", &["postgresclusters"], &["patch"]),
+        rule("", &["persistentvolumeclaims"], &["create", "delete", "list"]),
         rule("", &["events"], &["list"]),
         rule("", &["pods/log"], &["get"]),
         rule("batch", &["jobs"], &["patch"]),
-        rule(
-            "networking.k8s.io",
-            &["networkpolicies"],
-            &["create", "delete"],
-        ),
+        rule("networking.k8s.io", &["networkpolicies"], &["create", "delete"]),
         rule(GROUP, &["restoretests"], &["create", "get", "patch"]),
     ]);
     Value::Array(rules)
@@ -269,27 +223,16 @@ fn stop_rules() -> Value {
             && row.kind.ends_with("Chaos")
             && !fault::INTERNAL.contains(&row.kind)
     };
-    let experiments: Vec<&str> = resources()
-        .filter(is_experiment)
-        .map(|row| row.plural)
-        .collect();
+    let experiments: Vec<&str> = resources().filter(is_experiment).map(|row| row.plural).collect();
     json!([
         rule("chaos-mesh.org", &experiments, &["delete", "patch"]),
         rule("chaos-mesh.org", &["schedules", "workflows"], &["patch"]),
         rule("chaos-mesh.org", &["schedule", "workflow"], &["create"]),
-        rule(
-            "litmuschaos.io",
-            &["chaosengines", "chaosschedules"],
-            &["patch"]
-        ),
+        rule("litmuschaos.io", &["chaosengines", "chaosschedules"], &["patch"]),
         rule("argoproj.io", &["cronworkflows", "workflows"], &["patch"]),
         rule("chaosblade.io", &["chaosblades"], &["delete", "patch"]),
         rule("batch", &["cronjobs", "jobs"], &["patch"]),
-        rule(
-            "networking.k8s.io",
-            &["networkpolicies"],
-            &["delete", "patch"]
-        ),
+        rule("networking.k8s.io", &["networkpolicies"], &["delete", "patch"]),
     ])
 }
 
@@ -325,10 +268,7 @@ fn namespace_rules() -> Value {
         rule(group, &["leases"], &["create"]),
         with_resource_names(rule(group, &["leases"], &["get", "update"]), &[NAME]),
         rule("", &["secrets"], &["create"]),
-        with_resource_names(
-            rule("", &["secrets"], &["get", "update"]),
-            &["firebreak-tls"]
-        ),
+        with_resource_names(rule("", &["secrets"], &["get", "update"]), &["firebreak-tls"]),
         rule(
             "firebreak.dev",
             &["blastledgers"],

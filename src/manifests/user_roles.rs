@@ -9,16 +9,8 @@ use crate::policy::spec::GROUP;
 /// Rules for read-only users of a live cluster: the watched kinds, SanctionedExperiments, Argo
 /// Workflows, and CRDs, whose schemas show which backup settings a database supports.
 pub(super) fn viewer_rules() -> Value {
-    let crds = rule(
-        "apiextensions.k8s.io",
-        &["customresourcedefinitions"],
-        &["list"],
-    );
-    let experiments = rule(
-        GROUP,
-        &["experimentsuites", "sanctionedexperiments"],
-        &["get", "list"],
-    );
+    let crds = rule("apiextensions.k8s.io", &["customresourcedefinitions"], &["list"]);
+    let experiments = rule(GROUP, &["experimentsuites", "sanctionedexperiments"], &["get", "list"]);
     let read_rules = watch_rules(&["get", "list"]);
     let watched = read_rules.as_array().into_iter().flatten().cloned();
     let workflows = rule("argoproj.io", &["workflows"], &["list"]);
@@ -36,14 +28,8 @@ pub(super) fn console_rules() -> Value {
     ];
     let watched = watch_rules(WATCH_VERBS);
     let watched = watched.as_array().into_iter().flatten().cloned();
-    let crds = rule(
-        "apiextensions.k8s.io",
-        &["customresourcedefinitions"],
-        WATCH_VERBS,
-    );
-    watched
-        .chain([crds, rule(GROUP, &own, &["get", "list", "watch"])])
-        .collect()
+    let crds = rule("apiextensions.k8s.io", &["customresourcedefinitions"], WATCH_VERBS);
+    watched.chain([crds, rule(GROUP, &own, &["get", "list", "watch"])]).collect()
 }
 
 /// Rules for reading a team's namespace, followed by `actions`. Its Events hold the denials.

@@ -49,13 +49,8 @@ fn ping_webhook() -> Value {
 pub fn deletion_configuration(conditions: MatchConditionSupport) -> Value {
     let entries = DELETIONS.iter().map(|removal| {
         let (group, version) = ("", "v1");
-        let rule = rule(
-            group,
-            version,
-            &[removal.operation],
-            &[removal.resource],
-            Scope::Namespaced,
-        );
+        let rule =
+            rule(group, version, &[removal.operation], &[removal.resource], Scope::Namespaced);
         let mut webhook = validating_webhook(removal.name, &json!([rule]), false, 1);
         if conditions == MatchConditionSupport::Known && !removal.conditions.is_empty() {
             webhook["matchConditions"] = match_conditions(removal.conditions);
@@ -69,13 +64,7 @@ pub fn deletion_configuration(conditions: MatchConditionSupport) -> Value {
 #[must_use]
 pub fn rules(entry: &WebhookEntry) -> Value {
     let mut rules = BTreeMap::<(&str, Scope), Vec<&str>>::new();
-    for Resource {
-        group,
-        plural,
-        scope,
-        ..
-    } in covered_resources(entry.guards)
-    {
+    for Resource { group, plural, scope, .. } in covered_resources(entry.guards) {
         rules.entry((group, scope)).or_default().push(plural);
     }
     let rule = |((group, scope), mut plurals): ((&str, Scope), Vec<&str>)| {

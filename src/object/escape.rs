@@ -55,10 +55,7 @@ mod tests {
     fn invisible_characters_are_escaped() {
         assert_eq!(escape_invisible("é ☃\n"), "é ☃\n");
         assert_eq!(escape_invisible("a\u{1b}[31m\r"), "a\\u{1b}[31m\\u{d}");
-        assert_eq!(
-            escape_invisible("\u{202e}txt\u{200b}"),
-            "\\u{202e}txt\\u{200b}"
-        );
+        assert_eq!(escape_invisible("\u{202e}txt\u{200b}"), "\\u{202e}txt\\u{200b}");
         assert_eq!(escape_to_one_line("a\nb"), "a\\u{a}b");
     }
 }

@@ -34,11 +34,7 @@ impl<'a> Field<'a> {
     /// Creates a standalone field at `path`.
     #[must_use]
     pub fn at(path: impl Into<Rc<str>>, value: &'a Value) -> Self {
-        Self {
-            parent: None,
-            path: OnceCell::from(path.into()),
-            value: non_null(Some(value)),
-        }
+        Self { parent: None, path: OnceCell::from(path.into()), value: non_null(Some(value)) }
     }
 
     fn child(&self, step: Step<'a>, value: Option<&'a Value>) -> Self {
@@ -120,10 +116,7 @@ impl<'a> Field<'a> {
     pub fn integer(&self) -> Result<Option<i64>, Unreadable> {
         match self.value {
             None => Ok(None),
-            Some(value) => value
-                .as_i64()
-                .map(Some)
-                .ok_or_else(|| self.unreadable("an integer")),
+            Some(value) => value.as_i64().map(Some).ok_or_else(|| self.unreadable("an integer")),
         }
     }
 
@@ -162,10 +155,7 @@ impl<'a> Field<'a> {
         };
         let items = value.as_array().ok_or_else(|| self.unreadable("a list"))?;
         let text = |(index, item): (usize, &'a Value)| {
-            let error = || {
-                self.child(Step::Index(index), Some(item))
-                    .unreadable("a string")
-            };
+            let error = || self.child(Step::Index(index), Some(item)).unreadable("a string");
             item.as_str().map(str::to_owned).ok_or_else(error)
         };
         let strings: Result<_, _> = items.iter().enumerate().map(text).collect();
@@ -181,10 +171,7 @@ impl<'a> Field<'a> {
             return Ok(Vec::new());
         };
         let map = value.as_object().ok_or_else(|| self.unreadable("a map"))?;
-        Ok(map
-            .keys()
-            .map(|key| (key.as_str(), self.get(key)))
-            .collect())
+        Ok(map.keys().map(|key| (key.as_str(), self.get(key))).collect())
     }
 
     /// Returns the keys of the map in order; empty if the field is absent.
@@ -265,16 +252,8 @@ mod tests {
             "metadata": {"name": "x"}, "spec": {"selector": {"namespaces": ["db", 3]}}
         }))
         .unwrap();
-        let error = object
-            .spec()
-            .get("selector")
-            .get("namespaces")
-            .strings()
-            .unwrap_err();
-        assert_eq!(
-            error.to_string(),
-            "spec.selector.namespaces[1]: 3, expected a string"
-        );
+        let error = object.spec().get("selector").get("namespaces").strings().unwrap_err();
+        assert_eq!(error.to_string(), "spec.selector.namespaces[1]: 3, expected a string");
     }
 
     #[test]

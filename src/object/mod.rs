@@ -46,11 +46,7 @@ impl ObjectRef {
 /// `group/version`, or the version alone for the core group.
 #[must_use]
 pub fn api_version(group: &str, version: &str) -> String {
-    if group.is_empty() {
-        version.to_owned()
-    } else {
-        format!("{group}/{version}")
-    }
+    if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") }
 }
 
 /// Splits an `apiVersion` into API group and version. The core group is empty.
@@ -119,20 +115,13 @@ impl Unreadable {
         found: impl Into<String>,
         expected: impl Into<String>,
     ) -> Self {
-        Self {
-            field: field.into(),
-            found: found.into(),
-            expected: expected.into(),
-        }
+        Self { field: field.into(), found: found.into(), expected: expected.into() }
     }
 
     /// Prefixes the path, for an object that is embedded at `field` of another.
     #[must_use]
     pub fn within(self, field: &str) -> Self {
-        Self {
-            field: format!("{field}.{}", self.field),
-            ..self
-        }
+        Self { field: format!("{field}.{}", self.field), ..self }
     }
 }
 
@@ -156,17 +145,12 @@ impl Object {
                 field,
                 problem: format!("must be a non-empty string, found {}", abbreviate(other)),
             }),
-            None => Err(NotAnObject {
-                field,
-                problem: "missing".to_owned(),
-            }),
+            None => Err(NotAnObject { field, problem: "missing".to_owned() }),
         };
         let api_version = text("/apiVersion")?;
         let (group, version) = group_version(api_version);
         let metadata = |name: &str| {
-            let found = value
-                .get("metadata")
-                .and_then(|metadata| metadata.get(name));
+            let found = value.get("metadata").and_then(|metadata| metadata.get(name));
             escape_to_one_line(found.and_then(Value::as_str).unwrap_or_default())
         };
         let reference = ObjectRef {
@@ -212,10 +196,7 @@ impl Object {
     }
 
     fn without(mut self, key: &str) -> Self {
-        let metadata = self
-            .value
-            .get_mut("metadata")
-            .and_then(Value::as_object_mut);
+        let metadata = self.value.get_mut("metadata").and_then(Value::as_object_mut);
         if let Some(metadata) = metadata {
             metadata.remove(key);
         }
@@ -248,8 +229,7 @@ impl Object {
     /// Returns the value at a path of keys.
     #[must_use]
     pub fn at(&self, path: &[&str]) -> Option<&Value> {
-        path.iter()
-            .try_fold(&self.value, |value, key| value.get(key))
+        path.iter().try_fold(&self.value, |value, key| value.get(key))
     }
 
     /// Returns the root field, from which all others are reached.
@@ -312,9 +292,8 @@ impl Object {
     #[must_use]
     pub fn controller(&self) -> Option<(&str, &str)> {
         let owners = self.at(&["metadata", "ownerReferences"])?.as_array()?;
-        let owner = owners
-            .iter()
-            .find(|owner| owner.get("controller") == Some(&Value::Bool(true)))?;
+        let owner =
+            owners.iter().find(|owner| owner.get("controller") == Some(&Value::Bool(true)))?;
         Some((owner.get("kind")?.as_str()?, owner.get("name")?.as_str()?))
     }
 }

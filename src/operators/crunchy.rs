@@ -38,10 +38,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     app_names: &["pgo", "postgres-operator"],
     watched: &[(
         "postgres-operator.crunchydata.com",
-        &[
-            ("PGUpgrade", "pgupgrades"),
-            ("PostgresCluster", "postgresclusters"),
-        ],
+        &[("PGUpgrade", "pgupgrades"), ("PostgresCluster", "postgresclusters")],
     )],
     sources: FactSources {
         leader: "the label postgres-operator.crunchydata.com/role",

@@ -165,11 +165,7 @@ impl DatabaseOperator {
         chart: None,
         watched: &[],
         cluster_scoped: &[],
-        sources: FactSources {
-            leader: "",
-            quorum: "",
-            backup: "",
-        },
+        sources: FactSources { leader: "", quorum: "", backup: "" },
         needs_api_server: false,
         needs_grace_period: false,
         proxies: None,
@@ -182,9 +178,7 @@ impl DatabaseOperator {
 
     /// Returns the operator of an API group.
     pub(crate) fn of(group: &str) -> Option<&'static Self> {
-        DATABASE_OPERATORS
-            .iter()
-            .find(|operator| operator.group == group)
+        DATABASE_OPERATORS.iter().find(|operator| operator.group == group)
     }
 
     /// Returns the resource name used in URLs and RBAC rules.

@@ -25,10 +25,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     },
     watched: &[(
         "mysql.oracle.com",
-        &[
-            ("InnoDBCluster", "innodbclusters"),
-            ("MySQLBackup", "mysqlbackups"),
-        ],
+        &[("InnoDBCluster", "innodbclusters"), ("MySQLBackup", "mysqlbackups")],
     )],
     sources: FactSources {
         leader: "the label mysql.oracle.com/cluster-role, or the annotation membership-info",

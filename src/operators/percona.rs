@@ -55,10 +55,7 @@ pub(super) const POSTGRESQL: DatabaseOperator = DatabaseOperator {
                 ("PerconaPGUpgrade", "perconapgupgrades"),
             ],
         ),
-        (
-            "upstream.pgv2.percona.com",
-            &[("PostgresCluster", "postgresclusters")],
-        ),
+        ("upstream.pgv2.percona.com", &[("PostgresCluster", "postgresclusters")]),
     ],
     sources: FactSources {
         leader: "the label postgres-operator.crunchydata.com/role",
@@ -73,9 +70,7 @@ pub(super) const POSTGRESQL: DatabaseOperator = DatabaseOperator {
         kind: "PerconaPGBackup",
         version: "v2",
         spec: |database, _| {
-            let repo = database
-                .value()
-                .pointer("/spec/backups/pgbackrest/repos/0/name")?;
+            let repo = database.value().pointer("/spec/backups/pgbackrest/repos/0/name")?;
             Some(json!({"pgCluster": database.reference().name, "repoName": repo}))
         },
         completion: Completion::StateField {
@@ -107,10 +102,7 @@ pub(super) const MYSQL: DatabaseOperator = DatabaseOperator {
         &[
             ("PerconaServerMySQL", "perconaservermysqls"),
             ("PerconaServerMySQLBackup", "perconaservermysqlbackups"),
-            (
-                "PerconaServerMySQLClusterSet",
-                "perconaservermysqlclustersets",
-            ),
+            ("PerconaServerMySQLClusterSet", "perconaservermysqlclustersets"),
             ("PerconaServerMySQLRestore", "perconaservermysqlrestores"),
         ],
     )],
@@ -164,10 +156,7 @@ pub(super) const MONGODB: DatabaseOperator = DatabaseOperator {
         &[
             ("PerconaServerMongoDB", "perconaservermongodbs"),
             ("PerconaServerMongoDBBackup", "perconaservermongodbbackups"),
-            (
-                "PerconaServerMongoDBRestore",
-                "perconaservermongodbrestores",
-            ),
+            ("PerconaServerMongoDBRestore", "perconaservermongodbrestores"),
         ],
     )],
     sources: FactSources {
@@ -213,10 +202,7 @@ pub(super) const XTRADB: DatabaseOperator = DatabaseOperator {
         &[
             ("PerconaXtraDBCluster", "perconaxtradbclusters"),
             ("PerconaXtraDBClusterBackup", "perconaxtradbclusterbackups"),
-            (
-                "PerconaXtraDBClusterRestore",
-                "perconaxtradbclusterrestores",
-            ),
+            ("PerconaXtraDBClusterRestore", "perconaxtradbclusterrestores"),
         ],
     )],
     sources: FactSources {

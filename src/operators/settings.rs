@@ -35,12 +35,7 @@ impl Settings {
         synchronous: "the database's replication settings",
         switchover: "promote {pod} with the database's own tools",
         members: "spec",
-        separates: |members| {
-            Some(has_hard_rule(
-                members,
-                &members["affinity"]["podAntiAffinity"],
-            ))
-        },
+        separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),
         stores: &[],
     };
 }

@@ -12,10 +12,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     chart: Some("postgres-operator"),
     watched: &[(
         "acid.zalan.do",
-        &[
-            ("OperatorConfiguration", "operatorconfigurations"),
-            ("postgresql", "postgresqls"),
-        ],
+        &[("OperatorConfiguration", "operatorconfigurations"), ("postgresql", "postgresqls")],
     )],
     sources: FactSources {
         leader: "the label spilo-role, or the one in the OperatorConfiguration",

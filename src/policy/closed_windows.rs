@@ -198,10 +198,8 @@ mod tests {
         // A Thursday.
         let now = "2026-10-01T10:30:00Z".parse().unwrap();
         let within = Duration::from_hours(hours);
-        let requester = Requester {
-            object: &fixture.experiment.object,
-            user: &User::named("jane"),
-        };
+        let requester =
+            Requester { object: &fixture.experiment.object, user: &User::named("jane") };
         closed_windows(&set, requester, &fixture.inventory, group, (now, within))
     }
 
@@ -214,10 +212,7 @@ mod tests {
     fn closed_now_is_distinguished_from_closing_soon() {
         let now = &closed_for_spec(&blackout("0 10 * * *", true), 1)[0];
         assert!(now.now && now.halts, "{now:?}");
-        assert_eq!(
-            now.why,
-            "blackout month-end until 2026-10-01T12:00:00Z (policy production)"
-        );
+        assert_eq!(now.why, "blackout month-end until 2026-10-01T12:00:00Z (policy production)");
         let later = &closed_for_spec(&blackout("0 12 * * *", true), 2)[0];
         assert!(!later.now && !later.halts, "{later:?}");
         assert_eq!(
@@ -295,13 +290,7 @@ mod tests {
         others["protects"] = json!({"namespaces": {"matchLabels": {"environment": "staging"}}});
         let set = PolicySet::compile(&[policy(&others)]).unwrap();
         let at = |text: &str| (text.parse().unwrap(), Duration::ZERO);
-        assert_eq!(
-            possibly_closed_windows(&set, at("2026-10-01T10:30:00Z")).len(),
-            1
-        );
-        assert_eq!(
-            possibly_closed_windows(&set, at("2026-10-01T12:00:00Z")),
-            []
-        );
+        assert_eq!(possibly_closed_windows(&set, at("2026-10-01T10:30:00Z")).len(), 1);
+        assert_eq!(possibly_closed_windows(&set, at("2026-10-01T12:00:00Z")), []);
     }
 }

@@ -95,11 +95,7 @@ impl PolicySet {
         objects: impl IntoIterator<Item = &'a Object>,
     ) -> Result<Self, Vec<PolicyError>> {
         let (set, errors) = Self::compile_all(&mut objects.into_iter());
-        if errors.is_empty() {
-            Ok(set)
-        } else {
-            Err(errors)
-        }
+        if errors.is_empty() { Ok(set) } else { Err(errors) }
     }
 
     /// Compiles the policies and exemptions that already exist in a cluster, where an invalid one
@@ -122,10 +118,7 @@ impl PolicySet {
             ..ObjectRef::default()
         };
         let problem = Unreadable::new("", cause, "the policies to be listable");
-        Self {
-            broken: vec![PolicyError { object, problem }],
-            ..Self::default()
-        }
+        Self { broken: vec![PolicyError { object, problem }], ..Self::default() }
     }
 
     /// Returns the objects that compile and the errors of the rest. Takes a `dyn Iterator` so that
@@ -144,10 +137,9 @@ impl PolicySet {
                 set.edition = set.edition.wrapping_add(digest(object));
             }
             let problems = added.err().unwrap_or_default().into_iter();
-            errors.extend(problems.map(|problem| PolicyError {
-                object: object.reference().clone(),
-                problem,
-            }));
+            errors.extend(
+                problems.map(|problem| PolicyError { object: object.reference().clone(), problem }),
+            );
         }
         Arc::make_mut(&mut set.policies).sort_by(|a, b| a.name.cmp(&b.name));
         Arc::make_mut(&mut set.exemptions).sort_by(|a, b| a.name.cmp(&b.name));
@@ -201,17 +193,11 @@ impl PolicySet {
     /// permissions.
     #[must_use]
     pub fn with_recognition(&self, recognition: Recognition) -> Self {
-        Self {
-            recognition,
-            ..self.clone()
-        }
+        Self { recognition, ..self.clone() }
     }
 
     pub(crate) fn trust(&self) -> ControllerTrust<'_> {
-        ControllerTrust {
-            accounts: &self.accounts,
-            recognition: self.recognition,
-        }
+        ControllerTrust { accounts: &self.accounts, recognition: self.recognition }
     }
 
     /// Returns the policies by which live chaos is judged: those that deny. The request that
@@ -239,10 +225,7 @@ impl PolicySet {
     /// what these allow.
     #[must_use]
     pub fn outdated(&self) -> Self {
-        Self {
-            outdated: true,
-            ..self.clone()
-        }
+        Self { outdated: true, ..self.clone() }
     }
 
     /// Returns true if the set is stale and may be missing policies.
@@ -310,12 +293,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         read_added(object, added::REQUIRE_RECOGNITION, &mut errors);
     if require_recognition && spec.protects.databases.is_some() {
         let accepted = "a policy without protects.databases, which selects only what is recognized";
-        errors.push(
-            field
-                .get("limits")
-                .get("requireRecognition")
-                .unreadable(accepted),
-        );
+        errors.push(field.get("limits").get("requireRecognition").unreadable(accepted));
     }
     let protects = ProtectedSelector::compile(&field.get("protects"), spec.protects.databases);
     let windows = spec.windows;
@@ -343,10 +321,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         require_recognition,
         write_stalls,
     };
-    Ok(Policy {
-        active_limits: limits::limits_set_by(&policy),
-        ..policy
-    })
+    Ok(Policy { active_limits: limits::limits_set_by(&policy), ..policy })
 }
 
 /// Validates the constraints on limits that their types do not express.
@@ -366,10 +341,7 @@ fn validate_limits(field: &Field<'_>, limits: &Limits) -> Vec<Unreadable> {
     );
     for (count, path) in [
         (limits.max_concurrent, "maxConcurrent"),
-        (
-            database.and_then(|it| it.min_standbys),
-            "database.minStandbys",
-        ),
+        (database.and_then(|it| it.min_standbys), "database.minStandbys"),
         (database.and_then(|it| it.max_units), "database.maxUnits"),
     ] {
         reject_if(count == Some(0), path, "1 or more");

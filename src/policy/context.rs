@@ -78,13 +78,9 @@ impl<'a> SharedContext<'a> {
         let waits =
             |it: &FaultReach| it.armed || !it.addressable.is_empty() || !it.empty.is_empty();
         let waits = case.blast.faults.iter().any(waits);
-        let unknown = faults
-            .iter()
-            .any(|fault| matches!(fault.aim, FaultTarget::Unknown(_)));
+        let unknown = faults.iter().any(|fault| matches!(fault.aim, FaultTarget::Unknown(_)));
         let parent = parent(case, policies);
-        let by_tool = parent
-            .as_ref()
-            .filter(|_| policies.is_by_tool(case.request));
+        let by_tool = parent.as_ref().filter(|_| policies.is_by_tool(case.request));
         let workflow = by_tool.map(|it| case.inventory.root_parent(it));
         let workflow = workflow.filter(|it| it.kind == "Workflow");
         Self {
@@ -188,9 +184,7 @@ impl<'a> LimitContext<'a> {
     /// faults with an unresolvable target, and faults that match nothing yet and never end.
     fn applicable_faults(&self) -> Vec<ApplicableFault<'a>> {
         let reaches = |index: &usize| {
-            self.reached
-                .iter()
-                .any(|reached| reached.impact.faults.contains(index))
+            self.reached.iter().any(|reached| reached.impact.faults.contains(index))
                 || self.touches(*index)
         };
         let addresses = |index: &usize| {
@@ -225,10 +219,8 @@ impl<'a> LimitContext<'a> {
     /// member.
     fn touches(&self, fault: usize) -> bool {
         let candidates = self.reach(fault).map(|reach| reach.candidates.iter());
-        let mut groups = candidates
-            .into_iter()
-            .flatten()
-            .map(|pod| self.inventory().pod(*pod).group);
+        let mut groups =
+            candidates.into_iter().flatten().map(|pod| self.inventory().pod(*pod).group);
         !self.reached.is_empty() && groups.any(|group| self.has(group))
     }
 
@@ -254,11 +246,7 @@ impl<'a> LimitContext<'a> {
     /// Returns true if the request evicts or deletes a pod, or takes its node out of service. It has no
     /// selector that its sender could change.
     pub(super) fn is_removal(&self) -> bool {
-        let PolicyCase {
-            request,
-            experiment,
-            ..
-        } = self.case;
+        let PolicyCase { request, experiment, .. } = self.case;
         let is_removal = match request.target.kind.as_str() {
             "Eviction" | "Node" => true,
             "Pod" => request.object.is_none(),
@@ -275,9 +263,7 @@ impl<'a> LimitContext<'a> {
     /// Returns the maximum size of the list that a fault's target draws from.
     pub(super) fn list_size(&self, fault: usize, target: &Target) -> usize {
         let later = || {
-            let later = self
-                .inventory()
-                .select(&target.selection, SelectionTime::Later);
+            let later = self.inventory().select(&target.selection, SelectionTime::Later);
             let now = self.reach(fault).map_or(0, |reach| reach.candidates.len());
             later.listed.max(now)
         };
@@ -306,10 +292,7 @@ impl<'a> LimitContext<'a> {
             Some((impact, budget))
         });
         resolved.filter(|(_, budget)| {
-            let mut groups = budget
-                .pods
-                .iter()
-                .map(|pod| self.inventory().pod(*pod).group);
+            let mut groups = budget.pods.iter().map(|pod| self.inventory().pod(*pod).group);
             groups.any(|group| self.has(group))
         })
     }
@@ -393,9 +376,7 @@ fn effective_faults<'a>(
     case: &PolicyCase<'a>,
 ) -> impl Iterator<Item = (usize, &'a FaultReach)> + use<'a> {
     let faults = case.experiment.faults.iter().zip(&case.blast.faults);
-    let effective = faults
-        .enumerate()
-        .filter(|(_, (fault, _))| fault.lifetime != Lifetime::Never);
+    let effective = faults.enumerate().filter(|(_, (fault, _))| fault.lifetime != Lifetime::Never);
     effective.map(|(index, (_, reach))| (index, reach))
 }
 
@@ -414,8 +395,7 @@ fn empty<'a>(
     let all = effective_faults(case)
         .flat_map(|(index, reach)| reach.empty.iter().map(move |at| (index, *at)))
         .filter_map(|(index, at)| Some((index, inventory.empty_workloads().get(at)?)));
-    all.filter(|(_, workload)| protects.covers_empty(workload, inventory))
-        .collect()
+    all.filter(|(_, workload)| protects.covers_empty(workload, inventory)).collect()
 }
 
 /// Returns true if an experiment starts on its schedule instead of immediately. An Argo Workflow
@@ -457,15 +437,8 @@ mod tests {
         fixture.inventory = Inventory::from_objects(&[pod("a"), pod("b")], Origin::Recorded);
         let (fault, second) = (fixture.fault().clone(), fixture.impact().clone());
         fixture.experiment.faults.push(fault);
-        fixture.blast.impacts.push(Impact {
-            group: GroupId(1),
-            faults: vec![1],
-            ..second
-        });
-        let hits = |pod| FaultReach {
-            candidates: vec![pod],
-            ..FaultReach::default()
-        };
+        fixture.blast.impacts.push(Impact { group: GroupId(1), faults: vec![1], ..second });
+        let hits = |pod| FaultReach { candidates: vec![pod], ..FaultReach::default() };
         fixture.blast.faults = vec![hits(PodId(0)), hits(PodId(1))];
         fixture
     }
@@ -483,11 +456,7 @@ mod tests {
     fn policy_applies_to_faults_that_reach_protected_pods() {
         for (name, expected) in [("a", vec![0]), ("b", vec![1]), ("c", vec![])] {
             let protects = json!({"pods": {"matchLabels": {"app": name}}});
-            assert_eq!(
-                applicable_faults(&two_pods(), &protects),
-                expected,
-                "{name}"
-            );
+            assert_eq!(applicable_faults(&two_pods(), &protects), expected, "{name}");
         }
     }
 

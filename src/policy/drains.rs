@@ -8,12 +8,8 @@ use crate::inventory::{PodId, Writer};
 use crate::request::Request;
 
 /// Violations that a switchover can resolve.
-const BY_ROLE: [Reason; 4] = [
-    Reason::PrimaryAtRisk,
-    Reason::StandbysTooFew,
-    Reason::QuorumLost,
-    Reason::BudgetExceeded,
-];
+const BY_ROLE: [Reason; 4] =
+    [Reason::PrimaryAtRisk, Reason::StandbysTooFew, Reason::QuorumLost, Reason::BudgetExceeded];
 
 /// Violations that end by themselves or with a backup, and a policy's own rules.
 const RESOLVABLE: [Reason; 9] = [

@@ -140,11 +140,7 @@ impl Exemption {
         requester: Requester<'_>,
         now: Timestamp,
     ) -> bool {
-        let limit = if reason == Reason::Blackout {
-            "windows.blackouts"
-        } else {
-            "windows.allow"
-        };
+        let limit = if reason == Reason::Blackout { "windows.blackouts" } else { "windows.allow" };
         self.covers(policy, reason.name(), limit, now)
             && self.matches_object(requester.object)
             && self.matches_user(requester.user)
@@ -193,9 +189,7 @@ impl Exemption {
         };
         any(&objects.kinds, &|kind| *kind == object.kind)
             && any(&objects.namespaces, &|name| *name == object.namespace)
-            && any(&objects.names, &|pattern| {
-                matches_glob(pattern, &object.name)
-            })
+            && any(&objects.names, &|pattern| matches_glob(pattern, &object.name))
     }
 
     fn matches_user(&self, user: &User) -> bool {
@@ -229,9 +223,9 @@ pub(super) fn lift(
         obstacle = obstacle.or(Some((&exemption.name, explanation.to_owned())));
     }
     let hint = match obstacle {
-        Some((name, explanation)) => Some(format!(
-            "Exemption {name} does not apply because {explanation}"
-        )),
+        Some((name, explanation)) => {
+            Some(format!("Exemption {name} does not apply because {explanation}"))
+        }
         None => ancestors(case, parent)
             .find_map(|it| missing_account_hint(violation, exemptions, case, it)),
     };
@@ -325,32 +319,12 @@ fn validate(object: &Object, spec: &ExemptionSpec) -> Vec<Unreadable> {
     let mut given = lists.iter().filter_map(|list| list.as_ref());
     let has_objects = given.clone().next().is_some() && given.all(|list| !list.is_empty());
     let permits_primary = spec.permits.iter().any(|it| permit::risks_primary(&it.0));
-    reject_if(
-        spec.reason.trim().is_empty(),
-        "reason",
-        "a non-empty justification",
-    );
-    reject_if(
-        spec.approved_by.trim().is_empty(),
-        "approvedBy",
-        "the name of the approver",
-    );
-    reject_if(
-        spec.policies.is_empty(),
-        "policies",
-        "at least one policy name",
-    );
+    reject_if(spec.reason.trim().is_empty(), "reason", "a non-empty justification");
+    reject_if(spec.approved_by.trim().is_empty(), "approvedBy", "the name of the approver");
+    reject_if(spec.policies.is_empty(), "policies", "at least one policy name");
     reject_if(spec.permits.is_empty(), "permits", "at least one reason");
-    reject_if(
-        !bounded,
-        "until",
-        "a time after spec.from and at most 30 days later",
-    );
-    reject_if(
-        !has_objects,
-        "objects",
-        "at least one kind, namespace or name, and no empty lists",
-    );
+    reject_if(!bounded, "until", "a time after spec.from and at most 30 days later");
+    reject_if(!has_objects, "objects", "at least one kind, namespace or name, and no empty lists");
     reject_if(
         spec.primary.is_some() && !permits_primary,
         "primary",
@@ -410,11 +384,7 @@ mod tests {
         let limits = json!({"limits": {"maxSharePercent": 25, "maxPods": 5}});
         let set = PolicySet::compile(&[policy(&limits), object(exemption)]).unwrap();
         let violations = evaluate(&set, &fixture.case());
-        assert_eq!(
-            violations.len(),
-            2,
-            "an exempted violation must still be listed"
-        );
+        assert_eq!(violations.len(), 2, "an exempted violation must still be listed");
         assert_eq!(
             violations[1].exempted_by, None,
             "the exemption does not permit MaxPodsExceeded"
@@ -483,10 +453,7 @@ mod tests {
             fixture.experiment.object = step.reference().clone();
             fixture.request.object = Some(step);
             fixture.request.user.name = user.to_owned();
-            let mut spec = with(
-                "objects",
-                json!({"kinds": ["Workflow"], "names": ["kill-*"]}),
-            );
+            let mut spec = with("objects", json!({"kinds": ["Workflow"], "names": ["kill-*"]}));
             spec["spec"]["accounts"] = accounts.clone();
             let limits = policy(&json!({"limits": {"maxSharePercent": 25}}));
             let set = PolicySet::compile(&[limits, object(spec)]).unwrap();
@@ -521,16 +488,10 @@ mod tests {
         assert_eq!(by.as_deref(), Some("drill"));
         assert!(!remedy.contains("Exemption"), "{remedy}");
         let add_endless_fault = |fixture: &mut Fixture| {
-            let endless = Fault {
-                lifetime: Lifetime::Forever,
-                ..fixture.fault().clone()
-            };
+            let endless = Fault { lifetime: Lifetime::Forever, ..fixture.fault().clone() };
             fixture.experiment.faults.push(endless);
         };
-        assert_eq!(
-            exemption_and_remedy(&json!(["MaxShareExceeded"]), add_endless_fault).0,
-            None
-        );
+        assert_eq!(exemption_and_remedy(&json!(["MaxShareExceeded"]), add_endless_fault).0, None);
     }
 
     #[test]
@@ -541,18 +502,12 @@ mod tests {
                 fixture.fault().lifetime = Lifetime::For(Duration::from_hours(hours));
             }
         };
-        assert_eq!(
-            exemption_and_remedy(&permits, lasts(5)).0.as_deref(),
-            Some("drill")
-        );
+        assert_eq!(exemption_and_remedy(&permits, lasts(5)).0.as_deref(), Some("drill"));
         let (by, remedy) = exemption_and_remedy(&permits, lasts(6));
         assert_eq!(by, None);
         assert!(remedy.ends_with("shorten the duration"), "{remedy}");
         let permits = json!(["MaxShareExceeded", "DurationMissing"]);
-        assert_eq!(
-            exemption_and_remedy(&permits, lasts(6)).0.as_deref(),
-            Some("drill")
-        );
+        assert_eq!(exemption_and_remedy(&permits, lasts(6)).0.as_deref(), Some("drill"));
     }
 
     #[test]
@@ -566,10 +521,7 @@ mod tests {
         let permits = json!(["MaxShareExceeded"]);
         let (by, _) = exemption_and_remedy(&permits, kills("2026-11-21T16:59:59Z"));
         assert_eq!(by.as_deref(), Some("drill"));
-        assert_eq!(
-            exemption_and_remedy(&permits, kills("2026-11-21T17:00:00Z")).0,
-            None
-        );
+        assert_eq!(exemption_and_remedy(&permits, kills("2026-11-21T17:00:00Z")).0, None);
     }
 
     #[test]
@@ -584,11 +536,7 @@ mod tests {
         let set = PolicySet::compile(&[limits, object(exemption()), object(longer)]).unwrap();
         let violation = evaluate(&set, &fixture.case()).remove(0);
         assert_eq!(violation.exempted_by.as_deref(), Some("exercise"));
-        assert!(
-            !violation.remedy.contains("Exemption"),
-            "{}",
-            violation.remedy
-        );
+        assert!(!violation.remedy.contains("Exemption"), "{}", violation.remedy);
     }
 
     #[test]

@@ -162,11 +162,7 @@ impl Fixture {
             faults: vec![0],
             witness: ids.iter().take(hits as usize).copied().collect(),
         };
-        let reach = FaultReach {
-            candidates: ids.clone(),
-            hits,
-            ..FaultReach::default()
-        };
+        let reach = FaultReach { candidates: ids.clone(), hits, ..FaultReach::default() };
         let object = object(json!({
             "apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": "kill-half", "namespace": "chaos-testing"}
@@ -247,13 +243,8 @@ impl Fixture {
         let mut context = LimitContext::new(&set.policies()[0], &shared);
         let group = &self.group;
         let impacts = self.blast.impacts.iter();
-        context.reached = impacts
-            .map(|impact| ReachedGroup { impact, group })
-            .collect();
-        LIMITS
-            .iter()
-            .flat_map(|limit| (limit.check)(&context))
-            .collect()
+        context.reached = impacts.map(|impact| ReachedGroup { impact, group }).collect();
+        LIMITS.iter().flat_map(|limit| (limit.check)(&context)).collect()
     }
 
     /// Returns the violation of these limits, and asserts that there is exactly one.
@@ -271,10 +262,7 @@ impl Fixture {
     /// Adds another experiment that has been live on the same group since `started`.
     pub(super) fn with_live_experiment(mut self, started: Option<Timestamp>) -> Self {
         let mut experiment = self.experiment.clone();
-        experiment.object = ObjectRef {
-            name: "other".to_owned(),
-            ..experiment.object
-        };
+        experiment.object = ObjectRef { name: "other".to_owned(), ..experiment.object };
         let active = crate::inventory::ActiveExperiment {
             experiment: std::sync::Arc::new(experiment),
             records: None,
@@ -282,10 +270,8 @@ impl Fixture {
             workflow: None,
         };
         self.inventory = self.inventory.with_active(vec![active]);
-        self.blast.concurrent = vec![crate::blast::ConcurrentExperiment {
-            active: 0,
-            group: GroupId(0),
-        }];
+        self.blast.concurrent =
+            vec![crate::blast::ConcurrentExperiment { active: 0, group: GroupId(0) }];
         self
     }
 }

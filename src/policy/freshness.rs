@@ -211,10 +211,7 @@ impl<'a> Freshness<'a> {
                 let message = unknown("manifests contain no restore history");
                 return Some(BackupProblem::unknown(message));
             }
-            Ok(None) => (
-                "none".to_owned(),
-                format!("{group} has never passed a restore drill"),
-            ),
+            Ok(None) => ("none".to_owned(), format!("{group} has never passed a restore drill")),
             Err(cause) => {
                 remedy = "grant the RBAC permissions to list and watch RestoreTests";
                 ("unknown".to_owned(), unknown(cause))

@@ -42,11 +42,7 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     let own = PolicySet::compile([object]).unwrap_or_default();
     let policies = own.policies().iter();
     let mut lints: Vec<Lint> = policies.filter_map(|it| unmatched(it, inventory)).collect();
-    lints.extend(
-        own.exemptions()
-            .iter()
-            .filter_map(|exemption| unapproved(exemption, known)),
-    );
+    lints.extend(own.exemptions().iter().filter_map(|exemption| unapproved(exemption, known)));
     // Nothing can be said to be missing from a set that is incomplete.
     let is_complete = |it: &&PolicySet| it.broken().is_empty() && !it.is_outdated();
     if known.iter().all(is_complete) {
@@ -72,28 +68,18 @@ fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
 
 fn unapproved(exemption: &super::Exemption, known: &[&PolicySet]) -> Option<Lint> {
     let (name, spec) = (&exemption.name, exemption.spec());
-    let waits = |policy: &&String| {
-        known
-            .iter()
-            .any(|set| exemption.awaits_approval(policy, set))
-    };
+    let waits = |policy: &&String| known.iter().any(|set| exemption.awaits_approval(policy, set));
     let message = match spec.policies.iter().find(waits) {
         Some(policy) => format!(
             "Exemption {name} lifts nothing under policy {policy} yet: {}",
             exemption.approval_hint()
         ),
         None if spec.approved_by == super::NOT_APPROVED && !exemption.has_second_person => {
-            format!(
-                "Exemption {name} takes effect although it is {}",
-                super::NOT_APPROVED
-            )
+            format!("Exemption {name} takes effect although it is {}", super::NOT_APPROVED)
         }
         None => return None,
     };
-    Some(Lint {
-        field: "spec.approvedBy".to_owned(),
-        message,
-    })
+    Some(Lint { field: "spec.approvedBy".to_owned(), message })
 }
 
 fn unknown_policies(exemption: &super::Exemption, known: &[&Policy]) -> Vec<Lint> {
@@ -142,9 +128,7 @@ mod tests {
 
     fn messages(object: &Object, known: &PolicySet, inventory: &Inventory) -> Vec<String> {
         let lints = lint(object, &[known], inventory).into_iter();
-        lints
-            .map(|it| format!("{}: {}", it.field, it.message))
-            .collect()
+        lints.map(|it| format!("{}: {}", it.field, it.message)).collect()
     }
 
     fn shop() -> Inventory {
@@ -213,12 +197,8 @@ mod tests {
             json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "c"}}),
         ];
         let objects = objects.map(object);
-        let of = |objects| {
-            of_protects(
-                &protects,
-                &Inventory::from_objects(objects, Origin::Recorded),
-            )
-        };
+        let of =
+            |objects| of_protects(&protects, &Inventory::from_objects(objects, Origin::Recorded));
         assert_eq!(of(&objects[..1]), [""; 0]);
         assert!(of(&objects)[0].contains("no namespace whose labels are known"));
     }

@@ -155,15 +155,7 @@ fn evaluate_policy(
 }
 
 fn sort_key(violation: &Violation) -> impl Ord + '_ {
-    let Violation {
-        reason,
-        policy,
-        group,
-        limit,
-        field,
-        message,
-        ..
-    } = violation;
+    let Violation { reason, policy, group, limit, field, message, .. } = violation;
     (*reason, policy, *group, limit, field, message)
 }
 
@@ -192,9 +184,7 @@ mod tests {
             evaluate(&PolicySet::compile(objects).unwrap(), &fixture.case())
         };
         let first = violations_of(&objects);
-        let summary = first
-            .iter()
-            .map(|it| (it.policy.as_str(), it.reason, it.enforcement));
+        let summary = first.iter().map(|it| (it.policy.as_str(), it.reason, it.enforcement));
         assert_eq!(
             summary.collect::<Vec<_>>(),
             [
@@ -235,11 +225,9 @@ mod tests {
         ];
         let mut endless = Fixture::database(3, 3).with_live_experiment(None);
         endless.fault().lifetime = crate::fault::Lifetime::Forever;
-        for fixture in [
-            Fixture::new(3, 3),
-            Fixture::database(3, 3).with_live_experiment(None),
-            endless,
-        ] {
+        for fixture in
+            [Fixture::new(3, 3), Fixture::database(3, 3).with_live_experiment(None), endless]
+        {
             for spec in &specs {
                 let mut set = PolicySet::compile(&[policy(spec)]).unwrap();
                 let violations = evaluate(&set, &fixture.case());
@@ -259,10 +247,7 @@ mod tests {
             named("on", &json!({"matchConditions": condition("true")})),
         ];
         let set = PolicySet::compile(&objects).unwrap();
-        assert_eq!(
-            applicable_policies(&set, &Fixture::new(3, 1).case()),
-            ["on"]
-        );
+        assert_eq!(applicable_policies(&set, &Fixture::new(3, 1).case()), ["on"]);
     }
 
     #[test]

@@ -58,10 +58,7 @@ const LIMITS: &[&str] = &[
 /// Returns the built-in reasons and limits that can be permitted.
 pub(super) fn built_in() -> impl Iterator<Item = &'static str> {
     let reasons = Reason::ALL.iter().filter(|it| !it.needs_no_policy());
-    reasons
-        .map(|it| it.name())
-        .chain(ADDED_REASONS)
-        .chain(LIMITS.iter().copied())
+    reasons.map(|it| it.name()).chain(ADDED_REASONS).chain(LIMITS.iter().copied())
 }
 
 /// Returns true if `name` does not depend on the rules of a policy.
@@ -93,11 +90,7 @@ pub(crate) fn risks_primary(permit: &str) -> bool {
 
 /// Returns the permit that lifts this violation and the fewest others.
 pub(crate) fn narrowest(violation: &Violation) -> &str {
-    let has_several_limits = [
-        Reason::BackupStale,
-        Reason::IntensityExceeded,
-        Reason::RuleNotKept,
-    ];
+    let has_several_limits = [Reason::BackupStale, Reason::IntensityExceeded, Reason::RuleNotKept];
     if has_several_limits.contains(&violation.reason) && is_valid(&violation.limit) {
         &violation.limit
     } else {

@@ -51,10 +51,7 @@ pub(crate) fn profile_state(object: &Object, inventory: &Inventory) -> ProfileSt
     if let Some(message) = list_error(&profile, inventory) {
         return state(false, "ResourceUnreadable", message);
     }
-    let problems: Vec<String> = matched
-        .iter()
-        .filter_map(|it| problem(it.0, it.1))
-        .collect();
+    let problems: Vec<String> = matched.iter().filter_map(|it| problem(it.0, it.1)).collect();
     match (problems.split_at_checked(MAX_LISTED), &*problems) {
         (_, []) if matched.is_empty() => state(false, "NoMatch", no_match(&profile, inventory)),
         (_, []) => match matched.iter().find_map(|(group, _)| unmatched_rule(group)) {
@@ -72,10 +69,7 @@ pub(crate) fn profile_state(object: &Object, inventory: &Inventory) -> ProfileSt
 /// Explains why a custom resource cannot be read, and which RBAC rule that needs.
 fn list_error(profile: &Profile, inventory: &Inventory) -> Option<String> {
     let (resource, reason) = profile.kinds().find_map(|resource| {
-        Some((
-            resource,
-            inventory.list_error(&resource.group, &resource.kind)?,
-        ))
+        Some((resource, inventory.list_error(&resource.group, &resource.kind)?))
     })?;
     let suffix = format!(".{}", resource.group);
     let mut tokens = reason.split([' ', ':', ',']);

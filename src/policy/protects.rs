@@ -25,21 +25,16 @@ impl ProtectedSelector {
         databases: Option<Vec<String>>,
     ) -> Result<Self, Vec<Unreadable>> {
         let kinds = field.get("databases").items().unwrap_or_default();
-        let mut errors: Vec<_> = kinds
-            .iter()
-            .filter_map(|it| validate_kind(it).err())
-            .collect();
+        let mut errors: Vec<_> = kinds.iter().filter_map(|it| validate_kind(it).err()).collect();
         if databases.as_ref().is_some_and(Vec::is_empty) {
             let accepted = "at least one kind, or `*` for every database";
             errors.push(field.get("databases").unreadable(accepted));
         }
         let namespaces = read_namespaces(&field.get("namespaces"));
         match (namespaces, read_valid(&field.get("pods"))) {
-            (Ok(namespaces), Ok(pods)) if errors.is_empty() => Ok(Self {
-                namespaces,
-                pods,
-                databases,
-            }),
+            (Ok(namespaces), Ok(pods)) if errors.is_empty() => {
+                Ok(Self { namespaces, pods, databases })
+            }
             (namespaces, pods) => {
                 errors.extend(namespaces.err().into_iter().flatten().chain(pods.err()));
                 Err(errors)
@@ -50,13 +45,8 @@ impl ProtectedSelector {
     /// If nothing in the inventory is protected, returns the field that is responsible and a phrase
     /// that follows "selects". Returns `None` without namespaces or pods to judge by.
     pub(super) fn unmatched(&self, inventory: &Inventory) -> Option<(&'static str, String)> {
-        let Self {
-            namespaces, pods, ..
-        } = self;
-        inventory
-            .namespaces()
-            .next()
-            .filter(|_| inventory.unavailable().is_none())?;
+        let Self { namespaces, pods, .. } = self;
+        inventory.namespaces().next().filter(|_| inventory.unavailable().is_none())?;
         let all = || inventory.namespaces().map(|(_, it)| it);
         let may_match = all().any(|it| self.covers_namespace(Some(it)));
         // Files often declare only some of their namespaces. The others may have any labels, and
@@ -66,11 +56,7 @@ impl ProtectedSelector {
             let labels = all().flat_map(|it| &it.labels);
             let labels = labels.map(|(key, value)| (key.as_str(), value.as_str()));
             let hint = misspelling(namespaces, &labels.collect());
-            let which = if may_match {
-                " whose labels are known"
-            } else {
-                ""
-            };
+            let which = if may_match { " whose labels are known" } else { "" };
             let problem = format!("no namespace{which}: none matches {namespaces}{hint}");
             return Some(("namespaces", problem));
         }
@@ -79,16 +65,10 @@ impl ProtectedSelector {
         // A proxy is not a member of its database, but its labels select the database too.
         let has_labels = |it: &&Pod| pods.matches(&it.labels);
         let is_selected = |name: &str| self.covers_namespace(inventory.namespace(name));
-        let candidates = || {
-            inventory
-                .pods()
-                .map(|(_, it)| it)
-                .filter(|it| is_selected(&it.namespace))
-        };
-        let matching: BTreeSet<&str> = candidates()
-            .filter(has_labels)
-            .map(|it| it.namespace.as_str())
-            .collect();
+        let candidates =
+            || inventory.pods().map(|(_, it)| it).filter(|it| is_selected(&it.namespace));
+        let matching: BTreeSet<&str> =
+            candidates().filter(has_labels).map(|it| it.namespace.as_str()).collect();
         let is_covered = |it: &Group| {
             self.covers(it, &[], inventory)
                 || self.covers_kind(it) && matching.contains(it.namespace.as_str())
@@ -197,23 +177,15 @@ fn misspelling(selector: &LabelSelector, labels: &BTreeSet<(&str, &str)>) -> Str
         if values.is_empty() {
             return nearest(&wanted.key, labels.iter().map(|(key, _)| *key));
         }
-        let mut absent = wanted
-            .values
-            .iter()
-            .filter(|it| !values.contains(&it.as_str()));
+        let mut absent = wanted.values.iter().filter(|it| !values.contains(&it.as_str()));
         absent.find_map(|it| nearest(it, values.iter().copied()))
     });
     did_you_mean(meant)
 }
 
 /// Workload kinds that identify databases which are not managed by an operator.
-pub(crate) const WORKLOAD_KINDS: [&str; 5] = [
-    "DaemonSet",
-    "Deployment",
-    "Pod",
-    "ReplicaSet",
-    "StatefulSet",
-];
+pub(crate) const WORKLOAD_KINDS: [&str; 5] =
+    ["DaemonSet", "Deployment", "Pod", "ReplicaSet", "StatefulSet"];
 
 /// Rejects a kind that no database can have, because the policy would silently protect nothing. An
 /// unknown kind is accepted if its API group is unknown too.
@@ -264,11 +236,7 @@ mod tests {
     /// Returns true if a policy with this `protects` covers the StatefulSet shop/ledger, as a
     /// database or as a plain workload.
     fn covers(protects: &Value, is_database: bool) -> bool {
-        let fixture = if is_database {
-            Fixture::database(3, 1)
-        } else {
-            Fixture::new(3, 1)
-        };
+        let fixture = if is_database { Fixture::database(3, 1) } else { Fixture::new(3, 1) };
         let set = PolicySet::compile(&[policy(&json!({"protects": protects}))]).unwrap();
         let protected = &set.policies()[0].protects;
         protected.covers(&fixture.group, &[], &fixture.inventory)
@@ -278,18 +246,9 @@ mod tests {
     fn group_matches_by_its_namespace_and_any_of_its_pods() {
         let cases = [
             (json!({}), true),
-            (
-                json!({"namespaces": {"matchLabels": {"environment": "production"}}}),
-                true,
-            ),
-            (
-                json!({"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "shop"}}}),
-                true,
-            ),
-            (
-                json!({"namespaces": {"matchLabels": {"environment": "staging"}}}),
-                false,
-            ),
+            (json!({"namespaces": {"matchLabels": {"environment": "production"}}}), true),
+            (json!({"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "shop"}}}), true),
+            (json!({"namespaces": {"matchLabels": {"environment": "staging"}}}), false),
             (json!({"pods": {"matchLabels": {"role": "primary"}}}), true),
             (json!({"pods": {"matchLabels": {"role": "arbiter"}}}), false),
             (json!({"namespaces": {}, "pods": {}}), true),
@@ -312,10 +271,7 @@ mod tests {
             (json!({"databases": ["*"]}), true),
             (json!({"databases": ["StatefulSet"]}), true),
             (json!({"databases": ["StatefulSet.apps"]}), true),
-            (
-                json!({"databases": ["PerconaXtraDBCluster", "StatefulSet"]}),
-                true,
-            ),
+            (json!({"databases": ["PerconaXtraDBCluster", "StatefulSet"]}), true),
             (json!({"databases": ["StatefulSet.other.dev"]}), false),
             (json!({"databases": ["PerconaXtraDBCluster"]}), false),
         ];
@@ -336,10 +292,7 @@ mod tests {
         let cases = [
             (json!({}), true),
             (json!({"databases": ["*"]}), false),
-            (
-                json!({"namespaces": {"matchLabels": {"environment": "staging"}}}),
-                false,
-            ),
+            (json!({"namespaces": {"matchLabels": {"environment": "staging"}}}), false),
         ];
         for (protects, expected) in cases {
             let set = PolicySet::compile(&[policy(&json!({"protects": protects}))]).unwrap();
@@ -369,10 +322,7 @@ mod tests {
             (json!({"environment": "staging"}), true),
             (json!({"kubernetes.io/metadata.name": "shop"}), true),
             (json!({"kubernetes.io/metadata.name": "other"}), false),
-            (
-                json!({"environment": "staging", "kubernetes.io/metadata.name": "other"}),
-                false,
-            ),
+            (json!({"environment": "staging", "kubernetes.io/metadata.name": "other"}), false),
         ];
         for (labels, expected) in cases {
             let protects = json!({"namespaces": {"matchLabels": labels}});

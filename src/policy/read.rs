@@ -270,12 +270,7 @@ mod tests {
         let fields = errors.iter().map(|it| it.split_once(": ").unwrap().0);
         assert_eq!(
             fields.collect::<Vec<_>>(),
-            [
-                "spec.approvedBy",
-                "spec.from",
-                "spec.permits[0]",
-                "spec.reasn"
-            ]
+            ["spec.approvedBy", "spec.from", "spec.permits[0]", "spec.reasn"]
         );
         assert!(errors[2].ends_with("did you mean `database.primary`?"));
     }

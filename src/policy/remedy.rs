@@ -57,10 +57,7 @@ impl<'a> LargestFault<'a> {
             return Self::of(context, faults);
         };
         let can_hit = |index: &usize| {
-            let mut candidates = context
-                .reach(*index)
-                .into_iter()
-                .flat_map(|it| &it.candidates);
+            let mut candidates = context.reach(*index).into_iter().flat_map(|it| &it.candidates);
             candidates.any(|pod| primaries.contains(pod))
         };
         let hitting: Vec<usize> = faults.iter().copied().filter(can_hit).collect();
@@ -94,14 +91,12 @@ impl<'a> LargestFault<'a> {
         }
         let pods = format!("at most {permitted} of {size} pods");
         match &self.fault.aim {
-            _ if self.is_removal => Remedy {
-                field: String::new(),
-                advice: DRAIN_INSTEAD.to_owned(),
-            },
-            _ if self.is_node_wide(context) => Remedy {
-                field: self.selector_field(),
-                advice: node_wide_advice(permitted, size),
-            },
+            _ if self.is_removal => {
+                Remedy { field: String::new(), advice: DRAIN_INSTEAD.to_owned() }
+            }
+            _ if self.is_node_wide(context) => {
+                Remedy { field: self.selector_field(), advice: node_wide_advice(permitted, size) }
+            }
             _ if permitted == 0 => Remedy {
                 field: self.selector_field(),
                 advice: "change the target so that it excludes these pods".to_owned(),
@@ -128,10 +123,9 @@ impl<'a> LargestFault<'a> {
                 field: amount_field(target, &self.fault.field),
                 advice: format!("target {pods}"),
             },
-            FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => Remedy {
-                field: self.selector_field(),
-                advice: format!("target {pods}"),
-            },
+            FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => {
+                Remedy { field: self.selector_field(), advice: format!("target {pods}") }
+            }
         }
     }
 
@@ -225,10 +219,7 @@ impl<'a> LargestFault<'a> {
         }
         // Even a single draw takes too many pods, so both changes are needed.
         let Remedy { field, advice } = fewer(permitted);
-        Remedy {
-            field,
-            advice: format!("{advice}; also, at {}: {}", slower.field, slower.advice),
-        }
+        Remedy { field, advice: format!("{advice}; also, at {}: {}", slower.field, slower.advice) }
     }
 
     /// Returns a remedy for a fault that draws again before the previous pods have recovered.
@@ -327,10 +318,7 @@ mod tests {
     fn node_wide_fault_remedy_is_to_select_other_nodes() {
         let mut fixture = Fixture::new(10, 6);
         fixture.blast.faults[0].nodes = vec![NodeId(0)];
-        for (limit, amount) in [
-            (25, "at most 2 of these 10 pods"),
-            (5, "none of these pods"),
-        ] {
+        for (limit, amount) in [(25, "at most 2 of these 10 pods"), (5, "none of these pods")] {
             let violation = fixture.single_violation(&json!({"maxSharePercent": limit}));
             assert_eq!(violation.field, "spec.selector");
             let advice = format!("target only nodes that run {amount}");
@@ -377,19 +365,13 @@ mod tests {
     fn advised_value_is_the_largest_within_the_limit() {
         for listed in 1..40_usize {
             for draws in 1..=u32::try_from(listed).unwrap() {
-                let nearest = |percent| Mode::Nearest {
-                    percent,
-                    most: u64::MAX,
-                };
+                let nearest = |percent| Mode::Nearest { percent, most: u64::MAX };
                 for mode in [Mode::Percent, Mode::UpToPercent, Mode::AtLeastOne, nearest] {
                     let advice = mode_advice(mode(1), draws, listed, Tool::ChaosMesh).unwrap();
                     let value: u32 = advice.split(' ').nth(4).unwrap().parse().unwrap();
                     let max = |value| mode(value).max_draws(listed);
                     assert!(max(value) <= draws as usize, "{value} of {listed}");
-                    assert!(
-                        value == 100 || max(value + 1) > draws as usize,
-                        "{value} of {listed}"
-                    );
+                    assert!(value == 100 || max(value + 1) > draws as usize, "{value} of {listed}");
                 }
             }
         }
@@ -403,10 +385,7 @@ mod tests {
     #[test]
     fn mode_all_becomes_a_fixed_number_where_the_tool_has_one() {
         let fixed = "use mode fixed and set the value to \"2\" or less";
-        assert_eq!(
-            mode_advice(Mode::All, 2, 3, Tool::ChaosMesh).as_deref(),
-            Some(fixed)
-        );
+        assert_eq!(mode_advice(Mode::All, 2, 3, Tool::ChaosMesh).as_deref(), Some(fixed));
         assert_eq!(mode_advice(Mode::All, 2, 3, Tool::Litmus), None);
     }
 

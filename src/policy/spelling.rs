@@ -38,14 +38,7 @@ mod tests {
 
     #[test]
     fn nearest_name_is_a_few_letters_away_or_a_completion() {
-        let names = [
-            "minHealthy",
-            "maxSharePercent",
-            "maxPods",
-            "maxNodes",
-            "Mon",
-            "to",
-        ];
+        let names = ["minHealthy", "maxSharePercent", "maxPods", "maxNodes", "Mon", "to"];
         let cases = [
             ("minHealty", Some("minHealthy")),
             ("min_healthy", Some("minHealthy")),

@@ -22,10 +22,7 @@ const BY_ACTION: &str = "spec.limits.maxDurations";
 /// Returns the errors in `spec`, and a copy that conforms to `schema`. In the copy, a misspelled
 /// field has its correct name, and an invalid value is dropped or, if it is required, replaced.
 pub(super) fn validate(schema: &Value, spec: &Field<'_>) -> (Vec<Unreadable>, Value) {
-    let mut validator = Validator {
-        root: schema,
-        errors: Vec::new(),
-    };
+    let mut validator = Validator { root: schema, errors: Vec::new() };
     let repaired = validator.value(schema, spec);
     let repaired = repaired.unwrap_or_else(|| placeholder(schema));
     (validator.errors, repaired)

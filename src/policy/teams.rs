@@ -17,22 +17,13 @@ pub(super) fn compile(
     errors: &mut Vec<Unreadable>,
 ) -> TeamsSpec {
     let teams: TeamsSpec = read_added(object, TEAMS, errors);
-    let fields = object
-        .spec()
-        .get("teams")
-        .get("trustedNamespaces")
-        .items()
-        .unwrap_or_default();
+    let fields = object.spec().get("teams").get("trustedNamespaces").items().unwrap_or_default();
     errors.extend(
         (fields.iter().zip(&teams.trusted_namespaces))
             .filter(|(_, name)| !is_dns_label(name))
             .map(|(field, _)| field.unreadable("the name of a namespace")),
     );
-    if enforcement == Enforcement::Deny {
-        teams
-    } else {
-        TeamsSpec::default()
-    }
+    if enforcement == Enforcement::Deny { teams } else { TeamsSpec::default() }
 }
 
 impl PolicySet {
@@ -43,10 +34,7 @@ impl PolicySet {
 
     /// Whether a namespace is isolated, or may be because the policies are not all known.
     pub(crate) fn isolates(&self, namespace: &str, inventory: &Inventory) -> bool {
-        self.is_incomplete()
-            || self
-                .teams_of(namespace, inventory)
-                .any(|teams| teams.isolate)
+        self.is_incomplete() || self.teams_of(namespace, inventory).any(|teams| teams.isolate)
     }
 
     /// Whether approving a run needs the verb `approve` in addition to `patch`.
@@ -69,8 +57,7 @@ impl PolicySet {
 
     /// Whether an Exemption from the policy of this name needs a second person.
     pub(super) fn second_person_for_exemptions(&self, name: &str) -> bool {
-        self.with_second_person(Approvable::Exemptions)
-            .any(|policy| policy.name == name)
+        self.with_second_person(Approvable::Exemptions).any(|policy| policy.name == name)
     }
 
     /// Returns the inventory without the backups and restores that isolation rules out.
@@ -80,9 +67,8 @@ impl PolicySet {
 
     /// Whether the namespace `target` is isolated from the namespace `source`.
     fn excludes(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
-        let mut trusted = self
-            .teams_of(target, inventory)
-            .flat_map(|teams| &teams.trusted_namespaces);
+        let mut trusted =
+            self.teams_of(target, inventory).flat_map(|teams| &teams.trusted_namespaces);
         target != source
             && self.teams_of(target, inventory).any(|teams| teams.isolate)
             && !trusted.any(|name| name == source)
@@ -122,10 +108,7 @@ pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation>
         if group.database.is_none() || !context.policies().excludes(target, source, inventory) {
             return None;
         }
-        let access = ApiAccess::of(
-            case.request.object.as_ref()?,
-            inventory.referenced_objects(),
-        )?;
+        let access = ApiAccess::of(case.request.object.as_ref()?, inventory.referenced_objects())?;
         let can_act = (case.experiment.faults.iter()).any(|fault| access.permits(fault, target));
         (access.is_complete && !can_act).then(|| Violation {
             message: format!("{group} belongs to another team, and {} has no permission for this fault there", access.account()),

@@ -49,20 +49,13 @@ pub(super) fn adapt(context: &LimitContext<'_>, violation: Violation) -> Violati
         }
     });
     match remedy {
-        Some(Remedy { field, advice }) => Violation {
-            field,
-            remedy: advice,
-            ..violation
-        },
+        Some(Remedy { field, advice }) => Violation { field, remedy: advice, ..violation },
         None => violation,
     }
 }
 
 fn at(field: &str, advice: impl Into<String>) -> Remedy {
-    Remedy {
-        field: field.to_owned(),
-        advice: advice.into(),
-    }
+    Remedy { field: field.to_owned(), advice: advice.into() }
 }
 
 /// Returns a remedy that makes the fault at `index` hit at most `permitted` of `size` pods, if the
@@ -126,10 +119,7 @@ fn fewer_litmus_pods(
         // Any pod of a Deployment may be the one that is removed.
         let is_ordered = owner.kind == "statefulset";
         let replicas = size.saturating_sub(if is_ordered { permitted } else { 0 });
-        return Some(at(
-            &target.value_field,
-            format!("keep at least {replicas} replicas"),
-        ));
+        return Some(at(&target.value_field, format!("keep at least {replicas} replicas")));
     }
     if selects_by_name(target) {
         return Some(at(&target.selector_field, format!("list at most {pods}")));
@@ -257,15 +247,8 @@ fn shorten(context: &LimitContext<'_>, violation: &Violation) -> Option<Remedy> 
         (true, Action::NodeStop) => at(&fault.field, no_timer),
         (true, _) => {
             let is_on_nodes = matches!(fault.aim, FaultTarget::Nodes(_));
-            let list = if is_on_nodes {
-                "TARGET_NODES"
-            } else {
-                "TARGET_PODS"
-            };
-            at(
-                &variable(fault, list),
-                "list the targets here, so that their number is known",
-            )
+            let list = if is_on_nodes { "TARGET_NODES" } else { "TARGET_PODS" };
+            at(&variable(fault, list), "list the targets here, so that their number is known")
         }
         (false, _) => at(
             &violation.field,

@@ -53,10 +53,8 @@ fn summarize(
     let reasons: BTreeSet<&str> = violations.iter().map(|it| it.reason_name()).collect();
     let measured = Vec::from_iter(reasons).join(", ");
     let group = violations.iter().find_map(|it| it.group);
-    let victim = group.map_or_else(
-        || "any database".to_owned(),
-        |it| case.inventory.group_name(it),
-    );
+    let victim =
+        group.map_or_else(|| "any database".to_owned(), |it| case.inventory.group_name(it));
     Some(Violation {
         reason: Reason::SuspectedChaos,
         own_reason: None,

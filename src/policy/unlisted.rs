@@ -12,15 +12,8 @@ use crate::selector::{LabelSelector, Operator, Requirement};
 use crate::selector_text::NAMESPACE_NAME_LABEL;
 
 /// Lower-case parts of label keys that tell the pods of one workload apart.
-const PER_POD_LABELS: [&str; 7] = [
-    "role",
-    "primary",
-    "master",
-    "leader",
-    "pod-name",
-    "pod-index",
-    "instancename",
-];
+const PER_POD_LABELS: [&str; 7] =
+    ["role", "primary", "master", "leader", "pod-name", "pod-index", "instancename"];
 
 /// A part of a fault's target for which the manifests define no pods.
 #[derive(Clone, Copy)]
@@ -68,12 +61,7 @@ fn find<'a>(
 
 /// Splits the target of a fault by query and by namespace.
 fn parts(index: usize, fault: &Fault) -> Vec<UnlistedTarget<'_>> {
-    let part = |selection, namespace| UnlistedTarget {
-        index,
-        fault,
-        namespace,
-        selection,
-    };
+    let part = |selection, namespace| UnlistedTarget { index, fault, namespace, selection };
     let target = match &fault.aim {
         FaultTarget::Pods(target)
         | FaultTarget::Each { target, .. }
@@ -124,10 +112,7 @@ impl UnlistedTarget<'_> {
         let Some((_, query)) = self.selection else {
             return namespaces.is_empty() && pods.is_empty();
         };
-        let any_pod = PodQuery {
-            phases: query.phases.clone(),
-            ..PodQuery::default()
-        };
+        let any_pod = PodQuery { phases: query.phases.clone(), ..PodQuery::default() };
         *query == any_pod
             || implies(&query.labels, pods) && self.is_in(namespaces, query, inventory)
     }
@@ -137,12 +122,8 @@ impl UnlistedTarget<'_> {
         if let Some(namespace) = listed.filter(|it| it.known) {
             return namespaces.matches(&namespace.labels);
         }
-        let name = self
-            .namespace
-            .map(|it| Requirement::equals(NAMESPACE_NAME_LABEL, it));
-        let mut known = LabelSelector {
-            requirements: name.into_iter().collect(),
-        };
+        let name = self.namespace.map(|it| Requirement::equals(NAMESPACE_NAME_LABEL, it));
+        let mut known = LabelSelector { requirements: name.into_iter().collect() };
         if let Namespaces::Labelled(selector) = &query.namespaces {
             let others = selector.requirements.iter();
             let others = others.filter(|it| it.key != NAMESPACE_NAME_LABEL);
@@ -163,10 +144,7 @@ impl UnlistedTarget<'_> {
             Mode::Percent(percent)
             | Mode::UpToPercent(percent)
             | Mode::AtLeastOne(percent)
-            | Mode::Nearest {
-                percent,
-                most: u64::MAX,
-            } => Some(percent.min(100)),
+            | Mode::Nearest { percent, most: u64::MAX } => Some(percent.min(100)),
             Mode::One | Mode::Fixed(_) | Mode::Nearest { .. } => None,
         }
     }
@@ -186,12 +164,7 @@ fn selects_whole_workloads(query: &PodQuery) -> bool {
         PER_POD_LABELS.iter().any(|part| key.contains(part))
     };
     let is_per_workload = |field| {
-        [
-            PodField::Namespace,
-            PodField::Phase,
-            PodField::ServiceAccountName,
-        ]
-        .contains(field)
+        [PodField::Namespace, PodField::Phase, PodField::ServiceAccountName].contains(field)
     };
     query.names.is_none()
         && query.nodes.is_none()

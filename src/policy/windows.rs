@@ -43,21 +43,10 @@ impl PolicyWindows {
             errors.push(field.get("timeZone").unreadable(error.to_string()));
             TimeZone::UTC
         });
-        let empty = Windows {
-            zone,
-            allow: Vec::new(),
-            blackouts: Vec::new(),
-        };
-        let mut compiled = Self {
-            hours: empty.clone(),
-            blackouts: empty,
-            backups: Vec::new(),
-        };
+        let empty = Windows { zone, allow: Vec::new(), blackouts: Vec::new() };
+        let mut compiled = Self { hours: empty.clone(), blackouts: empty, backups: Vec::new() };
         let hours = spec.allow.unwrap_or_default();
-        for (hours, at) in hours
-            .iter()
-            .zip(field.get("allow").items().unwrap_or_default())
-        {
+        for (hours, at) in hours.iter().zip(field.get("allow").items().unwrap_or_default()) {
             match opening(hours, &at) {
                 Ok(hours) => compiled.hours.allow.push(hours),
                 Err(error) => errors.push(error),
@@ -71,11 +60,7 @@ impl PolicyWindows {
         for (blackout, at) in spec.blackouts.into_iter().zip(blackouts) {
             errors.extend(compiled.add(blackout, &at).err());
         }
-        if errors.is_empty() {
-            Ok(compiled)
-        } else {
-            Err(errors)
-        }
+        if errors.is_empty() { Ok(compiled) } else { Err(errors) }
     }
 
     fn add(&mut self, spec: BlackoutSpec, field: &Field<'_>) -> Result<(), Unreadable> {
@@ -105,9 +90,7 @@ impl PolicyWindows {
             } => {
                 self.backups.push(BackupBlackout {
                     name: spec.name,
-                    duration: spec
-                        .duration
-                        .map_or(DEFAULT_BACKUP_DURATION, |duration| duration.0),
+                    duration: spec.duration.map_or(DEFAULT_BACKUP_DURATION, |duration| duration.0),
                     halt_running: spec.halt_running,
                 });
                 return Ok(());
@@ -148,11 +131,7 @@ impl PolicyWindows {
                 halt_running: backup.halt_running,
             }));
         }
-        Ok(Windows {
-            zone: self.blackouts.zone.clone(),
-            allow: Vec::new(),
-            blackouts,
-        })
+        Ok(Windows { zone: self.blackouts.zone.clone(), allow: Vec::new(), blackouts })
     }
 }
 
@@ -183,12 +162,7 @@ fn opening(hours: &Hours, field: &Field<'_>) -> Result<AllowedHours, Unreadable>
             .get("days")
             .unreadable("at least one day; omit the field to allow all days"));
     }
-    let days: Vec<Weekday> = days
-        .unwrap_or_default()
-        .iter()
-        .copied()
-        .map(weekday)
-        .collect();
+    let days: Vec<Weekday> = days.unwrap_or_default().iter().copied().map(weekday).collect();
     AllowedHours::new(&days, &hours.from, &hours.to).map_err(|error| window_error(field, &error))
 }
 
@@ -209,9 +183,7 @@ fn backup_schedule(text: &str, zone_name: Option<&str>) -> Result<Schedule, Unre
     let invalid = |error: &dyn std::fmt::Display| {
         Unreadable::new("schedule", format!("{text:?}"), error.to_string())
     };
-    let zone = zone_name
-        .map_or(Ok(TimeZone::UTC), zone)
-        .map_err(|error| invalid(&error))?;
+    let zone = zone_name.map_or(Ok(TimeZone::UTC), zone).map_err(|error| invalid(&error))?;
     Schedule::parse(text, Dialect::Standard, &zone)
         .or_else(|_| Schedule::parse(text, Dialect::Seconds, &zone))
         .map_err(|error| invalid(&error))
@@ -223,15 +195,7 @@ mod tests {
 
     #[test]
     fn days_map_to_weekdays() {
-        let days = [
-            Day::Mon,
-            Day::Tue,
-            Day::Wed,
-            Day::Thu,
-            Day::Fri,
-            Day::Sat,
-            Day::Sun,
-        ];
+        let days = [Day::Mon, Day::Tue, Day::Wed, Day::Thu, Day::Fri, Day::Sat, Day::Sun];
         let numbers = days.map(|day| weekday(day).to_monday_one_offset());
         assert_eq!(numbers, [1, 2, 3, 4, 5, 6, 7]);
     }

@@ -93,10 +93,7 @@ impl TestFile {
         if base.rules.written.is_empty() {
             return Err(vec![self.failure(line, NO_POLICY)]);
         }
-        Ok(Fixture {
-            rules: Rc::clone(&base.rules),
-            ..fixture.clone()
-        })
+        Ok(Fixture { rules: Rc::clone(&base.rules), ..fixture.clone() })
     }
 
     /// Creates a failure at a line of this file.
@@ -108,10 +105,7 @@ impl TestFile {
     /// Returns the source location of a line of this file.
     #[must_use]
     pub fn source(&self, line: usize) -> SourceLocation {
-        SourceLocation {
-            file: self.file.clone(),
-            line,
-        }
+        SourceLocation { file: self.file.clone(), line }
     }
 }
 

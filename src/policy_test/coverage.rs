@@ -72,11 +72,7 @@ impl UncoveredClause {
     /// Returns the reason why it is not covered.
     #[must_use]
     pub fn reason(&self) -> &'static str {
-        if self.asked {
-            "not violated by any test"
-        } else {
-            "not evaluated by any test"
-        }
+        if self.asked { "not violated by any test" } else { "not evaluated by any test" }
     }
 }
 
@@ -88,27 +84,21 @@ fn clause_key(policy: &Manifest, clause: &Clause) -> ClauseKey {
 
 /// Returns the limits and rules of a policy.
 fn restrictive_clauses(policy: &Manifest) -> impl Iterator<Item = Clause> {
-    clauses(&policy.object)
-        .into_iter()
-        .filter(Clause::is_restrictive)
+    clauses(&policy.object).into_iter().filter(Clause::is_restrictive)
 }
 
 impl CoverageReport {
     /// Returns the required percentage if it was not reached.
     #[must_use]
     pub fn unmet_minimum(&self) -> Option<usize> {
-        self.wanted
-            .filter(|min_percent| self.percent < *min_percent)
+        self.wanted.filter(|min_percent| self.percent < *min_percent)
     }
 }
 
 impl Coverage {
     /// Registers the limits and rules of policies, whether or not any test evaluates them.
     pub fn register(&mut self, rules: &FixturePolicies) {
-        let policies = rules
-            .written
-            .iter()
-            .filter(|it| it.object.is(GROUP, POLICY));
+        let policies = rules.written.iter().filter(|it| it.object.is(GROUP, POLICY));
         for policy in policies {
             for clause in restrictive_clauses(policy) {
                 let entry = self.clauses.entry(clause_key(policy, &clause)).or_default();
@@ -163,10 +153,7 @@ impl Coverage {
     fn missing(&self) -> Vec<UncoveredClause> {
         let missing = self.clauses.iter().filter(|(_, entry)| !entry.violated);
         let missing = missing.map(|((file, line, policy, _), entry)| UncoveredClause {
-            source: SourceLocation {
-                file: file.clone(),
-                line: *line,
-            },
+            source: SourceLocation { file: file.clone(), line: *line },
             policy: policy.clone(),
             clause: entry.title.clone(),
             asked: entry.evaluated,

@@ -50,10 +50,9 @@ pub struct DiffLine {
 impl From<&Verdict> for ActualVerdict {
     fn from(verdict: &Verdict) -> Self {
         match verdict.passed {
-            Some(skip_reason) => Self {
-                decision: "NotJudged",
-                reasons: vec![skip_reason.to_owned()],
-            },
+            Some(skip_reason) => {
+                Self { decision: "NotJudged", reasons: vec![skip_reason.to_owned()] }
+            }
             None => Self {
                 decision: verdict.decision.name(),
                 reasons: verdict.violations.iter().map(format_violation).collect(),
@@ -63,14 +62,7 @@ impl From<&Verdict> for ActualVerdict {
 }
 
 fn format_violation(violation: &Violation) -> String {
-    let Violation {
-        policy,
-        limit,
-        message,
-        field,
-        remedy,
-        ..
-    } = violation;
+    let Violation { policy, limit, message, field, remedy, .. } = violation;
     let field = (!field.is_empty()).then(|| format!("at {field}"));
     let remedy = Some(remedy.clone()).filter(|it| !it.is_empty());
     let lifted = violation.exempted_by.as_ref();
@@ -99,10 +91,7 @@ pub fn parse(text: &str) -> Result<Vec<ExpectedVerdict>, (usize, String)> {
     let mut all: Vec<ExpectedVerdict> = Vec::new();
     for (index, line) in text.lines().map(str::trim_end).enumerate() {
         if DECISIONS.contains(&line) {
-            all.push(ExpectedVerdict {
-                decision: line.to_owned(),
-                ..ExpectedVerdict::default()
-            });
+            all.push(ExpectedVerdict { decision: line.to_owned(), ..ExpectedVerdict::default() });
         } else if let Some(expected) = all.last_mut() {
             expected.add(line);
         } else if !line.is_empty() {
@@ -133,10 +122,7 @@ impl ExpectedVerdict {
     /// Compares the expectation with the actual verdict.
     #[must_use]
     pub fn diff(&self, actual: &ActualVerdict) -> Vec<DiffLine> {
-        let line = |sign, text: &str| DiffLine {
-            sign,
-            text: text.to_owned(),
-        };
+        let line = |sign, text: &str| DiffLine { sign, text: text.to_owned() };
         let same = self.decision == actual.decision;
         let mut lines = if same {
             vec![line(' ', actual.decision)]
@@ -144,19 +130,13 @@ impl ExpectedVerdict {
             vec![line('-', &self.decision), line('+', actual.decision)]
         };
         for prefix in &self.reasons {
-            let matched = actual
-                .reasons
-                .iter()
-                .any(|reason| matches_prefix(prefix, reason));
+            let matched = actual.reasons.iter().any(|reason| matches_prefix(prefix, reason));
             lines.push(line(if matched { ' ' } else { '-' }, prefix));
         }
         // If the decision differs, show all reasons, because they explain why.
         if !self.open || !same {
-            let expected = |reason: &&String| {
-                self.reasons
-                    .iter()
-                    .any(|prefix| matches_prefix(prefix, reason))
-            };
+            let expected =
+                |reason: &&String| self.reasons.iter().any(|prefix| matches_prefix(prefix, reason));
             let others = actual.reasons.iter().filter(|reason| !expected(reason));
             lines.extend(others.map(|reason| line('+', reason)));
         }
@@ -182,11 +162,7 @@ impl ExpectedVerdict {
                 reasons.push(prefix.to_owned());
             }
         }
-        Self {
-            decision: actual.decision.to_owned(),
-            reasons,
-            open: false,
-        }
+        Self { decision: actual.decision.to_owned(), reasons, open: false }
     }
 
     /// Returns the lines of the `text expected` block for this expectation.
@@ -194,10 +170,7 @@ impl ExpectedVerdict {
         let reasons = self.reasons.iter().flat_map(|reason| reason.lines());
         let others = self.open && !self.reasons.is_empty();
         let others = others.then_some(WILDCARD);
-        [self.decision.as_str()]
-            .into_iter()
-            .chain(reasons)
-            .chain(others)
+        [self.decision.as_str()].into_iter().chain(reasons).chain(others)
     }
 }
 
@@ -220,10 +193,7 @@ pub fn compare(expected: &[ExpectedVerdict], actual: &[ActualVerdict]) -> Vec<Di
 }
 
 fn diff_lines(sign: char, expected: &ExpectedVerdict) -> Vec<DiffLine> {
-    let lines = expected.lines().map(|text| DiffLine {
-        sign,
-        text: text.to_owned(),
-    });
+    let lines = expected.lines().map(|text| DiffLine { sign, text: text.to_owned() });
     lines.collect()
 }
 
@@ -236,10 +206,7 @@ mod tests {
             "BudgetExceeded  default respectBudgets: 2 is over the 1\n  at spec.value; 33 or less",
             "MaxShareExceeded  default maxSharePercent: 67 is over 50",
         ];
-        ActualVerdict {
-            decision: "Deny",
-            reasons: reasons.map(str::to_owned).to_vec(),
-        }
+        ActualVerdict { decision: "Deny", reasons: reasons.map(str::to_owned).to_vec() }
     }
 
     /// Returns the diff between the expectation in `text` and the sample verdict.
@@ -305,13 +272,7 @@ mod tests {
     #[test]
     fn expectation_without_a_decision_is_rejected() {
         let error = parse("\nDenied\n").unwrap_err();
-        assert_eq!(
-            error,
-            (
-                1,
-                "\"Denied\", expected Allow, Warn, Deny, NotJudged".to_owned()
-            )
-        );
+        assert_eq!(error, (1, "\"Denied\", expected Allow, Warn, Deny, NotJudged".to_owned()));
         assert_eq!(parse(""), Ok(Vec::new()));
     }
 }

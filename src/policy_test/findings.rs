@@ -16,10 +16,7 @@ pub fn from_report(report: &TestReport) -> Findings {
     let skip_reason = "tests backups, not policies";
     let skipped = report.skipped.iter();
     let skipped = skipped.map(|it| ReportEntry::skipped(&repo, it, skip_reason));
-    let failures = report
-        .failures
-        .iter()
-        .map(|it| ReportEntry::from_failure(&repo, it));
+    let failures = report.failures.iter().map(|it| ReportEntry::from_failure(&repo, it));
     let coverage = report.coverage.iter();
     let untested = coverage.clone().flat_map(|coverage| {
         let below_minimum = coverage.unmet_minimum().is_some();
@@ -43,11 +40,8 @@ pub fn from_report(report: &TestReport) -> Findings {
 fn test_entry(result: &TestResult, repo: &RepoRoot) -> ReportEntry {
     let location = repo.start(&result.source);
     let failed = result.outcome == "failed";
-    let status = if failed {
-        EntryStatus::Wrong(result.outcome)
-    } else {
-        EntryStatus::Fine(result.outcome)
-    };
+    let status =
+        if failed { EntryStatus::Wrong(result.outcome) } else { EntryStatus::Fine(result.outcome) };
     let finding = failed.then(|| {
         let difference = result.difference.join("\n");
         let message = format!("actual verdict (+) differs from expected (-):\n{difference}");

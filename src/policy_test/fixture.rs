@@ -45,10 +45,7 @@ impl Fixture {
     /// Returns a fixture with this cluster and no policies, for tests that specify their own.
     #[must_use]
     pub fn without_policies(&self) -> Self {
-        Self {
-            world: Rc::clone(&self.world),
-            ..Self::default()
-        }
+        Self { world: Rc::clone(&self.world), ..Self::default() }
     }
 
     /// Returns a fixture with these objects added to the cluster, replacing those with the same
@@ -68,10 +65,7 @@ impl Fixture {
             let objects = objects.filter(|it| is_cluster_state(it));
             objects.for_each(|object| cluster.put(object.clone()));
         }
-        Self {
-            world: Rc::new(FixtureWorld::from(cluster)),
-            ..self.clone()
-        }
+        Self { world: Rc::new(FixtureWorld::from(cluster)), ..self.clone() }
     }
 
     /// Returns a fixture with these policies added.
@@ -81,17 +75,10 @@ impl Fixture {
             return self.clone();
         }
         let mut policies = self.rules.written.clone();
-        policies.extend(
-            additions
-                .iter()
-                .flat_map(|manifest_set| manifest_set.manifests.clone()),
-        );
+        policies.extend(additions.iter().flat_map(|manifest_set| manifest_set.manifests.clone()));
         let profiles = additions.iter().flat_map(|it| &it.manifests);
         let profiles = ManifestSet {
-            manifests: profiles
-                .filter(|it| is_profile(&it.object))
-                .cloned()
-                .collect(),
+            manifests: profiles.filter(|it| is_profile(&it.object)).cloned().collect(),
             ..ManifestSet::default()
         };
         let profiles = (!profiles.manifests.is_empty()).then(|| Rc::new(profiles));
@@ -104,10 +91,7 @@ impl Fixture {
 
 impl From<ClusterCache> for FixtureWorld {
     fn from(cluster: ClusterCache) -> Self {
-        Self {
-            cluster,
-            ..Self::default()
-        }
+        Self { cluster, ..Self::default() }
     }
 }
 
@@ -115,8 +99,7 @@ impl FixtureWorld {
     /// Returns the inventory of the cluster.
     #[must_use]
     pub fn inventory(&self) -> &Inventory {
-        self.inventory
-            .get_or_init(|| self.cluster.inventory_from_files())
+        self.inventory.get_or_init(|| self.cluster.inventory_from_files())
     }
 }
 
@@ -124,10 +107,7 @@ impl FixturePolicies {
     /// Selects the policies and Exemptions among `manifests`.
     #[must_use]
     pub fn from_manifests(manifests: &[Manifest]) -> Self {
-        Self {
-            written: select_policies(manifests),
-            set: OnceCell::new(),
-        }
+        Self { written: select_policies(manifests), set: OnceCell::new() }
     }
 
     /// Returns the compiled policies and Exemptions.
@@ -151,10 +131,7 @@ impl<'a> ManifestCache<'a> {
     /// Creates an empty cache.
     #[must_use]
     pub fn new(reader: ManifestReader<'a>) -> Self {
-        Self {
-            reader,
-            entries: RefCell::default(),
-        }
+        Self { reader, entries: RefCell::default() }
     }
 
     /// Returns the manifests of a file or directory.
@@ -180,10 +157,6 @@ pub fn require_complete(manifest_set: Rc<ManifestSet>) -> LoadResult {
     if manifest_set.failures.is_empty() {
         Ok(manifest_set)
     } else {
-        Err(manifest_set
-            .failures
-            .iter()
-            .map(InputFailure::from)
-            .collect())
+        Err(manifest_set.failures.iter().map(InputFailure::from).collect())
     }
 }

@@ -75,17 +75,12 @@ impl MarkdownParser<'_> {
                 ancestors.pop();
             }
             let outer = ancestors.last().and_then(|(_, fixture)| fixture.clone());
-            let fixture = outer
-                .map(|outer| self.build_fixture(section, &outer))
-                .transpose();
+            let fixture = outer.map(|outer| self.build_fixture(section, &outer)).transpose();
             let fixture = fixture.unwrap_or_else(|errors| {
                 tests.failures.extend(errors);
                 None
             });
-            match fixture
-                .as_ref()
-                .map(|fixture| self.parse_test(section, fixture))
-            {
+            match fixture.as_ref().map(|fixture| self.parse_test(section, fixture)) {
                 Some(Ok(test)) => tests.all.extend(test),
                 Some(Err(errors)) => tests.failures.extend(errors),
                 None => {}
@@ -107,9 +102,7 @@ impl MarkdownParser<'_> {
             let loaded: Result<Vec<Vec<Rc<ManifestSet>>>, Vec<InputFailure>> = loaded.collect();
             loaded.map(|loaded| loaded.concat())
         };
-        Ok(outer
-            .with_world(&load_all("world")?)
-            .with_policies(&load_all("policy")?))
+        Ok(outer.with_world(&load_all("world")?).with_policies(&load_all("policy")?))
     }
 
     /// Reads the manifests of a block, which contains either YAML or one file name per line.
@@ -117,9 +110,7 @@ impl MarkdownParser<'_> {
         if block.language == "text" {
             let names = block.text.lines().map(str::trim);
             let names = names.filter(|name| !name.is_empty());
-            return names
-                .map(|name| self.shelf.load(&self.sheet.resolve(name)))
-                .collect();
+            return names.map(|name| self.shelf.load(&self.sheet.resolve(name))).collect();
         }
         // Pad the text, so that line numbers are relative to the start of the file.
         let text = "\n".repeat(block.line) + &block.text;
@@ -148,10 +139,8 @@ impl MarkdownParser<'_> {
         for block in blocks {
             let known = ["policy", "world", "object", "expected"].contains(&block.kind.as_str());
             if !known && !block.kind.is_empty() {
-                let message = format!(
-                    "`{} {}`, expected {BLOCK_TYPES}",
-                    block.language, block.kind
-                );
+                let message =
+                    format!("`{} {}`, expected {BLOCK_TYPES}", block.language, block.kind);
                 return fail(block.line, &message);
             }
             let late = block.line > last.line && !block.kind.is_empty();
@@ -218,9 +207,7 @@ impl MarkdownParser<'_> {
                     let timestamp = options.next().map_or("", String::as_str);
                     now = timestamp.parse().map_err(|_| {
                         let found = format!("at {timestamp:?}");
-                        fail(format!(
-                            "{found}, expected a time such as 2026-11-24T12:00:00Z"
-                        ))
+                        fail(format!("{found}, expected a time such as 2026-11-24T12:00:00Z"))
                     })?;
                 }
                 _ => {
@@ -230,9 +217,7 @@ impl MarkdownParser<'_> {
             }
         }
         let loaded = self.load_manifests(block)?;
-        let objects = loaded
-            .iter()
-            .flat_map(|manifest_set| &manifest_set.manifests);
+        let objects = loaded.iter().flat_map(|manifest_set| &manifest_set.manifests);
         let requests = objects.map(|manifest| {
             let request = inputs::request(manifest.object.clone(), &user);
             let request = request
@@ -321,20 +306,11 @@ mod parse {
                     - item\n\n  ```yaml object at x user=y\n  b: 1\n    c\n  ```\n## Next\n~~~text expected\n~~~\n\
                     ````markdown\n```yaml object\n```\n````\n```sh\n";
         let found = sections(text);
-        let names: Vec<_> = found
-            .iter()
-            .map(|it| (it.name.as_str(), it.line, it.level))
-            .collect();
+        let names: Vec<_> = found.iter().map(|it| (it.name.as_str(), it.line, it.level)).collect();
         assert_eq!(names, [("", 0, 0), ("One and two", 4, 1), ("Next", 16, 2)]);
         let spans = found.iter().flat_map(|section| &section.blocks);
         let spans: Vec<_> = spans
-            .map(|it| {
-                (
-                    it.kind.as_str(),
-                    it.span.lines.clone(),
-                    it.span.indent.as_str(),
-                )
-            })
+            .map(|it| (it.kind.as_str(), it.span.lines.clone(), it.span.indent.as_str()))
             .collect();
         let expected = [
             ("world", 2..3, ""),

@@ -1,9 +1,6 @@
 //! `firebreak test`: runs policy tests, which specify the expected verdicts on chaos objects.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 pub mod case;
 pub mod coverage;
@@ -78,13 +75,7 @@ pub struct TestArgs {
     #[arg(long, value_name = "PERCENT", conflicts_with = "only")]
     min_coverage: Option<usize>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: ReportFormat,
 }
 
@@ -104,10 +95,7 @@ impl TestArgs {
     /// Fails if the shared inputs cannot be read, there are no tests, or a file or the output
     /// cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let reader = ManifestReader {
-            namespace: &self.namespace,
-            ..ManifestReader::default()
-        };
+        let reader = ManifestReader { namespace: &self.namespace, ..ManifestReader::default() };
         let cache = ManifestCache::new(reader.without_size_limit());
         let base = self.base_fixture(&cache)?;
         let mut session = Session {
@@ -115,10 +103,7 @@ impl TestArgs {
             cache,
             base,
             coverage: Coverage::default(),
-            report: TestReport {
-                version: VERSION,
-                ..TestReport::default()
-            },
+            report: TestReport { version: VERSION, ..TestReport::default() },
         };
         session.coverage.register(&session.base.rules);
         for path in files::expand_paths(&self.paths, EXTENSIONS)? {
@@ -131,11 +116,7 @@ impl TestArgs {
                 "no tests found in {}, expected a heading followed by `yaml object` and `text \
                  expected` blocks, or YAML with a `tests` list{}",
                 self.paths.join(", "),
-                if self.only.is_empty() {
-                    ""
-                } else {
-                    ", with a name that matches --only"
-                }
+                if self.only.is_empty() { "" } else { ", with a name that matches --only" }
             );
         }
         let covered = || session.coverage.report(self.min_coverage);
@@ -148,10 +129,7 @@ impl TestArgs {
             ReportFormat::In(CiFormat::Markdown) => report.write_markdown(out)?,
             ReportFormat::In(form) => findings::from_report(&report).write(out, form)?,
         }
-        let shortfall = report
-            .coverage
-            .as_ref()
-            .and_then(CoverageReport::unmet_minimum);
+        let shortfall = report.coverage.as_ref().and_then(CoverageReport::unmet_minimum);
         let failed = report.summary.failed + usize::from(shortfall.is_some());
         Ok(Outcome::from_counts(failed, report.failures.len()))
     }
@@ -192,18 +170,13 @@ impl Session<'_> {
         // A byte order mark would hide a heading or key on the first line.
         let text = text.trim_start_matches('\u{feff}').to_owned();
         let test_file = TestFile { path, file, text };
-        let ParsedTests {
-            all,
-            failures,
-            skipped,
-        } = self.parse_file(&test_file);
+        let ParsedTests { all, failures, skipped } = self.parse_file(&test_file);
         self.report.failures.extend(failures);
         let skipped = skipped.map(|line| test_file.source(line));
         self.report.skipped.extend(skipped);
         let expectations = all.iter().flat_map(|test| &test.expected);
-        let full_by_default = expectations
-            .filter_map(ExpectedVerdict::has_full_messages)
-            .any(|is_full| is_full);
+        let full_by_default =
+            expectations.filter_map(ExpectedVerdict::has_full_messages).any(|is_full| is_full);
         let mut edits = Vec::new();
         for test in all.iter().filter(|test| self.args.is_selected(test)) {
             edits.extend(self.run_test(&test_file, test, full_by_default));
@@ -218,20 +191,10 @@ impl Session<'_> {
     fn parse_file(&self, test_file: &TestFile) -> ParsedTests {
         let (cache, base, now) = (&self.cache, &self.base, self.args.now);
         if update::is_yaml(&test_file.path) {
-            let parser = YamlParser {
-                sheet: test_file,
-                shelf: cache,
-                base,
-                now,
-            };
+            let parser = YamlParser { sheet: test_file, shelf: cache, base, now };
             parser.parse()
         } else {
-            let markdown = MarkdownParser {
-                sheet: test_file,
-                shelf: cache,
-                base,
-                now,
-            };
+            let markdown = MarkdownParser { sheet: test_file, shelf: cache, base, now };
             markdown.parse()
         }
     }
@@ -268,11 +231,7 @@ impl Session<'_> {
                 (false, None) => "failed",
             },
             verdicts,
-            difference: if passed {
-                Vec::new()
-            } else {
-                format_diff(&difference)
-            },
+            difference: if passed { Vec::new() } else { format_diff(&difference) },
         });
         edit
     }

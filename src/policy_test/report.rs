@@ -127,20 +127,12 @@ impl TestReport {
         for result in self.results.iter().filter(|it| it.outcome != "passed") {
             let (location, name) = (code(&result.source.to_string()), escape(&result.name));
             let difference = fenced("diff", &escape_invisible(&result.difference.join("\n")));
-            write!(
-                out,
-                "\n{location} {name}: {}\n\n{difference}",
-                result.outcome
-            )?;
+            write!(out, "\n{location} {name}: {}\n\n{difference}", result.outcome)?;
         }
         let Some(coverage) = &self.coverage else {
             return Ok(());
         };
-        writeln!(
-            out,
-            "\n<details><summary>{}</summary>\n",
-            coverage_summary(coverage)
-        )?;
+        writeln!(out, "\n<details><summary>{}</summary>\n", coverage_summary(coverage))?;
         for missing in &coverage.missing {
             let (location, name) = (code(&missing.source.to_string()), missing.name());
             writeln!(out, "- {location} {}: {}", escape(&name), missing.reason())?;
@@ -151,16 +143,8 @@ impl TestReport {
     /// Returns the one-line summary with the count of each outcome.
     #[must_use]
     pub fn counts(&self) -> String {
-        let TestSummary {
-            tests,
-            passed,
-            failed,
-            rewritten,
-        } = &self.summary;
-        let if_nonzero = [
-            (*rewritten, "rewritten"),
-            (self.failures.len(), "unreadable"),
-        ];
+        let TestSummary { tests, passed, failed, rewritten } = &self.summary;
+        let if_nonzero = [(*rewritten, "rewritten"), (self.failures.len(), "unreadable")];
         let if_nonzero = if_nonzero.iter().filter(|(count, _)| *count > 0);
         let if_nonzero = if_nonzero.map(|(count, label)| format!(", {count} {label}"));
         let if_nonzero: String = if_nonzero.collect();
@@ -171,12 +155,7 @@ impl TestReport {
 /// Returns the one-line summary of coverage.
 #[must_use]
 pub fn coverage_summary(coverage: &CoverageReport) -> String {
-    let CoverageReport {
-        all,
-        violated,
-        percent,
-        ..
-    } = coverage;
+    let CoverageReport { all, violated, percent, .. } = coverage;
     let shortfall = coverage.unmet_minimum();
     let shortfall = shortfall.map(|min_percent| format!(", below the required {min_percent}%"));
     let shortfall = shortfall.unwrap_or_default();

@@ -33,19 +33,13 @@ pub fn build_edit(
     actual: &[ActualVerdict],
     full_by_default: bool,
 ) -> Result<LineEdit, InputFailure> {
-    let before = test
-        .expected
-        .iter()
-        .find_map(ExpectedVerdict::has_full_messages);
+    let before = test.expected.iter().find_map(ExpectedVerdict::has_full_messages);
     let full = before.unwrap_or(full_by_default);
     let expected = actual.iter().enumerate().map(|(index, actual)| {
         let old = test.expected.get(index);
         // Keep the `...` wildcard if the old expectation had it.
         let open = old.is_some_and(|old| old.open && !old.reasons.is_empty());
-        ExpectedVerdict {
-            open,
-            ..ExpectedVerdict::from_actual(actual, full)
-        }
+        ExpectedVerdict { open, ..ExpectedVerdict::from_actual(actual, full) }
     });
     let span = test.place.clone();
     let lines = if is_yaml(&test_file.path) {
@@ -85,16 +79,10 @@ mod tests {
     #[test]
     fn edits_insert_and_replace_lines() {
         let edit = |lines, indent: &str, new: &[&str]| LineEdit {
-            span: LineSpan {
-                lines,
-                indent: indent.to_owned(),
-            },
+            span: LineSpan { lines, indent: indent.to_owned() },
             lines: new.iter().map(|line| (*line).to_owned()).collect(),
         };
         let edits = [edit(2..2, "", &["Allow"]), edit(3..5, "  ", &["Deny", "A"])];
-        assert_eq!(
-            apply_edits("a\nb\nc\nd\ne", &edits),
-            "a\nAllow\nb\n  Deny\n  A\ne"
-        );
+        assert_eq!(apply_edits("a\nb\nc\nd\ne", &edits), "a\nAllow\nb\n  Deny\n  A\ne");
     }
 }

@@ -139,10 +139,7 @@ impl YamlParser<'_> {
 
     fn failure_at(&self, document: &Document, path: &str, message: &str) -> InputFailure {
         let Position { line, column } = document.positions.locate(path);
-        InputFailure {
-            column,
-            ..self.sheet.failure(line, message)
-        }
+        InputFailure { column, ..self.sheet.failure(line, message) }
     }
 
     fn build_fixture(
@@ -200,8 +197,7 @@ impl YamlParser<'_> {
         let fixture =
             self.build_fixture(outer, &case.policies, &case.world, document, test_path)?;
         let fixture = if fixture.rules.written.is_empty() {
-            self.sheet
-                .with_default_policies(&fixture, self.base, line)?
+            self.sheet.with_default_policies(&fixture, self.base, line)?
         } else {
             fixture
         };
@@ -215,29 +211,19 @@ impl YamlParser<'_> {
             let problem = format!("found {} objects, expected one", loaded.manifests.len());
             return Err(fail(&path, &problem));
         };
-        let user = User {
-            groups: case.groups,
-            ..User::named(case.user)
-        };
+        let user = User { groups: case.groups, ..User::named(case.user) };
         let request = inputs::request(object.clone(), &user);
         let request = request.map_err(|error| fail(&path, &format!("{error:#}")))?;
         let path = format!("{test_path}.expect");
         if !DECISIONS.contains(&case.expect.decision.as_str()) {
-            let problem = format!(
-                "{:?}, expected {}",
-                case.expect.decision,
-                DECISIONS.join(", ")
-            );
+            let problem = format!("{:?}, expected {}", case.expect.decision, DECISIONS.join(", "));
             return Err(fail(&format!("{path}.decision"), &problem));
         }
         Ok(PolicyTest {
             name: case.name,
             line,
             scene: fixture,
-            asked: vec![TestRequest {
-                request,
-                now: case.now.unwrap_or(now),
-            }],
+            asked: vec![TestRequest { request, now: case.now.unwrap_or(now) }],
             expected: vec![case.expect.into()],
             place: self.field_span(document.positions.locate(&path)),
         })
@@ -268,16 +254,9 @@ fn is_test_document(value: &Value) -> bool {
 impl From<Expectation> for ExpectedVerdict {
     fn from(parsed: Expectation) -> Self {
         let open = parsed.reasons.is_none();
-        let (others, reasons): (Vec<String>, Vec<String>) = parsed
-            .reasons
-            .unwrap_or_default()
-            .into_iter()
-            .partition(|reason| reason == WILDCARD);
-        Self {
-            decision: parsed.decision,
-            reasons,
-            open: open || !others.is_empty(),
-        }
+        let (others, reasons): (Vec<String>, Vec<String>) =
+            parsed.reasons.unwrap_or_default().into_iter().partition(|reason| reason == WILDCARD);
+        Self { decision: parsed.decision, reasons, open: open || !others.is_empty() }
     }
 }
 
@@ -286,17 +265,10 @@ impl From<Expectation> for ExpectedVerdict {
 pub fn format_expect(expected: &ExpectedVerdict) -> String {
     let quote = |reason: &String| {
         let is_name = reason.chars().all(char::is_alphanumeric);
-        if is_name {
-            reason.clone()
-        } else {
-            Value::from(reason.as_str()).to_string()
-        }
+        if is_name { reason.clone() } else { Value::from(reason.as_str()).to_string() }
     };
     let others = expected.open.then(|| format!("{WILDCARD:?}"));
     let reasons: Vec<String> = expected.reasons.iter().map(quote).chain(others).collect();
     let decision = &expected.decision;
-    format!(
-        "expect: {{decision: {decision}, reasons: [{}]}}",
-        reasons.join(", ")
-    )
+    format!("expect: {{decision: {decision}, reasons: [{}]}}", reasons.join(", "))
 }

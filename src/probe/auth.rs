@@ -32,11 +32,7 @@ struct Loaded {
 
 impl AuthClient {
     pub(super) fn new(spec: HttpAuth, secrets: SecretReader) -> Self {
-        Self {
-            secrets,
-            spec,
-            loaded: Cached::default(),
-        }
+        Self { secrets, spec, loaded: Cached::default() }
     }
 
     /// Loads the credentials and the CA.

@@ -49,35 +49,22 @@ impl ConditionProbe {
         let ConditionProbeSpec { kind, name, .. } = &self.spec;
         let object = api.get(name).await;
         object.map_err(|error| {
-            format!(
-                "failed to get {kind} {name:?}: {}",
-                describe_api_error(&error)
-            )
+            format!("failed to get {kind} {name:?}: {}", describe_api_error(&error))
         })
     }
 
     async fn discover(&self) -> Result<(ApiResource, Scope), String> {
-        let cached = self
-            .resource
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone();
+        let cached = self.resource.lock().unwrap_or_else(PoisonError::into_inner).clone();
         if let Some(cached) = cached {
             return Ok(cached);
         }
-        let ConditionProbeSpec {
-            api_version, kind, ..
-        } = &self.spec;
-        let version: GroupVersion = api_version
-            .parse()
-            .map_err(|_| format!("invalid apiVersion {api_version:?}"))?;
+        let ConditionProbeSpec { api_version, kind, .. } = &self.spec;
+        let version: GroupVersion =
+            api_version.parse().map_err(|_| format!("invalid apiVersion {api_version:?}"))?;
         api_version.split('/').try_for_each(validate_name)?;
         let discovered = pinned_kind(&self.client, &version.with_kind(kind)).await;
         let (resource, capabilities) = discovered.map_err(|error| {
-            format!(
-                "failed to discover {api_version} {kind}: {}",
-                describe_api_error(&error)
-            )
+            format!("failed to discover {api_version} {kind}: {}", describe_api_error(&error))
         })?;
         let discovered = (resource, capabilities.scope);
         let mut cache = self.resource.lock().unwrap_or_else(PoisonError::into_inner);
@@ -93,10 +80,7 @@ fn evaluate(spec: &ConditionProbeSpec, object: &Value) -> AttemptResult {
     // Some controllers append to a history of conditions, so the last one counts.
     let mut newest = conditions.iter().rev();
     let Some(condition) = newest.find(|it| it["type"] == spec.of_type.as_str()) else {
-        return Err(ProbeError::Failed(format!(
-            "condition {} not found",
-            spec.of_type
-        )));
+        return Err(ProbeError::Failed(format!("condition {} not found", spec.of_type)));
     };
     let status = condition["status"].as_str().unwrap_or("unset");
     let expected = spec.status.as_deref().unwrap_or("True");
@@ -105,9 +89,7 @@ fn evaluate(spec: &ConditionProbeSpec, object: &Value) -> AttemptResult {
         return Ok(detail);
     }
     let reason = condition["reason"].as_str().filter(|it| !it.is_empty());
-    Err(ProbeError::Failed(
-        reason.map_or(detail.clone(), |it| format!("{detail}: {it}")),
-    ))
+    Err(ProbeError::Failed(reason.map_or(detail.clone(), |it| format!("{detail}: {it}"))))
 }
 
 #[cfg(test)]
@@ -135,16 +117,9 @@ mod tests {
         assert_eq!(check(None, &ready).unwrap(), "Ready is True");
         assert_eq!(check(Some("False"), &ready).unwrap_err(), "Ready is True");
         let not_ready = json!([{"type": "Ready", "status": "False", "reason": "Failover"}]);
-        assert_eq!(
-            check(None, &not_ready).unwrap_err(),
-            "Ready is False: Failover"
-        );
+        assert_eq!(check(None, &not_ready).unwrap_err(), "Ready is False: Failover");
         assert!(check(Some("False"), &not_ready).is_ok());
-        for none in [
-            json!(null),
-            json!([]),
-            json!([{"type": "Other", "status": "True"}]),
-        ] {
+        for none in [json!(null), json!([]), json!([{"type": "Other", "status": "True"}])] {
             assert_eq!(check(None, &none).unwrap_err(), "condition Ready not found");
         }
     }

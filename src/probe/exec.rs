@@ -68,10 +68,7 @@ impl ExecProbe {
         };
         let process = pods.exec(&pod, &self.spec.command, &params).await;
         let mut process = process.map_err(|error| {
-            ProbeError::Failed(format!(
-                "failed to exec in {pod}: {}",
-                describe_api_error(&error)
-            ))
+            ProbeError::Failed(format!("failed to exec in {pod}: {}", describe_api_error(&error)))
         })?;
         let status = process.take_status();
         let (out, err) = (process.stdout(), process.stderr());
@@ -102,9 +99,7 @@ async fn drain(output: Option<impl AsyncRead + Unpin>) {
 /// Converts the exec status to a result. A missing status is a failure.
 fn exit_result(pod: &str, status: Option<Status>) -> AttemptResult {
     let Some(status) = status else {
-        return Err(ProbeError::Failed(format!(
-            "lost the exec connection to {pod}"
-        )));
+        return Err(ProbeError::Failed(format!("lost the exec connection to {pod}")));
     };
     if status.status.as_deref() == Some("Success") {
         return Ok(format!("exit code 0 in {pod}"));
@@ -151,10 +146,7 @@ mod tests {
 
     #[test]
     fn command_succeeds_only_with_success_status() {
-        let status = |value: &str| Status {
-            status: Some(value.to_owned()),
-            ..Status::default()
-        };
+        let status = |value: &str| Status { status: Some(value.to_owned()), ..Status::default() };
         assert!(exit_result("pg-0", Some(status("Success"))).is_ok());
         assert!(exit_result("pg-0", None).is_err());
         let cause = StatusCause {
@@ -163,10 +155,7 @@ mod tests {
             ..StatusCause::default()
         };
         let failed = Status {
-            details: Some(StatusDetails {
-                causes: Some(vec![cause]),
-                ..StatusDetails::default()
-            }),
+            details: Some(StatusDetails { causes: Some(vec![cause]), ..StatusDetails::default() }),
             ..status("Failure")
         };
         assert_eq!(

@@ -25,9 +25,9 @@ fn evaluate(spec: &HttpSpec, response: &HttpResponse) -> AttemptResult {
         return Err(ProbeError::Failed(format!("{status}, expected {expected}")));
     }
     match &spec.contains {
-        Some(text) if !contains(&response.body, text.as_bytes()) => Err(ProbeError::Failed(
-            format!("{status}, but the body does not contain {text:?}"),
-        )),
+        Some(text) if !contains(&response.body, text.as_bytes()) => {
+            Err(ProbeError::Failed(format!("{status}, but the body does not contain {text:?}")))
+        }
         Some(_) | None => Ok(status.to_string()),
     }
 }
@@ -43,11 +43,7 @@ mod tests {
     use super::*;
 
     fn check(spec: &HttpSpec, status: StatusCode, body: &str) -> Result<String, String> {
-        let response = HttpResponse {
-            retry_after: None,
-            status,
-            body: body.into(),
-        };
+        let response = HttpResponse { retry_after: None, status, body: body.into() };
         evaluate(spec, &response).map_err(|error| match error {
             ProbeError::Failed(detail) | ProbeError::NoData(detail) => detail,
         })
@@ -56,23 +52,13 @@ mod tests {
     #[test]
     fn status_and_body_are_checked_against_spec() {
         let any = HttpSpec::default();
-        assert_eq!(
-            check(&any, StatusCode::NO_CONTENT, "").unwrap(),
-            "204 No Content"
-        );
+        assert_eq!(check(&any, StatusCode::NO_CONTENT, "").unwrap(), "204 No Content");
         let moved = check(&any, StatusCode::FOUND, "").unwrap_err();
         assert_eq!(moved, "302 Found, expected 200 to 299");
-        let spec = HttpSpec {
-            status: Some(503),
-            contains: Some("away".to_owned()),
-            ..any
-        };
+        let spec = HttpSpec { status: Some(503), contains: Some("away".to_owned()), ..any };
         assert!(check(&spec, StatusCode::SERVICE_UNAVAILABLE, "far away").is_ok());
         assert!(check(&spec, StatusCode::OK, "far away").is_err());
         let error = check(&spec, StatusCode::SERVICE_UNAVAILABLE, "awa y").unwrap_err();
-        assert_eq!(
-            error,
-            "503 Service Unavailable, but the body does not contain \"away\""
-        );
+        assert_eq!(error, "503 Service Unavailable, but the body does not contain \"away\"");
     }
 }

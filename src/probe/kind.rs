@@ -42,41 +42,16 @@ pub(super) enum ProbeKind {
 
 impl ProbeKind {
     pub(super) fn new(probe_spec: &ProbeSpec, context: ProbeContext) -> Self {
-        let ProbeSpec {
-            http,
-            tcp,
-            exec,
-            sql,
-            prometheus,
-            condition,
-            ..
-        } = probe_spec;
-        let ProbeContext {
-            client,
-            now,
-            uid,
-            namespace,
-            members,
-            database,
-        } = context;
-        let secrets = || SecretReader {
-            client: client.clone(),
-            namespace: namespace.clone(),
-        };
+        let ProbeSpec { http, tcp, exec, sql, prometheus, condition, .. } = probe_spec;
+        let ProbeContext { client, now, uid, namespace, members, database } = context;
+        let secrets = || SecretReader { client: client.clone(), namespace: namespace.clone() };
         if let Some(spec) = http {
-            Self::Http(
-                Box::new(spec.clone()),
-                AuthClient::new(spec.into(), secrets()),
-            )
+            Self::Http(Box::new(spec.clone()), AuthClient::new(spec.into(), secrets()))
         } else if let Some(spec) = tcp {
             Self::Tcp(spec.clone())
         } else if let Some(spec) = exec {
             let spec = spec.clone();
-            Self::Exec(ExecProbe {
-                spec,
-                client,
-                members,
-            })
+            Self::Exec(ExecProbe { spec, client, members })
         } else if let Some(spec) = sql {
             // Validation rejects a spec that does not resolve.
             SqlEndpoint::resolve(spec, database.as_ref(), &namespace).map_or(Self::Empty, |it| {
@@ -84,10 +59,7 @@ impl ProbeKind {
                 Self::Sql(Box::new(probe))
             })
         } else if let Some(spec) = prometheus {
-            Self::Query(
-                Box::new(spec.clone()),
-                AuthClient::new(spec.into(), secrets()),
-            )
+            Self::Query(Box::new(spec.clone()), AuthClient::new(spec.into(), secrets()))
         } else if let Some(spec) = condition {
             Self::Condition(ConditionProbe::new(client, spec, &namespace))
         } else {
@@ -112,9 +84,7 @@ impl ProbeKind {
             Self::Sql(sql) => sql.probe().await,
             Self::Query(spec, client) => promql::probe(spec, client).await,
             Self::Condition(condition) => condition.probe().await,
-            Self::Empty => Err(ProbeError::Failed(
-                "the probe specifies no check".to_owned(),
-            )),
+            Self::Empty => Err(ProbeError::Failed("the probe specifies no check".to_owned())),
         }
     }
 
@@ -166,9 +136,7 @@ impl ProbeKind {
     }
 
     pub(super) fn add_write_stats(&self, traffic: &mut ProbeTraffic) {
-        let Some((bytes, writes)) = self
-            .sql()
-            .and_then(|it| Some((it.row_bytes(), it.writes()?)))
+        let Some((bytes, writes)) = self.sql().and_then(|it| Some((it.row_bytes(), it.writes()?)))
         else {
             return;
         };
@@ -205,11 +173,7 @@ impl ProbeKind {
 /// Generates a writer token that is unique among probers.
 fn writer_token(now: &Clock) -> String {
     let nanos = now().as_nanosecond();
-    format!(
-        "{:x}{:08x}",
-        nanos & 0xffff_ffff_ffff_ffff,
-        fastrand::u32(..)
-    )
+    format!("{:x}{:08x}", nanos & 0xffff_ffff_ffff_ffff, fastrand::u32(..))
 }
 
 #[cfg(test)]
@@ -224,9 +188,6 @@ mod tests {
     fn writer_token_is_short_and_hexadecimal() {
         let clock: Clock = Arc::new(Timestamp::now);
         let token = writer_token(&clock);
-        assert!(
-            token.len() <= 32 && token.chars().all(|it| it.is_ascii_hexdigit()),
-            "{token}"
-        );
+        assert!(token.len() <= 32 && token.chars().all(|it| it.is_ascii_hexdigit()), "{token}");
     }
 }

@@ -39,10 +39,7 @@ impl LatencyHistogram {
 
     /// Returns the latency at the given percentile, or `None` if there are no samples.
     pub(super) fn quantile(&self, percent: u64) -> Option<Duration> {
-        let total = self
-            .counts
-            .iter()
-            .fold(0_u64, |sum, it| sum.saturating_add(*it));
+        let total = self.counts.iter().fold(0_u64, |sum, it| sum.saturating_add(*it));
         let rank = total.saturating_mul(percent).div_ceil(100).max(1);
         let mut cumulative = 0_u64;
         let index = self.counts.iter().position(|count| {
@@ -56,11 +53,7 @@ impl LatencyHistogram {
 /// Returns the bucket index of a value. Values below 16 have a bucket each; larger ones share
 /// buckets.
 fn bucket(micros: u64) -> usize {
-    let doublings = u64::from(
-        (micros / SUB_BUCKETS)
-            .checked_ilog2()
-            .map_or(0, |it| it + 1),
-    );
+    let doublings = u64::from((micros / SUB_BUCKETS).checked_ilog2().map_or(0, |it| it + 1));
     let doublings = doublings.min(MAX_DOUBLINGS);
     let index = if doublings == 0 {
         micros
@@ -75,11 +68,7 @@ fn bucket(micros: u64) -> usize {
 fn upper_bound(bucket: usize) -> u64 {
     let bucket = u64::try_from(bucket).unwrap_or(u64::MAX);
     let (doublings, part) = (bucket / SUB_BUCKETS, bucket % SUB_BUCKETS);
-    if doublings == 0 {
-        part
-    } else {
-        ((SUB_BUCKETS + part + 1) << (doublings - 1)) - 1
-    }
+    if doublings == 0 { part } else { ((SUB_BUCKETS + part + 1) << (doublings - 1)) - 1 }
 }
 
 #[cfg(test)]

@@ -10,10 +10,7 @@
 //! Soundness: a probe that has not run is unknown, one that could not run has failed, and a missing
 //! value counts as out of bounds. Results never contain Secret data.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
 mod latency;
 mod rule;
@@ -147,11 +144,7 @@ impl Prober {
     /// Creates a prober that uses `client` to read Secrets and objects and to exec into pods.
     #[must_use]
     pub fn new(client: Client, now: Clock) -> Self {
-        Self {
-            client,
-            now,
-            runs: Mutex::default(),
-        }
+        Self { client, now, runs: Mutex::default() }
     }
 
     /// Returns the current result of each probe and circuit breaker.
@@ -226,25 +219,16 @@ impl Prober {
     ) -> RunSeries {
         let mut runs = self.runs();
         let run = runs.entry(uid.to_owned()).or_default();
-        let series = run
-            .series
-            .get_or_insert_with(|| status.series.clone().unwrap_or_default());
+        let series = run.series.get_or_insert_with(|| status.series.clone().unwrap_or_default());
         for attempt in run.attempts.take() {
             series.add_attempt(&attempt, status.phase < RunPhase::Injecting);
         }
-        series.add_members(
-            subject,
-            status.pinned.as_deref().unwrap_or_default(),
-            (self.now)(),
-        );
+        series.add_members(subject, status.pinned.as_deref().unwrap_or_default(), (self.now)());
         series.clone()
     }
 
     fn secrets(&self, namespace: &str) -> SecretReader {
-        SecretReader {
-            client: self.client.clone(),
-            namespace: namespace.to_owned(),
-        }
+        SecretReader { client: self.client.clone(), namespace: namespace.to_owned() }
     }
 
     /// Clears the result windows and probes immediately, because results from during a fault say
@@ -286,9 +270,7 @@ impl Prober {
             return ProbeTraffic::default();
         };
         let mut total = run.stopped_measurements.clone();
-        run.runners
-            .iter()
-            .for_each(|it| total.add(&it.measurements()));
+        run.runners.iter().for_each(|it| total.add(&it.measurements()));
         // A replica that takes over a run does not know which rows were acknowledged to its
         // predecessor.
         let joined_late = run.first_stage.is_some_and(|it| it > FaultStage::Before);
@@ -387,11 +369,7 @@ impl RunDatabase<'_> {
     /// Returns the distinct logins of the SQL probes that may be used on the members.
     fn endpoints(&self) -> Vec<SqlEndpoint> {
         let spec = self.spec;
-        let lists = [
-            &spec.safety.probes,
-            &spec.recovery.probes,
-            &spec.preflight.probes,
-        ];
+        let lists = [&spec.safety.probes, &spec.recovery.probes, &spec.preflight.probes];
         let resolve = |it: &ProbeSpec| {
             SqlEndpoint::resolve(it.sql.as_ref()?, spec.database.as_ref(), self.namespace).ok()
         };
@@ -420,9 +398,8 @@ impl RunState {
 
     /// Stops the probes for which `should_keep` is false, and retains their measurements.
     fn retain_runners(&mut self, should_keep: impl Fn(&ProbeRunner) -> bool) {
-        let (retained, stopped) = std::mem::take(&mut self.runners)
-            .into_iter()
-            .partition(should_keep);
+        let (retained, stopped) =
+            std::mem::take(&mut self.runners).into_iter().partition(should_keep);
         self.runners = retained;
         let stopped: Vec<ProbeRunner> = stopped;
         for runner in stopped {

@@ -87,10 +87,7 @@ impl ReplicationMonitor {
         let shared = Arc::new(Shared {
             origin: Instant::now(),
             wake: Notify::new(),
-            state: Mutex::new(State {
-                members: members.to_vec(),
-                ..State::default()
-            }),
+            state: Mutex::new(State { members: members.to_vec(), ..State::default() }),
         });
         let logins = endpoints.iter().take(MAX_LOGINS).map(|it| Login {
             endpoint: it.clone(),
@@ -111,10 +108,7 @@ impl ReplicationMonitor {
         }
         state.members.clone_from(&subject.members);
         let health = assess(&state.history, subject, self.shared.origin.elapsed());
-        ReplicationHealth {
-            sampled_at: state.sampled_at.filter(|_| !health.sampling),
-            ..health
-        }
+        ReplicationHealth { sampled_at: state.sampled_at.filter(|_| !health.sampling), ..health }
     }
 
     /// Discards the current result and samples at once.
@@ -223,11 +217,7 @@ impl Login {
             return Err(last.message.clone());
         }
         let port = self.endpoint.member_port.unwrap_or(self.endpoint.port);
-        let endpoint = SqlEndpoint {
-            host: member.ip.clone(),
-            port,
-            ..self.endpoint.clone()
-        };
+        let endpoint = SqlEndpoint { host: member.ip.clone(), port, ..self.endpoint.clone() };
         let mut is_open = false;
         let result = timeout(TIMEOUT, query(&endpoint, credentials, &mut is_open)).await;
         let error = match result {

@@ -48,10 +48,7 @@ async fn read_replica(session: &mut Session, variables: &Row) -> Result<ServerSt
     if state.writable
         && let Some(position) = read_binlog_end(session, variables.text("version")).await?
     {
-        state.progress = Progress::Binlog {
-            position,
-            applier_lag: None,
-        };
+        state.progress = Progress::Binlog { position, applier_lag: None };
     }
     Ok(state)
 }
@@ -65,18 +62,10 @@ async fn read_binlog_end(session: &mut Session, version: &str) -> Result<Option<
             status.text("binlog_snapshot_position"),
         ));
     }
-    let statement = if is_before(version, [8, 2, 0]) {
-        "SHOW MASTER STATUS"
-    } else {
-        "SHOW BINARY LOG STATUS"
-    };
-    let rows = session
-        .rows_if_allowed(statement)
-        .await?
-        .unwrap_or_default();
-    Ok(rows
-        .first()
-        .and_then(|row| position(row.text("file"), row.text("position"))))
+    let statement =
+        if is_before(version, [8, 2, 0]) { "SHOW MASTER STATUS" } else { "SHOW BINARY LOG STATUS" };
+    let rows = session.rows_if_allowed(statement).await?.unwrap_or_default();
+    Ok(rows.first().and_then(|row| position(row.text("file"), row.text("position"))))
 }
 
 /// Combines the number of a binary log file and an offset in it. Replicas track both, with or
@@ -88,9 +77,7 @@ fn position(file: &str, offset: &str) -> Option<u64> {
 }
 
 fn is_before(version: &str, other: [u32; 3]) -> bool {
-    let numbers = version
-        .split(['.', '-'])
-        .map_while(|number| number.parse::<u32>().ok());
+    let numbers = version.split(['.', '-']).map_while(|number| number.parse::<u32>().ok());
     numbers.take(3).lt(other)
 }
 
@@ -143,10 +130,9 @@ fn galera(variables: &Row, status: &Row) -> ServerState {
         "Donor/Desynced" => Link::Donor(detail),
         _ => Link::Broken(detail),
     };
-    let view = status.parse("wsrep_cluster_size").map(|size| View {
-        id: status.text("wsrep_cluster_conf_id").to_owned(),
-        size,
-    });
+    let view = status
+        .parse("wsrep_cluster_size")
+        .map(|size| View { id: status.text("wsrep_cluster_conf_id").to_owned(), size });
     ServerState {
         lineage: status.text("wsrep_cluster_state_uuid").to_owned(),
         writable: base.writable && is_primary && status.text("wsrep_ready") == "ON",
@@ -214,16 +200,12 @@ fn replica(variables: &Row, channels: &[Row]) -> ServerState {
     let source = channels.first().map(|it| column(it, "source_server_id"));
     // `Seconds_Behind_Source` is 0 on a stalled link: it counts only what has been received.
     let received = channels.first().and_then(|channel| {
-        position(
-            column(channel, "source_log_file"),
-            column(channel, "read_source_log_pos"),
-        )
+        position(column(channel, "source_log_file"), column(channel, "read_source_log_pos"))
     });
     let progress = match (received, &problem) {
-        (Some(position), None) => Progress::Binlog {
-            position,
-            applier_lag: lags.max().map(Duration::from_secs),
-        },
+        (Some(position), None) => {
+            Progress::Binlog { position, applier_lag: lags.max().map(Duration::from_secs) }
+        }
         _ => lag(lags.max()),
     };
     ServerState {
@@ -255,9 +237,7 @@ fn thread_problem(channel: &Row) -> Option<String> {
 }
 
 fn lag(seconds: Option<u64>) -> Progress {
-    seconds.map_or(Progress::Unknown, |it| {
-        Progress::Lag(Duration::from_secs(it))
-    })
+    seconds.map_or(Progress::Unknown, |it| Progress::Lag(Duration::from_secs(it)))
 }
 
 #[cfg(test)]
@@ -272,12 +252,7 @@ mod tests {
 
     fn summary(state: &ServerState) -> String {
         let size = state.view.as_ref().map(|it| it.size);
-        let ServerState {
-            writable,
-            link,
-            progress,
-            ..
-        } = state;
+        let ServerState { writable, link, progress, .. } = state;
         format!("{writable} {link:?} {progress:?} {size:?}")
     }
 
@@ -300,11 +275,7 @@ mod tests {
                 "Slave_IO_Running=Yes Slave_SQL_Running=No Last_SQL_Errno=1062",
                 "false Broken(\"its replica SQL thread is stopped (error 1062)\") Unknown None",
             ),
-            (
-                "ON",
-                stopped,
-                "false Broken(\"its replica IO thread is stopped\") Unknown None",
-            ),
+            ("ON", stopped, "false Broken(\"its replica IO thread is stopped\") Unknown None"),
             ("OFF", stopped, "true None Unknown None"),
         ] {
             let state = replica(&row(&format!("read_only={read_only}")), &[row(channel)]);
@@ -363,18 +334,12 @@ mod tests {
     #[test]
     fn group_member_replicates_if_online_with_a_majority() {
         for (states, expected) in [
-            (
-                "ONLINE ONLINE UNREACHABLE",
-                "true Streaming Lag(2s) Some(3)",
-            ),
+            ("ONLINE ONLINE UNREACHABLE", "true Streaming Lag(2s) Some(3)"),
             (
                 "ONLINE UNREACHABLE UNREACHABLE",
                 "false Broken(\"it reaches 1 of 3 group members\") Unknown None",
             ),
-            (
-                "OFFLINE",
-                "true Broken(\"its Group Replication state is OFFLINE\") Unknown None",
-            ),
+            ("OFFLINE", "true Broken(\"its Group Replication state is OFFLINE\") Unknown None"),
         ] {
             let member = |(id, state)| row(&format!("MEMBER_ID={id} MEMBER_STATE={state}"));
             let members: Vec<Row> = states.split(' ').enumerate().map(member).collect();

@@ -62,10 +62,7 @@ impl Session {
             .ssl_mode(SslMode::Disable);
         let started = config.connect_raw(stream, NoTls).await;
         let (client, connection) = started.map_err(|error| to_sql_error(&error))?;
-        Ok(Self {
-            client,
-            connection: connection.boxed().fuse(),
-        })
+        Ok(Self { client, connection: connection.boxed().fuse() })
     }
 
     pub(super) async fn execute(&mut self, statement: &str) -> Result<(), SqlError> {
@@ -113,11 +110,7 @@ impl Session {
 
 fn only_rows(messages: Vec<SimpleQueryMessage>) -> impl Iterator<Item = SimpleQueryRow> {
     messages.into_iter().filter_map(|message| {
-        if let SimpleQueryMessage::Row(row) = message {
-            Some(row)
-        } else {
-            None
-        }
+        if let SimpleQueryMessage::Row(row) = message { Some(row) } else { None }
     })
 }
 

@@ -46,10 +46,9 @@ fn interpret(row: &Row, lineage: Option<&str>) -> ServerState {
         position,
         replay_age: replay_age.and_then(|it| Duration::try_from_secs_f64(it).ok()),
     });
-    let standbys = row.parse("connected").map(|connected| Standbys {
-        connected,
-        synchronous: row.parse("synchronous"),
-    });
+    let standbys = row
+        .parse("connected")
+        .map(|connected| Standbys { connected, synchronous: row.parse("synchronous") });
     ServerState {
         instance: instance.to_owned(),
         lineage: lineage.unwrap_or(instance).to_owned(),

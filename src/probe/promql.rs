@@ -20,13 +20,7 @@ pub(super) async fn probe(spec: &QuerySpec, client: &AuthClient) -> AttemptResul
     let response = client.send(request, body.into_bytes()).await;
     let values = response.and_then(|response| parse_values(&response));
     // Masking comes first, because truncation could leave a part of a Secret value.
-    let sanitize = |error: String| {
-        client
-            .redact(&error)
-            .chars()
-            .take(MAX_ERROR_CHARS)
-            .collect()
-    };
+    let sanitize = |error: String| client.redact(&error).chars().take(MAX_ERROR_CHARS).collect();
     values
         .map_err(|error| ProbeError::NoData(sanitize(error)))
         .and_then(|it| check_bounds(spec, &it))
@@ -40,14 +34,11 @@ fn check_bounds(spec: &QuerySpec, values: &[f64]) -> AttemptResult {
     }
     let above = |it: f64| spec.over.is_some_and(|max| it > max);
     let below = |it: f64| spec.under.is_some_and(|min| it < min);
-    let violation = values
-        .iter()
-        .find(|it| it.is_nan() || above(**it) || below(**it));
+    let violation = values.iter().find(|it| it.is_nan() || above(**it) || below(**it));
     match (violation, values) {
-        (Some(violation), _) => Err(ProbeError::Failed(format!(
-            "{violation}, expected {}",
-            describe_bounds(spec)
-        ))),
+        (Some(violation), _) => {
+            Err(ProbeError::Failed(format!("{violation}, expected {}", describe_bounds(spec))))
+        }
         (None, [only]) => Ok(only.to_string()),
         (None, all) => Ok(format!("{} values within bounds", all.len())),
     }
@@ -63,10 +54,7 @@ fn describe_bounds(spec: &QuerySpec) -> String {
 /// Extracts all sample values from a query response.
 fn parse_values(response: &HttpResponse) -> Result<Vec<f64>, String> {
     let json: Value = serde_json::from_slice(&response.body).map_err(|_| {
-        format!(
-            "{}, but the body is not a Prometheus JSON response",
-            response.status
-        )
+        format!("{}, but the body is not a Prometheus JSON response", response.status)
     })?;
     if json["status"] != "success" {
         let kind = json["errorType"].as_str().unwrap_or("error");
@@ -82,16 +70,11 @@ fn parse_values(response: &HttpResponse) -> Result<Vec<f64>, String> {
     let pairs: Vec<&Value> = match json["data"]["resultType"].as_str() {
         Some("scalar") => vec![result],
         Some("vector") => items(result).iter().map(|it| &it["value"]).collect(),
-        Some("matrix") => items(result)
-            .iter()
-            .flat_map(|it| items(&it["values"]))
-            .collect(),
+        Some("matrix") => items(result).iter().flat_map(|it| items(&it["values"])).collect(),
         _ => return Err("the query result is not numeric".to_owned()),
     };
     let number = |pair: &Value| pair[1].as_str().and_then(|it| it.parse::<f64>().ok());
-    let numbers = pairs
-        .into_iter()
-        .map(|it| number(it).ok_or("the query result is not numeric"));
+    let numbers = pairs.into_iter().map(|it| number(it).ok_or("the query result is not numeric"));
     Ok(numbers.collect::<Result<_, _>>()?)
 }
 
@@ -123,11 +106,7 @@ mod tests {
     use super::*;
 
     fn check(body: &Value) -> AttemptResult {
-        let spec = QuerySpec {
-            over: Some(0.25),
-            under: Some(0.0),
-            ..QuerySpec::default()
-        };
+        let spec = QuerySpec { over: Some(0.25), under: Some(0.0), ..QuerySpec::default() };
         let response = HttpResponse {
             retry_after: None,
             status: StatusCode::OK,
@@ -154,10 +133,7 @@ mod tests {
         let expected = ProbeError::Failed("0.3, expected at least 0 and at most 0.25".to_owned());
         assert_eq!(check(&vector(&["0.1", "0.3"])), Err(expected));
         for value in ["-0.1", "+Inf", "-Inf"] {
-            assert!(
-                matches!(check(&vector(&[value])), Err(ProbeError::Failed(_))),
-                "{value}"
-            );
+            assert!(matches!(check(&vector(&[value])), Err(ProbeError::Failed(_))), "{value}");
         }
         let scalar =
             json!({"status": "success", "data": {"resultType": "scalar", "result": [1, "0.2"]}});
@@ -197,9 +173,6 @@ mod tests {
 
     #[test]
     fn query_is_form_encoded() {
-        assert_eq!(
-            form_encode("a{b=\"c\"} + 1&x=é"),
-            "a%7Bb%3D%22c%22%7D%20%2B%201%26x%3D%C3%A9"
-        );
+        assert_eq!(form_encode("a{b=\"c\"} + 1&x=é"), "a%7Bb%3D%22c%22%7D%20%2B%201%26x%3D%C3%A9");
     }
 }

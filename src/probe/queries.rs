@@ -41,11 +41,7 @@ impl Queries {
                 sleep(RETRY_INTERVAL).await;
             }
         });
-        Self {
-            endpoint,
-            answers,
-            task,
-        }
+        Self { endpoint, answers, task }
     }
 
     pub(super) fn answers(&self) -> Answers {

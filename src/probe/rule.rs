@@ -45,23 +45,14 @@ pub(super) enum Tolerance {
 
 impl ProbeRule {
     pub(super) fn from_spec(probe: &ProbeSpec) -> Self {
-        let interval = probe
-            .interval
-            .map_or(DEFAULT_INTERVAL, |it| it.0)
-            .max(MIN_INTERVAL);
+        let interval = probe.interval.map_or(DEFAULT_INTERVAL, |it| it.0).max(MIN_INTERVAL);
         let query = probe.prometheus.as_ref();
         // Prometheus probes have their own threshold. The failure rate applies only if the spec
         // sets it.
-        let default_percent = if query.is_some() {
-            None
-        } else {
-            Some(DEFAULT_MAX_FAILED_PERCENT)
-        };
+        let default_percent = if query.is_some() { None } else { Some(DEFAULT_MAX_FAILED_PERCENT) };
         Self {
             interval,
-            timeout: probe
-                .timeout
-                .map_or(DEFAULT_TIMEOUT.min(interval), |it| it.0),
+            timeout: probe.timeout.map_or(DEFAULT_TIMEOUT.min(interval), |it| it.0),
             window: probe.over.map_or(DEFAULT_WINDOW, |it| it.0).max(interval),
             max_failed_percent: probe.max_failed_percent.or(default_percent),
             tolerance: query.map(|it| {
@@ -81,9 +72,7 @@ impl ProbeRule {
     /// Returns the age at which the latest result is stale and the probe's state is unknown.
     pub(super) fn stale_after(&self) -> Duration {
         let pause = self.interval.max(MAX_BACKOFF);
-        pause
-            .saturating_add(self.timeout)
-            .saturating_add(PREPARE_TIMEOUT)
+        pause.saturating_add(self.timeout).saturating_add(PREPARE_TIMEOUT)
     }
 }
 
@@ -98,13 +87,7 @@ mod tests {
             interval: Some(DurationString(Duration::from_secs(1))),
             ..ProbeSpec::default()
         };
-        assert_eq!(
-            ProbeRule::from_spec(&frequent).timeout,
-            Duration::from_secs(1)
-        );
-        assert_eq!(
-            ProbeRule::from_spec(&ProbeSpec::default()).timeout,
-            DEFAULT_TIMEOUT
-        );
+        assert_eq!(ProbeRule::from_spec(&frequent).timeout, Duration::from_secs(1));
+        assert_eq!(ProbeRule::from_spec(&ProbeSpec::default()).timeout, DEFAULT_TIMEOUT);
     }
 }

@@ -125,11 +125,7 @@ impl ProbeRunner {
         });
         let (stop_tx, stop_rx) = oneshot::channel();
         tokio::spawn(run_until_stopped(Arc::clone(&worker), stop_rx));
-        Self {
-            spec,
-            worker,
-            stop_tx,
-        }
+        Self { spec, worker, stop_tx }
     }
 
     pub(super) fn spec(&self) -> &ProbeSpec {
@@ -258,11 +254,8 @@ impl Worker {
         let mut hung_attempts = 0_u32;
         loop {
             let started = Instant::now();
-            hung_attempts = if self.probe_once().await {
-                hung_attempts.saturating_add(1)
-            } else {
-                0
-            };
+            hung_attempts =
+                if self.probe_once().await { hung_attempts.saturating_add(1) } else { 0 };
             let delay = next_delay(self.rule.interval, hung_attempts);
             tokio::select! {
                 () = sleep_until(started + delay) => {}

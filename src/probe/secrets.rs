@@ -84,11 +84,7 @@ impl SecretReader {
             }
             (CaSource::Operator(_) | CaSource::Credentials, own) => own,
         };
-        Ok(Credentials {
-            username,
-            password,
-            ca,
-        })
+        Ok(Credentials { username, password, ca })
     }
 
     /// Reads a CA certificate from the ConfigMap `name`, falling back to the Secret of that name.
@@ -134,11 +130,7 @@ pub(super) fn validate_name(text: &str) -> Result<(), String> {
     let is_valid = text.starts_with(|it: char| it.is_ascii_alphanumeric())
         && text.len() <= 253
         && text.chars().all(is_allowed);
-    if is_valid {
-        Ok(())
-    } else {
-        Err(format!("invalid name {text:?}"))
-    }
+    if is_valid { Ok(()) } else { Err(format!("invalid name {text:?}")) }
 }
 
 /// Summarizes an API error without including any object data.
@@ -172,18 +164,9 @@ impl<T> Cached<T> {
         {
             return Ok(Arc::clone(it));
         }
-        let timed_out = |_| {
-            Err(format!(
-                "reading the Secret timed out after {}s",
-                PREPARE_TIMEOUT.as_secs()
-            ))
-        };
-        match (
-            timeout(PREPARE_TIMEOUT, read)
-                .await
-                .unwrap_or_else(timed_out),
-            cached,
-        ) {
+        let timed_out =
+            |_| Err(format!("reading the Secret timed out after {}s", PREPARE_TIMEOUT.as_secs()));
+        match (timeout(PREPARE_TIMEOUT, read).await.unwrap_or_else(timed_out), cached) {
             (Ok(it), _) => {
                 let it = Arc::new(it);
                 let entry = Some((Instant::now() + CACHE_TTL, Arc::clone(&it)));
@@ -220,18 +203,11 @@ mod tests {
 
     #[test]
     fn credentials_are_redacted_from_server_messages() {
-        let credentials = Credentials {
-            username: "app".to_owned(),
-            password: "hunter2".to_owned(),
-            ca: None,
-        };
+        let credentials =
+            Credentials { username: "app".to_owned(), password: "hunter2".to_owned(), ca: None };
         let redacted = credentials.redact("Access denied for user 'app' with hunter2");
         assert_eq!(redacted, "Access denied for user '***' with ***");
-        let empty = Credentials {
-            username: String::new(),
-            password: String::new(),
-            ca: None,
-        };
+        let empty = Credentials { username: String::new(), password: String::new(), ca: None };
         assert_eq!(empty.redact("as it is"), "as it is");
     }
 
@@ -240,17 +216,7 @@ mod tests {
         for name in ["pg-app", "apps", "system:node", "a.b", "v1"] {
             assert_eq!(validate_name(name), Ok(()));
         }
-        for text in [
-            "",
-            "..",
-            ".",
-            "a/b",
-            "a?b",
-            "a%2fb",
-            "a#",
-            "a b",
-            &"a".repeat(254),
-        ] {
+        for text in ["", "..", ".", "a/b", "a?b", "a%2fb", "a#", "a b", &"a".repeat(254)] {
             assert!(validate_name(text).is_err(), "{text}");
         }
     }
@@ -258,22 +224,11 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn expired_value_is_used_if_refresh_fails() {
         let cache = Cached::default();
-        assert!(
-            cache
-                .get_or_refresh(async { Err::<u8, _>("404".to_owned()) })
-                .await
-                .is_err()
-        );
+        assert!(cache.get_or_refresh(async { Err::<u8, _>("404".to_owned()) }).await.is_err());
         assert_eq!(*cache.get_or_refresh(async { Ok(1) }).await.unwrap(), 1);
         assert_eq!(*cache.get_or_refresh(async { Ok(2) }).await.unwrap(), 1);
         tokio::time::advance(CACHE_TTL).await;
-        assert_eq!(
-            *cache
-                .get_or_refresh(async { Err("503".to_owned()) })
-                .await
-                .unwrap(),
-            1
-        );
+        assert_eq!(*cache.get_or_refresh(async { Err("503".to_owned()) }).await.unwrap(), 1);
         assert_eq!(*cache.get_or_refresh(async { Ok(3) }).await.unwrap(), 3);
     }
 

@@ -79,12 +79,7 @@ pub(super) struct SqlError {
 
 impl SqlError {
     pub(super) fn new(message: String) -> Self {
-        Self {
-            table_missing: false,
-            auth_failed: false,
-            denied: false,
-            message,
-        }
+        Self { table_missing: false, auth_failed: false, denied: false, message }
     }
 }
 
@@ -183,10 +178,7 @@ impl SqlProbe {
         self.session_open.store(false, Ordering::Relaxed);
         // An attempt counts even if it never reaches the server; otherwise the outage would be
         // missed.
-        let number = self
-            .write_state
-            .as_ref()
-            .map(|it| it.writes().start_attempt(Instant::now()));
+        let number = self.write_state.as_ref().map(|it| it.writes().start_attempt(Instant::now()));
         let Some(credentials) = self.credentials.last_value() else {
             return Err(ProbeError::Failed(
                 "the credentials Secret has not been loaded".to_owned(),
@@ -212,10 +204,7 @@ impl SqlProbe {
             (Some(write_state), Some(number)) => {
                 write_state.write_then_read(&mut session, number).await
             }
-            _ => session
-                .execute("SELECT 1")
-                .await
-                .map(|()| "query succeeded".to_owned()),
+            _ => session.execute("SELECT 1").await.map(|()| "query succeeded".to_owned()),
         };
         session.close().await;
         result
@@ -229,10 +218,7 @@ impl SqlProbe {
 
     /// Returns the size of one row in bytes: two strings and three 8-byte values.
     pub(super) fn row_bytes(&self) -> u64 {
-        let string_bytes = self
-            .write_state
-            .as_ref()
-            .map(|it| it.run.len() + it.writer.len());
+        let string_bytes = self.write_state.as_ref().map(|it| it.run.len() + it.writer.len());
         u64::try_from(string_bytes.unwrap_or_default()).unwrap_or_default() + 24
     }
 
@@ -286,10 +272,7 @@ impl WriteState {
         }
         if !self.swept.swap(true, Ordering::Relaxed) {
             // Best effort: the user may lack the DELETE privilege.
-            session
-                .execute(&self.substitute_run(self.engine.sweep))
-                .await
-                .ok();
+            session.execute(&self.substitute_run(self.engine.sweep)).await.ok();
         }
         Ok(format!("wrote and read back row {number}"))
     }
@@ -339,10 +322,7 @@ impl WriteState {
     }
 
     fn delete_sql(&self) -> String {
-        format!(
-            "DELETE FROM firebreak_probe WHERE {}",
-            self.own_rows_filter()
-        )
+        format!("DELETE FROM firebreak_probe WHERE {}", self.own_rows_filter())
     }
 
     fn own_rows_filter(&self) -> String {
@@ -356,9 +336,7 @@ impl WriteState {
 
 /// Strips a UID of all characters that could be interpreted as SQL.
 fn sanitize_uid(uid: &str) -> String {
-    let letters = uid
-        .chars()
-        .filter(|it| it.is_ascii_alphanumeric() || *it == '-');
+    let letters = uid.chars().filter(|it| it.is_ascii_alphanumeric() || *it == '-');
     letters.take(64).collect()
 }
 
@@ -374,12 +352,10 @@ impl Session {
         credentials: &Credentials,
     ) -> Result<Self, SqlError> {
         match endpoint.engine {
-            SqlEngine::PostgreSQL => postgres::Session::open(endpoint, credentials)
-                .await
-                .map(Self::Postgres),
-            SqlEngine::MySQL => mysql::Session::open(endpoint, credentials)
-                .await
-                .map(Self::MySql),
+            SqlEngine::PostgreSQL => {
+                postgres::Session::open(endpoint, credentials).await.map(Self::Postgres)
+            }
+            SqlEngine::MySQL => mysql::Session::open(endpoint, credentials).await.map(Self::MySql),
         }
     }
 
@@ -433,10 +409,7 @@ mod tests {
 
     #[test]
     fn uid_cannot_inject_sql() {
-        assert_eq!(
-            sanitize_uid("0b5c-1'; DROP TABLE x; --"),
-            "0b5c-1DROPTABLEx--"
-        );
+        assert_eq!(sanitize_uid("0b5c-1'; DROP TABLE x; --"), "0b5c-1DROPTABLEx--");
         assert_eq!(sanitize_uid(&"a".repeat(100)).len(), 64);
     }
 }

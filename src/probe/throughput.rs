@@ -112,14 +112,8 @@ mod tests {
         let half = measure((10, 10), (40, 20));
         assert_eq!(drop_ratio(half.into_iter()), Some(0.5));
         // An increase is no drop, and no successes at all is a drop of 1.
-        assert_eq!(
-            drop_ratio(measure((10, 10), (30, 60)).into_iter()),
-            Some(0.0)
-        );
-        assert_eq!(
-            drop_ratio(measure((10, 10), (30, 0)).into_iter()),
-            Some(1.0)
-        );
+        assert_eq!(drop_ratio(measure((10, 10), (30, 60)).into_iter()), Some(0.0));
+        assert_eq!(drop_ratio(measure((10, 10), (30, 0)).into_iter()), Some(1.0));
         assert_eq!(
             drop_ratio([half, measure((10, 10), (30, 30))].into_iter().flatten()),
             Some(0.25)

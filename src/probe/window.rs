@@ -51,12 +51,7 @@ struct FailureStreak {
 
 impl ResultWindow {
     pub(super) fn new(rule: ProbeRule) -> Self {
-        Self {
-            rule,
-            results: VecDeque::new(),
-            last: None,
-            streak: FailureStreak::default(),
-        }
+        Self { rule, results: VecDeque::new(), last: None, streak: FailureStreak::default() }
     }
 
     /// Discards all results.
@@ -72,11 +67,7 @@ impl ResultWindow {
                 let streak = &mut self.streak;
                 streak.since = streak.since.or(Some(at));
                 streak.count = streak.count.saturating_add(1);
-                streak.no_data = if is_no_data {
-                    streak.no_data.saturating_add(1)
-                } else {
-                    0
-                };
+                streak.no_data = if is_no_data { streak.no_data.saturating_add(1) } else { 0 };
             }
         }
         self.results.push_back((at, result.is_ok()));
@@ -104,9 +95,7 @@ impl ResultWindow {
             let detail = format!("no result for {}", format_age(age));
             return (CheckOutcome::Unknown, detail);
         }
-        let breach = self
-            .failure_rate_breach()
-            .or_else(|| self.streak_breach(*at));
+        let breach = self.failure_rate_breach().or_else(|| self.streak_breach(*at));
         match (breach, last) {
             (Some(breach), Err(error)) => {
                 (CheckOutcome::Bad, format!("{breach}: {}", error.detail()))
@@ -133,11 +122,7 @@ impl ResultWindow {
     /// Describes the breach if a value has been out of bounds or missing for too long.
     fn streak_breach(&self, last: Instant) -> Option<String> {
         let tolerance = self.rule.tolerance?;
-        let FailureStreak {
-            since,
-            count,
-            no_data,
-        } = &self.streak;
+        let FailureStreak { since, count, no_data } = &self.streak;
         let elapsed = last.saturating_duration_since((*since)?);
         // The tolerance for out-of-bounds values does not extend to missing data.
         let breach = *no_data >= MIN_SAMPLES
@@ -186,55 +171,28 @@ mod tests {
 
     fn query_probe(tolerance: Option<u64>) -> ProbeSpec {
         let tolerance = tolerance.map(|it| DurationString(Duration::from_secs(it)));
-        let prometheus = QuerySpec {
-            lasting: tolerance,
-            ..QuerySpec::default()
-        };
-        ProbeSpec {
-            prometheus: Some(prometheus),
-            ..ProbeSpec::default()
-        }
+        let prometheus = QuerySpec { lasting: tolerance, ..QuerySpec::default() };
+        ProbeSpec { prometheus: Some(prometheus), ..ProbeSpec::default() }
     }
 
     #[test]
     fn empty_window_is_unknown() {
-        assert_eq!(
-            evaluate_after(&ProbeSpec::default(), &[]).0,
-            CheckOutcome::Unknown
-        );
+        assert_eq!(evaluate_after(&ProbeSpec::default(), &[]).0, CheckOutcome::Unknown);
     }
 
     #[test]
     fn failure_rate_is_a_breach_after_enough_samples() {
         let probe = ProbeSpec::default();
-        assert_eq!(
-            evaluate_after(&probe, &[GOOD]),
-            (CheckOutcome::Good, "200".to_owned())
-        );
+        assert_eq!(evaluate_after(&probe, &[GOOD]), (CheckOutcome::Good, "200".to_owned()));
         assert_eq!(evaluate_after(&probe, &[failed]).0, CheckOutcome::Waiting);
-        assert_eq!(
-            evaluate_after(&probe, &[failed, failed]).0,
-            CheckOutcome::Waiting
-        );
+        assert_eq!(evaluate_after(&probe, &[failed, failed]).0, CheckOutcome::Waiting);
         let (result, detail) = evaluate_after(&probe, &[failed, failed, failed]);
         assert_eq!(result, CheckOutcome::Bad);
-        assert_eq!(
-            detail,
-            "3 of 3 attempts in 1m failed, exceeding the limit of 25%: refused"
-        );
+        assert_eq!(detail, "3 of 3 attempts in 1m failed, exceeding the limit of 25%: refused");
         // A quarter may fail but a third may not, regardless of the latest result.
-        assert_eq!(
-            evaluate_after(&probe, &[failed, GOOD, GOOD, GOOD]).0,
-            CheckOutcome::Good
-        );
-        assert_eq!(
-            evaluate_after(&probe, &[failed, GOOD, GOOD]).0,
-            CheckOutcome::Bad
-        );
-        assert_eq!(
-            evaluate_after(&probe, &[GOOD, GOOD, GOOD, failed]).0,
-            CheckOutcome::Waiting
-        );
+        assert_eq!(evaluate_after(&probe, &[failed, GOOD, GOOD, GOOD]).0, CheckOutcome::Good);
+        assert_eq!(evaluate_after(&probe, &[failed, GOOD, GOOD]).0, CheckOutcome::Bad);
+        assert_eq!(evaluate_after(&probe, &[GOOD, GOOD, GOOD, failed]).0, CheckOutcome::Waiting);
     }
 
     #[test]
@@ -269,37 +227,22 @@ mod tests {
     #[test]
     fn query_breaches_after_three_consecutive_failures() {
         let probe = query_probe(None);
-        assert_eq!(
-            evaluate_after(&probe, &[failed, failed]).0,
-            CheckOutcome::Waiting
-        );
-        assert_eq!(
-            evaluate_after(&probe, &[failed, failed, failed]).0,
-            CheckOutcome::Bad
-        );
-        assert_eq!(
-            evaluate_after(&probe, &[failed, no_data, failed]).0,
-            CheckOutcome::Bad
-        );
+        assert_eq!(evaluate_after(&probe, &[failed, failed]).0, CheckOutcome::Waiting);
+        assert_eq!(evaluate_after(&probe, &[failed, failed, failed]).0, CheckOutcome::Bad);
+        assert_eq!(evaluate_after(&probe, &[failed, no_data, failed]).0, CheckOutcome::Bad);
         let broken: [fn() -> AttemptResult; 5] = [failed, failed, GOOD, failed, failed];
         assert_eq!(evaluate_after(&probe, &broken).0, CheckOutcome::Waiting);
         // Failures that are not a breach do not accumulate, unless `maxFailedPercent` is set.
         let broken: [fn() -> AttemptResult; 4] = [failed, failed, GOOD, GOOD];
         assert_eq!(evaluate_after(&probe, &broken).0, CheckOutcome::Good);
-        let strict = ProbeSpec {
-            max_failed_percent: Some(25),
-            ..probe
-        };
+        let strict = ProbeSpec { max_failed_percent: Some(25), ..probe };
         assert_eq!(evaluate_after(&strict, &broken).0, CheckOutcome::Bad);
     }
 
     #[test]
     fn long_tolerance_does_not_cover_missing_data() {
         let probe = query_probe(Some(20));
-        assert_eq!(
-            evaluate_after(&probe, &[FAILED; 4]).0,
-            CheckOutcome::Waiting
-        );
+        assert_eq!(evaluate_after(&probe, &[FAILED; 4]).0, CheckOutcome::Waiting);
         assert_eq!(evaluate_after(&probe, &[FAILED; 5]).0, CheckOutcome::Bad);
         assert_eq!(evaluate_after(&probe, &[NO_DATA; 3]).0, CheckOutcome::Bad);
         assert_eq!(

@@ -129,14 +129,8 @@ impl WriteLog {
         let lost = self.format_seqs(Row::is_lost);
         let duplicated = self.format_seqs(Row::is_duplicated);
         let messages = [
-            (
-                anomalies.lost,
-                format!("acknowledged rows lost: {}{lost}", anomalies.lost),
-            ),
-            (
-                anomalies.duplicated,
-                format!("duplicate rows: {}{duplicated}", anomalies.duplicated),
-            ),
+            (anomalies.lost, format!("acknowledged rows lost: {}{lost}", anomalies.lost)),
+            (anomalies.duplicated, format!("duplicate rows: {}{duplicated}", anomalies.duplicated)),
         ];
         let messages = messages.into_iter().filter(|(count, _)| *count > 0);
         let messages: Vec<String> = messages.map(|(_, message)| message).collect();
@@ -171,9 +165,7 @@ impl WriteLog {
     /// Formats the first sequence numbers of the rows that match `predicate`.
     fn format_seqs(&self, predicate: impl Fn(Row) -> bool) -> String {
         let seqs = (self.evicted + 1..).zip(&self.rows);
-        let mut seqs = seqs
-            .filter(|(_, row)| predicate(**row))
-            .map(|(it, _)| it.to_string());
+        let mut seqs = seqs.filter(|(_, row)| predicate(**row)).map(|(it, _)| it.to_string());
         let mut listed: Vec<String> = seqs.by_ref().take(MAX_LISTED_ROWS).collect();
         if seqs.next().is_some() {
             listed.push("...".to_owned());
@@ -211,11 +203,7 @@ mod tests {
         assert_eq!(writes.anomalies(), Anomalies::default());
         assert_eq!(writes.data_error(), None);
         writes.record_read(&BTreeMap::from([(1, 1), (3, 1), (5, 2)]));
-        let anomalies = Anomalies {
-            lost: 1,
-            duplicated: 1,
-            late: 1,
-        };
+        let anomalies = Anomalies { lost: 1, duplicated: 1, late: 1 };
         assert_eq!(writes.anomalies(), anomalies);
         let expected = "acknowledged rows lost: 1 (seq 2), duplicate rows: 1 (seq 5)";
         assert_eq!(writes.data_error().unwrap(), expected);

@@ -19,22 +19,15 @@ const CHARACTER_FUNCTIONS: &[&str] = &[
 ];
 
 /// Substring tests, and whether the start and the end of their argument can fall inside a word.
-const SUBSTRING_TESTS: &[(&str, bool, bool)] = &[
-    ("contains", true, true),
-    ("endsWith", true, false),
-    ("startsWith", false, true),
-];
+const SUBSTRING_TESTS: &[(&str, bool, bool)] =
+    &[("contains", true, true), ("endsWith", true, false), ("startsWith", false, true)];
 
 /// Maps whose keys can be selected like fields.
 const LABEL_MAPS: &[&str] = &["annotations", "labels"];
 
 /// Hashes the literals of an expression.
 pub(super) fn hash(key: Key, expression: &str) -> HashedString {
-    let mut hasher = ExpressionHasher {
-        key,
-        hashed: HashedString::default(),
-        tokens: Vec::new(),
-    };
+    let mut hasher = ExpressionHasher { key, hashed: HashedString::default(), tokens: Vec::new() };
     let mut rest = expression;
     while let Some((token, after)) = rest
         .split_at_checked(token_len(rest, is_raw(hasher.previous(0))))
@@ -76,10 +69,7 @@ impl<'e> ExpressionHasher<'e> {
         let inner = token.strip_prefix(quotes).unwrap_or(token);
         let closed = inner.strip_suffix(quotes);
         let inner = closed.unwrap_or(inner);
-        let HashedString {
-            text,
-            partial_matches,
-        } = text::hash(self.key, inner);
+        let HashedString { text, partial_matches } = text::hash(self.key, inner);
         let edges = (self.previous(0) == "(")
             .then(|| self.previous(1))
             .and_then(|function| SUBSTRING_TESTS.iter().find(|(name, ..)| *name == function));
@@ -107,12 +97,7 @@ impl<'e> ExpressionHasher<'e> {
     }
 
     fn previous(&self, back: usize) -> &str {
-        self.tokens
-            .iter()
-            .rev()
-            .nth(back)
-            .copied()
-            .unwrap_or_default()
+        self.tokens.iter().rev().nth(back).copied().unwrap_or_default()
     }
 }
 
@@ -201,17 +186,9 @@ mod tests {
             ("a.startsWith('orders')", "startsWith('orders')"),
             ("a.contains(\"orders-\")", "contains(\"orders-\")"),
         ] {
-            assert_eq!(
-                hashed(expression).partial_matches,
-                [expected],
-                "{expression}"
-            );
+            assert_eq!(hashed(expression).partial_matches, [expected], "{expression}");
         }
-        for expression in [
-            "a.startsWith('orders-')",
-            "a.endsWith('-orders')",
-            "matches == 1",
-        ] {
+        for expression in ["a.startsWith('orders-')", "a.endsWith('-orders')", "matches == 1"] {
             assert_eq!(hashed(expression).partial_matches, [""; 0], "{expression}");
         }
     }

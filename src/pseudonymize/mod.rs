@@ -89,9 +89,7 @@ impl Pseudonymizer {
     /// Creates a pseudonymizer. Anyone who knows the salt can test guesses of the original names.
     #[must_use]
     pub fn new(salt: &str) -> Self {
-        Self {
-            key: Key::from_salt(salt),
-        }
+        Self { key: Key::from_salt(salt) }
     }
 
     /// Pseudonymizes the names in a string.
@@ -113,9 +111,7 @@ impl Pseudonymizer {
         let mut warnings = Vec::new();
         let value = self.value(object.value(), &root, &mut warnings);
         let subject = object.reference();
-        let warnings = warnings
-            .into_iter()
-            .map(|warning| format!("{subject}: {warning}"));
+        let warnings = warnings.into_iter().map(|warning| format!("{subject}: {warning}"));
         Ok(PseudonymizedObject {
             doubts: warnings.collect(),
             object: Object::new(value)?.in_namespace(&self.text(&subject.namespace)),
@@ -134,10 +130,7 @@ impl Pseudonymizer {
                 let entry = |(index, entry): (usize, &Value)| {
                     let name = entry.get("name").and_then(Value::as_str);
                     let key = name.map_or_else(|| index.to_string(), str::to_owned);
-                    let entry_location = FieldPath {
-                        is_list_entry: true,
-                        ..location.child(&key)
-                    };
+                    let entry_location = FieldPath { is_list_entry: true, ..location.child(&key) };
                     self.value(entry, &entry_location, warnings)
                 };
                 entries.map(entry).collect()
@@ -154,11 +147,7 @@ impl Pseudonymizer {
     ) -> Map<String, Value> {
         let named = location.has_user_keys(fields);
         let field = |(key, value): (&String, &Value)| {
-            let new = if named || !is_field(key) {
-                self.text(key)
-            } else {
-                key.clone()
-            };
+            let new = if named || !is_field(key) { self.text(key) } else { key.clone() };
             (new, self.value(value, &location.child(key), warnings))
         };
         fields.iter().map(field).collect()
@@ -170,18 +159,9 @@ impl Pseudonymizer {
         }
         let is_expression = EXPRESSION_FIELDS.contains(&location.key)
             || location.in_profile
-                && PROFILE_EXPRESSIONS
-                    .iter()
-                    .any(|end| location.path().ends_with(end));
-        let hash = if is_expression {
-            expression::hash
-        } else {
-            text::hash
-        };
-        let HashedString {
-            text,
-            mut partial_matches,
-        } = hash(self.key, text);
+                && PROFILE_EXPRESSIONS.iter().any(|end| location.path().ends_with(end));
+        let hash = if is_expression { expression::hash } else { text::hash };
+        let HashedString { text, mut partial_matches } = hash(self.key, text);
         partial_matches.dedup();
         if !partial_matches.is_empty() {
             let partial_matches = partial_matches.join(", ");
@@ -195,13 +175,8 @@ impl Pseudonymizer {
 }
 
 impl FieldPath<'_> {
-    const ROOT: Self = Self {
-        parent: None,
-        key: "",
-        is_list_entry: false,
-        in_profile: false,
-        depth: 0,
-    };
+    const ROOT: Self =
+        Self { parent: None, key: "", is_list_entry: false, in_profile: false, depth: 0 };
 
     fn child<'n>(&'n self, key: &'n str) -> FieldPath<'n> {
         FieldPath {

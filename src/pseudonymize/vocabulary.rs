@@ -138,15 +138,8 @@ const KEYWORDS: &[&str] = &[
 ];
 
 /// Words that are also searched for inside longer words.
-const SUBSTRINGS: &[&str] = &[
-    "chaos",
-    "exporter",
-    "kubernetes",
-    "litmus",
-    "redis",
-    "sentinel",
-    "valkey",
-];
+const SUBSTRINGS: &[&str] =
+    &["chaos", "exporter", "kubernetes", "litmus", "redis", "sentinel", "valkey"];
 
 static PRESERVED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
     let lists = [COMMON, KEYWORDS, SUBSTRINGS];
@@ -162,9 +155,7 @@ pub(super) fn is_preserved(word: &str) -> bool {
 /// Splits a word at the leftmost match of any of `SUBSTRINGS`, into prefix, match and suffix.
 pub(super) fn split_at_preserved(word: &str) -> Option<(&str, &str, &str)> {
     let lower = word.to_ascii_lowercase();
-    let found = SUBSTRINGS
-        .iter()
-        .filter_map(|it| Some((lower.find(it)?, *it)));
+    let found = SUBSTRINGS.iter().filter_map(|it| Some((lower.find(it)?, *it)));
     let (at, known) = found.min_by_key(|(at, _)| *at)?;
     let (before, rest) = word.split_at_checked(at)?;
     let (known, after) = rest.split_at_checked(known.len())?;

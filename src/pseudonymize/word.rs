@@ -91,13 +91,11 @@ fn hash_letters(key: Key, word: &str) -> String {
     let is_not_preserved = |it: &str| !is_preserved(it) && split_at_preserved(it).is_none();
     let hashed = cycle_walk(key, &lower, LETTERS, is_not_preserved);
     let cased = hashed.chars().zip(word.chars());
-    let cased = cased.map(|(new, old)| {
-        if old.is_ascii_uppercase() {
-            new.to_ascii_uppercase()
-        } else {
-            new
-        }
-    });
+    let cased = cased.map(
+        |(new, old)| {
+            if old.is_ascii_uppercase() { new.to_ascii_uppercase() } else { new }
+        },
+    );
     cased.collect()
 }
 
@@ -106,11 +104,7 @@ fn hash_letters(key: Key, word: &str) -> String {
 fn hash_mixed(key: Key, word: &str) -> String {
     let upper = |it: &str| it.bytes().any(|it| it.is_ascii_uppercase());
     let first = |it: &str| it.starts_with(|it: char| it.is_ascii_alphabetic());
-    let alphabet = if upper(word) {
-        ALPHANUMERIC
-    } else {
-        LOWER_ALPHANUMERIC
-    };
+    let alphabet = if upper(word) { ALPHANUMERIC } else { LOWER_ALPHANUMERIC };
     cycle_walk(key, word, alphabet, |it| {
         upper(it) == upper(word) && first(it) == first(word) && is_mixed(it)
     })
@@ -173,10 +167,7 @@ fn add_offset(word: &str, alphabet: &[u8], offset: u64) -> String {
 fn generate(key: Key, word: &str, alphabet: &[u8], attempt: u64) -> String {
     let draw = |at: usize| {
         let at = u64::try_from(at).unwrap_or(u64::MAX).to_le_bytes();
-        letter(
-            alphabet,
-            seed(key, &[at, attempt.to_le_bytes()].concat(), word),
-        )
+        letter(alphabet, seed(key, &[at, attempt.to_le_bytes()].concat(), word))
     };
     (0..word.len()).map(draw).collect()
 }
@@ -189,9 +180,7 @@ fn hash_non_ascii(key: Key, word: &str) -> String {
 fn letter(alphabet: &[u8], at: u64) -> char {
     let length = alphabet.len().max(1);
     let at = usize::try_from(at % u64::try_from(length).unwrap_or(1));
-    alphabet
-        .get(at.unwrap_or_default())
-        .map_or('x', |it| char::from(*it))
+    alphabet.get(at.unwrap_or_default()).map_or('x', |it| char::from(*it))
 }
 
 fn seed(key: Key, head: &[u8], word: &str) -> u64 {
@@ -214,12 +203,9 @@ mod tests {
 
     #[test]
     fn short_words_are_permuted() {
-        let pairs = LETTERS
-            .iter()
-            .flat_map(|a| LETTERS.iter().map(|b| [*a, *b]));
-        let words: BTreeSet<String> = pairs
-            .map(|it| String::from_utf8(it.to_vec()).unwrap())
-            .collect();
+        let pairs = LETTERS.iter().flat_map(|a| LETTERS.iter().map(|b| [*a, *b]));
+        let words: BTreeSet<String> =
+            pairs.map(|it| String::from_utf8(it.to_vec()).unwrap()).collect();
         let hashes: BTreeSet<String> = words.iter().map(|it| hashed(it)).collect();
         assert_eq!(hashes, words);
         let changed = words.iter().filter(|it| hashed(it) != **it).count();

@@ -6,10 +6,7 @@
 //! keep up with are dropped and counted. The directory has a size limit, and the oldest files are
 //! deleted first (`ring`).
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 mod pseudonyms;
 mod recorded_review;
@@ -96,11 +93,7 @@ impl Recorder {
         }
         let permits = u32::try_from(body.len() / BYTES_PER_PERMIT + 1).unwrap_or(u32::MAX);
         let memory = Arc::clone(&self.memory).try_acquire_many_owned(permits);
-        let queued = QueuedReview {
-            body,
-            verdict,
-            inputs,
-        };
+        let queued = QueuedReview { body, verdict, inputs };
         let sent = memory.is_ok_and(|memory| self.sender.try_send((queued, memory)).is_ok());
         if !sent {
             metrics().count(Family::Recorded, &["Dropped"]);
@@ -122,9 +115,7 @@ async fn run_writer(
             drop(memory);
             writer
         });
-        writer = writing
-            .await
-            .unwrap_or_else(|_| RecordingWriter::new(recording.clone()));
+        writer = writing.await.unwrap_or_else(|_| RecordingWriter::new(recording.clone()));
         sleep(started.elapsed()).await;
     }
 }

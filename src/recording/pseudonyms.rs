@@ -39,10 +39,8 @@ impl RecordingPseudonymizer {
         let text = |text: &String| self.0.text(text);
         let strings = |strings: &[String]| strings.iter().map(text).collect();
         let world = recording.world.iter().map(|value| self.value(value));
-        let unlisted = recording.unlisted.iter().map(|it| UnlistedKind {
-            why: text(&it.why),
-            ..it.clone()
-        });
+        let unlisted =
+            recording.unlisted.iter().map(|it| UnlistedKind { why: text(&it.why), ..it.clone() });
         let mut review = recording.review.clone();
         let response = review["response"].take();
         let mut renamed = RecordedReview {

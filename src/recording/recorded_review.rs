@@ -180,10 +180,7 @@ impl RecordedReview {
             };
             Ok(format!("{}: {value}", Value::from(name.as_str())))
         };
-        let fields: Vec<String> = fields
-            .iter()
-            .map(field)
-            .collect::<serde_json::Result<_>>()?;
+        let fields: Vec<String> = fields.iter().map(field).collect::<serde_json::Result<_>>()?;
         Ok(format!("{{\n{}\n}}\n", fields.join(",\n")))
     }
 
@@ -203,12 +200,7 @@ impl RecordedReview {
                 Object::new(value.clone()).map_err(|problem| format!("world: {problem}"))?;
             cluster.put(object);
         }
-        for UnlistedKind {
-            group,
-            kind,
-            why: reason,
-        } in &self.unlisted
-        {
+        for UnlistedKind { group, kind, why: reason } in &self.unlisted {
             cluster.set_list_error(group, kind, Some(reason.clone()));
         }
         let RecordedAccounts { tools, operators } = self.accounts.clone();
@@ -221,19 +213,12 @@ impl RecordedReview {
         let recognition = recognitions.find(|it| Some(it.0) == self.recognition.as_deref());
         let policies =
             policies.with_recognition(recognition.map_or(Recognition::ByName, |it| it.1));
-        let policies = if self.outdated {
-            policies.outdated()
-        } else {
-            policies
-        };
+        let policies = if self.outdated { policies.outdated() } else { policies };
         let ledger = Ledger::from_spec(self.promised.clone());
         let ledger = ledger.map_err(|problem| format!("promised: {problem}"))?;
         Ok(ReplayInputs {
             request,
-            view: View {
-                inventory: inventory.into(),
-                policies: policies.into(),
-            },
+            view: View { inventory: inventory.into(), policies: policies.into() },
             others: ledger.reservations,
             now: self.now,
         })

@@ -23,11 +23,7 @@ pub(super) struct FileRing {
 impl FileRing {
     /// Creates a ring that holds at most `max_bytes` in `directory`.
     pub(super) fn new(directory: PathBuf, max_bytes: u64) -> Self {
-        Self {
-            directory,
-            max_bytes,
-            files: None,
-        }
+        Self { directory, max_bytes, files: None }
     }
 
     /// Writes a file atomically, so that a killed process leaves no partial recording. `name` must
@@ -65,10 +61,7 @@ impl FileRing {
     /// Lists the directory, creating it if necessary. Deletes partial files left by a crashed
     /// process.
     fn scan(&self) -> io::Result<VecDeque<(PathBuf, u64)>> {
-        DirBuilder::new()
-            .recursive(true)
-            .mode(0o700)
-            .create(&self.directory)?;
+        DirBuilder::new().recursive(true).mode(0o700).create(&self.directory)?;
         let mut files = Vec::new();
         for entry in fs::read_dir(&self.directory)? {
             let entry = entry?;
@@ -98,9 +91,7 @@ fn write_atomically(path: &Path, text: &str) -> io::Result<()> {
     let partial = path.with_extension(PARTIAL_EXTENSION);
     let mut options = OpenOptions::new();
     let options = options.write(true).create(true).truncate(true).mode(0o600);
-    let result = options
-        .open(&partial)
-        .and_then(|mut file| file.write_all(text.as_bytes()));
+    let result = options.open(&partial).and_then(|mut file| file.write_all(text.as_bytes()));
     let result = result.and_then(|()| fs::rename(&partial, path));
     if result.is_err() {
         // On a full disk, the partial file would use up the remaining space.

@@ -31,24 +31,16 @@ impl ClusterSubset {
         }
         let pods = inventory.pods().map(|(_, pod)| pod);
         let included = pods.filter(|pod| namespaces.contains(pod.namespace.as_str()));
-        let nodes = included
-            .map(|pod| pod.node_name.as_str().to_owned())
-            .collect();
+        let nodes = included.map(|pod| pod.node_name.as_str().to_owned()).collect();
         let affects_nodes = blast.is_some_and(|it| it.faults.iter().any(|it| !it.nodes.is_empty()));
-        Self {
-            namespaces,
-            nodes: (!affects_nodes).then_some(nodes),
-        }
+        Self { namespaces, nodes: (!affects_nodes).then_some(nodes) }
     }
 
     /// Whether the subset includes an object.
     fn contains(&self, object: TrimmedObjectRef<'_>) -> bool {
         match object.kind {
             ("", "Namespace") => self.namespaces.contains(object.name),
-            ("", "Node") => self
-                .nodes
-                .as_ref()
-                .is_none_or(|it| it.contains(object.name)),
+            ("", "Node") => self.nodes.as_ref().is_none_or(|it| it.contains(object.name)),
             _ => {
                 object.matters_everywhere
                     || object.namespace.is_empty()

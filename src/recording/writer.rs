@@ -34,9 +34,7 @@ impl RecordingWriter {
     pub(super) fn new(recording: RecordingConfig) -> Self {
         Self {
             ring: FileRing::new(recording.folder, recording.most),
-            pseudonymizer: recording
-                .hashed
-                .then(RecordingPseudonymizer::with_random_salt),
+            pseudonymizer: recording.hashed.then(RecordingPseudonymizer::with_random_salt),
             failing: false,
         }
     }
@@ -71,12 +69,7 @@ impl RecordingWriter {
 fn file_name(recording: &RecordedReview) -> String {
     let at = format!("{:.9}", recording.now).replace(':', "-");
     let is_allowed = |it: &char| it.is_ascii_alphanumeric() || *it == '-';
-    let uid: String = recording
-        .uid
-        .chars()
-        .filter(is_allowed)
-        .take(MAX_UID_CHARS)
-        .collect();
+    let uid: String = recording.uid.chars().filter(is_allowed).take(MAX_UID_CHARS).collect();
     format!("{}_{uid}", at.replace('.', "-"))
 }
 
@@ -116,14 +109,7 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
     if !recording.is_reproducible()? {
         let mut violations = queued.verdict.violations.iter();
         let ledger = violations.any(|it| it.reason == Reason::ReservationFailed);
-        recording.beyond = Some(
-            if ledger {
-                LEDGER_FAILED
-            } else {
-                RESPONSE_DIFFERS
-            }
-            .to_owned(),
-        );
+        recording.beyond = Some(if ledger { LEDGER_FAILED } else { RESPONSE_DIFFERS }.to_owned());
     }
     Ok(recording)
 }
@@ -132,21 +118,14 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
 fn record_context(recording: &mut RecordedReview, inputs: &JudgeInputs, trimmed: &TrimmedObjects) {
     let (inventory, policies) = (&inputs.view.inventory, &inputs.view.policies);
     let accounts = policies.accounts();
-    recording.accounts = RecordedAccounts {
-        tools: accounts.tools.clone(),
-        operators: accounts.operators.clone(),
-    };
-    let recognition = RECOGNITIONS
-        .iter()
-        .find(|it| it.1 == policies.trust().recognition);
+    recording.accounts =
+        RecordedAccounts { tools: accounts.tools.clone(), operators: accounts.operators.clone() };
+    let recognition = RECOGNITIONS.iter().find(|it| it.1 == policies.trust().recognition);
     recording.recognition = recognition.map(|it| it.0.to_owned());
     recording.unavailable = inventory.unavailable().map(str::to_owned);
     recording.outdated = policies.is_outdated();
-    recording.promised = Ledger {
-        reservations: inputs.others.clone(),
-        ..Ledger::default()
-    }
-    .to_spec();
+    recording.promised =
+        Ledger { reservations: inputs.others.clone(), ..Ledger::default() }.to_spec();
     let unlisted = trimmed.unlistable().iter();
     let unlisted = unlisted.map(|((group, kind), reason)| UnlistedKind {
         group: group.clone(),

@@ -107,10 +107,7 @@ pub fn title(source: &SourceLocation, it: &ReportedObject) -> String {
 }
 
 fn was_skipped_for(injection: &Injection, reason: BackupSkipReason) -> bool {
-    injection
-        .left
-        .as_ref()
-        .is_some_and(|left| left.why == reason)
+    injection.left.as_ref().is_some_and(|left| left.why == reason)
 }
 
 /// Returns a hint that tells the user how to supply a missing schema.
@@ -154,11 +151,7 @@ impl BackupPreview {
         let message = message.map(|it| it.message.clone());
         let no_effect = || "the added settings would not take any backups".to_owned();
         let message = message.or_else(|| self.has_additions().then(no_effect));
-        message
-            .into_iter()
-            .chain(self.notes.clone())
-            .collect::<Vec<_>>()
-            .join("; ")
+        message.into_iter().chain(self.notes.clone()).collect::<Vec<_>>().join("; ")
     }
 
     /// Returns a short summary: the JSON pointers and kinds that are added, or the reason that
@@ -187,20 +180,13 @@ impl BackupPreview {
             object: ReportedObject::from(self.before.reference()),
             reason,
             defaults: gets_backups.then(|| self.defaults_name()).flatten(),
-            left: if gets_backups {
-                String::new()
-            } else {
-                self.skip_reason()
-            },
+            left: if gets_backups { String::new() } else { self.skip_reason() },
         })
     }
 
     /// Returns the name of the BackupDefaults that applies.
     fn defaults_name(&self) -> Option<String> {
-        self.injection
-            .defaults
-            .clone()
-            .or_else(|| self.companions.defaults.clone())
+        self.injection.defaults.clone().or_else(|| self.companions.defaults.clone())
     }
 
     /// Writes the additions as a diff of the stored object.
@@ -209,18 +195,12 @@ impl BackupPreview {
     /// Fails if the output cannot be written.
     pub fn write_diff(&self, out: &mut dyn Write) -> anyhow::Result<()> {
         let title = self.title();
-        match (
-            self.defaults_name().filter(|_| self.has_additions()),
-            &self.missing_after,
-        ) {
+        match (self.defaults_name().filter(|_| self.has_additions()), &self.missing_after) {
             (Some(name), None) => {
                 writeln!(out, "{title} gets backups from BackupDefaults {name}")?;
             }
             (Some(name), Some(reason)) => {
-                writeln!(
-                    out,
-                    "{title} still has no backups with BackupDefaults {name}: {reason}"
-                )?;
+                writeln!(out, "{title} still has no backups with BackupDefaults {name}: {reason}")?;
             }
             (None, _) => writeln!(out, "{title} is unchanged: {}", self.skip_reason())?,
         }
@@ -240,11 +220,7 @@ impl BackupPreview {
 
     fn write_warnings(&self, out: &mut dyn Write) -> anyhow::Result<()> {
         let skip_message = self.injection.left.as_ref().map(|it| &it.message);
-        let warnings = self
-            .injection
-            .warnings
-            .iter()
-            .chain(&self.companions.warnings);
+        let warnings = self.injection.warnings.iter().chain(&self.companions.warnings);
         for warning in warnings.filter(|it| Some(*it) != skip_message) {
             writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
         }
@@ -279,11 +255,7 @@ fn write_unified_diff(
 ) -> anyhow::Result<()> {
     let diff = TextDiff::from_lines(before, after);
     let mut diff = diff.unified_diff();
-    write!(
-        out,
-        "{}",
-        diff.context_radius(DIFF_CONTEXT_LINES).header(old, new)
-    )?;
+    write!(out, "{}", diff.context_radius(DIFF_CONTEXT_LINES).header(old, new))?;
     Ok(())
 }
 

@@ -35,10 +35,7 @@ impl Fleet {
         text: &str,
         out: &mut dyn Write,
     ) -> io::Result<()> {
-        let (label, width) = (
-            escape_ci_commands(&escape_to_one_line(cluster)),
-            self.name_width(),
-        );
+        let (label, width) = (escape_ci_commands(&escape_to_one_line(cluster)), self.name_width());
         for line in text.lines().filter(|line| !line.is_empty()) {
             writeln!(out, "{label:<width$}  {line}")?;
         }
@@ -46,11 +43,7 @@ impl Fleet {
     }
 
     fn name_width(&self) -> usize {
-        self.clusters
-            .iter()
-            .map(|(name, _)| name.chars().count())
-            .max()
-            .unwrap_or_default()
+        self.clusters.iter().map(|(name, _)| name.chars().count()).max().unwrap_or_default()
     }
 
     /// Prints one table with a CLUSTER column. The rows of a slow cluster are appended when they arrive.
@@ -79,16 +72,10 @@ impl Fleet {
                 widths[column] = widths[column].max(cell.chars().count());
             }
             for (cluster, row) in lines {
-                let cells: Vec<String> = row
-                    .iter()
-                    .zip(widths)
-                    .map(|(cell, width)| format!("{cell:<width$}"))
-                    .collect();
-                let line = format!(
-                    "{:<name_width$}  {}",
-                    escape_to_one_line(cluster),
-                    cells.join("  ")
-                );
+                let cells: Vec<String> =
+                    row.iter().zip(widths).map(|(cell, width)| format!("{cell:<width$}")).collect();
+                let line =
+                    format!("{:<name_width$}  {}", escape_to_one_line(cluster), cells.join("  "));
                 writeln!(out, "{}", sanitize_text(line.trim_end()))?;
             }
             out.flush()?;
@@ -117,11 +104,7 @@ impl Fleet {
 /// Adds the name of a cluster to each record in these lists of its report.
 pub(crate) fn label_records(report: &mut Value, lists: &[&str], cluster: &str) {
     for list in lists {
-        let records = report
-            .get_mut(list)
-            .and_then(Value::as_array_mut)
-            .into_iter()
-            .flatten();
+        let records = report.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten();
         for record in records.filter_map(Value::as_object_mut) {
             record.insert("cluster".to_owned(), cluster.into());
         }
@@ -134,10 +117,8 @@ impl<T> Responses<T> {
         let mut merged = json!({"version": super::VERSION, "complete": self.failures().next().is_none(), "clusters": self.clusters});
         let mut records = vec![Vec::new(); lists.len()];
         for (index, status) in self.clusters.iter().enumerate() {
-            let Some((cluster, result)) = self
-                .results
-                .iter()
-                .find(|(name, _)| *name == status.cluster)
+            let Some((cluster, result)) =
+                self.results.iter().find(|(name, _)| *name == status.cluster)
             else {
                 continue;
             };
@@ -162,9 +143,7 @@ impl<T> Responses<T> {
 
     /// Describes each cluster that failed, such as `eu (Unreachable)`.
     pub(crate) fn describe_failures(&self) -> Vec<String> {
-        self.failures()
-            .map(|status| format!("{} ({:?})", status.cluster, status.state))
-            .collect()
+        self.failures().map(|status| format!("{} ({:?})", status.cluster, status.state)).collect()
     }
 
     /// Ends text output with the clusters that it lacks, and returns the outcome.
@@ -192,12 +171,7 @@ impl FleetCommand for RisksArgs {
         let responses = fleet.read(self, Self::read);
         let missing: Vec<_> = responses
             .failures()
-            .map(|status| {
-                (
-                    status.cluster.clone(),
-                    status.error.clone().unwrap_or_default(),
-                )
-            })
+            .map(|status| (status.cluster.clone(), status.error.clone().unwrap_or_default()))
             .collect();
         let outcome = self.write(&responses.results, &missing, out)?;
         Ok(responses.outcome(|_| outcome))

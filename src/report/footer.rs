@@ -20,10 +20,7 @@ pub fn write_skipped(
 ) -> io::Result<()> {
     if !skipped.is_empty() {
         let named = skipped.iter().take(MAX_SKIPPED_NAMES);
-        let mut names = named
-            .map(ToString::to_string)
-            .collect::<Vec<_>>()
-            .join(", ");
+        let mut names = named.map(ToString::to_string).collect::<Vec<_>>().join(", ");
         if skipped.len() > MAX_SKIPPED_NAMES {
             names = format!("{names} and {} more", skipped.len() - MAX_SKIPPED_NAMES);
         }
@@ -74,8 +71,6 @@ pub fn total(by_reason: &NotJudged) -> usize {
 pub fn counts_line(read: usize, always: &[(usize, &str)], if_nonzero: &[(usize, &str)]) -> String {
     let present = if_nonzero.iter().filter(|(count, _)| *count > 0);
     let parts = always.iter().chain(present);
-    let parts: Vec<String> = parts
-        .map(|(count, label)| format!("{count} {label}"))
-        .collect();
+    let parts: Vec<String> = parts.map(|(count, label)| format!("{count} {label}")).collect();
     format!("{read} read: {}", parts.join(", "))
 }

@@ -3,10 +3,7 @@
 //! This file has the JSON schemas of verdicts. They are a stable API: any change that could break a
 //! consumer must bump [`VERSION`].
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 pub mod footer;
 pub mod backups;
@@ -229,26 +226,16 @@ pub fn count_not_judged(not_judged: &mut NotJudged, reason: &'static str, kind: 
 /// Builds the report entry for one object.
 #[must_use]
 pub fn build_check_result(source: SourceLocation, verdict: &Verdict, assumed: bool) -> CheckResult {
-    let changes = verdict
-        .suggestion
-        .iter()
-        .flat_map(|suggestion| &suggestion.changes);
+    let changes = verdict.suggestion.iter().flat_map(|suggestion| &suggestion.changes);
     CheckResult {
         source,
         object: ReportedObject::from(&verdict.subject),
         decision: verdict.decision.name(),
         worst: verdict.headline.iter().map(ToString::to_string).collect(),
-        violations: verdict
-            .violations
-            .iter()
-            .map(ReportedViolation::from)
-            .collect(),
+        violations: verdict.violations.iter().map(ReportedViolation::from).collect(),
         warnings: verdict.warnings.clone(),
         suggestion: changes
-            .map(|change| Change {
-                field: change.field.clone(),
-                value: change.value.clone(),
-            })
+            .map(|change| Change { field: change.field.clone(), value: change.value.clone() })
             .collect(),
         assumed,
     }

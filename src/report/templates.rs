@@ -51,20 +51,16 @@ fn escape(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value) -> Result<
         AutoEscape::Custom("markdown") => out.write_str(&markdown::escape_all(&text)),
         AutoEscape::Custom(_) => out.write_str(&junit::escape_attribute(&text)),
         // `##` would start a command of a CI runner in a job log.
-        AutoEscape::None | AutoEscape::Html | _ => out.write_str(
-            &HtmlEscape(&escape_invisible(&text))
-                .to_string()
-                .replace("##", "#&#35;"),
-        ),
+        AutoEscape::None | AutoEscape::Html | _ => {
+            out.write_str(&HtmlEscape(&escape_invisible(&text)).to_string().replace("##", "#&#35;"))
+        }
     }?)
 }
 
 /// Formats a time in UTC.
 fn time(text: &str, format: Option<&str>) -> String {
     let format = format.unwrap_or("%Y-%m-%d %H:%M UTC");
-    text.parse::<Timestamp>()
-        .map(|it| it.strftime(format).to_string())
-        .unwrap_or_default()
+    text.parse::<Timestamp>().map(|it| it.strftime(format).to_string()).unwrap_or_default()
 }
 
 /// Formats a time relative to `now`, such as `3h ago`.
@@ -73,11 +69,7 @@ fn relative(text: &str, now: &str) -> String {
         return String::new();
     };
     let distance = format_age(now.duration_since(time).unsigned_abs());
-    if time <= now {
-        format!("{distance} ago")
-    } else {
-        format!("in {distance}")
-    }
+    if time <= now { format!("{distance} ago") } else { format!("in {distance}") }
 }
 
 /// Formats a number of seconds.
@@ -101,11 +93,7 @@ mod tests {
     /// Escaping is lost only where a template turns it off.
     #[test]
     fn no_template_turns_escaping_off() {
-        for file in FILES
-            .dirs()
-            .filter(|it| !it.path().ends_with("vendor"))
-            .flat_map(Dir::files)
-        {
+        for file in FILES.dirs().filter(|it| !it.path().ends_with("vendor")).flat_map(Dir::files) {
             let text = file.contents_utf8().unwrap().replace(' ', "");
             assert!(
                 !text.contains("|safe") && !text.contains("autoescape"),

@@ -13,11 +13,8 @@ use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 const NESTED_LIMITS: [&str; 4] = ["database", "database.backup", "intensity", "maxDurations"];
 
 /// Fields of a policy that list expressions, each with the singular name of an item.
-const EXPRESSIONS: [(&str, &str); 3] = [
-    ("matchConditions", "condition"),
-    ("rules", "rule"),
-    ("variables", "variable"),
-];
+const EXPRESSIONS: [(&str, &str); 3] =
+    [("matchConditions", "condition"), ("rules", "rule"), ("variables", "variable")];
 
 /// Limit values, as JSON, that impose no restriction.
 const PERMISSIVE: [(&str, &str); 8] = [
@@ -37,14 +34,8 @@ const COMPANIONS: [(&str, &str); 6] = [
     ("database", "database.quorum"),
     ("database.primary", "database.minStandbys"),
     ("database.backup.maxAge", "database.backup.onUnknown"),
-    (
-        "database.backup.maxArchiveLag",
-        "database.backup.requirePointInTime",
-    ),
-    (
-        "database.backup.maxRestoreTestAge",
-        "database.backup.onUnknown",
-    ),
+    ("database.backup.maxArchiveLag", "database.backup.requirePointInTime"),
+    ("database.backup.maxRestoreTestAge", "database.backup.onUnknown"),
 ];
 
 /// One limit, window, rule or other field of a policy.
@@ -118,11 +109,7 @@ pub fn clauses(object: &Object) -> Vec<Clause> {
 }
 
 fn clause(name: &str, parent: &str, value: &Value) -> Clause {
-    Clause {
-        name: name.to_owned(),
-        field: format!("spec.{parent}{name}"),
-        value: value.clone(),
-    }
+    Clause { name: name.to_owned(), field: format!("spec.{parent}{name}"), value: value.clone() }
 }
 
 /// Collects the limits under `parent`, which is a path with a trailing dot.
@@ -145,11 +132,7 @@ fn expressions(field: &str, prefix: &str, items: &[Value]) -> Vec<Clause> {
         if let Some(fields) = value.as_object_mut() {
             fields.remove("name");
         }
-        Clause {
-            name: format!("{prefix} {name}"),
-            field: format!("{field}[{index}]"),
-            value,
-        }
+        Clause { name: format!("{prefix} {name}"), field: format!("{field}[{index}]"), value }
     });
     named.collect()
 }
@@ -220,11 +203,8 @@ spec:
     #[test]
     fn clause_names_match_violation_names() {
         let clauses = clauses(&parse(POLICY)[0].object);
-        let mut restrictive: Vec<String> = clauses
-            .iter()
-            .filter(|it| it.is_restrictive())
-            .map(Clause::title)
-            .collect();
+        let mut restrictive: Vec<String> =
+            clauses.iter().filter(|it| it.is_restrictive()).map(Clause::title).collect();
         restrictive.sort();
         let expected = [
             "limit database.backup.maxAge",
@@ -238,12 +218,7 @@ spec:
         let others = clauses.iter().filter(|it| !it.is_restrictive());
         let mut others: Vec<&str> = others.map(|it| it.name.as_str()).collect();
         others.sort_unstable();
-        let expected = [
-            "enforcement",
-            "protects",
-            "respectBudgets",
-            "windows.timeZone",
-        ];
+        let expected = ["enforcement", "protects", "respectBudgets", "windows.timeZone"];
         assert_eq!(others, expected);
     }
 
@@ -255,26 +230,17 @@ spec:
             found.map(|it| it.name.clone()).collect::<Vec<_>>()
         };
         assert_eq!(covering("database.minStandbys"), ["database.primary"]);
-        assert_eq!(
-            covering("database.backup.onUnknown"),
-            ["database.backup.maxAge"]
-        );
+        assert_eq!(covering("database.backup.onUnknown"), ["database.backup.maxAge"]);
         assert_eq!(covering("maxDuration"), Vec::<String>::new());
     }
 
     #[test]
     fn compile_errors_have_source_locations() {
-        let twice = format!(
-            "{POLICY}---\n{}",
-            POLICY.replace("maxPods: 3", "maxPods: many")
-        );
+        let twice = format!("{POLICY}---\n{}", POLICY.replace("maxPods: 3", "maxPods: many"));
         let failures = compile(&parse(&twice)).unwrap_err();
         assert_eq!(failures[0].line, 22, "{failures:?}");
         let failures = compile(&parse(&format!("{POLICY}---\n{POLICY}"))).unwrap_err();
         assert!(failures[0].to_string().starts_with("policy.yaml:17:"));
-        assert_eq!(
-            select_policies(&parse(&format!("{POLICY}---\n{POLICY}"))).len(),
-            1
-        );
+        assert_eq!(select_policies(&parse(&format!("{POLICY}---\n{POLICY}"))).len(), 1);
     }
 }

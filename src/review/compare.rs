@@ -52,18 +52,9 @@ pub fn judge_both(
         let verdict = |policies: &PolicySet| Verdict {
             // The assessment is large and no longer needed.
             assessment: None,
-            ..admit(
-                Context::preview(&inventory, policies),
-                &subject.request,
-                objects.now,
-            )
-            .verdict
+            ..admit(Context::preview(&inventory, policies), &subject.request, objects.now).verdict
         };
-        VerdictPair {
-            before: verdict(before),
-            after: verdict(after),
-            source: subject.source,
-        }
+        VerdictPair { before: verdict(before), after: verdict(after), source: subject.source }
     });
     pairs.collect()
 }
@@ -126,16 +117,11 @@ pub struct ClauseEffect {
 /// Computes the effect of each limit and rule of a version.
 #[must_use]
 pub fn effects(version: &PolicyVersion, pairs: &[VerdictPair]) -> Vec<ClauseEffect> {
-    let policies = version
-        .written
-        .iter()
-        .filter(|it| it.object.is(GROUP, POLICY));
+    let policies = version.written.iter().filter(|it| it.object.is(GROUP, POLICY));
     let mut effects: BTreeMap<ClauseKey, ClauseEffect> =
         policies.flat_map(initial_effects).collect();
-    let names: BTreeMap<ClauseKey, Clause> = effects
-        .iter()
-        .map(|(name, effect)| (name.clone(), effect.clause.clone()))
-        .collect();
+    let names: BTreeMap<ClauseKey, Clause> =
+        effects.iter().map(|(name, effect)| (name.clone(), effect.clause.clone())).collect();
     for pair in pairs {
         let key_of = |it: &Violation| violated_clause(it, &names);
         let violated: BTreeSet<ClauseKey> = pair.after.violations.iter().map(key_of).collect();
@@ -159,9 +145,7 @@ fn sort_key(source: &SourceLocation) -> (&str, usize) {
 /// Returns a zeroed effect for each limit and rule of a policy.
 fn initial_effects(policy: &Manifest) -> Vec<(ClauseKey, ClauseEffect)> {
     let name = &policy.object.reference().name;
-    let restrictive = clauses(&policy.object)
-        .into_iter()
-        .filter(Clause::is_restrictive);
+    let restrictive = clauses(&policy.object).into_iter().filter(Clause::is_restrictive);
     let effects = restrictive.map(|clause| {
         let effect = ClauseEffect {
             source: SourceLocation {

@@ -30,10 +30,7 @@ pub fn from_report(
     });
     let skipped = report.skipped.iter();
     let skipped = skipped.map(|it| ReportEntry::skipped(&repo, it, "not a Kubernetes object"));
-    let failures = report
-        .failures
-        .iter()
-        .map(|it| ReportEntry::from_failure(&repo, it));
+    let failures = report.failures.iter().map(|it| ReportEntry::from_failure(&repo, it));
     let judged = changes.chain(same).chain(skipped).chain(failures);
     let mut entries: Vec<ReportEntry> = judged.chain(ineffective_entries(report, &repo)).collect();
     entries.sort_by(|a, b| a.place.cmp(&b.place));
@@ -64,9 +61,7 @@ fn change_entry(
         }
         (false, ChangeKind::Reasons) => (Severity::Note, EntryStatus::Fine(change_label(change))),
     };
-    let lines = [change_label(change).to_owned()]
-        .into_iter()
-        .chain(reasons(change));
+    let lines = [change_label(change).to_owned()].into_iter().chain(reasons(change));
     let message = lines.collect::<Vec<_>>().join("\n");
     let start = repo.start(&change.source);
     let location = locate_cause(change, repo, after).unwrap_or_else(|| start.clone());
@@ -98,13 +93,7 @@ fn ineffective_entries<'a>(
 ) -> impl Iterator<Item = ReportEntry> + 'a {
     let unused = report.unused.iter().map(move |it| {
         let name = format!("{} of policy {}", it.clause, it.policy);
-        note_entry(
-            repo,
-            &it.source,
-            &name,
-            "LimitUnused",
-            "not violated by any object",
-        )
+        note_entry(repo, &it.source, &name, "LimitUnused", "not violated by any object")
     });
     let shadowed = report.shadowed.iter().map(move |it| {
         let name = format!("{} of policy {}", it.clause, it.policy);
@@ -127,10 +116,5 @@ fn note_entry(
 ) -> ReportEntry {
     let location = repo.start(source);
     let finding = Finding::new(reason, Severity::Note, location.clone(), message);
-    ReportEntry::from_findings(
-        location,
-        name,
-        EntryStatus::Fine("ineffective"),
-        vec![finding],
-    )
+    ReportEntry::from_findings(location, name, EntryStatus::Fine("ineffective"), vec![finding])
 }

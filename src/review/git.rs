@@ -20,10 +20,7 @@ pub type SourceFile = (String, String);
 /// Fails if the revision, the repository or `git` does not exist.
 pub fn resolve_commit(revision: &str) -> anyhow::Result<String> {
     // git would parse it as an option.
-    ensure!(
-        !revision.starts_with('-'),
-        "{revision:?} is not a valid revision"
-    );
+    ensure!(!revision.starts_with('-'), "{revision:?} is not a valid revision");
     let spec = format!("{revision}^{{commit}}");
     let output = run_git(&["rev-parse", "--verify", &spec]);
     let output = output.with_context(|| {
@@ -97,14 +94,7 @@ fn ls_tree(prefix: &str, arguments: &[&str]) -> anyhow::Result<Vec<TreeEntry>> {
 /// # Errors
 /// Fails if `git` fails.
 pub fn path_exists(commit: &str, path: &str) -> anyhow::Result<bool> {
-    let arguments = [
-        "ls-tree",
-        "-z",
-        "--name-only",
-        commit,
-        "--",
-        trim_slash(path),
-    ];
+    let arguments = ["ls-tree", "-z", "--name-only", commit, "--", trim_slash(path)];
     Ok(!run_git(&arguments)?.is_empty())
 }
 
@@ -173,9 +163,7 @@ impl CatFile {
     /// the number of bytes that follow. For a missing path, there is only the header.
     fn lookup(&mut self, commit: &str, path: &str) -> anyhow::Result<GitObject> {
         if path.contains('\n') {
-            return Ok(GitObject::Missing(
-                "file name contains a newline".to_owned(),
-            ));
+            return Ok(GitObject::Missing("file name contains a newline".to_owned()));
         }
         writeln!(self.stdin, "{commit}:./{path}")?;
         self.stdin.flush()?;

@@ -11,11 +11,7 @@ use crate::inputs::location::SourceLocation;
 use crate::report::formats::markdown::{code, escape};
 
 /// Frame of the table of objects.
-const TABLE: ListFrame<'_> = (
-    "| object | before | after | why |\n|---|---|---|---|\n",
-    "",
-    "\n",
-);
+const TABLE: ListFrame<'_> = ("| object | before | after | why |\n|---|---|---|---|\n", "", "\n");
 
 /// Maximum number of reasons shown per object.
 const MAX_REASONS: usize = 3;
@@ -27,23 +23,10 @@ const MAX_REASONS: usize = 3;
 pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let summary = &report.summary;
     let (denied, allowed) = (summary.denied, summary.allowed);
-    writeln!(
-        out,
-        "### Chaos policies: {denied} newly denied, {allowed} newly allowed\n"
-    )?;
-    writeln!(
-        out,
-        "{} to {}: {}.\n",
-        code(&report.from),
-        code(&report.to),
-        counts(report)
-    )?;
+    writeln!(out, "### Chaos policies: {denied} newly denied, {allowed} newly allowed\n")?;
+    writeln!(out, "{} to {}: {}.\n", code(&report.from), code(&report.to), counts(report))?;
     let failures = report.failures.iter();
-    write_collapsed(
-        out,
-        "Unreadable inputs",
-        failures.map(|it| escape(&it.to_string())),
-    )?;
+    write_collapsed(out, "Unreadable inputs", failures.map(|it| escape(&it.to_string())))?;
     write_list(out, TABLE, report.changes.iter().map(row))?;
     let policies = report.policies.iter();
     write_collapsed(out, "Policy changes", policies.map(describe_policy_change))?;
@@ -52,10 +35,7 @@ pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     write_collapsed(out, "Limits and rules that no object violates", unused)?;
     let shadowed = report.shadowed.iter().map(|it| {
         let location = describe_clause(&it.source, &it.clause, &it.policy);
-        format!(
-            "{location}: {}",
-            escape(&describe_shadowing(it.denied, &it.beside))
-        )
+        format!("{location}: {}", escape(&describe_shadowing(it.denied, &it.beside)))
     });
     write_collapsed(out, "Limits and rules shadowed by others", shadowed)?;
     let exemptions = report.exemptions.iter();
@@ -85,10 +65,7 @@ fn write_collapsed(
 fn row(change: &ObjectChange) -> String {
     let (before, after) = (change.before.decision, change.after.decision);
     let object = code(&change.object.to_string());
-    format!(
-        "| {object} | {before} | {after} | {} |",
-        reasons_cell(change)
-    )
+    format!("| {object} | {before} | {after} | {} |", reasons_cell(change))
 }
 
 /// Formats the added and removed reasons, up to `MAX_REASONS`.
@@ -107,12 +84,7 @@ fn reasons_cell(change: &ObjectChange) -> String {
 }
 
 fn describe_policy_change(changed: &PolicyChange) -> String {
-    let head = format!(
-        "{} {} is {}",
-        changed.kind,
-        code(&changed.name),
-        changed.change
-    );
+    let head = format!("{} {} is {}", changed.kind, code(&changed.name), changed.change);
     if changed.change != "changed" {
         return head;
     }
@@ -123,8 +95,7 @@ fn describe_policy_change(changed: &PolicyChange) -> String {
 
 fn describe_clause_change(change: &ClauseChange) -> String {
     let cell = |it: &Option<serde_json::Value>| {
-        it.as_ref()
-            .map_or_else(|| "unset".to_owned(), |it| code(&format_value(it)))
+        it.as_ref().map_or_else(|| "unset".to_owned(), |it| code(&format_value(it)))
     };
     let (before, after) = (cell(&change.before), cell(&change.after));
     format!("{} changed from {before} to {after}", code(&change.clause))

@@ -1,10 +1,7 @@
 //! `firebreak review`: compares the verdicts of two versions of the policies on the same chaos
 //! objects.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 pub mod compare;
 pub mod diff;
@@ -55,13 +52,7 @@ pub struct ReviewArgs {
     #[arg(long, value_enum, value_name = "WHAT", default_value_t)]
     fail_on: FailOn,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: ReportFormat,
 }
 
@@ -118,28 +109,16 @@ impl ReviewArgs {
     /// Reads a version. All of a directory is searched unless it has the layout of the project.
     fn version(&self, name: &str) -> anyhow::Result<PolicyVersion> {
         let dir = Path::new(name);
-        let has_layout = !dir.is_dir()
-            || self
-                .project_policies
-                .iter()
-                .any(|path| dir.join(path).exists());
+        let has_layout =
+            !dir.is_dir() || self.project_policies.iter().any(|path| dir.join(path).exists());
         let use_project = self.policy.is_empty() && has_layout;
-        PolicyVersion::read(
-            name,
-            if use_project {
-                &self.project_policies
-            } else {
-                &self.policy
-            },
-        )
+        PolicyVersion::read(name, if use_project { &self.project_policies } else { &self.policy })
     }
 
     fn outcome(&self, report: &ReviewReport) -> Outcome {
         let (denied, allowed) = (report.summary.denied, report.summary.allowed);
         let change = [(ChangeKind::Denied, denied), (ChangeKind::Allowed, allowed)];
-        let failing = change
-            .iter()
-            .filter(|(change, _)| self.fail_on.fails_on(*change));
+        let failing = change.iter().filter(|(change, _)| self.fail_on.fails_on(*change));
         Outcome::from_counts(failing.map(|(_, count)| count).sum(), report.failures.len())
     }
 }
@@ -158,9 +137,6 @@ impl FailOn {
 
 impl HasInputs for ReviewArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs {
-            policies: Some(&mut self.project_policies),
-            ..self.against.inputs()
-        }
+        Inputs { policies: Some(&mut self.project_policies), ..self.against.inputs() }
     }
 }

@@ -65,10 +65,7 @@ impl ReviewInputArgs {
     pub fn read(&self) -> anyhow::Result<ReviewInputs> {
         let namespace = self.inputs.default_namespace()?;
         let reader = ManifestReader::with_namespace(&namespace);
-        let mut inputs = self
-            .repository
-            .read(&reader, &self.paths, &self.inputs.meant.world)?
-            .set;
+        let mut inputs = self.repository.read(&reader, &self.paths, &self.inputs.meant.world)?.set;
         remove_firebreak_objects(&mut inputs);
         let state = self.read_cluster(&reader, &inputs)?;
         let mut failures: Vec<InputFailure> =
@@ -192,9 +189,7 @@ pub(crate) fn is_chaos(object: &Object) -> bool {
 /// Returns the chaos objects of a live cluster. They have no source file.
 fn live_chaos_objects(cluster: &ClusterCache) -> Vec<SourcedObject> {
     let objects = cluster.full_objects().filter(|it| is_chaos(it)).cloned();
-    objects
-        .map(|object| (SourceLocation::without_line(""), object))
-        .collect()
+    objects.map(|object| (SourceLocation::without_line(""), object)).collect()
 }
 
 /// Removes objects that are created by another of the objects, such as the runs of a schedule. Only

@@ -152,10 +152,7 @@ pub fn review(
     mut objects: ReviewInputs,
 ) -> ReviewReport {
     let pairs = compare::judge_both(&mut objects, &before.set, &after.set);
-    let mut summary = ReviewSummary {
-        not_judged: objects.not_judged,
-        ..ReviewSummary::default()
-    };
+    let mut summary = ReviewSummary { not_judged: objects.not_judged, ..ReviewSummary::default() };
     let mut classified = Vec::new();
     for pair in &pairs {
         if let Some(reason) = pair.skip_reason() {
@@ -168,9 +165,8 @@ pub fn review(
     }
     // The sort is stable, so objects with the same kind of change keep their order.
     classified.sort_by_key(|(verdict_change, _)| *verdict_change);
-    let same = classified
-        .iter()
-        .filter(|(verdict_change, _)| *verdict_change == VerdictChange::Same);
+    let same =
+        classified.iter().filter(|(verdict_change, _)| *verdict_change == VerdictChange::Same);
     let same = same.map(|(_, it)| (it.source.clone(), ReportedObject::from(&it.after.subject)));
     // Without any objects, nothing can be concluded about the limits.
     let effects = match summary.compared {
@@ -233,11 +229,7 @@ impl From<&Verdict> for VersionVerdict {
     fn from(verdict: &Verdict) -> Self {
         Self {
             decision: verdict.decision.name(),
-            violations: verdict
-                .violations
-                .iter()
-                .map(ReportedViolation::from)
-                .collect(),
+            violations: verdict.violations.iter().map(ReportedViolation::from).collect(),
         }
     }
 }

@@ -34,23 +34,15 @@ pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let policies = report.policies.iter().map(describe_policy_change);
     write_list(out, ("", "", "\n"), policies)?;
     let unused = report.unused.iter();
-    let unused = unused.map(|it| {
-        with_location(
-            &it.source,
-            &format!("{} of policy {}", it.clause, it.policy),
-        )
-    });
+    let unused = unused
+        .map(|it| with_location(&it.source, &format!("{} of policy {}", it.clause, it.policy)));
     write_list(out, ("not violated by any object:\n", "  ", "\n"), unused)?;
     let shadowed = report.shadowed.iter().map(|it| {
         let others = describe_shadowing(it.denied, &it.beside);
         let text = format!("{} of policy {}: {others}", it.clause, it.policy);
         with_location(&it.source, &text)
     });
-    write_list(
-        out,
-        ("shadowed by other limits or rules:\n", "  ", "\n"),
-        shadowed,
-    )?;
+    write_list(out, ("shadowed by other limits or rules:\n", "  ", "\n"), shadowed)?;
     let exemptions = report.exemptions.iter();
     let exemptions = exemptions.map(|it| with_location(&it.source, &describe_idle(it)));
     write_list(out, ("unused or expired:\n", "  ", "\n"), exemptions)?;
@@ -117,9 +109,7 @@ pub fn change_label(change: &ObjectChange) -> &'static str {
 #[must_use]
 pub fn reasons(change: &ObjectChange) -> Vec<String> {
     let differing = diff_violations(&change.before, &change.after);
-    differing
-        .map(|(sign, it)| format!("{sign} {}", describe_violation(it)))
-        .collect()
+    differing.map(|(sign, it)| format!("{sign} {}", describe_violation(it))).collect()
 }
 
 /// Returns the removed violations with `-`, then the added ones with `+`.
@@ -142,13 +132,7 @@ pub fn diff_violations<'s>(
 
 /// Formats a violation with its limit, and with its Exemption or enforcement if it does not deny.
 fn describe_violation(violation: &ReportedViolation) -> String {
-    let ReportedViolation {
-        reason,
-        policy,
-        limit,
-        message,
-        ..
-    } = violation;
+    let ReportedViolation { reason, policy, limit, message, .. } = violation;
     let limit = limit_title(limit);
     let suffix = match (&violation.exempted_by, violation.enforcement) {
         (Some(exemption), _) => format!(" (lifted by Exemption {exemption})"),
@@ -159,12 +143,7 @@ fn describe_violation(violation: &ReportedViolation) -> String {
 }
 
 fn describe_policy_change(changed: &PolicyChange) -> String {
-    let PolicyChange {
-        kind,
-        name,
-        change,
-        clauses,
-    } = changed;
+    let PolicyChange { kind, name, change, clauses } = changed;
     let mut text = format!("{kind} {name} is {change}");
     if *change == "changed" {
         for clause in clauses {
@@ -179,11 +158,7 @@ fn describe_clause_change(change: &ClauseChange) -> String {
     let clause = &change.clause;
     match (&change.before, &change.after) {
         (Some(before), Some(after)) => {
-            format!(
-                "{clause} changed from {} to {}",
-                format_value(before),
-                format_value(after)
-            )
+            format!("{clause} changed from {} to {}", format_value(before), format_value(after))
         }
         (None, Some(after)) => format!("{clause} added: {}", format_value(after)),
         (Some(before), None) => format!("{clause} removed: {}", format_value(before)),
@@ -237,8 +212,6 @@ pub fn counts(report: &ReviewReport) -> String {
         (report.failures.len(), "unreadable"),
     ];
     let parts = always.iter().chain(if_nonzero.iter().filter(|it| it.0 > 0));
-    let parts: Vec<String> = parts
-        .map(|(count, label)| format!("{count} {label}"))
-        .collect();
+    let parts: Vec<String> = parts.map(|(count, label)| format!("{count} {label}")).collect();
     format!("{} compared: {}", summary.compared, parts.join(", "))
 }

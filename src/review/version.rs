@@ -38,15 +38,11 @@ impl PolicyVersion {
     pub fn read(name: &str, search_paths: &[String]) -> anyhow::Result<Self> {
         let path = Path::new(name);
         let (texts, missing) = if path.exists() {
-            (
-                read_path(path, search_paths)?,
-                missing_in_dir(path, search_paths),
-            )
+            (read_path(path, search_paths)?, missing_in_dir(path, search_paths))
         } else {
             let commit = git::resolve_commit(name)?;
-            let texts = git::read_files(&commit, search_paths, |path| {
-                is_discoverable(path, search_paths)
-            })?;
+            let texts =
+                git::read_files(&commit, search_paths, |path| is_discoverable(path, search_paths))?;
             (texts, missing_in_commit(&commit, search_paths)?)
         };
         let (mut manifests, mut failures) = (Vec::new(), Vec::new());
@@ -66,12 +62,7 @@ impl PolicyVersion {
             Ok(_) => return Err(read_error(name, &failures)),
             Err(problems) => return Err(read_error(name, &[failures, problems].concat())),
         };
-        Ok(Self {
-            name: name.to_owned(),
-            written: policies,
-            set,
-            missing,
-        })
+        Ok(Self { name: name.to_owned(), written: policies, set, missing })
     }
 }
 
@@ -85,10 +76,7 @@ impl PolicyVersion {
         let all = clauses(&found.object);
         let exact = all.iter().find(|it| it.name == limit);
         let clause = exact.or_else(|| all.iter().find(|it| it.covers(limit)));
-        let start = Position {
-            line: found.line,
-            column: 1,
-        };
+        let start = Position { line: found.line, column: 1 };
         let position = clause.map_or(start, |it| found.positions.locate(&it.field));
         Some((&found.file, position))
     }
@@ -124,11 +112,7 @@ fn read_error(name: &str, failures: &[InputFailure]) -> anyhow::Error {
 /// Whether a directory walk would find this file of a revision: it has a manifest extension, and no
 /// path component is hidden unless it was named explicitly.
 fn is_discoverable(path: &str, search_paths: &[String]) -> bool {
-    let is_named = |part: &str| {
-        search_paths
-            .iter()
-            .any(|it| it.split('/').any(|it| it == part))
-    };
+    let is_named = |part: &str| search_paths.iter().any(|it| it.split('/').any(|it| it == part));
     let is_hidden = |part: &str| part.starts_with('.') && part != ".." && !is_named(part);
     !path.split('/').any(is_hidden) && files::has_extension(Path::new(path), MANIFEST_EXTENSIONS)
 }

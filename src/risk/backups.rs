@@ -56,10 +56,8 @@ fn check_age(
     findings: &mut Findings,
 ) {
     let (database, configure) = (subject.database, subject.settings().backups);
-    let rule = BackupRule {
-        max_age: Some(DurationString(limits.backup_age)),
-        ..BackupRule::default()
-    };
+    let rule =
+        BackupRule { max_age: Some(DurationString(limits.backup_age)), ..BackupRule::default() };
     let repair = if database.backup_schedules.is_empty() {
         configure
     } else {
@@ -76,10 +74,7 @@ fn check_age(
         } else {
             "no backup has completed"
         };
-        findings
-            .add(Reason::NoBackup, evidence)
-            .proof(Proof::Restore)
-            .fix(repair);
+        findings.add(Reason::NoBackup, evidence).proof(Proof::Restore).fix(repair);
     } else if let Some(problem) = freshness.check_age(rule) {
         if problem.reason == policy::Reason::BackupUnknown {
             let fix = format!(
@@ -97,10 +92,7 @@ fn check_age(
                 format_duration(Duration::from_mins(age.as_secs().div_ceil(60))),
                 problem.permitted
             );
-            findings
-                .add(Reason::BackupStale, evidence)
-                .proof(Proof::Restore)
-                .fix(repair);
+            findings.add(Reason::BackupStale, evidence).proof(Proof::Restore).fix(repair);
         }
     }
 }
@@ -118,18 +110,14 @@ fn check_restores(freshness: Freshness<'_>, limits: Limits, findings: &mut Findi
     let restored = drill.max(freshness.database.restored);
     let finding = match restored.and_then(|time| Some((time, age_of(time, limits.now)?))) {
         Some((_, age)) if age <= limits.test_age => return,
-        Some((time, _)) => findings.add(
-            Reason::RestoreNotRecent,
-            format!("the last restore was at {time}"),
-        ),
-        None => findings.add(
-            Reason::BackupNeverRestored,
-            "no restore or restore drill is on record",
-        ),
+        Some((time, _)) => {
+            findings.add(Reason::RestoreNotRecent, format!("the last restore was at {time}"))
+        }
+        None => {
+            findings.add(Reason::BackupNeverRestored, "no restore or restore drill is on record")
+        }
     };
-    finding
-        .proof(Proof::Restore)
-        .fix("schedule a restore drill");
+    finding.proof(Proof::Restore).fix("schedule a restore drill");
 }
 
 /// Returns the stores in use, each with its path.
@@ -138,10 +126,8 @@ fn stores<'i>(subject: &Subject<'i>) -> Vec<(&'static str, &'i Value)> {
         return Vec::new();
     };
     // The `spec.storage` of a MariaDB is its data volume, and that of its backups is a store.
-    let resource = definition
-        .resource
-        .iter()
-        .filter(|resource| resource.reference().kind != "MariaDB");
+    let resource =
+        definition.resource.iter().filter(|resource| resource.reference().kind != "MariaDB");
     let mut stores = Vec::new();
     for object in resource.chain(&definition.backup_objects) {
         // Percona's resources may define storages that no schedule uses.
@@ -165,29 +151,19 @@ fn stores<'i>(subject: &Subject<'i>) -> Vec<(&'static str, &'i Value)> {
 
 /// Returns the pods that hold a store, as far as they are known, or `None` if it is outside the cluster.
 fn holders(subject: &Subject<'_>, store: &Value) -> Option<Vec<PodId>> {
-    let Subject {
-        inventory, group, ..
-    } = subject;
-    if VOLUMES
-        .iter()
-        .any(|key| store[key].is_object() && store[key]["nfs"].is_null())
-    {
+    let Subject { inventory, group, .. } = subject;
+    if VOLUMES.iter().any(|key| store[key].is_object() && store[key]["nfs"].is_null()) {
         let repo_host =
             inventory.find_pod(&group.namespace, &format!("{}-repo-host-0", group.name));
         return Some(repo_host.into_iter().collect());
     }
-    let url = ENDPOINTS
-        .iter()
-        .flat_map(|path| values_at(store, path))
-        .find_map(Value::as_str)?;
+    let url = ENDPOINTS.iter().flat_map(|path| values_at(store, path)).find_map(Value::as_str)?;
     inventory.backends_of_url(url, &group.namespace)
 }
 
 fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut Findings) {
-    let holders: Option<Vec<Vec<PodId>>> = stores
-        .iter()
-        .map(|(_, store)| holders(subject, store))
-        .collect();
+    let holders: Option<Vec<Vec<PodId>>> =
+        stores.iter().map(|(_, store)| holders(subject, store)).collect();
     let (Some(holders), Some((path, _))) = (holders, stores.first()) else {
         return;
     };
@@ -212,22 +188,16 @@ fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut
         )
     } else if let Some(place) = shared {
         let evidence = format!("{place} holds all members, and the backups in {names}");
-        findings
-            .add(Reason::BackupLostWithDatabase, evidence)
-            .about(place)
+        findings.add(Reason::BackupLostWithDatabase, evidence).about(place)
     } else {
-        findings.add(
-            Reason::BackupInCluster,
-            format!("its backups are in {names}, in this cluster"),
-        )
+        findings
+            .add(Reason::BackupInCluster, format!("its backups are in {names}, in this cluster"))
     };
     let owner = (subject.inventory.definition(subject.id))
         .and_then(|definition| definition.backup_objects.first())
-        .map_or(subject.group.kind.as_str(), |object| {
-            &object.reference().kind
-        });
+        .map_or(subject.group.kind.as_str(), |object| &object.reference().kind);
     let field = path.split(".*").next().unwrap_or(path);
-    finding.proof(Proof::Restore).fix(format!(
-        "use object storage outside the cluster in `{field}` of the {owner}"
-    ));
+    finding
+        .proof(Proof::Restore)
+        .fix(format!("use object storage outside the cluster in `{field}` of the {owner}"));
 }

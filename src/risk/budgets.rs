@@ -12,15 +12,9 @@ use crate::inventory::{DisruptionBudget, GroupId, Inventory, PodId};
 pub(super) fn by_database(inventory: &Inventory) -> BTreeMap<GroupId, Vec<&DisruptionBudget>> {
     let mut budgets = BTreeMap::<_, Vec<_>>::new();
     for budget in inventory.budgets() {
-        let groups: BTreeSet<GroupId> = budget
-            .pods
-            .iter()
-            .map(|pod| inventory.pod(*pod).group)
-            .collect();
-        for id in groups
-            .into_iter()
-            .filter(|id| inventory.group(*id).database.is_some())
-        {
+        let groups: BTreeSet<GroupId> =
+            budget.pods.iter().map(|pod| inventory.pod(*pod).group).collect();
+        for id in groups.into_iter().filter(|id| inventory.group(*id).database.is_some()) {
             budgets.entry(id).or_default().push(budget);
         }
     }
@@ -29,9 +23,7 @@ pub(super) fn by_database(inventory: &Inventory) -> BTreeMap<GroupId, Vec<&Disru
 
 /// Returns the number of evictions that a budget allows now.
 pub(super) fn allowed(budget: &DisruptionBudget, inventory: &Inventory) -> usize {
-    healthy(&budget.pods, inventory)
-        .len()
-        .saturating_sub(budget.min_healthy as usize)
+    healthy(&budget.pods, inventory).len().saturating_sub(budget.min_healthy as usize)
 }
 
 pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findings: &mut Findings) {
@@ -44,10 +36,7 @@ pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findin
     // A budget is meant to block drains while a member is down.
     if subject.is_degraded() {
         return findings
-            .add(
-                Reason::BudgetUnknown,
-                "budgets are not assessed while members are down",
-            )
+            .add(Reason::BudgetUnknown, "budgets are not assessed while members are down")
             .fix("repair the members");
     }
     let fix = if subject.group.size < 3 {
@@ -65,11 +54,8 @@ pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findin
 
     let loss = subject.lose_drawn(&draws);
     if subject.group.size > 1 && loss.harm >= Some(Harm::TakesQuorum) {
-        let reason = if budgets.is_empty() {
-            Reason::NoBudget
-        } else {
-            Reason::BudgetAllowsQuorumLoss
-        };
+        let reason =
+            if budgets.is_empty() { Reason::NoBudget } else { Reason::BudgetAllowsQuorumLoss };
         let finding = findings.add(
             reason,
             format!(
@@ -78,9 +64,7 @@ pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findin
             ),
         );
         finding.evidence.push(subject.describe(&loss));
-        finding
-            .subjects
-            .extend(budgets.iter().map(|budget| format!("pdb/{}", budget.name)));
+        finding.subjects.extend(budgets.iter().map(|budget| format!("pdb/{}", budget.name)));
         finding.proof(Proof::Drain(loss.impact.lost)).fix(fix);
     }
 }
@@ -95,11 +79,7 @@ fn check_evictions(
     let inventory = subject.inventory;
     let covers = |budget: &DisruptionBudget, pod: &PodId| budget.pods.binary_search(pod).is_ok();
     let count = |pod: &PodId| budgets.iter().filter(|budget| covers(budget, pod)).count();
-    let uncovered = subject
-        .healthy
-        .iter()
-        .copied()
-        .filter(|pod| count(pod) == 0);
+    let uncovered = subject.healthy.iter().copied().filter(|pod| count(pod) == 0);
     let mut draws = vec![(uncovered.collect(), Mode::All)];
     for budget in budgets {
         let (own, shared): (Vec<PodId>, Vec<PodId>) = subject

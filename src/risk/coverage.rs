@@ -64,15 +64,7 @@ impl<'r> Coverage<'r> {
             .iter()
             .map(|(kind, _)| *kind)
             .chain([OTHER])
-            .map(|kind| {
-                (
-                    kind,
-                    self.runs(group)
-                        .iter()
-                        .copied()
-                        .find(|run| kind_of(run) == kind),
-                )
-            })
+            .map(|kind| (kind, self.runs(group).iter().copied().find(|run| kind_of(run) == kind)))
             .filter(|(kind, run)| {
                 run.is_some() || *kind != OTHER && !(*kind == FAILOVER && has_no_leader)
             })
@@ -81,9 +73,7 @@ impl<'r> Coverage<'r> {
 }
 
 fn kind_of(run: &ReportedRun) -> &'static str {
-    let found = KINDS
-        .iter()
-        .find(|it| it.1.iter().any(|start| run.fault.starts_with(start)));
+    let found = KINDS.iter().find(|it| it.1.iter().any(|start| run.fault.starts_with(start)));
     match found.map_or(OTHER, |it| it.0) {
         MEMBER_LOSS if run.primary => FAILOVER,
         kind => kind,

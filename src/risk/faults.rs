@@ -25,11 +25,8 @@ pub(super) fn check(
     };
     // A finding proposes the experiment for its first kind, which should be the mildest.
     results.sort_by_key(|(kind, _)| *kind != MEMBER_LOSS);
-    let targets = if subject.group.size > 1 && !subject.primaries().is_empty() {
-        "Replicas"
-    } else {
-        "Any"
-    };
+    let targets =
+        if subject.group.size > 1 && !subject.primaries().is_empty() { "Replicas" } else { "Any" };
     for (kind, run) in results {
         let proof = match kind {
             FAILOVER => Proof::Delete("Primary"),
@@ -42,10 +39,7 @@ pub(super) fn check(
         let (reason, evidence, fix) = match run {
             Some(run) if run.outcome != Some(RunOutcome::Passed) => (
                 Reason::FaultFailed,
-                format!(
-                    "run {} did not pass at {} ({})",
-                    run.name, run.time.0, run.reason
-                ),
+                format!("run {} did not pass at {} ({})", run.name, run.time.0, run.reason),
                 format!(
                     "fix what `firebreak report {}/{}` shows, and run it again",
                     run.namespace, run.name
@@ -63,16 +57,8 @@ pub(super) fn check(
                 format!("last passed at {}", run.time.0),
                 SCHEDULE.to_owned(),
             ),
-            None => (
-                Reason::FaultNeverPassed,
-                "no conclusive run".to_owned(),
-                SCHEDULE.to_owned(),
-            ),
+            None => (Reason::FaultNeverPassed, "no conclusive run".to_owned(), SCHEDULE.to_owned()),
         };
-        findings
-            .add(reason, format!("{kind}: {evidence}"))
-            .about(kind)
-            .proof(proof)
-            .fix(fix);
+        findings.add(reason, format!("{kind}: {evidence}")).about(kind).proof(proof).fix(fix);
     }
 }

@@ -64,24 +64,17 @@ impl Proof {
     /// Returns a SanctionedExperiment without a schedule, if firebreak can inject the fault itself.
     pub(crate) fn manifest(self, group: &Group) -> Option<Value> {
         let (targets, fault, settings) = match self {
-            Self::Partition(targets, count) => (
-                targets,
-                "partition",
-                json!({"count": count, "duration": "1m"}),
-            ),
+            Self::Partition(targets, count) => {
+                (targets, "partition", json!({"count": count, "duration": "1m"}))
+            }
             Self::Delete(targets) => (targets, "podDelete", json!({"count": 1})),
-            Self::Drain(count) => (
-                "Any",
-                "drain",
-                json!({"count": count, "duration": "2m", "evict": true}),
-            ),
+            Self::Drain(count) => {
+                ("Any", "drain", json!({"count": count, "duration": "2m", "evict": true}))
+            }
             Self::Restore | Self::Library => return None,
         };
-        let name = format!(
-            "{fault}-{}-{targets}-{}-{}",
-            settings["count"], group.name, group.unit
-        )
-        .to_lowercase();
+        let name = format!("{fault}-{}-{targets}-{}-{}", settings["count"], group.name, group.unit)
+            .to_lowercase();
         let name = name[..name.floor_char_boundary(MAX_NAME_LEN)].trim_end_matches(['-', '.']);
         let mut manifest = json!({
             "apiVersion": format!("{GROUP}/{VERSION}"), "kind": KIND,
@@ -147,10 +140,7 @@ impl Findings {
         for (name, value) in annotations {
             match Acceptance::parse(name, value) {
                 Err(problem) => self
-                    .add(
-                        Reason::AcceptanceInvalid,
-                        format!("{ACCEPT_RISK}{name}: {problem}"),
-                    )
+                    .add(Reason::AcceptanceInvalid, format!("{ACCEPT_RISK}{name}: {problem}"))
                     .fix(format!(
                         "write it as `{ACCEPT_RISK}REASON: YYYY-MM-DD why it is acceptable`"
                     )),
@@ -170,10 +160,7 @@ impl Acceptance {
     fn parse(name: &str, value: &str) -> Result<(Reason, Self), String> {
         let finding = Reason::named(name).ok_or_else(|| {
             let names = Reason::ALL.iter().map(|reason| reason.name());
-            format!(
-                "no finding has this reason{}",
-                did_you_mean(nearest(name, names))
-            )
+            format!("no finding has this reason{}", did_you_mean(nearest(name, names)))
         })?;
         let (expiry, reason) = value
             .trim()
@@ -183,20 +170,11 @@ impl Acceptance {
         let until = expiry
             .parse::<Timestamp>()
             .or_else(|_| {
-                expiry
-                    .parse::<Date>()?
-                    .to_zoned(TimeZone::UTC)
-                    .map(|midnight| midnight.timestamp())
+                expiry.parse::<Date>()?.to_zoned(TimeZone::UTC).map(|midnight| midnight.timestamp())
             })
             .map_err(|_| {
                 format!("{expiry:?} is not a date such as 2027-03-31, or a time in RFC 3339 format")
             })?;
-        Ok((
-            finding,
-            Self {
-                until,
-                reason: reason.trim().to_owned(),
-            },
-        ))
+        Ok((finding, Self { until, reason: reason.trim().to_owned() }))
     }
 }

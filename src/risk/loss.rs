@@ -26,14 +26,12 @@ impl Domain {
     pub(super) fn labels(self) -> &'static [&'static str] {
         match self {
             Self::Node => &["kubernetes.io/hostname"],
-            Self::Zone => &[
-                "topology.kubernetes.io/zone",
-                "failure-domain.beta.kubernetes.io/zone",
-            ],
-            Self::Region => &[
-                "topology.kubernetes.io/region",
-                "failure-domain.beta.kubernetes.io/region",
-            ],
+            Self::Zone => {
+                &["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
+            }
+            Self::Region => {
+                &["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"]
+            }
         }
     }
 
@@ -59,10 +57,7 @@ impl Domain {
     ) -> BTreeMap<Option<&'i str>, Vec<PodId>> {
         let mut domains = BTreeMap::<_, Vec<PodId>>::new();
         for pod in pods {
-            domains
-                .entry(self.of_pod(*pod, inventory))
-                .or_default()
-                .push(*pod);
+            domains.entry(self.of_pod(*pod, inventory)).or_default().push(*pod);
         }
         domains
     }
@@ -148,11 +143,7 @@ impl Subject<'_> {
 
     pub(super) fn lose_drawn(&self, draws: &[(Vec<PodId>, Mode)]) -> Loss {
         let (impact, stall) = measure_outage(self.id, draws, self.inventory);
-        let stall = if self.database.replication.is_guess {
-            None
-        } else {
-            stall
-        };
+        let stall = if self.database.replication.is_guess { None } else { stall };
         let has_primary = matches!(self.database.writer, Writer::Known(_));
         let standbys = self.healthy_standbys();
         let harm = if impact.remaining == 0 {
@@ -184,11 +175,7 @@ impl Subject<'_> {
         };
         let (remaining, voters, needs) = match &impact.voters_lost {
             Some(voters) => (voters.remaining, voters.name.as_str(), voters.needs),
-            None => (
-                impact.remaining,
-                "members",
-                self.database.quorum.needs().max(1),
-            ),
+            None => (impact.remaining, "members", self.database.quorum.needs().max(1)),
         };
         format!(
             "losing {} {consequence} (healthy {voters} left: {remaining}, needed: {needs})",

@@ -25,24 +25,16 @@ pub(crate) struct Consequence {
 /// Returns the consequences of losing all of these domains at once, worst first.
 pub(crate) fn lose(inventory: &Inventory, domains: &[(Domain, String)]) -> Vec<Consequence> {
     let is_lost = |pod: &PodId| {
-        domains
-            .iter()
-            .any(|(domain, name)| domain.of_pod(*pod, inventory) == Some(name))
+        domains.iter().any(|(domain, name)| domain.of_pod(*pod, inventory) == Some(name))
     };
-    let is_unplaced = |pod: &PodId| {
-        domains
-            .iter()
-            .any(|(domain, _)| domain.of_pod(*pod, inventory).is_none())
-    };
+    let is_unplaced =
+        |pod: &PodId| domains.iter().any(|(domain, _)| domain.of_pod(*pod, inventory).is_none());
     let mut all = Vec::new();
     for (id, group) in inventory.groups() {
-        let (lost, kept): (Vec<PodId>, Vec<PodId>) = healthy(&group.members, inventory)
-            .into_iter()
-            .partition(is_lost);
-        let unplaced = kept
-            .iter()
-            .any(is_unplaced)
-            .then_some("the placement of some members is unknown");
+        let (lost, kept): (Vec<PodId>, Vec<PodId>) =
+            healthy(&group.members, inventory).into_iter().partition(is_lost);
+        let unplaced =
+            kept.iter().any(is_unplaced).then_some("the placement of some members is unknown");
         let unknown = |cause: &str| Consequence {
             group: id,
             safety: Safety::Unknown,
@@ -81,22 +73,13 @@ fn consequence(subject: &Subject<'_>, lost: &[PodId], unplaced: Option<&str>) ->
     if subject.database.replication.is_guess && !loss.is_outage() {
         evidence.push("writes may stall if its replication is synchronous".to_owned());
     }
-    let switchover = match subject
-        .healthy_standbys()
-        .into_iter()
-        .find(|pod| !lost.contains(pod))
-    {
+    let switchover = match subject.healthy_standbys().into_iter().find(|pod| !lost.contains(pod)) {
         Some(standby) if safety == Safety::Disrupted && loss.impact.primary => {
             Some(subject.switchover(standby))
         }
         _ => None,
     };
-    Consequence {
-        group: subject.id,
-        safety,
-        evidence: evidence.join("; "),
-        switchover,
-    }
+    Consequence { group: subject.id, safety, evidence: evidence.join("; "), switchover }
 }
 
 impl Subject<'_> {

@@ -42,11 +42,7 @@ pub(crate) struct Limits {
 
 impl Limits {
     pub(crate) fn at(now: Timestamp) -> Self {
-        Self {
-            now,
-            backup_age: DEFAULT_BACKUP_MAX_AGE,
-            test_age: Duration::from_hours(90 * 24),
-        }
+        Self { now, backup_age: DEFAULT_BACKUP_MAX_AGE, test_age: Duration::from_hours(90 * 24) }
     }
 }
 
@@ -64,10 +60,7 @@ pub(crate) fn assess(
     let budgets = budgets::by_database(inventory);
     let mut all = Vec::new();
     for (id, group) in inventory.groups() {
-        let mut findings = Findings {
-            group: id,
-            by_reason: BTreeMap::new(),
-        };
+        let mut findings = Findings { group: id, by_reason: BTreeMap::new() };
         if let Some(subject) = Subject::of(id, inventory) {
             backups::check(&subject, limits, &mut findings);
             // A database that is shut down on purpose has only its backups to lose.
@@ -124,8 +117,7 @@ impl<'i> Subject<'i> {
     }
 
     fn settings(&self) -> &'static Settings {
-        self.operator
-            .map_or(&Settings::WORKLOAD, |operator| &operator.settings)
+        self.operator.map_or(&Settings::WORKLOAD, |operator| &operator.settings)
     }
 
     /// Returns the primaries, if they are known.
@@ -146,32 +138,21 @@ impl<'i> Subject<'i> {
 
     /// Whether its members are only those that its manifest would create.
     fn is_assumed(&self) -> bool {
-        self.healthy
-            .iter()
-            .any(|pod| self.inventory.pod(*pod).assumed)
+        self.healthy.iter().any(|pod| self.inventory.pod(*pod).assumed)
     }
 
     /// Returns the reason if the result of a loss may be wrong.
     fn doubt(&self) -> Option<&'i str> {
         let lacks_primary =
             matches!(self.database.writer, Writer::Untold { .. }) && self.healthy.len() > 1;
-        self.database
-            .doubt
-            .as_deref()
-            .or(lacks_primary.then_some("its primary is unknown"))
+        self.database.doubt.as_deref().or(lacks_primary.then_some("its primary is unknown"))
     }
 
     fn names(&self, pods: &[PodId]) -> String {
-        pods.iter()
-            .map(|pod| self.inventory.pod(*pod).name.as_str())
-            .collect::<Vec<_>>()
-            .join(", ")
+        pods.iter().map(|pod| self.inventory.pod(*pod).name.as_str()).collect::<Vec<_>>().join(", ")
     }
 }
 
 fn healthy(pods: &[PodId], inventory: &Inventory) -> Vec<PodId> {
-    pods.iter()
-        .copied()
-        .filter(|pod| inventory.pod(*pod).healthy)
-        .collect()
+    pods.iter().copied().filter(|pod| inventory.pod(*pod).healthy).collect()
 }

@@ -23,10 +23,7 @@ pub(crate) struct Copies {
 /// Returns the copies of each cluster's databases.
 pub(crate) fn linked_copies(clusters: &[&Inventory], is_partial: bool) -> Vec<Copies> {
     let links = Inventory::replica_links(clusters);
-    let sources: BTreeMap<_, _> = links
-        .iter()
-        .map(|link| (link.replica, link.source))
-        .collect();
+    let sources: BTreeMap<_, _> = links.iter().map(|link| (link.replica, link.source)).collect();
     // Databases with the same first source hold the same data. A switchover can form a cycle.
     let mut families = BTreeMap::<_, BTreeSet<_>>::new();
     for link in &links {
@@ -36,35 +33,20 @@ pub(crate) fn linked_copies(clusters: &[&Inventory], is_partial: bool) -> Vec<Co
         {
             next = *source;
         }
-        families
-            .entry(next.unwrap_or(link.replica))
-            .or_default()
-            .extend(chain);
+        families.entry(next.unwrap_or(link.replica)).or_default().extend(chain);
     }
-    let mut all = vec![
-        Copies {
-            is_partial,
-            ..Copies::default()
-        };
-        clusters.len()
-    ];
+    let mut all = vec![Copies { is_partial, ..Copies::default() }; clusters.len()];
     for family in families.values() {
         let mut regions: BTreeSet<_> = family.contains(&None).then_some(None).into_iter().collect();
         for (cluster, id) in family.iter().flatten() {
             let inventory = clusters[*cluster];
             let members = healthy(&inventory.group(*id).members, inventory);
             regions.extend(
-                members
-                    .iter()
-                    .map(|pod| Domain::Region.of_pod(*pod, inventory).map(str::to_owned)),
+                members.iter().map(|pod| Domain::Region.of_pod(*pod, inventory).map(str::to_owned)),
             );
         }
         for (cluster, id) in family.iter().flatten() {
-            all[*cluster]
-                .regions
-                .entry(*id)
-                .or_default()
-                .extend(regions.iter().cloned());
+            all[*cluster].regions.entry(*id).or_default().extend(regions.iter().cloned());
         }
     }
     all
@@ -100,27 +82,15 @@ pub(super) fn check(subject: &Subject<'_>, copies: &Copies, findings: &mut Findi
 
 /// Reports the members that are down, and the assumptions behind every other finding.
 fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
-    let Subject {
-        group, database, ..
-    } = subject;
-    let explain = format!(
-        "`firebreak databases {}/{}` shows what was read",
-        group.namespace, group.name
-    );
+    let Subject { group, database, .. } = subject;
+    let explain =
+        format!("`firebreak databases {}/{}` shows what was read", group.namespace, group.name);
     if subject.is_degraded() {
-        let evidence = format!(
-            "{} of {} members are healthy",
-            subject.healthy.len(),
-            group.size
-        );
-        findings
-            .add(Reason::MembersDown, evidence)
-            .fix(format!("repair the members; {explain}"));
+        let evidence = format!("{} of {} members are healthy", subject.healthy.len(), group.size);
+        findings.add(Reason::MembersDown, evidence).fix(format!("repair the members; {explain}"));
     }
-    for doubt in subject
-        .doubt()
-        .into_iter()
-        .chain(database.assumptions().iter().map(String::as_str))
+    for doubt in
+        subject.doubt().into_iter().chain(database.assumptions().iter().map(String::as_str))
     {
         findings
             .add(Reason::ReplicationUnknown, doubt)
@@ -133,9 +103,7 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
                 "writes may stall, because its replication may be synchronous",
             )
             .proof(Proof::Partition("Replicas", 1))
-            .fix(format!(
-                "declare the mode with the annotation `{SYNCHRONOUS}`"
-            ));
+            .fix(format!("declare the mode with the annotation `{SYNCHRONOUS}`"));
     }
 }
 
@@ -151,15 +119,8 @@ fn check_unplaced(
     } else {
         "label the nodes with `topology.kubernetes.io/zone` and `topology.kubernetes.io/region`"
     };
-    let evidence = format!(
-        "the {} of {} is unknown",
-        domain.name(),
-        subject.names(pods)
-    );
-    findings
-        .add(Reason::PlacementUnknown, evidence)
-        .about(domain.name())
-        .fix(fix);
+    let evidence = format!("the {} of {} is unknown", domain.name(), subject.names(pods));
+    findings.add(Reason::PlacementUnknown, evidence).about(domain.name()).fix(fix);
     let mut survives = true;
     if domain == Domain::Node {
         for pod in pods.chunks(1) {
@@ -234,23 +195,13 @@ fn add_loss(
         "repair the members that are down".to_owned()
     } else if harm == Harm::TakesPrimary && subject.database.standbys.is_empty() {
         "enable automatic failover, or use an operator that has it".to_owned()
-    } else if subject
-        .lose_drawn(&[(subject.healthy.clone(), Mode::One)])
-        .harm
+    } else if subject.lose_drawn(&[(subject.healthy.clone(), Mode::One)]).harm
         > Some(Harm::StallsWrites)
     {
         let size = subject.group.size.saturating_add(1).max(3);
-        format!(
-            "raise `{}` to {size}, and {}",
-            settings.size,
-            spread_fix(subject, domain)
-        )
+        format!("raise `{}` to {size}, and {}", settings.size, spread_fix(subject, domain))
     } else {
-        format!(
-            "{}; this needs a {} for each member",
-            spread_fix(subject, domain),
-            domain.name()
-        )
+        format!("{}; this needs a {} for each member", spread_fix(subject, domain), domain.name())
     };
     let targets = match (subject.primaries(), loss.impact.primary) {
         ([_, ..], true) if lost == 1 => "Primary",
@@ -258,20 +209,14 @@ fn add_loss(
         _ => "Any",
     };
     findings
-        .add(
-            harm.reason(domain),
-            format!("{place}: {}", subject.describe(loss)),
-        )
+        .add(harm.reason(domain), format!("{place}: {}", subject.describe(loss)))
         .about(place)
         .proof(Proof::Partition(targets, lost))
         .fix(fix);
 }
 
 fn spread_fix(subject: &Subject<'_>, domain: Domain) -> String {
-    subject
-        .settings()
-        .spread
-        .replace("{key}", domain.labels()[0])
+    subject.settings().spread.replace("{key}", domain.labels()[0])
 }
 
 fn add_luck(subject: &Subject<'_>, domain: Domain, findings: &mut Findings) {
@@ -294,10 +239,7 @@ fn add_luck(subject: &Subject<'_>, domain: Domain, findings: &mut Findings) {
         if parts.is_empty() {
             parts.push(&Value::Null);
         }
-        if parts
-            .into_iter()
-            .all(|part| (settings.separates)(part) != Some(false))
-        {
+        if parts.into_iter().all(|part| (settings.separates)(part) != Some(false)) {
             return;
         }
     }
@@ -305,10 +247,7 @@ fn add_luck(subject: &Subject<'_>, domain: Domain, findings: &mut Findings) {
         "no hard anti-affinity or spread constraint keeps members from sharing a {}",
         domain.name()
     );
-    findings
-        .add(reason, evidence)
-        .proof(Proof::Drain(1))
-        .fix(spread_fix(subject, domain));
+    findings.add(reason, evidence).proof(Proof::Drain(1)).fix(spread_fix(subject, domain));
 }
 
 /// Whether a rule of the scheduler separates every two members.
@@ -321,11 +260,7 @@ fn is_spread_enforced(subject: &Subject<'_>, domain: Domain) -> bool {
             rule.is_anti_affinity == is_anti_affinity && applies && rule.selects(other)
         })
     };
-    let pods: Vec<&Pod> = subject
-        .healthy
-        .iter()
-        .map(|pod| subject.inventory.pod(*pod))
-        .collect();
+    let pods: Vec<&Pod> = subject.healthy.iter().map(|pod| subject.inventory.pod(*pod)).collect();
     // An anti-affinity binds both pods, and a constraint only the one that has it.
     pods.iter().enumerate().all(|(index, one)| {
         pods[..index].iter().all(|other| {

@@ -12,13 +12,8 @@ pub(crate) enum Severity {
 }
 
 impl Severity {
-    pub(crate) const ALL: [Self; 5] = [
-        Self::Critical,
-        Self::High,
-        Self::Medium,
-        Self::Low,
-        Self::Unknown,
-    ];
+    pub(crate) const ALL: [Self; 5] =
+        [Self::Critical, Self::High, Self::Medium, Self::Low, Self::Unknown];
 
     pub(crate) fn name(self) -> &'static str {
         ["Critical", "High", "Medium", "Low", "Unknown"][self as usize]

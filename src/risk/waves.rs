@@ -58,9 +58,8 @@ pub(crate) fn drain_order(inventory: &Inventory, wave_size: usize) -> DrainOrder
     };
     planner.limit_by_budgets();
     planner.limit_by_workloads();
-    let control_plane = inventory
-        .nodes()
-        .filter(|(_, node)| node.labels.contains_key(CONTROL_PLANE_LABEL));
+    let control_plane =
+        inventory.nodes().filter(|(_, node)| node.labels.contains_key(CONTROL_PLANE_LABEL));
     planner.add_quota(1, control_plane.map(|(id, _)| id));
     // Members are usually spread over zones, so the nodes of one zone fit together.
     let mut nodes: Vec<NodeId> = inventory.nodes().map(|(id, _)| id).collect();
@@ -75,12 +74,7 @@ pub(crate) fn drain_order(inventory: &Inventory, wave_size: usize) -> DrainOrder
 impl Planner<'_> {
     fn add_quota(&mut self, limit: usize, nodes: impl IntoIterator<Item = NodeId>) {
         for node in nodes {
-            *self
-                .usage
-                .entry(node)
-                .or_default()
-                .entry(self.quotas.len())
-                .or_default() += 1;
+            *self.usage.entry(node).or_default().entry(self.quotas.len()).or_default() += 1;
         }
         self.quotas.push(limit);
     }
@@ -103,36 +97,21 @@ impl Planner<'_> {
 
     fn limit_by_budgets(&mut self) {
         let (inventory, mut covered) = (self.inventory, BTreeSet::new());
-        for budget in inventory
-            .budgets()
-            .iter()
-            .filter(|budget| budget.primary_of(inventory).is_none())
+        for budget in
+            inventory.budgets().iter().filter(|budget| budget.primary_of(inventory).is_none())
         {
             let name = format!("PodDisruptionBudget {}/{}", budget.namespace, budget.name);
             let mut pods = budget.pods.clone();
             // After its switchover, a primary falls under the budget of the standbys.
-            if let Some(subject) = pods
-                .first()
-                .and_then(|pod| Subject::of(inventory.pod(*pod).group, inventory))
+            if let Some(subject) =
+                pods.first().and_then(|pod| Subject::of(inventory.pod(*pod).group, inventory))
                 && !subject.database.standbys.is_empty()
-                && subject
-                    .database
-                    .standbys
-                    .iter()
-                    .all(|pod| pods.contains(pod))
+                && subject.database.standbys.iter().all(|pod| pods.contains(pod))
             {
-                pods.extend(
-                    subject
-                        .primaries()
-                        .iter()
-                        .filter(|pod| !budget.pods.contains(pod)),
-                );
+                pods.extend(subject.primaries().iter().filter(|pod| !budget.pods.contains(pod)));
             }
-            let twice: Vec<PodId> = pods
-                .iter()
-                .copied()
-                .filter(|pod| !covered.insert(*pod))
-                .collect();
+            let twice: Vec<PodId> =
+                pods.iter().copied().filter(|pod| !covered.insert(*pod)).collect();
             for same in self.hosts(&twice).chunk_by(PartialEq::eq) {
                 self.block(
                     same[0],
@@ -140,10 +119,7 @@ impl Planner<'_> {
                 );
             }
             let (hosts, limit) = (self.hosts(&pods), allowed(budget, inventory));
-            for same in hosts
-                .chunk_by(PartialEq::eq)
-                .filter(|same| same.len() > limit)
-            {
+            for same in hosts.chunk_by(PartialEq::eq).filter(|same| same.len() > limit) {
                 if limit == 0 {
                     self.block(same[0], format!("{name} allows no eviction"));
                 } else {
@@ -161,9 +137,7 @@ impl Planner<'_> {
         for (id, group) in inventory.groups() {
             let doubt = match Subject::of(id, inventory) {
                 Some(subject) => {
-                    subject
-                        .doubt()
-                        .or(subject.database.assumptions().first().map(String::as_str))
+                    subject.doubt().or(subject.database.assumptions().first().map(String::as_str))
                 }
                 None => inventory
                     .is_unrecognized(id)
@@ -171,9 +145,9 @@ impl Planner<'_> {
             };
             let hosts = self.hosts(&group.members);
             if let Some(doubt) = doubt {
-                self.order.notes.push(format!(
-                    "{group} is assumed to survive the loss of one node: {doubt}"
-                ));
+                self.order
+                    .notes
+                    .push(format!("{group} is assumed to survive the loss of one node: {doubt}"));
                 self.add_quota(1, hosts);
             } else if hosts.len() > 1 {
                 self.add_quota(hosts.len() - 1, hosts);
@@ -185,10 +159,7 @@ impl Planner<'_> {
         let inventory = self.inventory;
         let mut by_group = BTreeMap::<GroupId, Vec<PodId>>::new();
         for pod in healthy(&inventory.node(node).pods, inventory) {
-            by_group
-                .entry(inventory.pod(pod).group)
-                .or_default()
-                .push(pod);
+            by_group.entry(inventory.pod(pod).group).or_default().push(pod);
         }
         let hosted: Vec<_> = by_group
             .into_iter()
@@ -197,10 +168,7 @@ impl Planner<'_> {
         for (subject, pods) in &hosted {
             let loss = subject.lose(pods);
             if loss.is_outage() {
-                self.block(
-                    node,
-                    format!("{}: {}", subject.group, subject.describe(&loss)),
-                );
+                self.block(node, format!("{}: {}", subject.group, subject.describe(&loss)));
             }
         }
         if self.order.blocked.contains_key(&node) {
@@ -210,13 +178,9 @@ impl Planner<'_> {
         let fits = |wave: &Wave| {
             wave.nodes.len() < wave_size
                 && usage.iter().all(|(quota, amount)| {
-                    wave.used
-                        .get(quota)
-                        .is_none_or(|used| used + amount <= self.quotas[*quota])
+                    wave.used.get(quota).is_none_or(|used| used + amount <= self.quotas[*quota])
                 })
-                && hosted
-                    .iter()
-                    .all(|(subject, pods)| wave.spares(subject, pods))
+                && hosted.iter().all(|(subject, pods)| wave.spares(subject, pods))
         };
         let waves = &mut self.order.waves;
         let index = waves.iter().position(fits).unwrap_or(waves.len());
@@ -235,17 +199,9 @@ impl Planner<'_> {
     fn plan_switchovers(&mut self) {
         let (inventory, waves) = (self.inventory, &mut self.order.waves);
         let wave_of: BTreeMap<PodId, usize> = (waves.iter().enumerate())
-            .flat_map(|(index, wave)| {
-                wave.members
-                    .values()
-                    .flatten()
-                    .map(move |pod| (*pod, index))
-            })
+            .flat_map(|(index, wave)| wave.members.values().flatten().map(move |pod| (*pod, index)))
             .collect();
-        for subject in inventory
-            .groups()
-            .filter_map(|(id, _)| Subject::of(id, inventory))
-        {
+        for subject in inventory.groups().filter_map(|(id, _)| Subject::of(id, inventory)) {
             let &[mut primary] = subject.primaries() else {
                 if !subject.primaries().is_empty() {
                     self.order.notes.push(format!(
@@ -261,11 +217,7 @@ impl Planner<'_> {
                 && index >= done
             {
                 let next_eviction = |pod: &PodId| {
-                    wave_of
-                        .get(pod)
-                        .copied()
-                        .filter(|wave| *wave >= index)
-                        .unwrap_or(usize::MAX)
+                    wave_of.get(pod).copied().filter(|wave| *wave >= index).unwrap_or(usize::MAX)
                 };
                 let Some(to) = candidates
                     .iter()

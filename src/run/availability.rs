@@ -33,13 +33,11 @@ pub(crate) fn is_unmeasured(spec: &ExperimentRunSpec, status: &ExperimentRunStat
 /// Returns the message of a run, with the remark if it applies. Earlier releases did not store it.
 pub(crate) fn message(spec: &ExperimentRunSpec, status: &ExperimentRunStatus) -> Option<String> {
     let stored = status.message.as_ref()?;
-    Some(
-        if is_unmeasured(spec, status) && !stored.ends_with(NOT_MEASURED) {
-            format!("{stored}; {NOT_MEASURED}")
-        } else {
-            stored.clone()
-        },
-    )
+    Some(if is_unmeasured(spec, status) && !stored.ends_with(NOT_MEASURED) {
+        format!("{stored}; {NOT_MEASURED}")
+    } else {
+        stored.clone()
+    })
 }
 
 /// Stores the remark in the status of a run that has just got its outcome, if it applies.
@@ -64,10 +62,7 @@ pub(crate) fn update_conditions(
 ) {
     if !is_unmeasured(spec, status) {
         conditions.retain(|condition| condition.type_ != CONDITION);
-    } else if conditions
-        .iter()
-        .all(|condition| condition.type_ != CONDITION)
-    {
+    } else if conditions.iter().all(|condition| condition.type_ != CONDITION) {
         conditions.push(Condition::with_status(
             CONDITION,
             true,
@@ -107,10 +102,7 @@ mod tests {
             let mut status: ExperimentRunStatus = serde_json::from_value(status).unwrap();
             record(&spec, &mut status, NOW);
             update_conditions(&mut conditions, &spec, &status, NOW);
-            let remarks = message(&spec, &status)
-                .unwrap()
-                .matches(NOT_MEASURED)
-                .count();
+            let remarks = message(&spec, &status).unwrap().matches(NOT_MEASURED).count();
             let counts = [remarks, status.checks.len(), conditions.len()];
             assert_eq!(counts, [usize::from(expected); 3], "{spec:?}");
         }

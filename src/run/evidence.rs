@@ -185,12 +185,7 @@ mod tests {
         let both = ["pg-1", "pg-2"];
         for (partition, before, now, expected) in [
             (Partition::Ingress, &both[..], &both[..0], "Confirmed"),
-            (
-                Partition::Ingress,
-                &both,
-                &both[1..],
-                "Refuted(\"pg-2 ([::1]:5432) still",
-            ),
+            (Partition::Ingress, &both, &both[1..], "Refuted(\"pg-2 ([::1]:5432) still"),
             (Partition::Ingress, &both[..1], &both[..1], "Refuted"),
             (Partition::Ingress, &both[..1], &[], "Unobservable"),
             (Partition::Ingress, &[], &[], "Unobservable"),
@@ -207,10 +202,7 @@ mod tests {
     fn partition_is_read_from_the_manifest() {
         let of = |kind: &str, spec: Value| Partition::of(&json!({"kind": kind, "spec": spec}));
         let found = [
-            of(
-                "NetworkPolicy",
-                json!({"policyTypes": ["Egress", "Ingress"]}),
-            ),
+            of("NetworkPolicy", json!({"policyTypes": ["Egress", "Ingress"]})),
             of("NetworkPolicy", json!({"policyTypes": ["Egress"]})),
             of("NetworkChaos", json!({"action": "partition"})),
             of("NetworkChaos", json!({"action": "delay"})),
@@ -238,26 +230,14 @@ mod tests {
         let running = json!({"running": {}});
         let pull = json!({"waiting": {"reason": "ErrImagePull", "message": "not found"}});
         for (node, state, expected) in [
-            (
-                "node-2",
-                &running,
-                "Confirmed(\"the stress container ran on node-1, node-2",
-            ),
-            (
-                "node-3",
-                &running,
-                "Pending(\"no stress pod is scheduled to node-2",
-            ),
+            ("node-2", &running, "Confirmed(\"the stress container ran on node-1, node-2"),
+            ("node-3", &running, "Pending(\"no stress pod is scheduled to node-2"),
             (
                 "node-2",
                 &pull,
                 "Refuted(\"the stress container is not running on node-2: ErrImagePull: not found",
             ),
-            (
-                "node-2",
-                &json!({"waiting": {"reason": "ContainerCreating"}}),
-                "Pending",
-            ),
+            ("node-2", &json!({"waiting": {"reason": "ContainerCreating"}}), "Pending"),
             (
                 "node-2",
                 &json!({"terminated": {"reason": "StartError", "exitCode": 128}}),

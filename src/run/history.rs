@@ -67,12 +67,7 @@ impl DenialRecord {
             }
         };
         shorten(&mut self.message, MAX_MESSAGE_BYTES);
-        for name in [
-            &mut self.user,
-            &mut self.kind,
-            &mut self.namespace,
-            &mut self.name,
-        ] {
+        for name in [&mut self.user, &mut self.kind, &mut self.namespace, &mut self.name] {
             shorten(name, MAX_NAME_BYTES);
         }
         for list in [&mut self.reasons, &mut self.policies] {
@@ -88,19 +83,9 @@ impl DenialRecord {
 
     /// Returns the message of the denial's Event, which [`Self::from_event`] parses.
     pub(crate) fn event_note(&self) -> String {
-        let Self {
-            reasons, policies, ..
-        } = self.clone().bounded();
-        let suffix = format!(
-            " [reasons: {}; policies: {}]",
-            reasons.join(","),
-            policies.join(",")
-        );
-        let outcome = if self.audit {
-            "would be denied"
-        } else {
-            "denied"
-        };
+        let Self { reasons, policies, .. } = self.clone().bounded();
+        let suffix = format!(" [reasons: {}; policies: {}]", reasons.join(","), policies.join(","));
+        let outcome = if self.audit { "would be denied" } else { "denied" };
         let mut note = format!("{outcome} for {}: {}", self.user, self.message);
         note.truncate(note.floor_char_boundary(MAX_NOTE_BYTES.saturating_sub(suffix.len())));
         note + &suffix
@@ -162,9 +147,7 @@ impl HistoryPageSpec {
             let victim =
                 all.max_by_key(|(_, it)| (entries.get(&*it.user), std::cmp::Reverse(it.last)));
             if let Some((index, _)) = victim {
-                self.dropped = self
-                    .dropped
-                    .saturating_add(self.denials.remove(index).count);
+                self.dropped = self.dropped.saturating_add(self.denials.remove(index).count);
             }
         }
     }
@@ -300,11 +283,8 @@ mod tests {
         for second in [5, 9, 2] {
             page.add_denial(denial("jane", "kill", second));
         }
-        let expected = DenialRecord {
-            first: denial("", "", 2).first,
-            count: 3,
-            ..denial("jane", "kill", 9)
-        };
+        let expected =
+            DenialRecord { first: denial("", "", 2).first, count: 3, ..denial("jane", "kill", 9) };
         assert_eq!(page.denials, [expected]);
     }
 
@@ -336,9 +316,7 @@ mod tests {
                 ..denial(&long, &long, 0)
             };
             // The API server escapes `<`.
-            let json = serde_json::to_string(&entry.bounded())
-                .unwrap()
-                .replace('<', "\\u003c");
+            let json = serde_json::to_string(&entry.bounded()).unwrap().replace('<', "\\u003c");
             assert!(json.len() * MAX_DENIALS_PER_DAY < 700_000, "{}", json.len());
         }
     }

@@ -60,10 +60,7 @@ pub(crate) fn preflight_summary(checks: &[CheckStatus]) -> String {
         checks.partition(|check| check.result == CheckOutcome::Good);
     match unchecked.len() {
         0 => ALL_PASSED.to_owned(),
-        count => format!(
-            "pre-flight checks: {} passed, {count} not checked",
-            passed.len()
-        ),
+        count => format!("pre-flight checks: {} passed, {count} not checked", passed.len()),
     }
 }
 
@@ -115,10 +112,7 @@ impl<'a> Narrative<'a> {
         if self.kind == FaultKind::Instant && last_of_reverting == Some(entry) {
             return NOTHING_TO_UNDO.to_owned();
         }
-        match RELEASED_ALL_PASSED
-            .iter()
-            .find_map(|claim| entry.what.strip_prefix(claim))
-        {
+        match RELEASED_ALL_PASSED.iter().find_map(|claim| entry.what.strip_prefix(claim)) {
             Some(rest) => preflight_summary(&self.checks()) + rest,
             None => entry.what.clone(),
         }
@@ -128,10 +122,7 @@ impl<'a> Narrative<'a> {
     pub(crate) fn checks(&self) -> Vec<CheckStatus> {
         let mut checks = self.status.checks.clone();
         let says = |texts: [&str; 2]| checks.iter().any(|check| texts.contains(&&*check.seen));
-        let reported = Reported {
-            roles: !says(RELEASED_NO_ROLES),
-            lag: !says(RELEASED_NO_LAG),
-        };
+        let reported = Reported { roles: !says(RELEASED_NO_ROLES), lag: !says(RELEASED_NO_LAG) };
         for check in &mut checks {
             if check.result == CheckOutcome::Good
                 && let Some(gap) = reported.gap(&check.name, self.spec)

@@ -51,10 +51,7 @@ pub(crate) fn size_stress(experiment: &mut Experiment, native: &NativeSpec, inve
         return;
     };
     for fault in &mut experiment.faults {
-        let FaultTarget::Nodes(NodeTarget {
-            nodes: Some(query), ..
-        }) = &fault.aim
-        else {
+        let FaultTarget::Nodes(NodeTarget { nodes: Some(query), .. }) = &fault.aim else {
             continue;
         };
         let percent = |resource: &str, allocatable: fn(&Node) -> &str| {
@@ -66,11 +63,7 @@ pub(crate) fn size_stress(experiment: &mut Experiment, native: &NativeSpec, inve
                 let size = approximate_quantity(allocatable(node))?;
                 (1..100).find(|percent| limit * 100.0 <= size * f64::from(*percent))
             };
-            query
-                .names
-                .iter()
-                .map(|it| on_node(it).unwrap_or(100))
-                .max()
+            query.names.iter().map(|it| on_node(it).unwrap_or(100)).max()
         };
         fault.intensity.cpu_percent = percent("cpu", |it| &it.allocatable_cpu).or(Some(100));
         fault.intensity.memory_percent =
@@ -83,13 +76,8 @@ fn faults(native: &NativeSpec, victims: &[Victim<'_>]) -> Vec<Fault> {
     let mut faults = Vec::new();
     if let Some(delete) = &native.pod_delete {
         let grace = delete.grace.map(|it| it.0);
-        let mut fault = fault(
-            "podDelete",
-            Action::PodKill,
-            Effect::Down,
-            None,
-            pod_target(victims),
-        );
+        let mut fault =
+            fault("podDelete", Action::PodKill, Effect::Down, None, pod_target(victims));
         fault.intensity.grace = grace;
         faults.push(fault);
     }
@@ -105,13 +93,8 @@ fn faults(native: &NativeSpec, victims: &[Victim<'_>]) -> Vec<Fault> {
     if let Some(stress) = &native.stress {
         // Treated like a stress Job created by anyone else: it affects everything on the nodes.
         let target = node_target(victims, "stress");
-        let mut fault = fault(
-            "stress",
-            Action::NodeStress,
-            Effect::Degraded,
-            Some(stress.duration),
-            target,
-        );
+        let mut fault =
+            fault("stress", Action::NodeStress, Effect::Degraded, Some(stress.duration), target);
         fault.intensity.cpu_percent = Some(100);
         fault.intensity.memory_percent = Some(100);
         faults.push(fault);
@@ -126,11 +109,7 @@ fn faults(native: &NativeSpec, victims: &[Victim<'_>]) -> Vec<Fault> {
         ));
     }
     if let Some(drain) = &native.drain {
-        let effect = if drain.evict {
-            Effect::Down
-        } else {
-            Effect::Degraded
-        };
+        let effect = if drain.evict { Effect::Down } else { Effect::Degraded };
         faults.push(fault(
             "drain",
             Action::NodeDrain,
@@ -151,11 +130,7 @@ fn fault(
 ) -> Fault {
     let field = format!("spec.native.{name}");
     if let FaultTarget::Pods(pods) = &mut target {
-        let amount = if action == Action::Scale {
-            "by"
-        } else {
-            "count"
-        };
+        let amount = if action == Action::Scale { "by" } else { "count" };
         pods.mode_field = format!("{field}.{amount}");
     }
     Fault {
@@ -201,10 +176,7 @@ fn node_target(victims: &[Victim<'_>], name: &str) -> FaultTarget {
     }
     let names = victims.iter().map(|it| it.node.to_owned()).collect();
     FaultTarget::Nodes(NodeTarget {
-        nodes: Some(NodeQuery {
-            names,
-            ..NodeQuery::default()
-        }),
+        nodes: Some(NodeQuery { names, ..NodeQuery::default() }),
         hosting: None,
         mode: Mode::All,
         field: format!("spec.native.{name}"),
@@ -219,11 +191,7 @@ mod tests {
 
     use super::*;
 
-    const VICTIM: Victim<'static> = Victim {
-        namespace: "db",
-        name: "pg-1",
-        node: "node-1",
-    };
+    const VICTIM: Victim<'static> = Victim { namespace: "db", name: "pg-1", node: "node-1" };
 
     #[test]
     fn stress_targets_nodes_at_full_intensity() {
@@ -236,10 +204,7 @@ mod tests {
         let intensity = (fault.intensity.cpu_percent, fault.intensity.memory_percent);
         assert_eq!(intensity, (Some(100), Some(100)));
         let hosts = NodeTarget {
-            nodes: Some(NodeQuery {
-                names: vec!["node-1".to_owned()],
-                ..NodeQuery::default()
-            }),
+            nodes: Some(NodeQuery { names: vec!["node-1".to_owned()], ..NodeQuery::default() }),
             hosting: None,
             mode: Mode::All,
             field: "spec.native.stress".to_owned(),
@@ -282,11 +247,9 @@ mod tests {
 
     #[test]
     fn target_count_follows_spec_and_defaults_to_one() {
-        for (delete, expected) in [
-            (json!({}), 1),
-            (json!({"count": 2}), 2),
-            (json!({"count": "100%"}), 3),
-        ] {
+        for (delete, expected) in
+            [(json!({}), 1), (json!({"count": 2}), 2), (json!({"count": "100%"}), 3)]
+        {
             let native = json!({"podDelete": delete});
             let native: NativeSpec = serde_json::from_value(native).unwrap();
             assert_eq!(target_count(&native, 3), expected, "{delete}");

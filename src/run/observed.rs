@@ -375,11 +375,8 @@ mod tests {
 
     #[test]
     fn minimum_excludes_hit_and_unready_members() {
-        let member = |name: &str, ready: bool| Member {
-            name: name.to_owned(),
-            ready,
-            ..Member::default()
-        };
+        let member =
+            |name: &str, ready: bool| Member { name: name.to_owned(), ready, ..Member::default() };
         let subject = RunSubject {
             minimum: 1,
             members: vec![member("a", true), member("b", false)],

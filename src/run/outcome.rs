@@ -4,23 +4,12 @@ use super::spec::status::RunOutcome;
 
 /// Abort reasons that are not a failure as long as the fault ends: the abort was intended, or the
 /// recovery deadline can no longer be read.
-pub(crate) const INTENDED_ABORTS: [&str; 5] = [
-    "Blackout",
-    "EmergencyStop",
-    "ExperimentUnreadable",
-    "PolicyChanged",
-    "UserAbort",
-];
+pub(crate) const INTENDED_ABORTS: [&str; 5] =
+    ["Blackout", "EmergencyStop", "ExperimentUnreadable", "PolicyChanged", "UserAbort"];
 
 /// Abort reasons that the database did not cause. Whether it recovered afterwards still counts.
-pub(crate) const EXTERNAL_ABORTS: [&str; 6] = [
-    "Blind",
-    "InjectionFailed",
-    "Maintenance",
-    "ObjectGone",
-    "ObjectReplaced",
-    "UnrelatedFailure",
-];
+pub(crate) const EXTERNAL_ABORTS: [&str; 6] =
+    ["Blind", "InjectionFailed", "Maintenance", "ObjectGone", "ObjectReplaced", "UnrelatedFailure"];
 
 /// Returns the score of a run, or `None` if the run says nothing about its target. `survived` is
 /// whether the target recovered in time, without lost data or a split brain.

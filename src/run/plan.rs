@@ -103,21 +103,13 @@ impl Plan {
             span.map_or(Duration::from_secs(default), |span| span.0)
         };
         let stable_before = or_secs(spec.preflight.stable_for, 45);
-        let recovery = spec
-            .recovery
-            .deadline
-            .unwrap_or(DEFAULT_RECOVERY_DEADLINE)
-            .0;
+        let recovery = spec.recovery.deadline.unwrap_or(DEFAULT_RECOVERY_DEADLINE).0;
         // A run limits a Litmus kill to one round. The engine then only sleeps for the duration.
         let (lasts, sleeps) = match fault_duration(experiment) {
             Some(duration) if is_litmus_kill(experiment) => (None, duration),
             lasts => (lasts, Duration::ZERO),
         };
-        let clock = if lasts.is_some() {
-            RecoveryStart::Revert
-        } else {
-            RecoveryStart::Injection
-        };
+        let clock = if lasts.is_some() { RecoveryStart::Revert } else { RecoveryStart::Injection };
         Self {
             starting_deadline: or_secs(spec.starting_deadline, 300)
                 .saturating_add(or_secs(spec.jitter, 0)),
@@ -143,10 +135,7 @@ impl Plan {
             recovery,
             stable_after: or_secs(spec.recovery.stable_for, 30),
             // If the first poll came at the deadline, every recovery would look late.
-            poll: spec
-                .recovery
-                .poll
-                .map_or(DEFAULT_RECOVERY_POLL.min(recovery / 2), |it| it.0),
+            poll: spec.recovery.poll.map_or(DEFAULT_RECOVERY_POLL.min(recovery / 2), |it| it.0),
         }
     }
 
@@ -171,9 +160,7 @@ impl Plan {
             (RunPhase::Verifying, self.recovery),
         ];
         let remaining = parts.into_iter().filter(|(part, _)| *part >= phase);
-        remaining
-            .map(|(_, part)| part)
-            .fold(Duration::ZERO, Duration::saturating_add)
+        remaining.map(|(_, part)| part).fold(Duration::ZERO, Duration::saturating_add)
     }
 
     /// Returns the maximum time from the tick to the injection, if every earlier phase uses its
@@ -267,10 +254,7 @@ mod tests {
         let [never, always] =
             ["Never", "Always"].map(|before| plan(json!({"backup": {"before": before}})));
         assert_eq!(always.max_duration(), never.max_duration() + BACKUP_TIMEOUT);
-        assert_eq!(
-            always.max_time_to_injection(),
-            never.max_time_to_injection() + BACKUP_TIMEOUT
-        );
+        assert_eq!(always.max_time_to_injection(), never.max_time_to_injection() + BACKUP_TIMEOUT);
     }
 
     #[test]

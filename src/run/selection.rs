@@ -45,9 +45,7 @@ impl<'a> Selection<'a> {
             let experiment = pin::experiment(template, inventory.referenced_objects())
                 .map_err(|error| invalid(error.to_string()))?;
             selection.keep(pin::candidate_pods(&experiment, inventory), inventory);
-            selection
-                .candidates
-                .retain(|member| is_eligible(member, spec.targets));
+            selection.candidates.retain(|member| is_eligible(member, spec.targets));
             selection.count = pin::target_count(&experiment, selection.candidates.len());
             return Ok(selection);
         };
@@ -61,9 +59,7 @@ impl<'a> Selection<'a> {
                 return selection.with_highest_ordinals();
             }
         }
-        selection
-            .candidates
-            .retain(|member| is_eligible(member, spec.targets));
+        selection.candidates.retain(|member| is_eligible(member, spec.targets));
         selection.count = native::target_count(fault, selection.candidates.len());
         Ok(selection)
     }
@@ -74,20 +70,15 @@ impl<'a> Selection<'a> {
             .map(|id| inventory.pod(id))
             .map(|pod| (&*pod.namespace, &*pod.name))
             .collect();
-        self.candidates
-            .retain(|member| names.contains(&(&*member.namespace, &*member.name)));
+        self.candidates.retain(|member| names.contains(&(&*member.namespace, &*member.name)));
     }
 
     /// A StatefulSet removes its highest ordinals, so each of those must be eligible.
     fn with_highest_ordinals(mut self) -> Result<Self, TargetingError> {
         let targets = self.sanctioned.spec.targets;
-        self.candidates
-            .sort_by_key(|member| Reverse(ordinal(&member.name)));
+        self.candidates.sort_by_key(|member| Reverse(ordinal(&member.name)));
         self.candidates.truncate(self.count);
-        let Some(member) = self
-            .candidates
-            .iter()
-            .find(|member| !is_eligible(member, targets))
+        let Some(member) = self.candidates.iter().find(|member| !is_eligible(member, targets))
         else {
             return Ok(self);
         };
@@ -98,10 +89,7 @@ impl<'a> Selection<'a> {
         } else {
             "is not ready".to_owned()
         };
-        let message = format!(
-            "scaling down {} removes {}, which {cause}",
-            self.group, member.name
-        );
+        let message = format!("scaling down {} removes {}, which {cause}", self.group, member.name);
         Err(refusal(TargetingErrorReason::NoTarget, message))
     }
 
@@ -129,11 +117,7 @@ impl<'a> Selection<'a> {
     /// Returns the members that a run hits if it starts at this offset. Offsets wrap around.
     pub(crate) fn draw(&self, offset: usize) -> Vec<&'a Member> {
         let total = self.candidates.len();
-        let start = if total > self.count {
-            offset % total
-        } else {
-            0
-        };
+        let start = if total > self.count { offset % total } else { 0 };
         let candidates = self.candidates.iter().copied().cycle();
         candidates.skip(start).take(self.count.min(total)).collect()
     }
@@ -153,10 +137,7 @@ pub(crate) fn cached_members(group: &Group, inventory: &Inventory) -> Vec<Member
             ready: pod.healthy,
             hidden: false,
             restarts: 0,
-            primary: group
-                .database
-                .iter()
-                .any(|database| is_primary(database, *id)),
+            primary: group.database.iter().any(|database| is_primary(database, *id)),
         }
     };
     group.members.iter().map(member).collect()

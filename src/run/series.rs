@@ -56,16 +56,12 @@ impl RunSeries {
         let known: BTreeMap<String, MemberState> = known.collect();
         let absent = subject.map_or(MemberState::Unobserved, |_| MemberState::Missing);
         let mut current: BTreeMap<&String, _> = known.keys().map(|it| (it, absent)).collect();
-        for (subject, member) in subject
-            .iter()
-            .flat_map(|it| it.members.iter().map(move |m| (it, m)))
+        for (subject, member) in
+            subject.iter().flat_map(|it| it.members.iter().map(move |m| (it, m)))
         {
             let is_followed = subject.members.len() <= MAX_MEMBERS
                 || known.contains_key(&member.name)
-                || pinned
-                    .iter()
-                    .take(MAX_MEMBERS)
-                    .any(|it| it.name == member.name);
+                || pinned.iter().take(MAX_MEMBERS).any(|it| it.name == member.name);
             let state = match (member.ready, member.primary && subject.has_primary) {
                 (false, _) => MemberState::NotReady,
                 (true, true) => MemberState::Primary,
@@ -106,11 +102,7 @@ impl ProbeSeries {
         }
         if let [Some(good), Some(failed), Some(slowest)] = self.lists().map(|it| it.get_mut(index))
         {
-            let count = if attempt.latency.is_some() {
-                good
-            } else {
-                failed
-            };
+            let count = if attempt.latency.is_some() { good } else { failed };
             *count = count.saturating_add(1);
             let micros = attempt.latency.unwrap_or_default().as_micros();
             *slowest = u32::try_from(micros).unwrap_or(u32::MAX).max(*slowest);
@@ -130,19 +122,13 @@ impl ProbeSeries {
     }
 
     fn lists(&mut self) -> [&mut Vec<u32>; 3] {
-        [
-            &mut self.good,
-            &mut self.failed,
-            &mut self.slowest_microseconds,
-        ]
+        [&mut self.good, &mut self.failed, &mut self.slowest_microseconds]
     }
 
     fn halve_resolution(&mut self) {
         let merge = |list: &[u32], combine: fn(u32, u32) -> u32| {
             let pairs = list.chunks(2);
-            pairs
-                .map(|it| it.iter().copied().fold(0, combine))
-                .collect()
+            pairs.map(|it| it.iter().copied().fold(0, combine)).collect()
         };
         self.good = merge(&self.good, u32::saturating_add);
         self.failed = merge(&self.failed, u32::saturating_add);
@@ -210,14 +196,9 @@ mod tests {
         let (primary, down) = (subject(true, true), subject(false, true));
         let (gone, unsure) = (RunSubject::default(), subject(true, false));
         let mut series = RunSeries::default();
-        for observed in [
-            Some(&primary),
-            Some(&primary),
-            Some(&gone),
-            None,
-            Some(&down),
-            Some(&unsure),
-        ] {
+        for observed in
+            [Some(&primary), Some(&primary), Some(&gone), None, Some(&down), Some(&unsure)]
+        {
             series.add_members(observed, &[], at(0));
         }
         let states: Vec<_> = series.members.iter().map(|it| it.state).collect();

@@ -79,11 +79,7 @@ impl<'a> Defaults<'a> {
             .as_ref()?;
         Some(Self {
             operator,
-            engine: if operator.is_mysql {
-                SqlEngine::MySQL
-            } else {
-                SqlEngine::PostgreSQL
-            },
+            engine: if operator.is_mysql { SqlEngine::MySQL } else { SqlEngine::PostgreSQL },
             name: &database.name,
             namespace: database.namespace.as_deref().unwrap_or(namespace),
         })
@@ -170,13 +166,9 @@ fn login(spec: &SqlSpec, host: &str, defaults: Option<&Defaults<'_>>) -> SqlLogi
     let ca = match (&spec.ca_secret, defaults) {
         _ if spec.tls != SqlTlsMode::Verify => CaSource::Credentials,
         (Some(name), _) => CaSource::Named(name.clone()),
-        (None, Some(it)) if it.is_service(host) => CaSource::Operator(
-            it.operator
-                .ca_secrets
-                .iter()
-                .map(|name| it.expand(name))
-                .collect(),
-        ),
+        (None, Some(it)) if it.is_service(host) => {
+            CaSource::Operator(it.operator.ca_secrets.iter().map(|name| it.expand(name)).collect())
+        }
         (None, _) => CaSource::Credentials,
     };
     SqlLogin {
@@ -194,11 +186,7 @@ fn missing_fields(
     defaults: Option<&Defaults<'_>>,
     namespace: &str,
 ) -> Vec<MissingField> {
-    let secret = (
-        "credentialsSecret",
-        spec.credentials_secret.is_empty(),
-        "the name of a Secret",
-    );
+    let secret = ("credentialsSecret", spec.credentials_secret.is_empty(), "the name of a Secret");
     let database = ("database", spec.database.is_empty(), "a database");
     let writes = spec.mode == SqlProbeMode::WriteThenRead;
     let (required, reason) = match defaults {

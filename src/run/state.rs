@@ -79,10 +79,7 @@ fn derive_backup_name(name: &str, uid: &str) -> String {
     if name.len() <= MAX_BACKUP_NAME_LEN {
         return name.to_owned();
     }
-    let prefix: String = name
-        .chars()
-        .take(MAX_BACKUP_NAME_LEN - UID_SUFFIX_LEN - 1)
-        .collect();
+    let prefix: String = name.chars().take(MAX_BACKUP_NAME_LEN - UID_SUFFIX_LEN - 1).collect();
     let suffix: String = uid.chars().take(UID_SUFFIX_LEN).collect();
     format!("{}-{suffix}", prefix.trim_end_matches(['-', '.']))
 }
@@ -93,10 +90,7 @@ mod tests {
 
     #[test]
     fn long_run_name_gives_short_unique_backup_name() {
-        assert_eq!(
-            derive_backup_name("drill-29800000", "u-1"),
-            "drill-29800000"
-        );
+        assert_eq!(derive_backup_name("drill-29800000", "u-1"), "drill-29800000");
         let longest = "a".repeat(MAX_BACKUP_NAME_LEN);
         assert_eq!(derive_backup_name(&longest, "u-1"), longest);
         let run = format!("{}-29800000", "a".repeat(44));

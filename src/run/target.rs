@@ -24,9 +24,7 @@ pub(crate) fn find(
     if let Some(message) = inventory.unavailable() {
         return Err(message.to_owned());
     }
-    let subject = spec
-        .subject()
-        .ok_or("neither spec.database nor spec.workload is set")?;
+    let subject = spec.subject().ok_or("neither spec.database nor spec.workload is set")?;
     let namespace = subject.namespace.as_deref().unwrap_or(namespace);
     let name_match =
         |group: &Group| group.name_match(Some(&subject.kind), Some(&subject.name), inventory);
@@ -35,9 +33,7 @@ pub(crate) fn find(
     let is_closest = |it: &(GroupId, &Group)| closest.is_some() && name_match(it.1) == closest;
     let named: Vec<_> = groups().filter(is_closest).collect();
     let unit = subject.unit.as_deref();
-    let found = named
-        .iter()
-        .find(|it| it.1.unit == unit.unwrap_or_default());
+    let found = named.iter().find(|it| it.1.unit == unit.unwrap_or_default());
     let (id, group) = match (found, named.as_slice()) {
         (Some(found), _) => *found,
         (None, [only]) if unit.is_none() => *only,
@@ -222,10 +218,7 @@ mod tests {
             mongo("one", json!([{"name": "rs0"}])),
             mongo("two", json!([{"name": "rs0"}, {"name": "rs1"}])),
         ];
-        Inventory::from_objects(
-            &objects.map(|it| Object::new(it).unwrap()),
-            Origin::Manifests,
-        )
+        Inventory::from_objects(&objects.map(|it| Object::new(it).unwrap()), Origin::Manifests)
     }
 
     /// Parses a target such as `database StatefulSet ledger`, optionally followed by a unit.
@@ -246,10 +239,7 @@ mod tests {
             ("database PerconaServerMongoDB two rs1", second_shard),
             ("database StatefulSet two-rs1", second_shard),
             ("workload StatefulSet two-rs1 rs1", second_shard),
-            (
-                "database PerconaServerMongoDB one",
-                "PerconaServerMongoDB db/one (rs0)",
-            ),
+            ("database PerconaServerMongoDB one", "PerconaServerMongoDB db/one (rs0)"),
         ] {
             let found = find(&spec(target), "db", &world).map(|id| world.group_name(id));
             assert_eq!(found.as_deref(), Ok(expected), "{target}");

@@ -33,12 +33,10 @@ fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
     let member = inventory.pod(*group.members.first()?);
     let units = inventory.units(id).filter(|it| *it != id);
     let proxies = inventory.groups_in(&group.namespace);
-    let proxies = proxies
-        .filter(|(other, _)| *other != id)
-        .filter(|(_, other)| {
-            let first = other.members.first();
-            first.is_some_and(|it| is_proxy_of(inventory.pod(*it), member))
-        });
+    let proxies = proxies.filter(|(other, _)| *other != id).filter(|(_, other)| {
+        let first = other.members.first();
+        first.is_some_and(|it| is_proxy_of(inventory.pod(*it), member))
+    });
     let mut all = units.chain(proxies.map(|it| it.0));
     let down = all.find(|it| {
         let mut members = inventory.group(*it).members.iter();
@@ -48,10 +46,7 @@ fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
 }
 
 fn is_proxy_of(pod: &Pod, member: &Pod) -> bool {
-    (DATABASE_OPERATORS
-        .iter()
-        .flat_map(|operator| &operator.proxies))
-    .any(|labels| {
+    (DATABASE_OPERATORS.iter().flat_map(|operator| &operator.proxies)).any(|labels| {
         let (own, theirs) = (pod.label(labels.database), member.label(labels.database));
         !own.is_empty() && own == theirs && labels.roles.contains(&pod.label(labels.role))
     })
@@ -128,18 +123,11 @@ mod tests {
         };
         let of = |database: bool, proxies: [&str; 2]| {
             let [one, other] = proxies;
-            let pods = [
-                ("pxc", 0, "True"),
-                ("haproxy", 0, one),
-                ("haproxy", 1, other),
-            ]
-            .map(pod);
+            let pods = [("pxc", 0, "True"), ("haproxy", 0, one), ("haproxy", 1, other)].map(pod);
             let objects = pods.into_iter().chain([cluster.clone()]);
             let objects: Vec<Object> = objects.map(|it| Object::new(it).unwrap()).collect();
             let world = Inventory::from_objects(&objects, Origin::Recorded);
-            let (id, _) = world
-                .groups_in("db")
-                .find(|it| it.1.database.is_some() == database)?;
+            let (id, _) = world.groups_in("db").find(|it| it.1.database.is_some() == database)?;
             unrelated_failure(&world, id, &[])
         };
         // If the proxies are the target, their own failure is not unrelated.
@@ -166,12 +154,9 @@ mod tests {
                 "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]}})
         };
         let found = |other: &str| {
-            let pods = [
-                ("cfg", "cfg", "True"),
-                ("rs0", "mongod", "True"),
-                ("rs1", "mongod", other),
-            ]
-            .map(pod);
+            let pods =
+                [("cfg", "cfg", "True"), ("rs0", "mongod", "True"), ("rs1", "mongod", other)]
+                    .map(pod);
             let objects = pods.into_iter().chain([cluster.clone()]);
             let objects: Vec<Object> = objects.map(|it| Object::new(it).unwrap()).collect();
             let world = Inventory::from_objects(&objects, Origin::Recorded);

@@ -56,24 +56,18 @@ pub(super) fn auditor(
 /// Returns the leader task that reconciles backup objects and the status of BackupDefaults.
 pub(super) fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> LeaderTask {
     let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
-    task(
-        (client, views, Arc::clone(injector)),
-        |(client, views, injector)| {
-            backup::run_on(views.changes(), client, injector, move || views.beside())
-        },
-    )
+    task((client, views, Arc::clone(injector)), |(client, views, injector)| {
+        backup::run_on(views.changes(), client, injector, move || views.beside())
+    })
 }
 
 /// Returns the leader task that checks whether backup storage is reachable, for BackupDefaults that
 /// enable this.
 pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTask {
     let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
-    task(
-        (client, views, namespace.to_owned()),
-        |(client, views, namespace)| {
-            backup::verify_on(views.changes(), client, namespace, move || views.beside())
-        },
-    )
+    task((client, views, namespace.to_owned()), |(client, views, namespace)| {
+        backup::verify_on(views.changes(), client, namespace, move || views.beside())
+    })
 }
 
 /// Creates the scheduler of sanctioned experiments.
@@ -127,10 +121,5 @@ pub(super) fn observer_tasks(
         namespace: config.namespace.clone(),
         now: Arc::clone(&deps.now),
     };
-    [
-        supervisor,
-        suites,
-        archiver.leader_task(),
-        notifier.leader_task(),
-    ]
+    [supervisor, suites, archiver.leader_task(), notifier.leader_task()]
 }

@@ -1,9 +1,6 @@
 //! The `serve` process: starts the webhooks and controllers, and shuts them down.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
 pub mod ops;
 pub mod signals;

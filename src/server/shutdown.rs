@@ -68,12 +68,8 @@ impl ServerTasks {
         self.phase.send_replace(ListenerPhase::Leaving);
         sleep(self.drain.delay).await;
         self.phase.send_replace(ListenerPhase::Closing);
-        self.webhook_task
-            .await
-            .context("webhook server task failed")??;
-        self.leader_task
-            .await
-            .context("leader election task failed")?;
+        self.webhook_task.await.context("webhook server task failed")??;
+        self.leader_task.await.context("leader election task failed")?;
         self.ops_phase.send_replace(ListenerPhase::Closing);
         self.ops_task.await.context("health server task failed")?
     }
@@ -93,19 +89,14 @@ mod tests {
         let (ops_phase, _probes) = watch::channel(ListenerPhase::Serving);
         let (finish, finished) = oneshot::channel();
         let serving = async move {
-            phases
-                .wait_for(|phase| *phase == ListenerPhase::Closing)
-                .await?;
+            phases.wait_for(|phase| *phase == ListenerPhase::Closing).await?;
             // Simulates a slow request.
             sleep(Duration::from_secs(3)).await;
             finish.send(()).ok();
             anyhow::Ok(())
         };
         let tasks = ServerTasks {
-            drain: DrainConfig {
-                delay: Duration::from_secs(5),
-                timeout: Duration::from_secs(20),
-            },
+            drain: DrainConfig { delay: Duration::from_secs(5), timeout: Duration::from_secs(20) },
             phase,
             ops_phase,
             webhook_task: tokio::spawn(serving),

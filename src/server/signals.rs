@@ -13,10 +13,7 @@ pub use crate::compat::server_paths::server_signals::*;
 /// Fails if a signal handler cannot be installed.
 pub fn shutdown_signals() -> anyhow::Result<mpsc::Receiver<&'static str>> {
     let (sender, receiver) = mpsc::channel(2);
-    let kinds = [
-        ("SIGTERM", SignalKind::terminate()),
-        ("SIGINT", SignalKind::interrupt()),
-    ];
+    let kinds = [("SIGTERM", SignalKind::terminate()), ("SIGINT", SignalKind::interrupt())];
     for (name, kind) in kinds {
         let mut signal = signal(kind).context(name)?;
         let sender = sender.clone();

@@ -38,13 +38,8 @@ impl Attempt {
         let is_deleted = StopMethod::of(child) == StopMethod::Delete;
         match of_parent {
             Self::Failed(error) if is_schedule || is_deleted => Some(Self::Failed(StopError {
-                message: format!(
-                    "{} would restart it, so stop that first",
-                    parent.reference()
-                ),
-                kind: StopErrorKind::ParentRuns {
-                    is_permanent: error.is_permanent(),
-                },
+                message: format!("{} would restart it, so stop that first", parent.reference()),
+                kind: StopErrorKind::ParentRuns { is_permanent: error.is_permanent() },
             })),
             Self::Failed(_) => None,
             Self::NotSent if is_schedule || !is_deleted => None,
@@ -108,11 +103,7 @@ impl StopError {
         if self.is_permanent() {
             (StopState::NotStoppable, self.message.clone(), command)
         } else {
-            (
-                StopState::Stopping,
-                format!("{}; retrying", self.message),
-                command,
-            )
+            (StopState::Stopping, format!("{}; retrying", self.message), command)
         }
     }
 }

@@ -37,17 +37,11 @@ const ALWAYS: [Reason; 12] = [
     Reason::IntensityExceeded,
 ];
 /// Violations that count healthy pods. A victim that is gone cannot be treated as healthy.
-const BY_COUNT: [Reason; 3] = [
-    Reason::QuorumLost,
-    Reason::MinHealthyBreached,
-    Reason::MaxShareExceeded,
-];
+const BY_COUNT: [Reason; 3] =
+    [Reason::QuorumLost, Reason::MinHealthyBreached, Reason::MaxShareExceeded];
 /// Violations that depend on a reported status, which also reflects the fault itself.
-const BY_STATUS: [Reason; 3] = [
-    Reason::DatabaseUnhealthy,
-    Reason::StandbysTooFew,
-    Reason::BudgetExceeded,
-];
+const BY_STATUS: [Reason; 3] =
+    [Reason::DatabaseUnhealthy, Reason::StandbysTooFew, Reason::BudgetExceeded];
 /// Actions that remove pods.
 const REMOVING_ACTIONS: [Action; 3] = [Action::PodKill, Action::Scale, Action::NodeDrain];
 
@@ -81,10 +75,8 @@ pub(crate) fn breaches(
             continue;
         };
         // The number of serial targets was fixed when the fault started, and was at least one.
-        let (experiment, referenced) = (
-            Experiment::clone(&active.experiment),
-            inventory.referenced_objects(),
-        );
+        let (experiment, referenced) =
+            (Experiment::clone(&active.experiment), inventory.referenced_objects());
         let mut experiment = fault::with_serial_durations(experiment, it.object, referenced, |_| 1);
         if it.object.controller().is_some() {
             end_with_workflow(&mut experiment, it.object, inventory);
@@ -103,11 +95,7 @@ pub(crate) fn breaches(
         if is_being_ended(it, chaos) {
             violations.retain(|violation| violation.reason != Reason::DurationMissing);
         }
-        violations.extend(blackouts(
-            &policies,
-            case,
-            &chaos.lineage(it).collect::<Vec<_>>(),
-        ));
+        violations.extend(blackouts(&policies, case, &chaos.lineage(it).collect::<Vec<_>>()));
         found.extend(violations.into_iter().map(|violation| Breach {
             object: experiment.object.clone(),
             action: policies.on_breach(&violation.policy),
@@ -187,9 +175,7 @@ impl Baseline {
     /// Whether a violation counts standbys while there is no known primary to tell them from. A fault
     /// on the primary causes that.
     fn lacks_standby_data(&self, violation: &Violation) -> bool {
-        let database = violation
-            .group
-            .and_then(|id| self.inventory.group(id).database.as_deref());
+        let database = violation.group.and_then(|id| self.inventory.group(id).database.as_deref());
         violation.reason == Reason::StandbysTooFew
             && database.is_some_and(|it| !matches!(it.writer, Writer::Known(_)))
     }
@@ -215,11 +201,7 @@ impl Baseline {
         let mut violations = policy::evaluate(policies, &PolicyCase { now, ..case });
         violations.retain(|it| is_breach(it) && !self.lacks_standby_data(it));
         // The remedies are for an object that has not been created yet.
-        let without_remedy = |it| Violation {
-            field: String::new(),
-            remedy: String::new(),
-            ..it
-        };
+        let without_remedy = |it| Violation { field: String::new(), remedy: String::new(), ..it };
         violations.into_iter().map(without_remedy).collect()
     }
 }
@@ -269,10 +251,7 @@ fn blackouts(
     lineage: &[&ChaosObject<'_>],
 ) -> Vec<Violation> {
     let halting = |it: &ChaosObject<'_>, group: GroupId| {
-        let requester = Requester {
-            object: it.reference(),
-            user: &case.request.user,
-        };
+        let requester = Requester { object: it.reference(), user: &case.request.user };
         let when = (case.now, Duration::ZERO);
         let mut closed = policy::closed_windows(policies, requester, case.inventory, group, when);
         closed.retain(|it| it.now && it.halts);

@@ -102,11 +102,7 @@ impl<'a> ExistingChaos<'a> {
 
     /// Gives each ChaosEngine its pods and Jobs, which keep it active whatever its status says.
     fn add_workloads(&mut self, workloads: &[&'a Object]) {
-        for engine in self
-            .0
-            .values_mut()
-            .filter(|chaos| chaos.object.is(LITMUS, "ChaosEngine"))
-        {
+        for engine in self.0.values_mut().filter(|chaos| chaos.object.is(LITMUS, "ChaosEngine")) {
             let is_own = |workload: &&Object| {
                 workload.label(STOP_LABEL) == engine.object.uid()
                     && workload.reference().namespace == engine.reference().namespace
@@ -129,13 +125,8 @@ impl<'a> ExistingChaos<'a> {
 
     fn insert(&mut self, mut it: ChaosObject<'a>, inventory: &Inventory) {
         let object = it.object;
-        let is_suspended = object
-            .at(&["spec", "suspend"])
-            .is_some_and(|it| *it == true);
-        it.is_active = match (
-            object.reference().group.as_str(),
-            object.reference().kind.as_str(),
-        ) {
+        let is_suspended = object.at(&["spec", "suspend"]).is_some_and(|it| *it == true);
+        it.is_active = match (object.reference().group.as_str(), object.reference().kind.as_str()) {
             _ if is_finished(object) => false,
             ("batch", "Job") => !is_suspended || has_running_pods(object),
             ("batch", "CronJob") | ("argoproj.io", "CronWorkflow") => !is_suspended,
@@ -182,9 +173,7 @@ impl<'a> ExistingChaos<'a> {
         let active = || self.iter().filter(|it| it.is_active);
         let selected = active().filter(|it| is_selected(it));
         let roots: BTreeSet<&ObjectRef> = selected.map(|it| self.root(it).reference()).collect();
-        active()
-            .filter(|it| roots.contains(self.root(it).reference()))
-            .collect()
+        active().filter(|it| roots.contains(self.root(it).reference())).collect()
     }
 
     /// Returns the active objects that a stop covers.
@@ -212,9 +201,7 @@ pub(super) fn has_running_pods(job: &Object) -> bool {
 
 fn parent(object: &Object, inventory: &Inventory) -> Option<ObjectRef> {
     let referenced = inventory.referenced_objects();
-    let label = object
-        .label(STOP_LABEL)
-        .filter(|_| fault::runs_once(object));
+    let label = object.label(STOP_LABEL).filter(|_| fault::runs_once(object));
     let Some(label) = label else {
         return fault::parent_of(object, referenced);
     };

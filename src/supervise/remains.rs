@@ -23,9 +23,7 @@ impl Remains {
         let by_label = |kinds: &str, key: &str, value: &str| {
             let namespace = shell_quote(&reference.namespace);
             let selector = shell_quote(&format!("{key}={value}"));
-            Some(format!(
-                "kubectl delete {kinds} -n {namespace} -l {selector}"
-            ))
+            Some(format!("kubectl delete {kinds} -n {namespace} -l {selector}"))
         };
         if let Some(rules) = PodRules::of(object) {
             return Self::of_rules(object, rules);
@@ -39,22 +37,17 @@ impl Remains {
                 "Litmus' operator has not confirmed that; no pod of the engine is known to run",
                 None,
             ),
-            ("argoproj.io", "Workflow") => (
-                UNCONFIRMED,
-                by_label("pod", "workflows.argoproj.io/workflow", &reference.name),
-            ),
+            ("argoproj.io", "Workflow") => {
+                (UNCONFIRMED, by_label("pod", "workflows.argoproj.io/workflow", &reference.name))
+            }
             ("batch", "Job") => (UNCONFIRMED, by_label("pod", "job-name", &reference.name)),
-            ("chaos-mesh.org", "Workflow") if !object.is_terminating() => (
-                UNCONFIRMED,
-                Some(format!("kubectl delete {}", kubectl_name(reference))),
-            ),
+            ("chaos-mesh.org", "Workflow") if !object.is_terminating() => {
+                (UNCONFIRMED, Some(format!("kubectl delete {}", kubectl_name(reference))))
+            }
             ("chaos-mesh.org", _) => return Self::of_experiment(object),
             _ => (UNCONFIRMED, None),
         };
-        Self {
-            description: description.to_owned(),
-            command,
-        }
+        Self { description: description.to_owned(), command }
     }
 
     /// A Chaos Mesh fault lives in its pods, and ends with them.
@@ -73,10 +66,7 @@ impl Remains {
             ),
             (None, None) => UNCONFIRMED.to_owned(),
         };
-        Self {
-            description,
-            command,
-        }
+        Self { description, command }
     }
 
     fn of_rules(object: &Object, rules: PodRules<'_>) -> Self {
@@ -92,15 +82,11 @@ impl Remains {
                     kubectl_name(reference)
                 )),
             ),
-            (None, None) => (
-                "Chaos Mesh has not yet removed its rules from the pod".to_owned(),
-                pod(),
-            ),
+            (None, None) => {
+                ("Chaos Mesh has not yet removed its rules from the pod".to_owned(), pod())
+            }
         };
-        Self {
-            description,
-            command,
-        }
+        Self { description, command }
     }
 }
 
@@ -115,10 +101,7 @@ fn failed(error: &str) -> String {
 fn delete_pods<'p>(pods: impl Iterator<Item = (&'p str, &'p str)>) -> Option<String> {
     let mut by_namespace = BTreeMap::<&str, BTreeSet<String>>::new();
     for (namespace, name) in pods {
-        by_namespace
-            .entry(namespace)
-            .or_default()
-            .insert(shell_quote(&format!("pod/{name}")));
+        by_namespace.entry(namespace).or_default().insert(shell_quote(&format!("pod/{name}")));
     }
     let commands = by_namespace.into_iter().map(|(namespace, names)| {
         let names = Vec::from_iter(names).join(" ");

@@ -47,20 +47,14 @@ pub(crate) fn stalls(chaos: &ExistingChaos<'_>, now: Timestamp) -> Vec<Stall> {
 fn awaits_run(schedule: &ChaosObject<'_>, chaos: &ExistingChaos<'_>) -> bool {
     let policy = schedule.object.at(&["spec", "concurrencyPolicy"]);
     let name = Some(schedule.reference().name.as_str());
-    let mut runs = chaos
-        .iter()
-        .filter(|it| it.object.label("managed-by") == name);
+    let mut runs = chaos.iter().filter(|it| it.object.label("managed-by") == name);
     policy.is_none_or(|it| it != "Allow") && runs.any(|it| it.is_active)
 }
 
 /// Returns the time after a run in which ticks may be skipped without any failure: those that wait
 /// for the run can miss their starting deadline.
 fn skipped_for(schedule: &ChaosObject<'_>) -> Duration {
-    let has_deadline = schedule
-        .object
-        .spec()
-        .get("startingDeadlineSeconds")
-        .is_set();
+    let has_deadline = schedule.object.spec().get("startingDeadlineSeconds").is_set();
     let faults = schedule.reading.iter().flatten().flat_map(|it| &it.faults);
     let durations = faults.filter_map(|it| match it.lifetime {
         Lifetime::For(duration) => Some(duration).filter(|_| has_deadline),
@@ -95,11 +89,8 @@ fn next_tick(schedule: &Object, skipped: Duration) -> Option<Timestamp> {
     }
     let others = (-48..=56).filter_map(at_offset).filter(fits);
     // One more hour, in case the clocks have changed.
-    let latest = others.filter_map(|it| {
-        it.next_after(from)?
-            .checked_add(Duration::from_hours(1))
-            .ok()
-    });
+    let latest =
+        others.filter_map(|it| it.next_after(from)?.checked_add(Duration::from_hours(1)).ok());
     latest.max().or_else(|| utc.next_after(from))
 }
 

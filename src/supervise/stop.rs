@@ -77,12 +77,7 @@ const ABORT: &[&str] = &["metadata", "annotations", "workflow.chaos-mesh.org/abo
 impl StopMethod {
     pub(crate) fn of(chaos: &ChaosObject<'_>) -> Self {
         let set = |path, stopped: Value, resumed: Option<Value>, done| {
-            Self::Set(Switch {
-                path,
-                stopped,
-                resumed,
-                done,
-            })
+            Self::Set(Switch { path, stopped, resumed, done })
         };
         let manual = |why, command| Self::Manual { why, command };
         let (it, active) = (chaos.reference(), Some(json!("active")));
@@ -102,12 +97,9 @@ impl StopMethod {
             ("argoproj.io", "Workflow") => {
                 set(&["spec", "shutdown"], json!("Stop"), None, "shut down")
             }
-            ("argoproj.io", "CronWorkflow") | ("batch", _) => set(
-                &["spec", "suspend"],
-                json!(true),
-                Some(json!(false)),
-                "suspended",
-            ),
+            ("argoproj.io", "CronWorkflow") | ("batch", _) => {
+                set(&["spec", "suspend"], json!(true), Some(json!(false)), "suspended")
+            }
             ("chaosblade.io", "ChaosBlade") | ("networking.k8s.io", _) => Self::Delete,
             ("", "Pod") if chaos.object.label(STOP_LABEL).is_some() => Self::Delete,
             _ if chaos.tool() == Some(Tool::KubeMonkey) => manual(
@@ -125,9 +117,7 @@ impl StopMethod {
     /// Whether the object has already been asked to stop.
     pub(crate) fn is_requested(&self, object: &Object) -> bool {
         let is_set = matches!(self, Self::Set(it) if object.at(it.path) == Some(&it.stopped));
-        let is_terminated = object
-            .at(&["spec", "shutdown"])
-            .is_some_and(|it| it == "Terminate");
+        let is_terminated = object.at(&["spec", "shutdown"]).is_some_and(|it| it == "Terminate");
         is_set
             || *self == Self::Await
             || is_terminated && fault::acts_through_others(object)
@@ -162,20 +152,16 @@ impl StopMethod {
     pub(crate) fn command(&self, it: &ObjectRef) -> String {
         let object = kubectl_name(it);
         match self {
-            Self::Set(Switch {
-                path: ["metadata", _, key],
-                ..
-            }) => format!("kubectl annotate {object} --overwrite {key}=true"),
+            Self::Set(Switch { path: ["metadata", _, key], .. }) => {
+                format!("kubectl annotate {object} --overwrite {key}=true")
+            }
             Self::Set(switch) => {
                 let mut patch = json!({});
                 set_at(&mut patch, switch.path, switch.stopped.clone());
                 format!("kubectl patch {object} --type merge -p '{patch}'")
             }
             Self::Delete | Self::Await => format!("kubectl delete {object}"),
-            Self::Manual {
-                command: [verb, rest],
-                ..
-            } => format!("kubectl {verb} {object}{rest}"),
+            Self::Manual { command: [verb, rest], .. } => format!("kubectl {verb} {object}{rest}"),
         }
     }
 
@@ -217,15 +203,7 @@ pub(crate) fn restart_command(
     chaos: &ChaosObject<'_>,
     existing: &ExistingChaos<'_>,
 ) -> Option<String> {
-    let (
-        object,
-        ObjectRef {
-            kind,
-            namespace,
-            name,
-            ..
-        },
-    ) = (chaos.object, chaos.reference());
+    let (object, ObjectRef { kind, namespace, name, .. }) = (chaos.object, chaos.reference());
     let has_parent = existing.parent(chaos).is_some() || object.label(RUN_UID_LABEL).is_some();
     let is_over = object.is_terminating() || object.is("batch", "Job") && is_finished(object);
     StopMethod::of(chaos).resume_patch(object)?;

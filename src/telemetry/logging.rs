@@ -23,15 +23,14 @@ use crate::request::Request;
 /// Fails if a logger is already installed.
 pub fn init(log: LogConfig) -> anyhow::Result<()> {
     let level = level_filter(log.level);
-    let targets = Targets::new()
-        .with_target("firebreak", level)
-        .with_default(level.min(LevelFilter::WARN));
+    let targets =
+        Targets::new().with_target("firebreak", level).with_default(level.min(LevelFilter::WARN));
     let layer = fmt::layer().with_writer(std::io::stderr).with_ansi(false);
     let registry = tracing_subscriber::registry().with(targets);
     match log.format {
-        LogFormat::Json => registry
-            .with(layer.json().flatten_event(true).with_current_span(false))
-            .try_init()?,
+        LogFormat::Json => {
+            registry.with(layer.json().flatten_event(true).with_current_span(false)).try_init()?
+        }
         LogFormat::Text => registry.with(layer).try_init()?,
     }
     panic::set_hook(Box::new(|info| {

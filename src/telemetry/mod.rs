@@ -1,9 +1,6 @@
 //! Logs, Prometheus metrics and OpenTelemetry traces.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
 pub mod logging;
 pub mod metrics;

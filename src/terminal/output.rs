@@ -96,11 +96,7 @@ pub(crate) struct YamlWriter<W> {
 
 impl<W> YamlWriter<W> {
     pub(crate) fn new(out: W) -> Self {
-        Self {
-            out,
-            json: Vec::new(),
-            separator: "",
-        }
+        Self { out, json: Vec::new(), separator: "" }
     }
 }
 

@@ -90,9 +90,9 @@ pub fn escape_ci_commands(text: &str) -> String {
             None => escaped.push_str(line),
         }
     }
-    CI_COMMAND_PREFIXES.iter().fold(escaped, |text, command| {
-        text.replace(command, &command.replacen('#', "# ", 1))
-    })
+    CI_COMMAND_PREFIXES
+        .iter()
+        .fold(escaped, |text, command| text.replace(command, &command.replacen('#', "# ", 1)))
 }
 
 /// Escapes CI commands in JSON without changing its value, so that it is safe to print to a log.

@@ -65,10 +65,9 @@ fn block(value: &Value, indent: &str) -> String {
     };
     let lines: Vec<String> = match value {
         Value::String(text) => return scalar(text),
-        Value::Array(items) if !items.is_empty() => items
-            .iter()
-            .map(|item| format!("- {}", block(item, &deeper)))
-            .collect(),
+        Value::Array(items) if !items.is_empty() => {
+            items.iter().map(|item| format!("- {}", block(item, &deeper))).collect()
+        }
         Value::Object(fields) if !fields.is_empty() => fields.iter().map(field).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::Array(_) | Value::Object(_) => {
             return value.to_string();
@@ -91,11 +90,7 @@ impl UniqueNames {
     /// the name is taken, and `suffix`.
     pub(crate) fn next(&mut self, base: &str, suffix: &str, max_len: usize) -> String {
         let valid = |c: char| {
-            if c.is_ascii_alphanumeric() {
-                c.to_ascii_lowercase()
-            } else {
-                '-'
-            }
+            if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }
         };
         let mut number = 1;
         loop {
@@ -103,10 +98,7 @@ impl UniqueNames {
                 1 => format!("-{suffix}"),
                 _ => format!("-{number}-{suffix}"),
             };
-            let start = base
-                .chars()
-                .map(valid)
-                .take(max_len.saturating_sub(end.len()));
+            let start = base.chars().map(valid).take(max_len.saturating_sub(end.len()));
             let name = format!("{}{end}", start.collect::<String>().trim_matches('-'));
             let name = name.trim_start_matches('-').to_owned();
             if self.0.insert(name.clone()) {
@@ -150,11 +142,7 @@ mod tests {
         for text in texts {
             let document = format!("{}value: {}\n", comment(text), list([text]));
             let read = yaml::read(&document, usize::MAX).remove(0).unwrap();
-            assert_eq!(
-                read.value,
-                serde_json::json!({"value": [text]}),
-                "{document}"
-            );
+            assert_eq!(read.value, serde_json::json!({"value": [text]}), "{document}");
             assert!(!document.contains("##["), "{document}");
         }
     }

@@ -45,16 +45,10 @@ pub fn generate_ca(validity: Validity) -> Result<IssuedCert, CertError> {
     let name = format!("firebreak {}", validity.now.as_second());
     params.distinguished_name.push(DnType::CommonName, name);
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
-    params.key_usages = vec![
-        KeyUsagePurpose::KeyCertSign,
-        KeyUsagePurpose::DigitalSignature,
-    ];
+    params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::DigitalSignature];
     let key = KeyPair::generate().map_err(to_cert_error)?;
     let certificate = params.self_signed(&key).map_err(to_cert_error)?;
-    Ok(IssuedCert {
-        certificate: certificate.pem(),
-        key: key.serialize_pem(),
-    })
+    Ok(IssuedCert { certificate: certificate.pem(), key: key.serialize_pem() })
 }
 
 /// Issues a serving certificate for `names`.
@@ -79,10 +73,7 @@ pub fn issue_serving_cert(
     params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     let key = KeyPair::generate().map_err(to_cert_error)?;
     let certificate = params.signed_by(&key, &issuer).map_err(to_cert_error)?;
-    Ok(IssuedCert {
-        certificate: certificate.pem(),
-        key: key.serialize_pem(),
-    })
+    Ok(IssuedCert { certificate: certificate.pem(), key: key.serialize_pem() })
 }
 
 fn params(names: Vec<String>, validity: Validity) -> Result<CertificateParams, CertError> {
@@ -91,9 +82,7 @@ fn params(names: Vec<String>, validity: Validity) -> Result<CertificateParams, C
     let to_asn1 = |at: Timestamp| ASN1Time::from_timestamp(at.as_second());
     let out_of_range =
         |_| CertError::Refused("certificate validity period is out of range".to_owned());
-    params.not_before = to_asn1(validity.now - BACKDATE)
-        .map_err(out_of_range)?
-        .to_datetime();
+    params.not_before = to_asn1(validity.now - BACKDATE).map_err(out_of_range)?.to_datetime();
     params.not_after = to_asn1(validity.until).map_err(out_of_range)?.to_datetime();
     Ok(params)
 }

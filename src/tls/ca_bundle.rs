@@ -84,15 +84,13 @@ impl CaBundleInjector {
         let mut entries = Vec::new();
         for name in &self.names {
             let configuration = self.validating.get_opt(name).await?;
-            let webhooks = configuration
-                .and_then(|configuration| configuration.webhooks)
-                .unwrap_or_default();
+            let webhooks =
+                configuration.and_then(|configuration| configuration.webhooks).unwrap_or_default();
             let client_configs = webhooks.into_iter().map(|it| (it.name, it.client_config));
             entries.extend(self.entries(ConfigurationKind::Validating, name, client_configs));
             let configuration = self.get_mutating(name).await?;
-            let webhooks = configuration
-                .and_then(|configuration| configuration.webhooks)
-                .unwrap_or_default();
+            let webhooks =
+                configuration.and_then(|configuration| configuration.webhooks).unwrap_or_default();
             let client_configs = webhooks.into_iter().map(|it| (it.name, it.client_config));
             entries.extend(self.entries(ConfigurationKind::Mutating, name, client_configs));
         }
@@ -155,10 +153,8 @@ impl CaBundleInjector {
             if lacking.is_empty() || !self.may_write(&key, now) {
                 continue;
             }
-            let patch: Vec<Value> = lacking
-                .iter()
-                .flat_map(|entry| entry.patch(cas, now))
-                .collect();
+            let patch: Vec<Value> =
+                lacking.iter().flat_map(|entry| entry.patch(cas, now)).collect();
             self.patch(&key, patch).await?;
         }
         Ok(())
@@ -181,10 +177,7 @@ impl CaBundleInjector {
         };
         match patched {
             Ok(()) => {
-                tracing::info!(
-                    configuration = name,
-                    "updated caBundle of webhook configuration"
-                );
+                tracing::info!(configuration = name, "updated caBundle of webhook configuration");
                 Ok(())
             }
             // A `test` operation failed because of a concurrent write. The next pass reads the
@@ -222,13 +215,8 @@ impl WriteBackoff {
         }
         let recent = previous.filter(|previous| previous.next_write >= now - MAX_BACKOFF);
         let writes = recent.map_or(0, |it| it.writes);
-        let delay = INITIAL_BACKOFF
-            .saturating_mul(1 << writes.min(10))
-            .min(MAX_BACKOFF);
-        Some(Self {
-            writes: writes.saturating_add(1),
-            next_write: now + delay,
-        })
+        let delay = INITIAL_BACKOFF.saturating_mul(1 << writes.min(10)).min(MAX_BACKOFF);
+        Some(Self { writes: writes.saturating_add(1), next_write: now + delay })
     }
 }
 
@@ -287,10 +275,7 @@ fn parse_valid_certificates(pem: &[u8]) -> Vec<CertificateDer<'static>> {
 pub(super) fn pem_blocks(text: &str) -> impl Iterator<Item = &str> {
     const END: &str = "-----END CERTIFICATE-----";
     let parts = text.split_inclusive(END);
-    parts.filter_map(|part| {
-        part.find("-----BEGIN CERTIFICATE-----")
-            .and_then(|at| part.get(at..))
-    })
+    parts.filter_map(|part| part.find("-----BEGIN CERTIFICATE-----").and_then(|at| part.get(at..)))
 }
 
 #[cfg(test)]
@@ -303,12 +288,7 @@ mod tests {
         let first = WriteBackoff::advance(None, now);
         let soon = now + Duration::from_secs(1);
         assert!(WriteBackoff::advance(first, soon).is_none());
-        assert_eq!(
-            WriteBackoff::advance(first, now + INITIAL_BACKOFF)
-                .unwrap()
-                .writes,
-            2
-        );
+        assert_eq!(WriteBackoff::advance(first, now + INITIAL_BACKOFF).unwrap().writes, 2);
         let ahead = WriteBackoff::advance(None, now + Duration::from_hours(24));
         assert_eq!(WriteBackoff::advance(ahead, soon).unwrap().writes, 1);
     }

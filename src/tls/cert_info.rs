@@ -37,9 +37,8 @@ impl CertInfo {
 
 fn names(certificate: &X509Certificate<'_>) -> Vec<String> {
     let common = certificate.subject().iter_common_name();
-    let mut names: Vec<String> = common
-        .filter_map(|name| name.as_str().ok().map(str::to_owned))
-        .collect();
+    let mut names: Vec<String> =
+        common.filter_map(|name| name.as_str().ok().map(str::to_owned)).collect();
     if let Ok(Some(alternatives)) = certificate.subject_alternative_name() {
         let hosts = alternatives.value.general_names.iter();
         names.extend(hosts.filter_map(|name| {

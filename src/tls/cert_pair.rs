@@ -37,24 +37,15 @@ impl CertPair {
         // Discard the library's error message, which could quote the key.
         let certified = CertifiedKey::from_der(chain, key, &provider()).map_err(|error| {
             let is_mismatch = matches!(error, rustls::Error::InconsistentKeys(_));
-            if is_mismatch {
-                CertError::Mismatch
-            } else {
-                CertError::NoKey
-            }
+            if is_mismatch { CertError::Mismatch } else { CertError::NoKey }
         })?;
-        Ok(Self {
-            certified: Arc::new(certified),
-            facts: info,
-        })
+        Ok(Self { certified: Arc::new(certified), facts: info })
     }
 }
 
 /// Omits the private key.
 impl fmt::Debug for CertPair {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("CertPair")
-            .field("facts", &self.facts)
-            .finish_non_exhaustive()
+        f.debug_struct("CertPair").field("facts", &self.facts).finish_non_exhaustive()
     }
 }

@@ -28,9 +28,7 @@ impl ClientCa {
         }
         let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), provider());
         let verifier = verifier.build();
-        Ok(Self {
-            verifier: verifier.map_err(|error| CertError::Refused(error.to_string()))?,
-        })
+        Ok(Self { verifier: verifier.map_err(|error| CertError::Refused(error.to_string()))? })
     }
 }
 

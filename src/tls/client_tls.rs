@@ -30,9 +30,7 @@ pub fn public_client_config(verify: bool) -> anyhow::Result<ClientConfig> {
     }
     let signatures = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider());
     let verifier = AcceptAnyCert {
-        signatures: signatures
-            .build()
-            .context("failed to build TLS signature verifier")?,
+        signatures: signatures.build().context("failed to build TLS signature verifier")?,
     };
     let builder = builder.dangerous();
     let builder = builder.with_custom_certificate_verifier(Arc::new(verifier));

@@ -85,9 +85,9 @@ async fn poll_files<const N: usize>(
             continue;
         }
         apply(match &current {
-            Ok(contents) => Ok(std::array::from_fn(|index| {
-                contents.get(index).map_or(&[][..], Vec::as_slice)
-            })),
+            Ok(contents) => {
+                Ok(std::array::from_fn(|index| contents.get(index).map_or(&[][..], Vec::as_slice)))
+            }
             Err(error) => Err(CertError::Refused(error.clone())),
         });
         previous = Some(current);

@@ -48,12 +48,8 @@ pub(crate) async fn fetch_via(
         None => tls::public_client_config(true),
     };
     let tls = tls.map_err(|error| error.to_string())?;
-    let https = || {
-        HttpsConnectorBuilder::new()
-            .with_tls_config(tls.clone())
-            .https_or_http()
-            .enable_http1()
-    };
+    let https =
+        || HttpsConnectorBuilder::new().with_tls_config(tls.clone()).https_or_http().enable_http1();
     let agent = concat!("firebreak/", env!("CARGO_PKG_VERSION"));
     let request: Request<Full<Bytes>> = request
         .header("user-agent", agent)
@@ -63,17 +59,13 @@ pub(crate) async fn fetch_via(
     let response = if let Some(proxy) = proxy {
         // The matcher only takes the credentials out of the URL.
         let matcher = Matcher::builder().all(proxy.to_string()).build();
-        let proxy = matcher
-            .intercept(request.uri())
-            .ok_or("invalid proxy URL")?;
+        let proxy = matcher.intercept(request.uri()).ok_or("invalid proxy URL")?;
         if matches!(proxy.uri().scheme_str(), Some("http" | "https")) {
             let mut tunnel = Tunnel::new(proxy.uri().clone(), https().build());
             if let Some(credentials) = proxy.basic_auth() {
                 tunnel = tunnel.with_auth(credentials.clone());
             }
-            client
-                .build(https().wrap_connector(tunnel))
-                .request(request)
+            client.build(https().wrap_connector(tunnel)).request(request)
         } else {
             let mut tcp = HttpConnector::new();
             tcp.enforce_http(false);
@@ -100,15 +92,8 @@ async fn read(response: ResponseFuture) -> Result<HttpResponse, String> {
             break;
         }
     }
-    let retry_after = parts
-        .headers
-        .get(RETRY_AFTER)
-        .and_then(|it| it.to_str().ok());
-    Ok(HttpResponse {
-        status: parts.status,
-        retry_after: retry_after.map(str::to_owned),
-        body,
-    })
+    let retry_after = parts.headers.get(RETRY_AFTER).and_then(|it| it.to_str().ok());
+    Ok(HttpResponse { status: parts.status, retry_after: retry_after.map(str::to_owned), body })
 }
 
 /// Formats an error with its chain of sources.

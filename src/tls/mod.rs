@@ -4,10 +4,7 @@
 //! Supports TLS 1.2 with authenticated encryption and TLS 1.3, using rustls with ring. ALPN
 //! negotiates HTTP/2 or HTTP/1.1.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "the shell does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
 pub mod cert_info;
 pub mod cert_pair;

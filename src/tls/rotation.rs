@@ -71,10 +71,7 @@ impl CertState {
         let next = self.next.as_ref().map(|next| next.certificate.as_str());
         let former = self.former.iter().map(String::as_str);
         let signing = std::iter::once(self.authority.certificate.as_str());
-        signing
-            .chain(next)
-            .chain(former)
-            .filter(|pem| !pem.is_empty())
+        signing.chain(next).chain(former).filter(|pem| !pem.is_empty())
     }
 }
 
@@ -104,10 +101,7 @@ pub fn next_state(
         return Ok(Some((context.bootstrap()?, "no certificate existed")));
     };
     let Ok(leaf) = first_cert_info(&state.leaf.certificate) else {
-        return Ok(Some((
-            context.bootstrap()?,
-            "the stored certificate could not be parsed",
-        )));
+        return Ok(Some((context.bootstrap()?, "the stored certificate could not be parsed")));
     };
     let expired = leaf.until <= context.now;
     if !state.has_valid_pair() {
@@ -121,10 +115,7 @@ pub fn next_state(
     }
     if context.needs_renewal(state, &leaf) {
         let leaf = context.issue_leaf(&state.authority, leaf.until)?;
-        let state = CertState {
-            leaf,
-            ..state.clone()
-        };
+        let state = CertState { leaf, ..state.clone() };
         return Ok(Some((state, "renewed the serving certificate")));
     }
     Ok(context.drop_previous_cas(state, &leaf))
@@ -141,10 +132,7 @@ impl RotationContext<'_> {
     }
 
     fn new_ca(&self) -> Result<IssuedCert, CertError> {
-        generate_ca(Validity {
-            now: self.now,
-            until: self.now + self.terms.authority,
-        })
+        generate_ca(Validity { now: self.now, until: self.now + self.terms.authority })
     }
 
     /// Issues a serving certificate that does not outlive its CA. Within that limit it is valid at
@@ -175,11 +163,7 @@ impl RotationContext<'_> {
             if ca_is_valid && !state.authority.key.is_empty() {
                 return Ok(None);
             }
-            let state = CertState {
-                next: Some(self.new_ca()?),
-                trusted: None,
-                ..state.clone()
-            };
+            let state = CertState { next: Some(self.new_ca()?), trusted: None, ..state.clone() };
             return Ok(Some((state, "generated a new CA")));
         };
         let trusted = (self.trusts)(&next.certificate);
@@ -197,10 +181,7 @@ impl RotationContext<'_> {
             "a webhook configuration no longer trusts the new CA"
         };
         let trusted = since;
-        let state = CertState {
-            trusted,
-            ..state.clone()
-        };
+        let state = CertState { trusted, ..state.clone() };
         Ok(Some((state, reason)))
     }
 
@@ -243,10 +224,7 @@ impl RotationContext<'_> {
             return None;
         }
         let former = Vec::new();
-        let state = CertState {
-            former,
-            ..state.clone()
-        };
+        let state = CertState { former, ..state.clone() };
         Some((state, "removed the previous CA"))
     }
 }

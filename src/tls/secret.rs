@@ -65,9 +65,7 @@ impl CertSecretConfig {
     /// Returns the DNS names of the Service.
     fn dns_names(&self) -> Vec<String> {
         let short = format!("{}.{}", self.service, self.namespace);
-        ["svc", "svc.cluster.local"]
-            .map(|domain| format!("{short}.{domain}"))
-            .to_vec()
+        ["svc", "svc.cluster.local"].map(|domain| format!("{short}.{domain}")).to_vec()
     }
 }
 
@@ -129,9 +127,7 @@ fn load_serving_cert(
             CertPair::from_pem(leaf.certificate.as_bytes(), leaf.key.as_bytes(), now())
         }
         Ok(None) => Err(CertError::Refused(format!("Secret {secret:?} not found"))),
-        Err(error) => Err(CertError::Refused(format!(
-            "failed to get Secret {secret:?}: {error}"
-        ))),
+        Err(error) => Err(CertError::Refused(format!("failed to get Secret {secret:?}: {error}"))),
     };
     let until = pair.as_ref().ok().map(|pair| pair.facts.until.to_string());
     match serving_cert.set_certificate(pair) {
@@ -168,19 +164,13 @@ async fn reconcile(
 ) -> Result<(), String> {
     let to_message = |error: kube::Error| error.to_string();
     let entries = injector.read().await.map_err(to_message)?;
-    let secret = config
-        .secrets()
-        .get_opt(&config.secret)
-        .await
-        .map_err(to_message)?;
+    let secret = config.secrets().get_opt(&config.secret).await.map_err(to_message)?;
     let stored = secret.as_ref().map(parse_secret);
     let stored = stored.filter(|state| *state != CertState::default());
     // Replicas still serve a certificate that was deleted or corrupted in the Secret, so restoring
     // it is better than issuing a new one.
     let valid = stored.clone().filter(CertState::has_valid_pair);
-    let current = valid
-        .or_else(|| last_state.clone())
-        .or_else(|| stored.clone());
+    let current = valid.or_else(|| last_state.clone()).or_else(|| stored.clone());
     let trusts = |ca: &str| entries.iter().all(|entry: &WebhookBundle| entry.trusts(ca));
     let context = RotationContext {
         names: &config.dns_names(),
@@ -193,10 +183,7 @@ async fn reconcile(
         (Some((state, why)), _) => (state, Some(why)),
         (None, Some(state)) => {
             let was_altered = stored.as_ref() != Some(&state);
-            (
-                state,
-                was_altered.then_some("restored after it was deleted or corrupted"),
-            )
+            (state, was_altered.then_some("restored after it was deleted or corrupted"))
         }
         (None, None) => return Ok(()),
     };
@@ -218,10 +205,7 @@ async fn write_secret(
 ) -> Result<(), String> {
     let (secrets, create) = (config.secrets(), existing.is_none());
     let mut secret = existing.unwrap_or_else(|| Secret {
-        metadata: ObjectMeta {
-            name: Some(config.secret.clone()),
-            ..ObjectMeta::default()
-        },
+        metadata: ObjectMeta { name: Some(config.secret.clone()), ..ObjectMeta::default() },
         ..Secret::default()
     });
     secret.data = Some(secret_data(state));
@@ -235,9 +219,7 @@ async fn write_secret(
     let result = if create {
         secrets.create(&PostParams::default(), &secret).await
     } else {
-        secrets
-            .replace(&config.secret, &PostParams::default(), &secret)
-            .await
+        secrets.replace(&config.secret, &PostParams::default(), &secret).await
     };
     result.map(drop).map_err(|error| error.to_string())
 }
@@ -255,40 +237,25 @@ fn secret_data(state: &CertState) -> BTreeMap<String, ByteString> {
         ("tls.crt", state.leaf.certificate.clone()),
         ("tls.key", state.leaf.key.clone()),
     ];
-    let files = files
-        .into_iter()
-        .filter(|(_, text)| !text.trim().is_empty());
-    files
-        .map(|(name, text)| (name.to_owned(), ByteString(text.into_bytes())))
-        .collect()
+    let files = files.into_iter().filter(|(_, text)| !text.trim().is_empty());
+    files.map(|(name, text)| (name.to_owned(), ByteString(text.into_bytes()))).collect()
 }
 
 fn parse_secret(secret: &Secret) -> CertState {
     let file = |name: &str| {
         let data = secret.data.as_ref().and_then(|data| data.get(name));
-        data.map_or_else(String::new, |bytes| {
-            String::from_utf8_lossy(&bytes.0).into_owned()
-        })
+        data.map_or_else(String::new, |bytes| String::from_utf8_lossy(&bytes.0).into_owned())
     };
     let cas = file("ca.crt");
     let mut cas = pem_blocks(&cas).map(|pem| format!("{pem}\n"));
     let annotations = secret.metadata.annotations.as_ref();
     let trusted = annotations.and_then(|annotations| annotations.get(TRUSTED_SINCE_ANNOTATION));
-    let next = IssuedCert {
-        certificate: file("next-ca.crt"),
-        key: file("next-ca.key"),
-    };
+    let next = IssuedCert { certificate: file("next-ca.crt"), key: file("next-ca.key") };
     CertState {
-        authority: IssuedCert {
-            certificate: cas.next().unwrap_or_default(),
-            key: file("ca.key"),
-        },
+        authority: IssuedCert { certificate: cas.next().unwrap_or_default(), key: file("ca.key") },
         former: cas.collect(),
         next: Some(next).filter(|next| !next.certificate.is_empty()),
         trusted: trusted.and_then(|since| since.parse().ok()),
-        leaf: IssuedCert {
-            certificate: file("tls.crt"),
-            key: file("tls.key"),
-        },
+        leaf: IssuedCert { certificate: file("tls.crt"), key: file("tls.key") },
     }
 }

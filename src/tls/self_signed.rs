@@ -32,31 +32,20 @@ impl EphemeralCa {
         let mut leaf = CertificateParams::new(names).context("invalid certificate names")?;
         leaf.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
         let key = KeyPair::generate().context("failed to generate server key")?;
-        let certificate = leaf
-            .signed_by(&key, &ca)
-            .context("failed to sign serving certificate")?;
+        let certificate =
+            leaf.signed_by(&key, &ca).context("failed to sign serving certificate")?;
         let key = key.serialize_pem();
-        let pair = CertPair::from_pem(
-            certificate.pem().as_bytes(),
-            key.as_bytes(),
-            Timestamp::now(),
-        );
+        let pair =
+            CertPair::from_pem(certificate.pem().as_bytes(), key.as_bytes(), Timestamp::now());
         let serving_cert = ServingCert::new(false);
-        serving_cert
-            .set_certificate(pair)
-            .context("failed to load serving certificate and key")?;
-        Ok(Self {
-            authority: ca.pem(),
-            live: Arc::new(serving_cert),
-        })
+        serving_cert.set_certificate(pair).context("failed to load serving certificate and key")?;
+        Ok(Self { authority: ca.pem(), live: Arc::new(serving_cert) })
     }
 }
 
 fn generate_ca() -> anyhow::Result<CertifiedIssuer<'static, KeyPair>> {
     let mut params = CertificateParams::default();
-    params
-        .distinguished_name
-        .push(DnType::CommonName, "firebreak ephemeral CA");
+    params.distinguished_name.push(DnType::CommonName, "firebreak ephemeral CA");
     params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
     let key = KeyPair::generate().context("failed to generate CA key")?;

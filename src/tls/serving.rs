@@ -68,17 +68,10 @@ impl ServingCert {
     /// until the client CA is loaded.
     #[must_use]
     pub fn new(require_client_cert: bool) -> Self {
-        let client_auth = if require_client_cert {
-            ClientAuth::Pending
-        } else {
-            ClientAuth::Disabled
-        };
+        let client_auth =
+            if require_client_cert { ClientAuth::Pending } else { ClientAuth::Disabled };
         Self {
-            state: Mutex::new(State {
-                pair: None,
-                client_auth,
-                load_errors: [None, None],
-            }),
+            state: Mutex::new(State { pair: None, client_auth, load_errors: [None, None] }),
             config: ArcSwapOption::empty(),
             changes: watch::Sender::new(0),
         }
@@ -91,10 +84,7 @@ impl ServingCert {
     /// Returns the error in `pair`.
     pub fn set_certificate(&self, pair: Result<CertPair, CertError>) -> Result<(), CertError> {
         self.update_state(|state| {
-            state.load_errors[0] = pair
-                .as_ref()
-                .err()
-                .map(|error| format!("certificate: {error}"));
+            state.load_errors[0] = pair.as_ref().err().map(|error| format!("certificate: {error}"));
             state.pair = Some(pair?);
             Ok(())
         })
@@ -148,12 +138,8 @@ impl ServingCert {
             Some(info) => Some(format!("the certificate expired at {}", info.until)),
             None => {
                 let state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-                let errors: Vec<&str> = state
-                    .load_errors
-                    .iter()
-                    .flatten()
-                    .map(String::as_str)
-                    .collect();
+                let errors: Vec<&str> =
+                    state.load_errors.iter().flatten().map(String::as_str).collect();
                 Some(match errors.as_slice() {
                     [] => "no serving certificate loaded yet".to_owned(),
                     errors => errors.join("; "),
@@ -180,11 +166,7 @@ impl ServingCert {
         let client_cert = session.peer_certificates().and_then(|chain| chain.first());
         let info = client_cert.and_then(|certificate| CertInfo::from_der(certificate).ok());
         let caller = info.map_or_else(Vec::new, |info| info.names);
-        Ok(TlsConnection {
-            stream,
-            protocol,
-            caller,
-        })
+        Ok(TlsConnection { stream, protocol, caller })
     }
 }
 

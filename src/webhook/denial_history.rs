@@ -46,10 +46,7 @@ impl DenialHistory {
         let lost = Arc::clone(&overflow);
         tasks.push(Box::pin(async move {
             let unwritten = Unwritten::default();
-            tokio::join!(
-                unwritten.fold(receiver, &lost),
-                unwritten.write_loop(&client)
-            );
+            tokio::join!(unwritten.fold(receiver, &lost), unwritten.write_loop(&client));
         }));
         Self { sender, overflow }
     }
@@ -82,10 +79,7 @@ impl Unwritten {
 
     async fn write_loop(&self, client: &Client) {
         let mut last_error = None;
-        let mut batch = BatchId {
-            writer: RandomState::new().hash_one(DENIALS),
-            sequence: 0,
-        };
+        let mut batch = BatchId { writer: RandomState::new().hash_one(DENIALS), sequence: 0 };
         loop {
             self.added.notified().await;
             let pages =
@@ -137,9 +131,7 @@ mod tests {
         request: Request<Body>,
     ) -> Result<Response<Body>, &'static str> {
         if request.method() == Method::GET {
-            return Ok(Response::new(
-                page.lock().unwrap().to_string().into_bytes().into(),
-            ));
+            return Ok(Response::new(page.lock().unwrap().to_string().into_bytes().into()));
         }
         let body = request.into_body().collect_bytes().await.unwrap();
         *page.lock().unwrap() = serde_json::from_slice(&body).unwrap();

@@ -82,16 +82,9 @@ impl Denials {
     /// Returns the queue and the task that drains it. `instance` is the name of this replica.
     pub fn new(client: Client, instance: &str) -> (Self, impl Future<Output = ()> + Send + use<>) {
         let (wake, receiver) = mpsc::channel(1);
-        let recorder = EventRecorder {
-            client,
-            instance: instance.to_owned(),
-            causes: Causes::default(),
-        };
-        let denials = Self {
-            causes: recorder.causes.clone(),
-            wake,
-            history: None,
-        };
+        let recorder =
+            EventRecorder { client, instance: instance.to_owned(), causes: Causes::default() };
+        let denials = Self { causes: recorder.causes.clone(), wake, history: None };
         (denials, recorder.run(receiver))
     }
 
@@ -176,15 +169,9 @@ pub(crate) fn denial_record(
     }
     let (object, violations) = (regarding(request), denying(verdict));
     let merged = merge_violations(violations.iter().copied());
-    let messages: Vec<&str> = merged
-        .iter()
-        .map(|it| it.violation.message.as_str())
-        .collect();
+    let messages: Vec<&str> = merged.iter().map(|it| it.violation.message.as_str()).collect();
     // The API server gives each attempt to create an object with `generateName` a new name.
-    let prefix = request
-        .object
-        .as_ref()
-        .filter(|_| request.old_object.is_none());
+    let prefix = request.object.as_ref().filter(|_| request.old_object.is_none());
     let prefix = prefix.and_then(|it| it.at(&["metadata", "generateName"])?.as_str());
     let prefix = prefix.filter(|it| !it.is_empty() && object.name.starts_with(it));
     Some(DenialRecord {
@@ -196,10 +183,7 @@ pub(crate) fn denial_record(
         kind: object.kind,
         namespace: object.namespace,
         audit,
-        reasons: violations
-            .iter()
-            .map(|it| it.reason_name().to_owned())
-            .collect(),
+        reasons: violations.iter().map(|it| it.reason_name().to_owned()).collect(),
         policies: violations
             .iter()
             .map(|it| it.policy.clone())

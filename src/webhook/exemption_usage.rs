@@ -57,10 +57,7 @@ impl ExemptionUsage {
         let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
         (
             Self(sender),
-            run_writer(
-                receiver,
-                Api::all_with(client, &ApiResource::erase::<Exemption>(&())),
-            ),
+            run_writer(receiver, Api::all_with(client, &ApiResource::erase::<Exemption>(&()))),
         )
     }
 
@@ -158,9 +155,7 @@ async fn write(exemptions: &Api<StoredExemption>, name: &str, tally: Tally) -> R
 fn status_patch(exemption: &StoredExemption, tally: Tally) -> serde_json::Value {
     let before = exemption.status.clone().unwrap_or_default();
     let uses = before.uses.unwrap_or_default().saturating_add(tally.uses);
-    let last = before
-        .last_used
-        .map_or(tally.last, |it| it.0.max(tally.last));
+    let last = before.last_used.map_or(tally.last, |it| it.0.max(tally.last));
     json!({
         "metadata": {"resourceVersion": exemption.resource_version()},
         "status": {"uses": uses, "lastUsed": Rfc3339Time(last)},

@@ -82,13 +82,7 @@ impl ValidatingWebhook {
         let (verdict, inputs) = match self.special_verdict(request, lookups).await {
             Some((verdict, validator)) => {
                 let (now, judge_inputs) = ((self.now)(), Err(validator));
-                (
-                    verdict,
-                    VerdictInputs {
-                        now,
-                        judged: judge_inputs,
-                    },
-                )
+                (verdict, VerdictInputs { now, judged: judge_inputs })
             }
             None => self.judge_and_reserve(request, lookups, deadline).await,
         };
@@ -109,10 +103,7 @@ impl ValidatingWebhook {
         lookups: Option<&ClusterLookups>,
     ) -> Option<(Verdict, &'static str)> {
         if let Some(verdict) = crate::admit::ping::verdict(request) {
-            return Some((
-                verdict,
-                "the request only checked that the webhook responds",
-            ));
+            return Some((verdict, "the request only checked that the webhook responds"));
         }
         if let Some(object) = own_object(request) {
             let mut verdict = own_verdict(request, &*self.outlook, (self.now)());
@@ -123,9 +114,7 @@ impl ValidatingWebhook {
                 let view = self.outlook.view((self.now)());
                 let mut required = requirements(request, &view);
                 required.extend(
-                    identities(request, &view, &lookups.account)
-                        .unwrap_or_default()
-                        .deferred,
+                    identities(request, &view, &lookups.account).unwrap_or_default().deferred,
                 );
                 let denial = access_denial(request, &required, &lookups.controllers.authorizer);
                 verdict = Box::pin(denial).await.unwrap_or(verdict);
@@ -163,25 +152,14 @@ impl ValidatingWebhook {
         let (verdict, others) = match &self.ledgers {
             None => (verdict, Vec::new()),
             Some(ledgers) => {
-                let admitted = JudgedRequest {
-                    instead: None,
-                    view: &view,
-                    request,
-                    verdict: &verdict,
-                    now,
-                };
+                let admitted =
+                    JudgedRequest { instead: None, view: &view, request, verdict: &verdict, now };
                 let remaining = deadline.saturating_duration_since(Instant::now());
                 ledgers.admit_within(admitted, remaining).await
             }
         };
         let judge_inputs = Ok(JudgeInputs { view, others });
-        (
-            verdict,
-            VerdictInputs {
-                now,
-                judged: judge_inputs,
-            },
-        )
+        (verdict, VerdictInputs { now, judged: judge_inputs })
     }
 }
 
@@ -289,26 +267,13 @@ async fn record_users(
     let view = webhook.outlook.view(jiff::Timestamp::now());
     let identities = identities(request, &view, &lookups.account)?;
     let denial = match &identities.denial {
-        Some(cause) => Some(forbid(
-            request,
-            Reason::AccountDenied,
-            APPROVAL_FIELD,
-            cause,
-        )),
+        Some(cause) => Some(forbid(request, Reason::AccountDenied, APPROVAL_FIELD, cause)),
         None => {
-            access_denial(
-                request,
-                &identities.requirements,
-                &lookups.controllers.authorizer,
-            )
-            .await
+            access_denial(request, &identities.requirements, &lookups.controllers.authorizer).await
         }
     };
     let Some(denial) = denial else {
-        return Some(review::annotations_response(
-            uid.to_owned(),
-            identities.annotations(object),
-        ));
+        return Some(review::annotations_response(uid.to_owned(), identities.annotations(object)));
     };
     logging::log_verdict(uid, request, &denial, started.elapsed());
     Some(review::verdict_response(uid.to_owned(), &denial))
@@ -329,10 +294,7 @@ async fn inject_defaults(
     {
         let message = format!("{} is the operator of this database", request.user.name);
         injection = Injection {
-            left: Some(BackupSkip {
-                why: BackupSkipReason::Operator,
-                message,
-            }),
+            left: Some(BackupSkip { why: BackupSkipReason::Operator, message }),
             ..Injection::default()
         };
     }

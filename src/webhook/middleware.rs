@@ -93,11 +93,8 @@ impl Middleware {
         Self {
             names,
             in_flight: Arc::new(Semaphore::new(max_in_flight)),
-            body_memory: [
-                MAX_BODY_PERMITS,
-                (MAX_BUFFERED_BODIES - 1) * MAX_BODY_PERMITS,
-            ]
-            .map(|permits| Arc::new(Semaphore::new(permits))),
+            body_memory: [MAX_BODY_PERMITS, (MAX_BUFFERED_BODIES - 1) * MAX_BODY_PERMITS]
+                .map(|permits| Arc::new(Semaphore::new(permits))),
             phase,
             refusals: RejectionCounts::default(),
         }
@@ -106,11 +103,7 @@ impl Middleware {
     /// Returns the memory budget for a body that needs this many permits.
     fn body_memory(&self, permits: u32) -> Arc<Semaphore> {
         let [small, large] = &self.body_memory;
-        Arc::clone(if permits <= SMALL_BODY_PERMITS {
-            small
-        } else {
-            large
-        })
+        Arc::clone(if permits <= SMALL_BODY_PERMITS { small } else { large })
     }
 
     fn is_allowed(&self, caller: Option<&ClientNames>) -> bool {
@@ -162,9 +155,7 @@ impl<S: Sync> FromRequestParts<S> for Deadline {
 async fn admit(middleware: &Middleware, mut request: Request, next: Next) -> Response {
     // The caller's timeout is already running, so a slow body leaves less time for the response.
     let caller_timeout = webhook_timeout(request.uri().query());
-    request
-        .extensions_mut()
-        .insert(Deadline::from_timeout(caller_timeout));
+    request.extensions_mut().insert(Deadline::from_timeout(caller_timeout));
     let rejections = &middleware.refusals;
     if !middleware.is_allowed(request.extensions().get::<ClientNames>()) {
         count_rejection(&rejections.name, "Name");
@@ -175,10 +166,8 @@ async fn admit(middleware: &Middleware, mut request: Request, next: Next) -> Res
     }
     let Ok(permit) = Arc::clone(&middleware.in_flight).try_acquire_owned() else {
         count_rejection(&rejections.busy, "Busy");
-        let busy = error_response(
-            StatusCode::TOO_MANY_REQUESTS,
-            "too many requests in flight, try again",
-        );
+        let busy =
+            error_response(StatusCode::TOO_MANY_REQUESTS, "too many requests in flight, try again");
         return ([(header::RETRY_AFTER, "1")], busy).into_response();
     };
     let budget = response_budget(caller_timeout);
@@ -221,9 +210,7 @@ fn count_rejection(count: &AtomicU64, reason: &str) {
 fn body_permits(request: &Request) -> u32 {
     let announced = request.body().size_hint().upper();
     let announced = announced.and_then(|bytes| usize::try_from(bytes).ok());
-    let bytes = announced
-        .unwrap_or(TRUNCATED_BODY_BYTES)
-        .min(TRUNCATED_BODY_BYTES);
+    let bytes = announced.unwrap_or(TRUNCATED_BODY_BYTES).min(TRUNCATED_BODY_BYTES);
     u32::try_from(bytes / BYTES_PER_PERMIT + 1).unwrap_or(u32::MAX)
 }
 
@@ -274,9 +261,7 @@ fn webhook_timeout(query: Option<&str>) -> Duration {
     let requested = requested.and_then(|text| parse_duration(text).ok());
     requested
         .filter(|requested| !requested.is_zero())
-        .map_or(DEFAULT_WEBHOOK_TIMEOUT, |requested| {
-            requested.min(MAX_WEBHOOK_TIMEOUT)
-        })
+        .map_or(DEFAULT_WEBHOOK_TIMEOUT, |requested| requested.min(MAX_WEBHOOK_TIMEOUT))
 }
 
 /// Returns the part of the webhook timeout that is left after allowing for the response to travel.
@@ -288,10 +273,8 @@ fn response_budget(caller_timeout: Duration) -> Duration {
 /// Returns the response for a timeout. It is a 500, because the API server shows the body of a 500
 /// but not of a 504.
 fn timeout_response(caller_timeout: Duration) -> Response {
-    let message = format!(
-        "no verdict within the webhook timeout of {}",
-        format_duration(caller_timeout)
-    );
+    let message =
+        format!("no verdict within the webhook timeout of {}", format_duration(caller_timeout));
     error_response(StatusCode::INTERNAL_SERVER_ERROR, &message)
 }
 
@@ -317,18 +300,9 @@ mod tests {
         let body = Body::from_stream(pending::<Result<Bytes, Infallible>>());
         let request = http::Request::post("/?timeout=30s").body(body).unwrap();
         let started = Instant::now();
-        let response = with_middleware(Arc::clone(&middleware), routes)
-            .oneshot(request)
-            .await;
-        assert_eq!(
-            response.unwrap().status(),
-            StatusCode::INTERNAL_SERVER_ERROR
-        );
-        assert!(
-            started.elapsed() < Duration::from_secs(6),
-            "{:?}",
-            started.elapsed()
-        );
+        let response = with_middleware(Arc::clone(&middleware), routes).oneshot(request).await;
+        assert_eq!(response.unwrap().status(), StatusCode::INTERNAL_SERVER_ERROR);
+        assert!(started.elapsed() < Duration::from_secs(6), "{:?}", started.elapsed());
         assert_eq!(middleware.refusals.late.load(Ordering::Relaxed), 1);
     }
 
@@ -336,10 +310,8 @@ mod tests {
     async fn queued_large_bodies_do_not_block_small_ones() {
         let (_serving, phase) = watch::channel(ListenerPhase::Serving);
         let middleware = Arc::new(Middleware::new(Vec::new(), phase));
-        let routes = with_middleware(
-            middleware,
-            Router::new().route("/", post(async || "answered")),
-        );
+        let routes =
+            with_middleware(middleware, Router::new().route("/", post(async || "answered")));
         let send = |body: Body| {
             let request = http::Request::post("/?timeout=30s").body(body).unwrap();
             tokio::spawn(routes.clone().oneshot(request))
@@ -350,11 +322,7 @@ mod tests {
         let started = Instant::now();
         let response = send(Body::from("small")).await.unwrap().unwrap();
         assert_eq!(response.status(), StatusCode::OK);
-        assert!(
-            started.elapsed() < Duration::from_secs(1),
-            "{:?}",
-            started.elapsed()
-        );
+        assert!(started.elapsed() < Duration::from_secs(1), "{:?}", started.elapsed());
     }
 
     #[test]
@@ -364,10 +332,7 @@ mod tests {
         assert_eq!(seconds("dryRun=All&timeout=1m"), 30);
         assert_eq!(seconds("timeout=soon"), 10);
         assert_eq!(webhook_timeout(None), DEFAULT_WEBHOOK_TIMEOUT);
-        assert_eq!(
-            response_budget(Duration::from_secs(5)),
-            Duration::from_millis(4750)
-        );
+        assert_eq!(response_budget(Duration::from_secs(5)), Duration::from_millis(4750));
         assert_eq!(response_budget(Duration::from_millis(10)), Duration::ZERO);
         let second = inner_budget(Duration::from_secs(1));
         assert!(

@@ -1,9 +1,6 @@
 //! The validating and mutating admission webhooks.
 
-#![allow(
-    clippy::disallowed_methods,
-    reason = "this module does I/O and reads the clock"
-)]
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 pub mod reservations;
 pub mod run;

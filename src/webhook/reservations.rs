@@ -80,10 +80,7 @@ impl Ledgers {
     /// Creates ledgers backed by this store.
     #[must_use]
     pub fn new(store: Arc<dyn LedgerStore>) -> Self {
-        Self {
-            store,
-            locks: (0..LOCK_COUNT).map(|_| Mutex::new(())).collect(),
-        }
+        Self { store, locks: (0..LOCK_COUNT).map(|_| Mutex::new(())).collect() }
     }
 
     /// Reserves what an allowed request may hit. Returns the original verdict, or a denial if other
@@ -126,11 +123,8 @@ impl Ledgers {
     ) -> Result<(Verdict, Vec<Reservation>), StoreError> {
         // A dry run writes nothing, so it cannot conflict and takes no locks. A pipeline may send
         // hundreds at once.
-        let _locks = if judged.request.dry_run {
-            Vec::new()
-        } else {
-            self.lock_ledgers(pending).await
-        };
+        let _locks =
+            if judged.request.dry_run { Vec::new() } else { self.lock_ledgers(pending).await };
         if let Some(reserved) = self.reserve_from_cache(judged, pending).await? {
             return Ok(reserved);
         }
@@ -171,10 +165,7 @@ impl Ledgers {
         judged: JudgedRequest<'_>,
         pending: &PendingReservation,
     ) -> Result<Option<(Verdict, Vec<Reservation>)>, StoreError> {
-        let cached = pending
-            .ledgers
-            .iter()
-            .map(|it| self.store.read_cached(&it.0));
+        let cached = pending.ledgers.iter().map(|it| self.store.read_cached(&it.0));
         let cached: Option<Vec<VersionedLedger>> = cached.collect();
         let Some(stored) = cached else {
             return Ok(None);
@@ -249,13 +240,7 @@ impl Drop for LockWaitTimer {
 impl JudgedRequest<'_> {
     /// Returns the reservation to write, if one is needed.
     fn pending_reservation(self) -> Option<PendingReservation> {
-        let Self {
-            view,
-            request,
-            verdict,
-            now,
-            ..
-        } = self;
+        let Self { view, request, verdict, now, .. } = self;
         if verdict.decision == Decision::Deny && !self.parent_not_cached() {
             return None;
         }
@@ -268,11 +253,7 @@ impl JudgedRequest<'_> {
             let (healthy, _) = pod_health(subject, &view.inventory)?;
             Some((subject.clone(), healthy))
         });
-        Some(PendingReservation {
-            new,
-            healthy: healthy.collect(),
-            ledgers,
-        })
+        Some(PendingReservation { new, healthy: healthy.collect(), ledgers })
     }
 
     /// Whether this may be a workflow step or a Job's pod whose parent, which would bound its
@@ -295,9 +276,7 @@ impl JudgedRequest<'_> {
     /// Returns the reservations in these ledgers that count against `new`, without duplicates.
     fn other_reservations(self, new: &Reservation, stored: &[VersionedLedger]) -> Vec<Reservation> {
         let inventory = &self.view.inventory;
-        let others = stored
-            .iter()
-            .flat_map(|versioned| versioned.ledger.others(new, inventory));
+        let others = stored.iter().flat_map(|versioned| versioned.ledger.others(new, inventory));
         let mut distinct: Vec<&Reservation> = Vec::new();
         for other in others {
             if !distinct.iter().any(|it| it.is_same(other)) {

@@ -23,19 +23,12 @@ pub(crate) struct StopCheck {
 
 impl StopCheck {
     pub(crate) fn new(client: Client) -> Self {
-        Self {
-            client: DynamicClient::new(client),
-            agreed_at: Mutex::default(),
-        }
+        Self { client: DynamicClient::new(client), agreed_at: Mutex::default() }
     }
 
     /// Returns the inventory with the current stops, if it lacks any of them.
     pub(super) async fn with_missed(&self, inventory: &Inventory) -> Option<Inventory> {
-        let agreed_at = || {
-            self.agreed_at
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-        };
+        let agreed_at = || self.agreed_at.lock().unwrap_or_else(PoisonError::into_inner);
         if agreed_at().is_some_and(|at| at.elapsed() < MAX_AGE) {
             return None;
         }

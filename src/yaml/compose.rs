@@ -18,10 +18,7 @@ use super::scalar::{self, ScalarType};
 use super::{DuplicateKey, MAX_DEPTH, ParsedDocument, SyntaxError, explain};
 
 /// Maximum amount of data that anchors and aliases may copy in one document.
-const MAX_ALIAS_EXPANSION: Size = Size {
-    nodes: 100_000,
-    bytes: 8 << 20,
-};
+const MAX_ALIAS_EXPANSION: Size = Size { nodes: 100_000, bytes: 8 << 20 };
 
 const YAML_TAGS: &str = "tag:yaml.org,2002:";
 
@@ -109,18 +106,12 @@ impl Composer {
 
     fn position(&self, marker: Marker) -> Position {
         Position {
-            line: self
-                .first_line
-                .saturating_add(marker.line())
-                .saturating_sub(1),
+            line: self.first_line.saturating_add(marker.line()).saturating_sub(1),
             column: marker.col().saturating_add(1),
         }
     }
 
-    #[allow(
-        clippy::wildcard_enum_match_arm,
-        reason = "the other events carry no content"
-    )]
+    #[allow(clippy::wildcard_enum_match_arm, reason = "the other events carry no content")]
     fn on_event(&mut self, event: Event<'_>, span: Span) -> Result<(), SyntaxError> {
         let position = self.position(span.start);
         match event {
@@ -171,20 +162,12 @@ impl Composer {
         position: Position,
     ) -> Result<(), SyntaxError> {
         if notation.is_merge(text)
-            && self
-                .open
-                .last_mut()
-                .is_some_and(OpenCollection::take_merge_key)
+            && self.open.last_mut().is_some_and(OpenCollection::take_merge_key)
         {
             return Ok(());
         }
-        let value = notation
-            .resolve(text)
-            .map_err(|error| position.error(error.0))?;
-        self.add_node(
-            notation.anchor,
-            Node::scalar(value, Size::of_text(text), position),
-        )
+        let value = notation.resolve(text).map_err(|error| position.error(error.0))?;
+        self.add_node(notation.anchor, Node::scalar(value, Size::of_text(text), position))
     }
 
     fn alias(&mut self, anchor: usize, position: Position) -> Result<(), SyntaxError> {

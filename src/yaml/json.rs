@@ -58,11 +58,7 @@ fn read_values(text: &str, first_line: usize) -> Result<Vec<ParsedDocument>, Jso
             .map_err(|error| JsonError::new(&error, first_line))?;
         let line = positions.start().line;
         values.push(ParsedDocument {
-            document: Document {
-                value,
-                line,
-                positions,
-            },
+            document: Document { value, line, positions },
             duplicates: input.duplicates.take(),
         });
     }
@@ -85,13 +81,8 @@ impl JsonError {
         let full = error.to_string();
         // Strip serde_json's line number: it is relative to this chunk, while the position is
         // relative to the file.
-        let message = full
-            .rsplit_once(" at line ")
-            .map_or(full.as_str(), |(message, _)| message);
-        Self {
-            is_not_json: !error.is_data(),
-            error: stopped.error(explain(message)),
-        }
+        let message = full.rsplit_once(" at line ").map_or(full.as_str(), |(message, _)| message);
+        Self { is_not_json: !error.is_data(), error: stopped.error(explain(message)) }
     }
 }
 
@@ -107,10 +98,7 @@ struct TrackingReader<'t> {
 
 impl<'t> TrackingReader<'t> {
     fn new(text: &'t str, first_line: usize) -> Self {
-        let position = Position {
-            line: first_line,
-            column: 0,
-        };
+        let position = Position { line: first_line, column: 0 };
         Self {
             rest: Cell::new(text.as_bytes()),
             position: Cell::new(position),
@@ -156,10 +144,7 @@ impl<'de> DeserializeSeed<'de> for ValueSeed<'_> {
 
     fn deserialize<D: Deserializer<'de>>(self, json: D) -> Result<Self::Value, D::Error> {
         let position = self.0.position.get();
-        let reader = ValueVisitor {
-            input: self.0,
-            position,
-        };
+        let reader = ValueVisitor { input: self.0, position };
         json.deserialize_any(reader)
     }
 }
@@ -214,10 +199,7 @@ impl<'de> Visitor<'de> for ValueVisitor<'_> {
             items.push(value);
             positions.push(position);
         }
-        Ok((
-            Value::Array(items),
-            Positions::of_list(self.position, positions),
-        ))
+        Ok((Value::Array(items), Positions::of_list(self.position, positions)))
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
@@ -227,22 +209,16 @@ impl<'de> Visitor<'de> for ValueVisitor<'_> {
                 return Err(A::Error::custom("invalid key, expected a string"));
             };
             if entries.contains_key(&key) {
-                self.input.duplicates.borrow_mut().push(DuplicateKey {
-                    key: key.clone(),
-                    position: key_position.start(),
-                });
+                self.input
+                    .duplicates
+                    .borrow_mut()
+                    .push(DuplicateKey { key: key.clone(), position: key_position.start() });
             }
             let (value, value_positions) = map.next_value_seed(ValueSeed(self.input))?;
-            positions.push((
-                key.as_str().into(),
-                value_positions.moved_to(key_position.start()),
-            ));
+            positions.push((key.as_str().into(), value_positions.moved_to(key_position.start())));
             entries.insert(key, value);
         }
-        Ok((
-            Value::Object(entries),
-            Positions::of_map(self.position, positions),
-        ))
+        Ok((Value::Object(entries), Positions::of_map(self.position, positions)))
     }
 }
 

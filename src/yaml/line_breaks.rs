@@ -30,10 +30,8 @@ pub(super) fn fold(text: &str) -> Result<String, usize> {
         let container = container.filter(|it| it.bytes.contains(&at)).ok_or(at)?;
         let before = text.get(copied..at).ok_or(at)?;
         let after = text.get(at + found.len()..).ok_or(at)?;
-        let (word_before, word_after) = (
-            before.trim_end_matches(BLANKS),
-            after.trim_start_matches(BLANKS),
-        );
+        let (word_before, word_after) =
+            (before.trim_end_matches(BLANKS), after.trim_start_matches(BLANKS));
         if word_before.ends_with(['\n', '\r', '\\'])
             || word_after.is_empty()
             || word_after.starts_with(['\n', '\r'])

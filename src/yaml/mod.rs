@@ -63,11 +63,7 @@ impl DuplicateKey {
 
 impl From<Node> for Document {
     fn from(node: Node) -> Self {
-        Self {
-            value: node.value,
-            line: node.positions.start().line,
-            positions: node.positions,
-        }
+        Self { value: node.value, line: node.positions.start().line, positions: node.positions }
     }
 }
 
@@ -84,19 +80,13 @@ pub struct SyntaxError {
 impl Position {
     /// Returns an error at this position.
     fn error(self, message: impl Into<String>) -> SyntaxError {
-        SyntaxError {
-            position: self,
-            message: message.into(),
-        }
+        SyntaxError { position: self, message: message.into() }
     }
 }
 
 /// Parser messages, each with a replacement that says what was expected.
 const EXPLANATIONS: [(&str, &str); 18] = [
-    (
-        "recursion limit exceeded",
-        "nested more than 128 levels deep, expected fewer",
-    ),
+    ("recursion limit exceeded", "nested more than 128 levels deep, expected fewer"),
     (
         "invalid indentation in multiline quoted scalar",
         "quoted string continues on this line, expected deeper indentation than its key",
@@ -109,18 +99,12 @@ const EXPLANATIONS: [(&str, &str); 18] = [
         "while parsing node, found unknown anchor",
         "alias of an undefined anchor, expected &name on an earlier value",
     ),
-    (
-        "simple key expected ':'",
-        "text without a key, expected `key: value`",
-    ),
+    ("simple key expected ':'", "text without a key, expected `key: value`"),
     (
         "tabs disallowed within this context (block indentation)",
         "tab used for indentation, expected spaces",
     ),
-    (
-        "tab cannot be used as indentation",
-        "tab used for indentation, expected spaces",
-    ),
+    ("tab cannot be used as indentation", "tab used for indentation, expected spaces"),
     (
         "mapping values are not allowed in this context",
         "second ': ' on one line, expected quotes around the string that contains it",
@@ -131,31 +115,13 @@ const EXPLANATIONS: [(&str, &str); 18] = [
     ),
     ("unclosed bracket '['", "unclosed bracket '[', expected ']'"),
     ("unclosed bracket '{'", "unclosed bracket '{', expected '}'"),
-    (
-        "unclosed quote",
-        "unclosed quote, expected a matching closing quote",
-    ),
-    (
-        "key must be a string",
-        "invalid key, expected a string in double quotes",
-    ),
+    ("unclosed quote", "unclosed quote, expected a matching closing quote"),
+    ("key must be a string", "invalid key, expected a string in double quotes"),
     ("trailing comma", "trailing comma, expected another entry"),
-    (
-        "trailing characters",
-        "content after the end of the document, expected end of input",
-    ),
-    (
-        "EOF while parsing a list",
-        "unclosed bracket '[', expected ']'",
-    ),
-    (
-        "EOF while parsing an object",
-        "unclosed bracket '{', expected '}'",
-    ),
-    (
-        "EOF while parsing a string",
-        "unclosed quote, expected a matching closing quote",
-    ),
+    ("trailing characters", "content after the end of the document, expected end of input"),
+    ("EOF while parsing a list", "unclosed bracket '[', expected ']'"),
+    ("EOF while parsing an object", "unclosed bracket '{', expected '}'"),
+    ("EOF while parsing a string", "unclosed quote, expected a matching closing quote"),
 ];
 
 /// Rewrites a parser message so that it says what was expected.
@@ -213,10 +179,8 @@ fn read_chunk(
     repair_budget: usize,
 ) -> Result<Vec<ParsedDocument>, SyntaxError> {
     if chunk.text.len() > max_bytes {
-        let message = format!(
-            "document is {} bytes, expected at most {max_bytes}",
-            chunk.text.len()
-        );
+        let message =
+            format!("document is {} bytes, expected at most {max_bytes}", chunk.text.len());
         return Err(chunk.start().error(message));
     }
     let yaml = || {

@@ -17,10 +17,7 @@ pub(super) struct Size {
 impl Size {
     /// Returns the size of a single node that holds `text`.
     pub(super) fn of_text(text: &str) -> Self {
-        Self {
-            nodes: 1,
-            bytes: text.len(),
-        }
+        Self { nodes: 1, bytes: text.len() }
     }
 
     fn add(&mut self, other: Self) {
@@ -50,12 +47,7 @@ pub(super) struct Node {
 impl Node {
     pub(super) fn scalar(value: Value, size: Size, position: Position) -> Self {
         let positions = Positions::of_scalar(position);
-        Self {
-            value,
-            positions,
-            size,
-            height: 0,
-        }
+        Self { value, positions, size, height: 0 }
     }
 }
 
@@ -94,10 +86,7 @@ enum Key {
 
 impl OpenCollection {
     pub(super) fn list(position: Position, anchor: usize) -> Self {
-        let shape = CollectionContent::List {
-            items: Vec::new(),
-            positions: Vec::new(),
-        };
+        let shape = CollectionContent::List { items: Vec::new(), positions: Vec::new() };
         Self::new(position, anchor, shape)
     }
 
@@ -112,13 +101,7 @@ impl OpenCollection {
     }
 
     fn new(position: Position, anchor: usize, shape: CollectionContent) -> Self {
-        Self {
-            start: position,
-            anchor,
-            size: Size { nodes: 1, bytes: 0 },
-            height: 0,
-            shape,
-        }
+        Self { start: position, anchor, size: Size { nodes: 1, bytes: 0 }, height: 0, shape }
     }
 
     /// Accepts `<<` as a merge key if a key is expected. Anywhere else it is an ordinary string.
@@ -163,20 +146,11 @@ impl OpenCollection {
     }
 
     fn insert(&mut self, name: String, position: Position, node: Node) -> Option<DuplicateKey> {
-        let CollectionContent::Map {
-            entries,
-            positions,
-            merged,
-            ..
-        } = &mut self.shape
-        else {
+        let CollectionContent::Map { entries, positions, merged, .. } = &mut self.shape else {
             return None;
         };
         let is_duplicate = entries.contains_key(&name) && !merged.remove(&name);
-        let duplicate = is_duplicate.then(|| DuplicateKey {
-            key: name.clone(),
-            position,
-        });
+        let duplicate = is_duplicate.then(|| DuplicateKey { key: name.clone(), position });
         positions.push((name.as_str().into(), node.positions.moved_to(position)));
         entries.insert(name, node.value);
         duplicate
@@ -205,13 +179,7 @@ impl OpenCollection {
 
     /// Merges one map. As in kubectl, it overrides earlier keys and is overridden by later ones.
     fn merge_map(&mut self, from: Map<String, Value>, from_positions: &Positions) {
-        if let CollectionContent::Map {
-            entries,
-            positions,
-            merged,
-            ..
-        } = &mut self.shape
-        {
+        if let CollectionContent::Map { entries, positions, merged, .. } = &mut self.shape {
             merged.extend(from.keys().cloned());
             entries.extend(from);
             positions.extend(from_positions.members().iter().cloned());
@@ -221,22 +189,13 @@ impl OpenCollection {
     /// Returns the finished value.
     pub(super) fn close(self) -> Node {
         let (value, positions) = match self.shape {
-            CollectionContent::List { items, positions } => (
-                Value::Array(items),
-                Positions::of_list(self.start, positions),
-            ),
-            CollectionContent::Map {
-                entries, positions, ..
-            } => (
-                Value::Object(entries),
-                Positions::of_map(self.start, positions),
-            ),
+            CollectionContent::List { items, positions } => {
+                (Value::Array(items), Positions::of_list(self.start, positions))
+            }
+            CollectionContent::Map { entries, positions, .. } => {
+                (Value::Object(entries), Positions::of_map(self.start, positions))
+            }
         };
-        Node {
-            value,
-            positions,
-            size: self.size,
-            height: self.height,
-        }
+        Node { value, positions, size: self.size, height: self.height }
     }
 }

@@ -125,11 +125,8 @@ fn index(path: &str) -> Option<(usize, &str)> {
 
 /// Returns the rest of `path` if it starts with `key`.
 fn after_key<'p>(path: &'p str, key: &str) -> Option<&'p str> {
-    let bracketed = |path: &'p str| {
-        path.strip_prefix("[\"")?
-            .strip_prefix(key)?
-            .strip_prefix("\"]")
-    };
+    let bracketed =
+        |path: &'p str| path.strip_prefix("[\"")?.strip_prefix(key)?.strip_prefix("\"]");
     let after = if key.contains(['.', '/', '[']) {
         bracketed(path)?
     } else {
@@ -153,10 +150,7 @@ mod tests {
         let item = Positions::of_map(at(7), vec![("mode".into(), scalar(8))]);
         let root = vec![
             ("labels".into(), Positions::of_map(at(3), labels)),
-            (
-                "list".into(),
-                Positions::of_list(at(6), vec![scalar(6), item]),
-            ),
+            ("list".into(), Positions::of_list(at(6), vec![scalar(6), item])),
         ];
         Positions::of_map(at(2), root)
     }

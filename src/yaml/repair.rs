@@ -32,9 +32,7 @@ pub(super) fn repair(text: &str, budget: usize) -> Option<String> {
 
 /// Replaces the stand-ins in a scalar of repaired text.
 pub(super) fn restore(scalar: &str) -> String {
-    scalar
-        .replace(DASH, "-")
-        .replace(BYTE_ORDER_MARK, "\u{feff}")
+    scalar.replace(DASH, "-").replace(BYTE_ORDER_MARK, "\u{feff}")
 }
 
 /// A syntax error and the state of the parser before it.
@@ -109,10 +107,7 @@ fn apply(text: &mut String, failure: &ParseFailure) -> Option<()> {
         }
         _ if rest.starts_with(['|', '>']) => {
             let is_block = |event: &Event<'_>| {
-                matches!(
-                    event,
-                    Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, ..)
-                )
+                matches!(event, Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, ..))
             };
             *text = with_space(text, at, at, is_block)?;
         }

@@ -7,12 +7,9 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Number, Value};
 
-const TRUE: [&str; 11] = [
-    "y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON",
-];
-const FALSE: [&str; 11] = [
-    "n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF",
-];
+const TRUE: [&str; 11] = ["y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON"];
+const FALSE: [&str; 11] =
+    ["n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF"];
 const NULL: [&str; 5] = ["", "~", "null", "Null", "NULL"];
 
 /// Scalar type named by an explicit tag.
@@ -67,18 +64,14 @@ pub(super) fn tagged(scalar_type: ScalarType, text: &str) -> Result<Value, Scala
     if accepts(&value) {
         return Ok(value);
     }
-    Err(ScalarError(format!(
-        "{text:?} does not match its tag, expected {expected}"
-    )))
+    Err(ScalarError(format!("{text:?} does not match its tag, expected {expected}")))
 }
 
 /// Resolves a scalar with the tag `!!binary` to the text that it encodes.
 pub(super) fn binary(text: &str) -> Result<Value, ScalarError> {
     match STANDARD.decode(text.replace(['\r', '\n'], "")) {
         Ok(bytes) => Ok(Value::from(String::from_utf8_lossy(&bytes))),
-        Err(_) => Err(ScalarError(
-            "invalid !!binary value, expected base64".to_owned(),
-        )),
+        Err(_) => Err(ScalarError("invalid !!binary value, expected base64".to_owned())),
     }
 }
 
@@ -98,9 +91,7 @@ pub(super) fn number(float: f64) -> Option<Value> {
 /// Converts a scalar to a map key, which must be a string in JSON.
 pub(super) fn key(value: Value) -> Result<String, ScalarError> {
     let unsupported = |value: &dyn std::fmt::Display| {
-        ScalarError(format!(
-            "{value} as a key, expected a string, a number or a boolean"
-        ))
+        ScalarError(format!("{value} as a key, expected a string, a number or a boolean"))
     };
     match value {
         Value::String(text) => Ok(text),
@@ -134,14 +125,8 @@ fn numeric(text: &str) -> Result<Value, ScalarError> {
         return Err(ScalarError(format!("{text}, expected a finite number")));
     }
     // Underscores may separate digits, except in a number that starts with a decimal point.
-    let plain = if text.starts_with('.') {
-        text.to_owned()
-    } else {
-        text.replace('_', "")
-    };
-    Ok(integer(&plain)
-        .or_else(|| float(&plain))
-        .unwrap_or_else(|| Value::from(text)))
+    let plain = if text.starts_with('.') { text.to_owned() } else { text.replace('_', "") };
+    Ok(integer(&plain).or_else(|| float(&plain)).unwrap_or_else(|| Value::from(text)))
 }
 
 fn is_non_finite(text: &str) -> bool {
@@ -162,11 +147,7 @@ fn integer(text: &str) -> Option<Value> {
         return Some(Value::from(magnitude));
     }
     let magnitude = i128::from(magnitude);
-    let int = if text.starts_with('-') {
-        -magnitude
-    } else {
-        magnitude
-    };
+    let int = if text.starts_with('-') { -magnitude } else { magnitude };
     i64::try_from(int).ok().map(Value::from)
 }
 
@@ -221,10 +202,7 @@ mod tests {
             ("0x_1F", json!(31)),
             ("0b11", json!(3)),
             ("-0b11", json!(-3)),
-            (
-                "18446744073709551615",
-                json!(18_446_744_073_709_551_615_u64),
-            ),
+            ("18446744073709551615", json!(18_446_744_073_709_551_615_u64)),
             ("1e3", json!(1000)),
             ("5.0", json!(5)),
             ("5.", json!(5)),
@@ -268,10 +246,7 @@ mod tests {
             assert!(tagged(scalar_type, "many").is_err(), "{scalar_type:?}");
         }
         let message = tagged(ScalarType::Integer, "many").unwrap_err().0;
-        assert_eq!(
-            message,
-            "\"many\" does not match its tag, expected an integer"
-        );
+        assert_eq!(message, "\"many\" does not match its tag, expected an integer");
     }
 
     #[test]

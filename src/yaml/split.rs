@@ -67,15 +67,9 @@ pub(super) fn chunks(text: &str) -> Vec<Chunk<'_>> {
     };
     let mut at = 0;
     for (index, line) in text.split_inclusive('\n').enumerate() {
-        let without_bom = line
-            .strip_prefix('\u{feff}')
-            .filter(|_| at == splitter.from);
+        let without_bom = line.strip_prefix('\u{feff}').filter(|_| at == splitter.from);
         let next = at + line.len();
-        splitter.push_line(
-            LineKind::of(without_bom.unwrap_or(line)),
-            at..next,
-            index + 1,
-        );
+        splitter.push_line(LineKind::of(without_bom.unwrap_or(line)), at..next, index + 1);
         at = next;
     }
     splitter.cut(at);
@@ -130,10 +124,7 @@ impl Splitter<'_> {
 impl Chunk<'_> {
     /// Returns the position at which the chunk starts.
     pub(super) fn start(&self) -> Position {
-        Position {
-            line: self.first_line,
-            column: 1,
-        }
+        Position { line: self.first_line, column: 1 }
     }
 
     /// Returns the position `lines` lines into the chunk, just after the prefix `before`.
@@ -148,11 +139,7 @@ impl Chunk<'_> {
     /// kubectl and the parser would read different manifests.
     pub(super) fn printable_text(&self) -> Result<Cow<'_, str>, SyntaxError> {
         let is_printable_ascii = |byte: u8| matches!(byte, b' '..=b'~' | b'\t' | b'\n' | b'\r');
-        if self
-            .text
-            .bytes()
-            .fold(true, |all, it| all & is_printable_ascii(it))
-        {
+        if self.text.bytes().fold(true, |all, it| all & is_printable_ascii(it)) {
             return Ok(Cow::Borrowed(self.text));
         }
         let is_forbidden = |&(at, char): &(usize, char)| match char {
@@ -214,22 +201,12 @@ mod tests {
     #[test]
     fn separators_split_documents() {
         let text = "\u{feff}# a\n---\na: 1\n--- # b\n\n---\r\nb: 2\r\n---x: 3\n--- {c: 4}\n";
-        assert_eq!(
-            cut(text),
-            [(3, "a: 1\n"), (7, "b: 2\r\n---x: 3\n"), (9, "--- {c: 4}\n")]
-        );
+        assert_eq!(cut(text), [(3, "a: 1\n"), (7, "b: 2\r\n---x: 3\n"), (9, "--- {c: 4}\n")]);
     }
 
     #[test]
     fn directives_stay_with_their_document() {
         let text = "a: 1\n---\n%YAML 1.1\n# c\n---\nb: 2\n---\nc: 3\n";
-        assert_eq!(
-            cut(text),
-            [
-                (1, "a: 1\n"),
-                (3, "%YAML 1.1\n# c\n---\nb: 2\n"),
-                (8, "c: 3\n")
-            ]
-        );
+        assert_eq!(cut(text), [(1, "a: 1\n"), (3, "%YAML 1.1\n# c\n---\nb: 2\n"), (8, "c: 3\n")]);
     }
 }

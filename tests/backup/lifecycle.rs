@@ -15,21 +15,10 @@ const MONGODB: &str = "PerconaServerMongoDB";
 const CRUNCHY: &str = "PostgresCluster";
 const PERCONA_PG: &str = "PerconaPGCluster";
 /// Kinds whose injected settings contain a path.
-const KINDS: [&str; 7] = [
-    XTRADB,
-    MYSQL,
-    MONGODB,
-    "Cluster",
-    PERCONA_PG,
-    CRUNCHY,
-    "InnoDBCluster",
-];
+const KINDS: [&str; 7] = [XTRADB, MYSQL, MONGODB, "Cluster", PERCONA_PG, CRUNCHY, "InnoDBCluster"];
 
 fn parse(text: &str) -> Value {
-    yaml::read(text, yaml::MAX_DOCUMENT_BYTES)
-        .remove(0)
-        .unwrap()
-        .value
+    yaml::read(text, yaml::MAX_DOCUMENT_BYTES).remove(0).unwrap().value
 }
 
 fn manifest(kind: &str) -> Value {
@@ -44,11 +33,7 @@ fn admit(stored: Option<&Value>, sent: &Value) -> (Value, String) {
     let found = OPERATORS.iter().find(|(_, kind, _)| sent["kind"] == *kind);
     let (_, kind, spec_file) = found.unwrap();
     let schema = Schema::new(spec_schema(kind, spec_file).1);
-    let context = InjectionContext {
-        schema: Some(&schema),
-        around: &world(),
-        operators: &[],
-    };
+    let context = InjectionContext { schema: Some(&schema), around: &world(), operators: &[] };
     let mut request = creation(object(sent.clone()));
     if let Some(stored) = stored {
         request.operation = Operation::Update;
@@ -81,16 +66,9 @@ fn opt_out() -> Value {
 
 /// Returns a database with its annotation in the format of release 0.1.0.
 fn as_released(stored: &Value) -> Value {
-    let record = parse(
-        stored["metadata"]["annotations"][ANNOTATION]
-            .as_str()
-            .unwrap(),
-    );
+    let record = parse(stored["metadata"]["annotations"][ANNOTATION].as_str().unwrap());
     let record = json!({"added": record["added"], "generation": 1, "policy": "default"});
-    merged(
-        stored,
-        &json!({"metadata": {"annotations": {ANNOTATION: record.to_string()}}}),
-    )
+    merged(stored, &json!({"metadata": {"annotations": {ANNOTATION: record.to_string()}}}))
 }
 
 #[test]
@@ -141,10 +119,7 @@ fn opting_out_removes_everything_unless_the_operator_needs_it() {
         }
     }
     let key = "postgres-operator.crunchydata.com/authorizeBackupRemoval";
-    let authorized = merged(
-        &opt_out(),
-        &json!({"metadata": {"annotations": {key: "true"}}}),
-    );
+    let authorized = merged(&opt_out(), &json!({"metadata": {"annotations": {key: "true"}}}));
     let (after, _) = patch(&create(CRUNCHY), &authorized);
     assert_eq!(after, merged(&manifest(CRUNCHY), &authorized));
 }
@@ -202,16 +177,9 @@ fn update_that_moves_the_archive_gets_a_warning() {
         ("instances: 1".to_owned(), in_tree("s3://a"), false),
     ] {
         let (_, warnings) = admit(Some(&cluster(&before)), &cluster(&after));
-        assert_eq!(
-            warnings.contains("another archive"),
-            warns,
-            "{before} {after}"
-        );
+        assert_eq!(warnings.contains("another archive"), warns, "{before} {after}");
     }
-    let (_, warnings) = patch(
-        &create("Cluster"),
-        &json!({"spec": parse(&in_tree("s3://own"))}),
-    );
+    let (_, warnings) = patch(&create("Cluster"), &json!({"spec": parse(&in_tree("s3://own"))}));
     assert!(warnings.contains("another archive"), "{warnings}");
 }
 
@@ -255,20 +223,14 @@ fn chart_defaults_on_update_do_not_empty_injected_backups() {
     for key in ["storages", "schedule"] {
         assert_eq!(after["spec"]["backup"][key], stored["spec"]["backup"][key]);
     }
-    assert!(
-        warnings.contains("spec.backup.schedule: restored"),
-        "{warnings}"
-    );
+    assert!(warnings.contains("spec.backup.schedule: restored"), "{warnings}");
 }
 
 #[test]
 fn losing_injected_backups_gets_a_warning() {
     let other_plugin = parse("spec: {plugins: [{name: other}]}");
     let (_, warnings) = patch(&create("Cluster"), &other_plugin);
-    assert!(
-        warnings.contains("no longer has scheduled backups"),
-        "{warnings}"
-    );
+    assert!(warnings.contains("no longer has scheduled backups"), "{warnings}");
 }
 
 #[test]

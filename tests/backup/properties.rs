@@ -29,23 +29,11 @@ fn cases() -> u64 {
 
 /// For each operator: its upstream directory, its kind, and the spec file with its schema.
 pub(crate) const OPERATORS: [(&str, &str, &str); 9] = [
-    (
-        "percona-xtradb-cluster-operator",
-        "PerconaXtraDBCluster",
-        "pxc",
-    ),
+    ("percona-xtradb-cluster-operator", "PerconaXtraDBCluster", "pxc"),
     ("percona-server-mysql-operator", "PerconaServerMySQL", "ps"),
-    (
-        "percona-server-mongodb-operator",
-        "PerconaServerMongoDB",
-        "psmdb",
-    ),
+    ("percona-server-mongodb-operator", "PerconaServerMongoDB", "psmdb"),
     ("cloudnative-pg", "Cluster", "cnpg"),
-    (
-        "percona-postgresql-operator",
-        "PerconaPGCluster",
-        "percona_pg",
-    ),
+    ("percona-postgresql-operator", "PerconaPGCluster", "percona_pg"),
     ("crunchy-postgres-operator", "PostgresCluster", "crunchy"),
     ("zalando-postgres-operator", "postgresql", "zalando"),
     ("mysql-operator", "InnoDBCluster", "innodb_cluster"),
@@ -102,10 +90,7 @@ fn objects(text: &str) -> Vec<Object> {
 }
 
 fn files(dir: &Path) -> Vec<(String, Vec<Object>)> {
-    let mut paths: Vec<PathBuf> = fs::read_dir(dir)
-        .unwrap()
-        .map(|it| it.unwrap().path())
-        .collect();
+    let mut paths: Vec<PathBuf> = fs::read_dir(dir).unwrap().map(|it| it.unwrap().path()).collect();
     paths.sort();
     let read = |path: PathBuf| {
         let name = path.file_name().unwrap().to_string_lossy().into_owned();
@@ -119,10 +104,7 @@ pub(crate) fn defaults() -> Defaults {
 }
 
 pub(crate) fn world() -> World {
-    World {
-        objects: objects(CLUSTER_OBJECTS),
-        unreached: false,
-    }
+    World { objects: objects(CLUSTER_OBJECTS), unreached: false }
 }
 
 pub(crate) fn kind_of(kind: &str) -> DatabaseKind {
@@ -163,9 +145,7 @@ fn pruned(schema: &Value, value: &Value) -> Value {
             let mut retained = Map::new();
             for (key, inner) in map {
                 let named = schema["properties"].get(key);
-                let any = schema
-                    .get("additionalProperties")
-                    .filter(|it| it.is_object());
+                let any = schema.get("additionalProperties").filter(|it| it.is_object());
                 match named.or(any) {
                     Some(schema) => drop(retained.insert(key.clone(), pruned(schema, inner))),
                     None if preserves_unknown => drop(retained.insert(key.clone(), inner.clone())),
@@ -174,10 +154,7 @@ fn pruned(schema: &Value, value: &Value) -> Value {
             }
             Value::Object(retained)
         }
-        Value::Array(items) => items
-            .iter()
-            .map(|item| pruned(&schema["items"], item))
-            .collect(),
+        Value::Array(items) => items.iter().map(|item| pruned(&schema["items"], item)).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => value.clone(),
     }
 }
@@ -224,12 +201,7 @@ struct SampleStats {
 
 impl std::fmt::Display for SampleStats {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Self {
-            samples,
-            injected,
-            companions,
-            left,
-        } = self;
+        let Self { samples, injected, companions, left } = self;
         write!(f, "{samples} | {injected} | {companions} | {left:?}")
     }
 }
@@ -247,9 +219,7 @@ impl SampleStats {
             let version = &sample.reference().version;
             let schema = versions.iter().find(|(name, _)| name == version);
             let schema = schema.map_or(Value::Null, |(_, schema)| schema.clone());
-            let wrapped = Some(schema.clone())
-                .filter(Value::is_object)
-                .map(Schema::new);
+            let wrapped = Some(schema.clone()).filter(Value::is_object).map(Schema::new);
             let context = InjectionContext {
                 schema: wrapped.as_ref(),
                 around: &world,
@@ -262,11 +232,7 @@ impl SampleStats {
             for (pointer, value) in
                 additions(&injection.patch).filter(|(it, _)| it.starts_with("/spec"))
             {
-                assert_eq!(
-                    stored.pointer(&pointer),
-                    Some(value),
-                    "{sample:?} {pointer}"
-                );
+                assert_eq!(stored.pointer(&pointer), Some(value), "{sample:?} {pointer}");
             }
             after["metadata"]["namespace"] = json!("shop");
             let companions =
@@ -354,24 +320,15 @@ impl Generator {
     fn value(&mut self, schema: &Value, depth: usize) -> Value {
         self.budget = self.budget.saturating_sub(1);
         if self.random.u8(..40) == 0 {
-            let odd = [
-                json!(null),
-                json!({}),
-                json!([]),
-                json!(""),
-                json!(false),
-                json!(0),
-                json!("x"),
-            ];
+            let odd =
+                [json!(null), json!({}), json!([]), json!(""), json!(false), json!(0), json!("x")];
             return odd[self.random.usize(..odd.len())].clone();
         }
         match schema["type"].as_str() {
             Some("object") => self.map(schema, depth),
             Some("array") if depth > 0 => {
                 let count = self.random.usize(..3);
-                (0..count)
-                    .map(|_| self.value(&schema["items"], depth - 1))
-                    .collect()
+                (0..count).map(|_| self.value(&schema["items"], depth - 1)).collect()
             }
             Some("array") => json!([]),
             Some("boolean") => json!(self.random.bool()),
@@ -391,18 +348,12 @@ impl Generator {
         let required = schema["required"].as_array();
         for (key, inner) in schema["properties"].as_object().into_iter().flatten() {
             let is_required = required.is_some_and(|all| all.contains(&json!(key)));
-            let odds = if RELEVANT_FIELDS.contains(&key.as_str()) || is_required {
-                2
-            } else {
-                12
-            };
+            let odds = if RELEVANT_FIELDS.contains(&key.as_str()) || is_required { 2 } else { 12 };
             if key == "spec" || self.random.u8(..odds) == 0 {
                 map.insert(key.clone(), self.value(inner, depth - 1));
             }
         }
-        let any = schema
-            .get("additionalProperties")
-            .filter(|it| it.is_object());
+        let any = schema.get("additionalProperties").filter(|it| it.is_object());
         if let Some(any) = any {
             for _ in 0..self.random.usize(..3) {
                 let key = self.string();
@@ -430,11 +381,7 @@ impl ClusterLookup for PartialWorld<'_> {
     }
 
     fn secret(&self, namespace: &str, name: &str) -> SecretState {
-        if self.available[2] {
-            self.world.secret(namespace, name)
-        } else {
-            SecretState::Untold
-        }
+        if self.available[2] { self.world.secret(namespace, name) } else { SecretState::Untold }
     }
 
     fn is_reachable(&self, defaults: &str) -> bool {
@@ -446,8 +393,7 @@ impl ClusterLookup for PartialWorld<'_> {
 fn added(injection: &Injection) -> BTreeMap<String, Value> {
     let all = additions(&injection.patch);
     let all = all.filter(|(pointer, _)| !pointer.starts_with("/metadata"));
-    all.map(|(pointer, value)| (pointer, value.clone()))
-        .collect()
+    all.map(|(pointer, value)| (pointer, value.clone())).collect()
 }
 
 /// Asserts that failed lookups never cause more to be added, and that nothing is added without a
@@ -460,29 +406,16 @@ fn assert_failed_lookups_add_no_more(
 ) {
     let full = added(&backup::inject(request, defaults, context));
     for bits in 0..16_u8 {
-        let lookup = PartialWorld {
-            world,
-            available: [1, 2, 4, 8].map(|bit| bits & bit != 0),
-        };
-        let partial = InjectionContext {
-            around: &lookup,
-            ..*context
-        };
+        let lookup = PartialWorld { world, available: [1, 2, 4, 8].map(|bit| bits & bit != 0) };
+        let partial = InjectionContext { around: &lookup, ..*context };
         let subset = added(&inject_checked(request, defaults, &partial));
         assert!(
             subset.iter().all(|(at, value)| full.get(at) == Some(value)),
             "{bits:b}: {subset:#?} is not a subset of {full:#?}"
         );
         assert!(bits == 15 || subset.len() <= full.len());
-        let schemaless = InjectionContext {
-            schema: None,
-            ..partial
-        };
-        assert!(
-            inject_checked(request, defaults, &schemaless)
-                .patch
-                .is_empty()
-        );
+        let schemaless = InjectionContext { schema: None, ..partial };
+        assert!(inject_checked(request, defaults, &schemaless).patch.is_empty());
     }
 }
 
@@ -499,10 +432,7 @@ fn assert_update_matches_create(
         ..request.clone()
     };
     let changed = added(&inject_checked(&changed, defaults, context));
-    assert!(
-        changed.is_empty() || changed == added(created),
-        "update adds {changed:#?}"
-    );
+    assert!(changed.is_empty() || changed == added(created), "update adds {changed:#?}");
 }
 
 /// Returns the version and JSON schema of a kind, from its newest upstream CRD.
@@ -523,10 +453,7 @@ pub(crate) fn spec_schema(kind: &str, spec_file: &str) -> (String, Value) {
     let text =
         fs::read_to_string(root().join(format!("tests/spec/backup/{spec_file}.md"))).unwrap();
     let blocks = sections(&text).into_iter().flat_map(|it| it.blocks);
-    let block = blocks
-        .into_iter()
-        .find(|it| it.info == "text schema")
-        .unwrap();
+    let block = blocks.into_iter().find(|it| it.info == "text schema").unwrap();
     (api[0].to_owned(), schema(&text[block.range]).unwrap())
 }
 
@@ -536,15 +463,9 @@ fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usi
     let (defaults, operators, world) = (defaults(), operators(), world());
     let group = kind_of(kind).group;
     let wrapped = Schema::new(json_schema.clone());
-    let context = InjectionContext {
-        schema: Some(&wrapped),
-        around: &world,
-        operators: &operators,
-    };
-    let mut generator = Generator {
-        random: fastrand::Rng::with_seed(7),
-        budget: 0,
-    };
+    let context =
+        InjectionContext { schema: Some(&wrapped), around: &world, operators: &operators };
+    let mut generator = Generator { random: fastrand::Rng::with_seed(7), budget: 0 };
     let mut injected = 0;
     for case in 0..cases() {
         let mut value = json!({});
@@ -559,23 +480,15 @@ fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usi
         if case % 100 == 0 {
             assert_failed_lookups_add_no_more(&request, &defaults, &context, &world);
         }
-        assert_eq!(
-            injection.patch.is_empty(),
-            injection.left.is_some(),
-            "{}",
-            render(&injection)
-        );
+        assert_eq!(injection.patch.is_empty(), injection.left.is_some(), "{}", render(&injection));
         if injection.patch.is_empty() {
             continue;
         }
         injected += 1;
         let before = request.object.clone().unwrap();
         let after = object(injection.applied(&before).unwrap());
-        let replaced = Request {
-            operation: Operation::Update,
-            old_object: Some(after.clone()),
-            ..request
-        };
+        let replaced =
+            Request { operation: Operation::Update, old_object: Some(after.clone()), ..request };
         let restored = inject_checked(&replaced, &Defaults::default(), &context);
         assert_eq!(
             restored.applied(&before).as_ref(),
@@ -584,10 +497,7 @@ fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usi
             render(&restored)
         );
     }
-    assert!(
-        injected > 0 || kind == "MariaDB",
-        "{kind}: no database had backups injected"
-    );
+    assert!(injected > 0 || kind == "MariaDB", "{kind}: no database had backups injected");
     injected
 }
 

@@ -36,10 +36,8 @@ pub(crate) struct World {
 
 impl ClusterLookup for World {
     fn namespace(&self, name: &str) -> Option<Object> {
-        let found = self
-            .objects
-            .iter()
-            .find(|it| it.is("", "Namespace") && it.reference().name == name);
+        let found =
+            self.objects.iter().find(|it| it.is("", "Namespace") && it.reference().name == name);
         let plain =
             || object(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}));
         Some(found.cloned().unwrap_or_else(plain))
@@ -47,11 +45,7 @@ impl ClusterLookup for World {
 
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
         let here = |it: &&Object| namespace.is_empty() || it.reference().namespace == namespace;
-        let found = self
-            .objects
-            .iter()
-            .filter(|it| it.is(group, kind))
-            .filter(here);
+        let found = self.objects.iter().filter(|it| it.is(group, kind)).filter(here);
         Some(found.cloned().collect())
     }
 
@@ -65,12 +59,7 @@ impl ClusterLookup for World {
             return SecretState::Absent;
         };
         let keys = found.value()["data"].as_object();
-        SecretState::Present(
-            keys.into_iter()
-                .flat_map(Map::keys)
-                .cloned()
-                .collect::<BTreeSet<_>>(),
-        )
+        SecretState::Present(keys.into_iter().flat_map(Map::keys).cloned().collect::<BTreeSet<_>>())
     }
 
     fn is_reachable(&self, _: &str) -> bool {
@@ -108,11 +97,7 @@ pub(crate) fn schema(text: &str) -> Option<Value> {
             let name = part.trim_end_matches(['!', '[', ']', '{', '}']);
             if part.ends_with('!') {
                 let required = at.as_object_mut().unwrap().entry("required");
-                required
-                    .or_insert(json!([]))
-                    .as_array_mut()
-                    .unwrap()
-                    .push(json!(name));
+                required.or_insert(json!([])).as_array_mut().unwrap().push(json!(name));
             }
             at = &mut at["properties"][name];
             if part.ends_with("[]") {
@@ -136,12 +121,7 @@ pub(crate) fn schema(text: &str) -> Option<Value> {
 }
 
 fn request(section: &Section, text: &str) -> Option<Request> {
-    let block = |name: &str| {
-        section
-            .blocks
-            .iter()
-            .find(|block| block.info.starts_with(name))
-    };
+    let block = |name: &str| section.blocks.iter().find(|block| block.info.starts_with(name));
     let first = |block: &Block| objects(&text[block.range.clone()], &section.name).remove(0);
     let database = block("yaml database")?;
     let user = option(Some(database), "user=").unwrap_or("engineer");
@@ -179,10 +159,7 @@ pub(crate) fn render(injection: &Injection) -> String {
         }
     }
     for warning in &injection.warnings {
-        assert!(
-            warning.len() <= MAX_WARNING_LEN && !warning.contains('\n'),
-            "{warning}"
-        );
+        assert!(warning.len() <= MAX_WARNING_LEN && !warning.contains('\n'), "{warning}");
         writeln!(text, "warning: {warning}").unwrap();
     }
     if let Some(left) = &injection.left {
@@ -211,11 +188,7 @@ pub(crate) fn inject_checked(
     let mut again = request.clone();
     again.object = Some(self::object(after));
     let again = backup::inject(&again, defaults, context);
-    assert!(
-        again.patch.is_empty(),
-        "injection is not idempotent: {}",
-        render(&again)
-    );
+    assert!(again.patch.is_empty(), "injection is not idempotent: {}", render(&again));
     injection
 }
 
@@ -261,10 +234,7 @@ fn run_case(fixture: &Fixture, request: Option<&Request>) -> String {
         }
     };
     let Some(request) = request else {
-        let notes = defaults
-            .all()
-            .iter()
-            .flat_map(backup::CompiledDefaults::caveats);
+        let notes = defaults.all().iter().flat_map(backup::CompiledDefaults::caveats);
         return lines(notes.map(|note| format!("note: {note}")));
     };
     let operators = operators();
@@ -286,12 +256,7 @@ fn run_case(fixture: &Fixture, request: Option<&Request>) -> String {
             }
             for companion in companions.objects {
                 let yaml = serde_saphyr::to_string(&companion).unwrap();
-                writeln!(
-                    text,
-                    "companion\n  {}",
-                    yaml.trim_end().replace('\n', "\n  ")
-                )
-                .unwrap();
+                writeln!(text, "companion\n  {}", yaml.trim_end().replace('\n', "\n  ")).unwrap();
             }
         }
         Err(left) if injection.left.as_ref().is_none_or(|it| it.why != left.why) => {
@@ -310,10 +275,7 @@ fn run_case(fixture: &Fixture, request: Option<&Request>) -> String {
 fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
     let text = fs::read_to_string(path).unwrap();
     let (mut tests, mut failures, mut updated) = (0, Vec::new(), text.clone());
-    let mut stack = vec![Fixture {
-        defaults: shipped.to_vec(),
-        ..Fixture::default()
-    }];
+    let mut stack = vec![Fixture { defaults: shipped.to_vec(), ..Fixture::default() }];
     let mut replacements = Vec::new();
     for section in sections(&text) {
         stack.retain(|fixture| fixture.level < section.level.max(1));
@@ -332,19 +294,14 @@ fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
                 _ => {}
             }
         }
-        let expected = section
-            .blocks
-            .last()
-            .filter(|block| block.info == "text expected");
+        let expected = section.blocks.last().filter(|block| block.info == "text expected");
         if let Some(expected) = expected {
             tests += 1;
             let actual = run_case(&fixture, request(&section, &text).as_ref());
             let expected_text = &text[expected.range.clone()];
             if expected_text != actual {
-                failures.push(format!(
-                    "# {}\nexpected:\n{expected_text}got:\n{actual}",
-                    section.name
-                ));
+                failures
+                    .push(format!("# {}\nexpected:\n{expected_text}got:\n{actual}", section.name));
                 replacements.push((expected.range.clone(), actual));
             }
         }

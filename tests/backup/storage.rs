@@ -16,10 +16,7 @@ fn spec(store: &S3Server) -> S3Spec {
 }
 
 async fn run_probe(spec: &S3Spec, secret: &str) -> Result<(), BucketError> {
-    let keys = S3Credentials {
-        id: ID.to_owned(),
-        secret: secret.to_owned(),
-    };
+    let keys = S3Credentials { id: ID.to_owned(), secret: secret.to_owned() };
     probe(spec, keys, "minio-backup").await
 }
 
@@ -45,18 +42,13 @@ async fn failed_probe_reports_a_reason() {
     let (reason, message) = probe_error(&spec(&store), "another").await;
     assert_eq!(reason, "WriteRefused", "{message}");
     assert!(message.contains("SignatureDoesNotMatch"), "{message}");
-    let unknown_keys = S3Credentials {
-        id: "missing".to_owned(),
-        secret: SECRET.to_owned(),
-    };
+    let unknown_keys = S3Credentials { id: "missing".to_owned(), secret: SECRET.to_owned() };
     let error = probe(&spec(&store), unknown_keys, "minio-backup").await;
     let error = error.unwrap_err();
     assert_eq!(error.reason, "WriteRefused", "{}", error.message);
     assert!(error.message.contains("NotSignedUp"), "{}", error.message);
-    let closed_port = S3Spec {
-        endpoint_url: Some("http://127.0.0.1:1".to_owned()),
-        ..spec(&store)
-    };
+    let closed_port =
+        S3Spec { endpoint_url: Some("http://127.0.0.1:1".to_owned()), ..spec(&store) };
     assert_eq!(probe_error(&closed_port, SECRET).await.0, "NoAnswer");
     assert!(!store.has_objects());
 }
@@ -68,9 +60,6 @@ async fn self_signed_certificate_is_rejected_unless_verify_tls_is_false() {
     let (reason, message) = probe_error(&spec(&store), SECRET).await;
     assert_eq!(reason, "NoAnswer");
     assert!(message.contains("certificate"), "{message}");
-    let unverified = S3Spec {
-        verify_tls: Some(false),
-        ..spec(&store)
-    };
+    let unverified = S3Spec { verify_tls: Some(false), ..spec(&store) };
     assert_eq!(run_probe(&unverified, SECRET).await, Ok(()));
 }

@@ -1,10 +1,6 @@
 //! Benchmarks building the inventory at several cluster sizes, and rebuilding it after one event.
 
-#![allow(
-    clippy::unwrap_used,
-    missing_docs,
-    reason = "benchmarks panic on unexpected errors"
-)]
+#![allow(clippy::unwrap_used, missing_docs, reason = "benchmarks panic on unexpected errors")]
 
 mod cluster;
 
@@ -26,15 +22,12 @@ fn benchmark(criterion: &mut Criterion) {
         let mut objects = cluster::objects(pods);
         let pod = objects.find(|it| it["kind"] == "Pod").unwrap();
         let event = Object::new(pod).unwrap();
-        group.bench_function(
-            BenchmarkId::new("rebuilt after one event", pods),
-            |bencher| {
-                bencher.iter(|| {
-                    cluster.put(event.clone());
-                    cluster.inventory()
-                });
-            },
-        );
+        group.bench_function(BenchmarkId::new("rebuilt after one event", pods), |bencher| {
+            bencher.iter(|| {
+                cluster.put(event.clone());
+                cluster.inventory()
+            });
+        });
         let inventory = cluster.inventory();
         group.bench_function(BenchmarkId::new("reserved", pods), |bencher| {
             bencher.iter(|| inventory.with_reserved(Vec::new(), Vec::new()));

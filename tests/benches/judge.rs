@@ -102,18 +102,13 @@ fn workflow() -> Request {
     templates.extend(names.iter().map(|name| {
         json!({"name": name, "templateType": "PodChaos", "deadline": "1m", "podChaos": chaos})
     }));
-    request(
-        "Workflow",
-        &json!({"entry": "entry", "templates": templates}),
-    )
+    request("Workflow", &json!({"entry": "entry", "templates": templates}))
 }
 
 fn policies(copies: usize) -> PolicySet {
     let mut objects = Vec::new();
     for copy in 0..copies {
-        for manifest in ManifestReader::default()
-            .read_text("policies", DEFAULT_POLICIES)
-            .manifests
+        for manifest in ManifestReader::default().read_text("policies", DEFAULT_POLICIES).manifests
         {
             let mut value = manifest.object.value().clone();
             let name = format!("{}-{copy}", manifest.object.reference().name);

@@ -34,10 +34,7 @@ fn objects_of(values: impl IntoIterator<Item = Value>) -> Vec<Object> {
 /// Returns the objects of the drill, with their file names.
 fn drill_objects() -> Vec<(String, Object)> {
     let drill = examples().unwrap().into_iter().filter_map(|example| {
-        let name = example
-            .file
-            .strip_prefix(DRILL_EXAMPLES_DIR)?
-            .trim_end_matches(".yaml");
+        let name = example.file.strip_prefix(DRILL_EXAMPLES_DIR)?.trim_end_matches(".yaml");
         let object = example.review.pointer("/request/object")?.clone();
         let is_manifest = !name.ends_with(".review") && object.is_object();
         is_manifest.then(|| (name.to_owned(), Object::new(object).unwrap()))
@@ -55,16 +52,8 @@ fn ordinary_objects() -> Vec<(String, Object)> {
     let kinds = [
         ("v1", "ConfigMap", json!({})),
         ("v1", "Pod", template["spec"].clone()),
-        (
-            "apps/v1",
-            "Deployment",
-            json!({"replicas": 3, "template": template}),
-        ),
-        (
-            "apps/v1",
-            "StatefulSet",
-            json!({"replicas": 3, "template": template}),
-        ),
+        ("apps/v1", "Deployment", json!({"replicas": 3, "template": template})),
+        ("apps/v1", "StatefulSet", json!({"replicas": 3, "template": template})),
         ("batch/v1", "Job", json!({"template": template})),
         (
             "networking.k8s.io/v1",
@@ -78,9 +67,7 @@ fn ordinary_objects() -> Vec<(String, Object)> {
         json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec})
     });
     let objects = objects_of(named).into_iter();
-    objects
-        .map(|object| (format!("ordinary {}", object.reference().kind), object))
-        .collect()
+    objects.map(|object| (format!("ordinary {}", object.reference().kind), object)).collect()
 }
 
 fn bench_read(criterion: &mut Criterion) {
@@ -115,14 +102,10 @@ fn bench_check(criterion: &mut Criterion) {
     let policies = PolicySet::compile(&policies).unwrap();
     let text = mixed_manifests();
     let mut group = criterion.benchmark_group("check");
-    group
-        .throughput(Throughput::Elements(MIXED as u64))
-        .sample_size(10);
+    group.throughput(Throughput::Elements(MIXED as u64)).sample_size(10);
     group.bench_function("10,000 mixed manifests", |bencher| {
         bencher.iter(|| {
-            let manifests = ManifestReader::default()
-                .read_text("mixed.yaml", &text)
-                .manifests;
+            let manifests = ManifestReader::default().read_text("mixed.yaml", &text).manifests;
             let verdicts = manifests.into_iter().map(|manifest| {
                 let request = Request::create(manifest.object, User::default());
                 judge(&inventory, &policies, &request, now()).decision

@@ -2,11 +2,7 @@
 //! policy without rules, and the compilation of one rule. Results are reported as differences and
 //! ratios.
 
-#![allow(
-    clippy::unwrap_used,
-    missing_docs,
-    reason = "benchmarks panic on unexpected errors"
-)]
+#![allow(clippy::unwrap_used, missing_docs, reason = "benchmarks panic on unexpected errors")]
 
 use std::hint::black_box;
 
@@ -148,19 +144,11 @@ impl Fixture {
             ..User::default()
         };
         let request = Request::create(chaos(), user);
-        let read = fault::read(
-            request.object.as_ref().unwrap(),
-            inventory.referenced_objects(),
-        );
+        let read = fault::read(request.object.as_ref().unwrap(), inventory.referenced_objects());
         let experiment = read.unwrap().unwrap();
         let blast = blast::measure(&experiment, &inventory);
         assert_eq!(blast.candidates.len(), PODS);
-        Self {
-            request,
-            experiment,
-            blast,
-            inventory,
-        }
+        Self { request, experiment, blast, inventory }
     }
 
     fn case(&self) -> PolicyCase<'_> {
@@ -180,11 +168,7 @@ fn benchmark(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("rules");
     let mut bench = |name: &str, rules: &[&str]| {
         let policies = policy(rules);
-        assert_eq!(
-            evaluate(&policies, &case),
-            [],
-            "all rules must be satisfied"
-        );
+        assert_eq!(evaluate(&policies, &case), [], "all rules must be satisfied");
         group.bench_function(name, |bencher| {
             bencher.iter(|| evaluate(black_box(&policies), black_box(&case)));
         });
@@ -192,11 +176,7 @@ fn benchmark(criterion: &mut Criterion) {
     bench("none", &[]);
     bench("16 that do not read the blast radius", &OBJECT_RULES);
     bench("16 that read the blast radius", &BLAST_RULES);
-    let mixed: Vec<&str> = OBJECT_RULES[..8]
-        .iter()
-        .chain(&BLAST_RULES[..8])
-        .copied()
-        .collect();
+    let mixed: Vec<&str> = OBJECT_RULES[..8].iter().chain(&BLAST_RULES[..8]).copied().collect();
     bench("16, half of each", &mixed);
     group.bench_function("compiling one", |bencher| {
         let environment = environment();

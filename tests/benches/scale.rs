@@ -60,12 +60,10 @@ fn inventory(pods: usize) -> Inventory {
 fn chaos(name: &str, workload: usize, value: usize) -> Object {
     let namespace = format!("team-{}", workload / PER_NAMESPACE);
     let labels = json!({"app.kubernetes.io/instance": format!("service-{workload}")});
-    object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+    object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": name, "namespace": namespace},
         "spec": {"action": "pod-failure", "mode": "fixed", "value": value.to_string(), "duration": "5m",
-            "selector": {"namespaces": [namespace], "labelSelectors": labels}}}),
-    )
+            "selector": {"namespaces": [namespace], "labelSelectors": labels}}}))
 }
 
 fn default_policies() -> Vec<Value> {
@@ -99,13 +97,9 @@ fn with_live(
     count: usize,
     workloads: impl Iterator<Item = usize> + Clone,
 ) -> Inventory {
-    let others = workloads
-        .filter(|it| *it != TARGET_WORKLOAD)
-        .cycle()
-        .take(count);
-    let objects = others
-        .enumerate()
-        .map(|(index, workload)| chaos(&format!("live-{index}"), workload, 1));
+    let others = workloads.filter(|it| *it != TARGET_WORKLOAD).cycle().take(count);
+    let objects =
+        others.enumerate().map(|(index, workload)| chaos(&format!("live-{index}"), workload, 1));
     let experiments = find_live(&objects.collect::<Vec<_>>(), inventory);
     assert_eq!(experiments.experiments.len(), count);
     inventory.clone().with_live(experiments)
@@ -122,12 +116,7 @@ struct Case<'a> {
 impl<'a> Case<'a> {
     fn new(line: &'static str, count: usize, operation: impl Fn() + 'a) -> Self {
         let operation = Box::new(operation);
-        Self {
-            line,
-            count,
-            operation,
-            samples: Vec::new(),
-        }
+        Self { line, count, operation, samples: Vec::new() }
     }
 
     /// Measures the verdict on failing `hit` of five pods, of which two must remain.
@@ -140,11 +129,7 @@ impl<'a> Case<'a> {
     ) -> Self {
         let request = Request::create(chaos("bench", TARGET_WORKLOAD, hit), User::default());
         let verdict = judge(inventory, policies, &request, now());
-        let expected = if hit > 2 {
-            Decision::Deny
-        } else {
-            Decision::Allow
-        };
+        let expected = if hit > 2 { Decision::Deny } else { Decision::Allow };
         assert_eq!(verdict.decision, expected, "{line} {count}: {verdict:?}");
         Self::new(line, count, move || {
             drop(black_box(judge(inventory, policies, &request, now())));
@@ -170,8 +155,7 @@ impl<'a> Case<'a> {
             (self.operation)();
             iterations += 1.0;
         }
-        self.samples
-            .push(start.elapsed().as_secs_f64() * 1e6 / iterations);
+        self.samples.push(start.elapsed().as_secs_f64() * 1e6 / iterations);
     }
 
     fn median(&self) -> f64 {
@@ -190,27 +174,18 @@ fn compare(file: &str, title: &str, x_label: &str, mut cases: Vec<Case<'_>>) {
     println!("\n{title}");
     let mut lines: Vec<Line<'_>> = Vec::new();
     for case in &cases {
-        let (count, median) = (
-            format_number(f64::from(u32::try_from(case.count).unwrap())),
-            case.median(),
-        );
+        let (count, median) =
+            (format_number(f64::from(u32::try_from(case.count).unwrap())), case.median());
         println!("{:44} {count:>8} {x_label:18} {median:>10.1} µs", case.line);
         let point = [f64::from(u32::try_from(case.count).unwrap()), median];
         match lines.iter_mut().find(|line| line.name == case.line) {
             Some(line) => line.points.push(point),
-            None => lines.push(Line {
-                name: case.line,
-                points: vec![point],
-            }),
+            None => lines.push(Line { name: case.line, points: vec![point] }),
         }
     }
     let dir = std::env::args().skip(1).find(|it| !it.starts_with('-'));
     if let Some(dir) = dir {
-        let chart = Chart {
-            title,
-            axes: [x_label, "µs"],
-            lines,
-        };
+        let chart = Chart { title, axes: [x_label, "µs"], lines };
         std::fs::create_dir_all(&dir).unwrap();
         std::fs::write(format!("{dir}/{file}.svg"), chart.svg()).unwrap();
     }
@@ -225,29 +200,16 @@ fn by_pods(baseline: &Inventory, defaults: &PolicySet) {
             .into_iter()
             .chain([Case::profiled(pods, inventory, defaults)])
     });
-    compare(
-        "pods",
-        "Verdict latency by number of pods",
-        "pods",
-        cases.collect(),
-    );
+    compare("pods", "Verdict latency by number of pods", "pods", cases.collect());
 }
 
 fn by_policies(baseline: &Inventory) {
     let sets = [1, 100, 1_000].map(|count| (count, policies(count, count), policies(count, 1)));
     let cases = sets.iter().flat_map(|(count, all, one)| {
-        [
-            ("all protect the target", all),
-            ("one protects the target", one),
-        ]
-        .map(|(line, set)| Case::verdict(line, *count, baseline, set, 1))
+        [("all protect the target", all), ("one protects the target", one)]
+            .map(|(line, set)| Case::verdict(line, *count, baseline, set, 1))
     });
-    compare(
-        "policies",
-        "Verdict latency by number of policies",
-        "policies",
-        cases.collect(),
-    );
+    compare("policies", "Verdict latency by number of policies", "policies", cases.collect());
 }
 
 fn by_live(baseline: &Inventory, defaults: &PolicySet) {
@@ -259,22 +221,10 @@ fn by_live(baseline: &Inventory, defaults: &PolicySet) {
         [1, 100, 1_000].map(|count| (count, with_live(baseline, count, same_namespace.clone())));
     let mut cases = Vec::new();
     for (count, inventory) in &near {
-        cases.push(Case::verdict(
-            "live in the same namespace",
-            *count,
-            inventory,
-            defaults,
-            1,
-        ));
+        cases.push(Case::verdict("live in the same namespace", *count, inventory, defaults, 1));
     }
     for (count, inventory) in &far {
-        cases.push(Case::verdict(
-            "live in other namespaces",
-            *count,
-            inventory,
-            defaults,
-            1,
-        ));
+        cases.push(Case::verdict("live in other namespaces", *count, inventory, defaults, 1));
         cases.push(Case::verdict(
             "live in other namespaces, denied",
             *count,
@@ -286,12 +236,7 @@ fn by_live(baseline: &Inventory, defaults: &PolicySet) {
             drop(black_box(inventory.with_reserved(Vec::new(), Vec::new())));
         }));
     }
-    compare(
-        "live",
-        "Verdict latency by number of live experiments",
-        "live experiments",
-        cases,
-    );
+    compare("live", "Verdict latency by number of live experiments", "live experiments", cases);
 }
 
 fn main() {

@@ -59,10 +59,8 @@ fn cluster() -> Inventory {
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     });
     let sets = (0..PODS / MEMBERS).flat_map(|it| {
-        let (name, namespace) = (
-            format!("app-{it}"),
-            format!("ns-{}", it * MEMBERS / PER_NAMESPACE),
-        );
+        let (name, namespace) =
+            (format!("app-{it}"), format!("ns-{}", it * MEMBERS / PER_NAMESPACE));
         let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
             "metadata": {"name": name, "namespace": namespace}, "spec": {"replicas": MEMBERS}});
         let pods = (0..MEMBERS).map(move |ordinal| pod(&namespace, &name, ordinal));
@@ -83,10 +81,8 @@ fn pod(namespace: &str, owner: &str, ordinal: usize) -> Value {
 }
 
 /// Name of each policy set, and the number of its policies that apply to every namespace.
-const POLICY_SETS: [(&str, usize); 2] = [
-    ("firebreak, 16 of 16 policies match", POLICIES),
-    ("firebreak, 3 of 16 policies match", 3),
-];
+const POLICY_SETS: [(&str, usize); 2] =
+    [("firebreak, 16 of 16 policies match", POLICIES), ("firebreak, 3 of 16 policies match", 3)];
 
 /// Returns copies of the default policies. All but the first `matching` select a team that owns no
 /// namespace in the cluster.
@@ -158,10 +154,7 @@ fn serve(runtime: &Runtime, certificate: &EphemeralCa, routes: Router) -> String
 /// Creates the validating webhook for a large cluster with many policies. Reservations are left
 /// out, because their cost is a write to the API server and not work in this process.
 fn validating_webhook(inventory: &Arc<Inventory>, matching: usize) -> ValidatingWebhook {
-    let view = View {
-        inventory: Arc::clone(inventory),
-        policies: Arc::new(policies(matching)),
-    };
+    let view = View { inventory: Arc::clone(inventory), policies: Arc::new(policies(matching)) };
     ValidatingWebhook::new(Arc::new(view), Arc::new(Timestamp::now))
 }
 
@@ -197,19 +190,14 @@ fn median(mut values: Vec<f64>) -> f64 {
 }
 
 fn main() {
-    let (runtime, certificate) = (
-        Runtime::new().unwrap(),
-        EphemeralCa::new(&["127.0.0.1"]).unwrap(),
-    );
+    let (runtime, certificate) =
+        (Runtime::new().unwrap(), EphemeralCa::new(&["127.0.0.1"]).unwrap());
     let inventory = Arc::new(cluster());
     let guards = POLICY_SETS.map(|(_, matching)| validating_webhook(&inventory, matching));
     let bare = Router::new().route("/validate", post(allow));
-    let routes = [bare]
-        .into_iter()
-        .chain(guards.map(|guard| handlers::validate_router(Arc::new(guard))));
-    let urls: Vec<String> = routes
-        .map(|routes| serve(&runtime, &certificate, routes))
-        .collect();
+    let routes =
+        [bare].into_iter().chain(guards.map(|guard| handlers::validate_router(Arc::new(guard))));
+    let urls: Vec<String> = routes.map(|routes| serve(&runtime, &certificate, routes)).collect();
     let client = |_| Client::new(&certificate.authority).unwrap();
     let clients: Vec<Client> = (0..CONCURRENCY).map(client).collect();
     let body = review_body();
@@ -229,10 +217,7 @@ fn main() {
     println!(
         "{PODS} pods, {POLICIES} policies, {CONCURRENCY} concurrent requests, {BATCHES} batches of {BATCH_SIZE}"
     );
-    let names = [("bare", 0)]
-        .into_iter()
-        .chain(POLICY_SETS)
-        .map(|(name, _)| name);
+    let names = [("bare", 0)].into_iter().chain(POLICY_SETS).map(|(name, _)| name);
     for ((name, mut times), ratios) in names.zip(times).zip(ratios) {
         times.sort_unstable();
         let (p50, p99) = (percentile(&times, 50), percentile(&times, 99));

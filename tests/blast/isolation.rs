@@ -29,11 +29,7 @@ const PODS: [Pod; 6] = [
 ];
 
 const fn pod(namespace: &'static str, app: &'static str, index: usize) -> Pod {
-    Pod {
-        namespace,
-        app,
-        index,
-    }
+    Pod { namespace, app, index }
 }
 
 /// A selector over pods.
@@ -110,10 +106,7 @@ impl Peer {
             2 => NamespaceScope::Any,
             _ => NamespaceScope::Named(if rng.bool() { "web" } else { "db" }),
         };
-        Self {
-            namespace,
-            pods: PodSelector::random(rng),
-        }
+        Self { namespace, pods: PodSelector::random(rng) }
     }
 
     fn admits(self, pod: &Pod) -> bool {
@@ -190,10 +183,8 @@ impl Policy {
             }
         }
         spec["policyTypes"] = json!(types);
-        object(
-            json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
-            "metadata": {"name": name, "namespace": "db"}, "spec": spec}),
-        )
+        object(json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+            "metadata": {"name": name, "namespace": "db"}, "spec": spec}))
     }
 
     fn selects(&self, pod: &Pod) -> bool {
@@ -260,11 +251,7 @@ fn isolated_members(before: &[Policy], policy: &Policy) -> Vec<BTreeSet<String>>
     let name = |pod: &Pod| format!("mongo-{}", pod.index);
     let single = members().filter(spares_the_rest);
     let single: Vec<BTreeSet<String>> = single.map(|it| BTreeSet::from([name(it)])).collect();
-    if single.is_empty() {
-        vec![affected.into_iter().map(name).collect()]
-    } else {
-        single
-    }
+    if single.is_empty() { vec![affected.into_iter().map(name).collect()] } else { single }
 }
 
 fn world(policies: &[Policy]) -> Inventory {
@@ -273,11 +260,9 @@ fn world(policies: &[Policy]) -> Inventory {
             object(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}))
         })
         .into();
-    objects.push(object(
-        json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
+    objects.push(object(json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
         "metadata": {"name": "mongo", "namespace": "db"},
-        "spec": {"replicas": MEMBERS, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}}),
-    ));
+        "spec": {"replicas": MEMBERS, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}})));
     let ports = json!([{"containerPort": 27017}]);
     for (at, pod) in PODS.iter().enumerate() {
         let index = pod.index.to_string();
@@ -290,10 +275,8 @@ fn world(policies: &[Policy]) -> Inventory {
         }
         let spec = json!({"containers": [{"name": "main", "ports": ports}]});
         let ready = json!([{"type": "Ready", "status": "True"}]);
-        objects.push(object(
-            json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
-            "spec": spec, "status": {"phase": "Running", "conditions": ready}}),
-        ));
+        objects.push(object(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
+            "spec": spec, "status": {"phase": "Running", "conditions": ready}})));
     }
     let named = policies.iter().enumerate();
     objects.extend(named.map(|(at, policy)| policy.object(&format!("policy-{at}"))));
@@ -306,9 +289,7 @@ fn network_policy_isolation_matches_brute_force() {
     let mut rng = Rng::with_seed(5);
     let mut isolating = 0;
     for _ in 0..cases {
-        let before: Vec<Policy> = (0..rng.usize(..3))
-            .map(|_| Policy::random(&mut rng))
-            .collect();
+        let before: Vec<Policy> = (0..rng.usize(..3)).map(|_| Policy::random(&mut rng)).collect();
         let policy = Policy::random(&mut rng);
         let inventory = world(&before);
         let read = fault::read(&policy.object("new"), ReferencedObjects::NONE).unwrap();
@@ -324,8 +305,5 @@ fn network_policy_isolation_matches_brute_force() {
         );
         isolating += u64::from(!found.is_empty());
     }
-    assert!(
-        (cases / 10..cases - cases / 10).contains(&isolating),
-        "{isolating}"
-    );
+    assert!((cases / 10..cases - cases / 10).contains(&isolating), "{isolating}");
 }

@@ -34,26 +34,12 @@ const ZONES: [&str; 20] = [
 
 /// A schedule and its meaning: expression, minutes, hours, whether the hour is a wildcard, day of
 /// month, and day of week. `None` matches any day.
-type ScheduleCase = (
-    &'static str,
-    &'static [i8],
-    &'static [i8],
-    bool,
-    Option<i8>,
-    Option<i8>,
-);
+type ScheduleCase = (&'static str, &'static [i8], &'static [i8], bool, Option<i8>, Option<i8>);
 
 const SCHEDULES: &[ScheduleCase] = &[
     ("30 2 * * *", &[30], &[2], false, None, None),
     ("0 0 * * *", &[0], &[0], false, None, None),
-    (
-        "15,45 0-3 * * *",
-        &[15, 45],
-        &[0, 1, 2, 3],
-        false,
-        None,
-        None,
-    ),
+    ("15,45 0-3 * * *", &[15, 45], &[0, 1, 2, 3], false, None, None),
     ("5 23 * * *", &[5], &[23], false, None, None),
     ("0 1 * * 0", &[0], &[1], false, None, Some(0)),
     ("30 1 1 * *", &[30], &[1], false, Some(1), None),
@@ -103,9 +89,7 @@ fn intervals(zone: &TimeZone) -> Vec<(Timestamp, Timestamp)> {
     let midnight = |day: i64| first + SignedDuration::from_hours(24 * day);
     let offset = |day: i64| zone.to_offset(midnight(day));
     let changes = (1..days).filter(|day| offset(day - 1) != offset(*day) || day % 400 == 0);
-    changes
-        .map(|day| (midnight(day - 3), midnight(day + 2)))
-        .collect()
+    changes.map(|day| (midnight(day - 3), midnight(day + 2))).collect()
 }
 
 #[test]

@@ -28,33 +28,23 @@ impl RecordedCase {
     }
 
     fn schedule(&self) -> Result<Schedule, ScheduleError> {
-        let default = self
-            .zone
-            .as_deref()
-            .map_or(TimeZone::UTC, |name| zone(name).unwrap());
+        let default = self.zone.as_deref().map_or(TimeZone::UTC, |name| zone(name).unwrap());
         Schedule::parse(&self.expr, self.dialect(), &default)
     }
 }
 
 fn recorded_cases() -> Vec<RecordedCase> {
     let lines = include_str!("../data/cron/cases.jsonl").lines();
-    lines
-        .map(|line| serde_json::from_str(line).unwrap())
-        .collect()
+    lines.map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
 /// Returns the cases that are not errors, each with its schedule, start time and recorded ticks.
 fn valid_cases() -> impl Iterator<Item = (RecordedCase, Schedule, Timestamp, Vec<Timestamp>)> {
-    recorded_cases()
-        .into_iter()
-        .filter(|case| case.error.is_none())
-        .map(|mut case| {
-            let schedule = case
-                .schedule()
-                .unwrap_or_else(|error| panic!("{case:?}: {error}"));
-            let (from, next) = (case.from.unwrap(), case.next.take().unwrap());
-            (case, schedule, from, next)
-        })
+    recorded_cases().into_iter().filter(|case| case.error.is_none()).map(|mut case| {
+        let schedule = case.schedule().unwrap_or_else(|error| panic!("{case:?}: {error}"));
+        let (from, next) = (case.from.unwrap(), case.next.take().unwrap());
+        (case, schedule, from, next)
+    })
 }
 
 #[test]
@@ -64,26 +54,17 @@ fn ticks_match_recorded_results() {
         let ticks = std::iter::successors(Some(from), |tick| schedule.next_after(*tick));
         let ticks: Vec<_> = ticks.skip(1).take(5).collect();
         if ticks != expected {
-            mismatches.push(format!(
-                "{case:?}\n  expected {expected:?}\n  got {ticks:?}"
-            ));
+            mismatches.push(format!("{case:?}\n  expected {expected:?}\n  got {ticks:?}"));
         }
     }
-    assert!(
-        mismatches.is_empty(),
-        "{} mismatches:\n{}",
-        mismatches.len(),
-        mismatches.join("\n")
-    );
+    assert!(mismatches.is_empty(), "{} mismatches:\n{}", mismatches.len(), mismatches.join("\n"));
     assert_eq!(valid_cases().count(), 2_728);
 }
 
 #[test]
 fn recorded_errors_are_rejected_and_quote_the_schedule() {
-    let invalid: Vec<_> = recorded_cases()
-        .into_iter()
-        .filter(|case| case.error.is_some())
-        .collect();
+    let invalid: Vec<_> =
+        recorded_cases().into_iter().filter(|case| case.error.is_some()).collect();
     assert_eq!(invalid.len(), 99);
     for case in invalid {
         let error = case.schedule().expect_err(&case.expr).to_string();
@@ -110,10 +91,7 @@ fn recorded_ticks_are_never_closer_than_the_shortest_gap() {
         let gap = schedule.shortest_gap(from);
         for pair in ticks.windows(2) {
             let between = pair[1].duration_since(pair[0]).unsigned_abs();
-            assert!(
-                gap.is_some_and(|gap| gap <= between),
-                "{case:?}: {gap:?} {between:?}"
-            );
+            assert!(gap.is_some_and(|gap| gap <= between), "{case:?}: {gap:?} {between:?}");
         }
     }
 }
@@ -122,9 +100,7 @@ fn recorded_ticks_are_never_closer_than_the_shortest_gap() {
 fn shortest_gap_matches_a_one_year_scan() {
     let mut counts = 0;
     for (case, schedule, from, _) in valid_cases().step_by(3) {
-        let gap = schedule
-            .shortest_gap(from)
-            .filter(|gap| gap.as_secs() > 3_600);
+        let gap = schedule.shortest_gap(from).filter(|gap| gap.as_secs() > 3_600);
         let counted = gap.and_then(|_| counted_gap(&schedule, from));
         let (Some(gap), Some(counted)) = (gap, counted) else {
             continue;
@@ -135,10 +111,7 @@ fn shortest_gap_matches_a_one_year_scan() {
         assert!(gap == counted || misses, "{case:?}: {gap:?} {counted:?}");
         counts += 1;
     }
-    assert!(
-        counts > 100,
-        "only {counts} schedules are infrequent enough to scan"
-    );
+    assert!(counts > 100, "only {counts} schedules are infrequent enough to scan");
 }
 
 fn counted_gap(schedule: &Schedule, from: Timestamp) -> Option<Duration> {
@@ -146,8 +119,5 @@ fn counted_gap(schedule: &Schedule, from: Timestamp) -> Option<Duration> {
     let next = |tick: &Timestamp| schedule.next_after(*tick);
     let ticks = std::iter::successors(schedule.next_after(from), next);
     let ticks: Vec<_> = ticks.take_while(|tick| *tick <= year).collect();
-    ticks
-        .windows(2)
-        .map(|pair| pair[1].duration_since(pair[0]).unsigned_abs())
-        .min()
+    ticks.windows(2).map(|pair| pair[1].duration_since(pair[0]).unsigned_abs()).min()
 }

@@ -50,26 +50,13 @@ fn chaos_mesh_schedules_have_the_expected_shortest_gap() {
 #[test]
 fn shortest_gap_includes_extra_tick_after_missing_midnight() {
     // The search skips the missing midnight of 2027-04-30 without checking the day again.
-    let schedule = Schedule::parse(
-        "0 5 29 4 *",
-        Dialect::Standard,
-        &zone("Africa/Cairo").unwrap(),
-    );
-    assert_eq!(
-        schedule.unwrap().shortest_gap(now()),
-        Some(Duration::from_hours(23))
-    );
+    let schedule = Schedule::parse("0 5 29 4 *", Dialect::Standard, &zone("Africa/Cairo").unwrap());
+    assert_eq!(schedule.unwrap().shortest_gap(now()), Some(Duration::from_hours(23)));
 }
 
 #[test]
 fn chaos_mesh_schedules_that_never_run_have_no_gap() {
-    for text in [
-        "0 0 30 2 *",
-        "0 0 31 4,6,9,11 *",
-        ", * * * *",
-        "0 , * * *",
-        "0 0 , * *",
-    ] {
+    for text in ["0 0 30 2 *", "0 0 31 4,6,9,11 *", ", * * * *", "0 , * * *", "0 0 , * *"] {
         assert_eq!(gap(text, "UTC"), None, "{text}");
     }
 }
@@ -127,10 +114,7 @@ fn unusual_schedules_that_chaos_mesh_accepts_are_accepted() {
         "@every 1h1m1s",
     ] {
         let read = Schedule::parse(text, Dialect::ChaosMesh, &TimeZone::UTC);
-        assert!(
-            read.is_ok_and(|schedule| schedule.next_after(now()).is_some()),
-            "{text}"
-        );
+        assert!(read.is_ok_and(|schedule| schedule.next_after(now()).is_some()), "{text}");
     }
 }
 
@@ -139,18 +123,11 @@ fn either_day_field_matches_if_both_are_restricted() {
     let days = |text| {
         let schedule = Schedule::parse(text, Dialect::ChaosMesh, &TimeZone::UTC).unwrap();
         let ticks = std::iter::successors(Some(now()), |tick| schedule.next_after(*tick));
-        ticks
-            .skip(1)
-            .take(4)
-            .map(|tick| tick.strftime("%a %-d").to_string())
-            .collect::<Vec<_>>()
+        ticks.skip(1).take(4).map(|tick| tick.strftime("%a %-d").to_string()).collect::<Vec<_>>()
     };
     assert_eq!(days("0 0 13 * 5"), ["Fri 27", "Fri 4", "Fri 11", "Sun 13"]);
     assert_eq!(days("0 0 13 * *"), ["Sun 13", "Wed 13", "Sat 13", "Sat 13"]);
-    assert_eq!(
-        days("0 0 */2 * 5"),
-        ["Mon 23", "Wed 25", "Fri 27", "Sun 29"]
-    );
+    assert_eq!(days("0 0 */2 * 5"), ["Mon 23", "Wed 25", "Fri 27", "Sun 29"]);
     assert_eq!(days("0 0 1-7 * */1"), ["Tue 1", "Wed 2", "Thu 3", "Fri 4"]);
 }
 
@@ -167,10 +144,7 @@ fn anchored_interval_counts_from_its_anchor() {
         [90, 90, 90, 180].map(at)
     );
     let previous = |second| interval.previous_before_or_at(at(second));
-    assert_eq!(
-        [previous(89), previous(90), previous(200)],
-        [None, Some(at(90)), Some(at(180))]
-    );
+    assert_eq!([previous(89), previous(90), previous(200)], [None, Some(at(90)), Some(at(180))]);
 }
 
 /// Returns the ticks of a schedule in firebreak's dialect between two timestamps, as wall times
@@ -184,22 +158,10 @@ fn native_ticks(text: &str, zone_name: &str, [from, until]: [&str; 2]) -> Vec<St
     let ticks: Vec<_> = ticks.take_while(|tick| *tick <= until).collect();
     for pair in ticks.windows(2) {
         let just_before = pair[1] - SignedDuration::from_secs(1);
-        assert_eq!(
-            schedule.previous_before_or_at(just_before),
-            Some(pair[0]),
-            "{text}"
-        );
-        assert_eq!(
-            schedule.previous_before_or_at(pair[1]),
-            Some(pair[1]),
-            "{text}"
-        );
+        assert_eq!(schedule.previous_before_or_at(just_before), Some(pair[0]), "{text}");
+        assert_eq!(schedule.previous_before_or_at(pair[1]), Some(pair[1]), "{text}");
     }
-    let wall = |tick: Timestamp| {
-        tick.to_zoned(zone.clone())
-            .strftime("%d %H:%M %:z")
-            .to_string()
-    };
+    let wall = |tick: Timestamp| tick.to_zoned(zone.clone()).strftime("%d %H:%M %:z").to_string();
     ticks.into_iter().map(wall).collect()
 }
 
@@ -208,17 +170,9 @@ fn native_fixed_time_fires_once_when_the_clock_goes_forward() {
     let weekend = ["2026-03-28T00:00:00Z", "2026-03-30T12:00:00Z"];
     let ticks = ["28 02:30 +01:00", "29 03:00 +02:00", "30 02:30 +02:00"];
     assert_eq!(native_ticks("30 2 * * *", "Europe/Prague", weekend), ticks);
-    assert_eq!(
-        native_ticks("0,30 2 29 * *", "Europe/Prague", weekend),
-        ["29 03:00 +02:00"]
-    );
+    assert_eq!(native_ticks("0,30 2 29 * *", "Europe/Prague", weekend), ["29 03:00 +02:00"]);
     let night = ["2026-03-29T00:00:00Z", "2026-03-29T02:00:00Z"];
-    let ticks = [
-        "29 01:30 +01:00",
-        "29 03:00 +02:00",
-        "29 03:30 +02:00",
-        "29 04:00 +02:00",
-    ];
+    let ticks = ["29 01:30 +01:00", "29 03:00 +02:00", "29 03:30 +02:00", "29 04:00 +02:00"];
     assert_eq!(native_ticks("*/30 * * * *", "Europe/Prague", night), ticks);
     assert_eq!(
         native_ticks(
@@ -238,34 +192,19 @@ fn native_fixed_time_fires_once_when_the_clock_goes_back() {
     let night = ["2026-10-25T00:00:00Z", "2026-10-25T02:10:00Z"];
     let once = ["25 02:30 +02:00", "25 03:00 +01:00"];
     assert_eq!(native_ticks("0,30 2-3 * * *", "Europe/Prague", night), once);
-    let twice = [
-        "25 02:30 +02:00",
-        "25 02:00 +01:00",
-        "25 02:30 +01:00",
-        "25 03:00 +01:00",
-    ];
+    let twice = ["25 02:30 +02:00", "25 02:00 +01:00", "25 02:30 +01:00", "25 03:00 +01:00"];
     assert_eq!(native_ticks("*/30 * * * *", "Europe/Prague", night), twice);
 }
 
 #[test]
 fn native_dialect_rejects_zone_prefixes_and_cron_extensions() {
-    for text in [
-        "TZ=UTC 0 0 * * *",
-        "CRON_TZ=UTC @daily",
-        "0 0 0 * * *",
-        "0 0 L * *",
-        "0 0 * * 5#2",
-    ] {
-        assert!(
-            Schedule::parse(text, Dialect::Ours, &TimeZone::UTC).is_err(),
-            "{text}"
-        );
+    for text in
+        ["TZ=UTC 0 0 * * *", "CRON_TZ=UTC @daily", "0 0 0 * * *", "0 0 L * *", "0 0 * * 5#2"]
+    {
+        assert!(Schedule::parse(text, Dialect::Ours, &TimeZone::UTC).is_err(), "{text}");
     }
     for text in [" 0  2 * * * ", "@midnight", "@every 2h", "0 3 1 1,4,7,10 *"] {
-        assert!(
-            Schedule::parse(text, Dialect::Ours, &TimeZone::UTC).is_ok(),
-            "{text}"
-        );
+        assert!(Schedule::parse(text, Dialect::Ours, &TimeZone::UTC).is_ok(), "{text}");
     }
 }
 
@@ -285,16 +224,10 @@ fn schedule_is_possible_exactly_if_some_date_matches() {
     ] {
         let schedule = Schedule::parse(text, Dialect::Standard, &TimeZone::UTC).unwrap();
         assert_eq!(schedule.is_possible(), possible, "{text}");
-        let ticks = (
-            schedule.next_after(now()),
-            schedule.anchored(now() - SignedDuration::from_hours(2)),
-        );
+        let ticks =
+            (schedule.next_after(now()), schedule.anchored(now() - SignedDuration::from_hours(2)));
         assert_eq!(ticks.0.is_some(), possible, "{text}");
-        assert_eq!(
-            ticks.1.previous_before_or_at(now()).is_some(),
-            possible,
-            "{text}"
-        );
+        assert_eq!(ticks.1.previous_before_or_at(now()).is_some(), possible, "{text}");
     }
 }
 
@@ -313,38 +246,20 @@ fn extreme_timestamps_are_handled() {
 
 fn assert_handles_extremes(schedule: &Schedule) {
     let year_one = "0001-01-01T00:00:00Z".parse().unwrap();
-    for at in [
-        Timestamp::MIN,
-        year_one,
-        Timestamp::UNIX_EPOCH,
-        Timestamp::MAX,
-    ] {
-        assert!(
-            schedule.next_after(at).is_none_or(|next| next > at),
-            "{schedule:?} {at}"
-        );
+    for at in [Timestamp::MIN, year_one, Timestamp::UNIX_EPOCH, Timestamp::MAX] {
+        assert!(schedule.next_after(at).is_none_or(|next| next > at), "{schedule:?} {at}");
         let last = schedule.previous_before_or_at(at);
         assert!(last.is_none_or(|last| last <= at), "{schedule:?} {at}");
-        assert!(
-            schedule.shortest_gap(at).is_none_or(|gap| !gap.is_zero()),
-            "{schedule:?} {at}"
-        );
+        assert!(schedule.shortest_gap(at).is_none_or(|gap| !gap.is_zero()), "{schedule:?} {at}");
     }
 }
 
 #[test]
 fn next_tick_is_found_across_a_skipped_day() {
     let before: Timestamp = "2011-12-29T20:00:00Z".parse().unwrap();
-    let schedule = Schedule::parse(
-        "0 0 31 12 *",
-        Dialect::Standard,
-        &zone("Pacific/Apia").unwrap(),
-    )
-    .unwrap();
-    assert_eq!(
-        schedule.next_after(before),
-        "2011-12-30T10:00:00Z".parse().ok()
-    );
+    let schedule =
+        Schedule::parse("0 0 31 12 *", Dialect::Standard, &zone("Pacific/Apia").unwrap()).unwrap();
+    assert_eq!(schedule.next_after(before), "2011-12-30T10:00:00Z".parse().ok());
 }
 
 #[test]

@@ -10,12 +10,8 @@ use jiff::Timestamp;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 
-const WORKDAYS: [Weekday; 4] = [
-    Weekday::Monday,
-    Weekday::Tuesday,
-    Weekday::Wednesday,
-    Weekday::Thursday,
-];
+const WORKDAYS: [Weekday; 4] =
+    [Weekday::Monday, Weekday::Tuesday, Weekday::Wednesday, Weekday::Thursday];
 
 fn prague() -> TimeZone {
     zone("Europe/Prague").unwrap()
@@ -30,18 +26,11 @@ fn hours(hours: u64) -> Duration {
 }
 
 fn blackout(name: &str, period: BlackoutPeriod) -> Blackout {
-    Blackout {
-        name: name.to_owned(),
-        period,
-        halt_running: false,
-    }
+    Blackout { name: name.to_owned(), period, halt_running: false }
 }
 
 fn recurring(name: &str, schedule: &str, duration: Duration) -> Blackout {
-    blackout(
-        name,
-        BlackoutPeriod::recurring(schedule, &prague(), duration).unwrap(),
-    )
+    blackout(name, BlackoutPeriod::recurring(schedule, &prague(), duration).unwrap())
 }
 
 fn once(name: &str, from: &str, to: &str) -> Blackout {
@@ -50,19 +39,11 @@ fn once(name: &str, from: &str, to: &str) -> Blackout {
 
 fn with_hours(days: &[Weekday], from: &str, to: &str) -> Windows {
     let allow = vec![AllowedHours::new(days, from, to).unwrap()];
-    Windows {
-        zone: prague(),
-        allow,
-        blackouts: vec![],
-    }
+    Windows { zone: prague(), allow, blackouts: vec![] }
 }
 
 fn with_blackouts(blackouts: Vec<Blackout>) -> Windows {
-    Windows {
-        zone: prague(),
-        allow: vec![],
-        blackouts,
-    }
+    Windows { zone: prague(), allow: vec![], blackouts }
 }
 
 /// Returns the windows of the introductory example policy.
@@ -71,10 +52,7 @@ fn production() -> Windows {
         recurring("month-end", "0 0 28 * *", hours(96)),
         once("freeze", "2026-12-18T00:00:00Z", "2027-01-04T00:00:00Z"),
     ];
-    Windows {
-        blackouts,
-        ..with_hours(&WORKDAYS, "09:00", "16:00")
-    }
+    Windows { blackouts, ..with_hours(&WORKDAYS, "09:00", "16:00") }
 }
 
 const OPEN: &str = "open";
@@ -84,12 +62,7 @@ fn closed(windows: &Windows, now: &str) -> String {
     let Some(closed) = windows.closed(at(now)) else {
         return OPEN.to_owned();
     };
-    pair(
-        &closed.by.to_string(),
-        &closed
-            .until
-            .map_or(String::new(), |until| until.to_string()),
-    )
+    pair(&closed.by.to_string(), &closed.until.map_or(String::new(), |until| until.to_string()))
 }
 
 /// Returns the cause and start of the first closure within `duration` of `now`.
@@ -126,11 +99,7 @@ fn a_blackout_lasts_from_its_tick_for_its_duration() {
     for now in ["2026-11-27T22:59:59Z", "2026-12-01T23:00:00Z"] {
         assert_eq!(closed(&windows, now), OPEN, "{now}");
     }
-    for now in [
-        "2026-11-27T23:00:00Z",
-        "2026-11-30T00:00:00Z",
-        "2026-12-01T22:59:59Z",
-    ] {
+    for now in ["2026-11-27T23:00:00Z", "2026-11-30T00:00:00Z", "2026-12-01T22:59:59Z"] {
         assert_eq!(
             closed(&windows, now),
             pair("blackout month-end", "2026-12-01T23:00:00Z"),
@@ -152,10 +121,7 @@ fn closure_ends_when_all_windows_are_open_again() {
         pair("blackout month-end", "2026-11-02T08:00:00Z")
     );
     let always = with_blackouts(vec![recurring("always", "0 0 * * *", hours(25))]);
-    assert_eq!(
-        closed(&always, "2026-11-23T10:00:00Z"),
-        pair("blackout always", "")
-    );
+    assert_eq!(closed(&always, "2026-11-23T10:00:00Z"), pair("blackout always", ""));
 }
 
 #[test]
@@ -164,16 +130,10 @@ fn experiment_may_not_outlast_the_allowed_hours() {
     let now = "2026-11-23T10:00:00Z";
     assert_eq!(closes(&windows, now, hours(5)), OPEN);
     let end = pair("outside the hours allowed", "2026-11-23T15:00:00Z");
-    assert_eq!(
-        closes(&windows, now, hours(5) + Duration::from_nanos(1)),
-        end
-    );
+    assert_eq!(closes(&windows, now, hours(5) + Duration::from_nanos(1)), end);
     assert_eq!(closes(&windows, now, Duration::MAX), end);
     let closed = pair("outside the hours allowed", "2026-11-22T10:00:00Z");
-    assert_eq!(
-        closes(&windows, "2026-11-22T10:00:00Z", Duration::ZERO),
-        closed
-    );
+    assert_eq!(closes(&windows, "2026-11-22T10:00:00Z", Duration::ZERO), closed);
 }
 
 #[test]
@@ -184,10 +144,7 @@ fn an_experiment_may_not_run_into_a_blackout() {
     ]);
     let now = "2026-11-23T11:00:00Z";
     assert_eq!(closes(&windows, now, hours(1)), OPEN);
-    assert_eq!(
-        closes(&windows, now, hours(2)),
-        pair("blackout demo", "2026-11-23T12:00:00Z")
-    );
+    assert_eq!(closes(&windows, now, hours(2)), pair("blackout demo", "2026-11-23T12:00:00Z"));
     let evening = "2026-11-23T13:00:00Z";
     assert_eq!(closes(&windows, evening, hours(12)), OPEN);
     assert_eq!(
@@ -227,10 +184,7 @@ fn adjacent_allowed_hours_are_merged() {
 fn empty_windows_are_always_open() {
     let windows = with_blackouts(vec![]);
     assert_eq!(closed(&windows, "2026-11-22T23:00:00Z"), OPEN);
-    assert_eq!(
-        closes(&windows, "2026-11-22T23:00:00Z", Duration::MAX),
-        OPEN
-    );
+    assert_eq!(closes(&windows, "2026-11-22T23:00:00Z", Duration::MAX), OPEN);
 }
 
 #[test]
@@ -239,31 +193,17 @@ fn blackout_duration_is_unaffected_by_clock_changes() {
     let windows = with_blackouts(vec![recurring("nightly", "30 2 * * *", hours(2))]);
     let night = |until| pair("blackout nightly", until);
     assert_eq!(closed(&windows, "2026-03-29T00:59:59Z"), OPEN);
-    assert_eq!(
-        closed(&windows, "2026-03-29T01:00:00Z"),
-        night("2026-03-29T03:00:00Z")
-    );
+    assert_eq!(closed(&windows, "2026-03-29T01:00:00Z"), night("2026-03-29T03:00:00Z"));
     assert_eq!(closed(&windows, "2026-03-29T03:00:00Z"), OPEN);
-    assert_eq!(
-        closed(&windows, "2026-10-25T00:30:00Z"),
-        night("2026-10-25T02:30:00Z")
-    );
+    assert_eq!(closed(&windows, "2026-10-25T00:30:00Z"), night("2026-10-25T02:30:00Z"));
     assert_eq!(closed(&windows, "2026-10-25T02:30:00Z"), OPEN);
 }
 
 #[test]
 fn clock_change_never_extends_allowed_hours() {
     for (from, to, span) in [
-        (
-            "02:30",
-            "04:00",
-            Some(("2026-03-29T01:00:00Z", "2026-03-29T02:00:00Z")),
-        ),
-        (
-            "01:00",
-            "02:30",
-            Some(("2026-03-29T00:00:00Z", "2026-03-29T01:00:00Z")),
-        ),
+        ("02:30", "04:00", Some(("2026-03-29T01:00:00Z", "2026-03-29T02:00:00Z"))),
+        ("01:00", "02:30", Some(("2026-03-29T00:00:00Z", "2026-03-29T01:00:00Z"))),
         ("02:10", "02:50", None),
     ] {
         assert_eq!(
@@ -273,16 +213,8 @@ fn clock_change_never_extends_allowed_hours() {
         );
     }
     for (from, to, span) in [
-        (
-            "02:30",
-            "04:00",
-            Some(("2026-10-25T01:30:00Z", "2026-10-25T03:00:00Z")),
-        ),
-        (
-            "01:00",
-            "02:30",
-            Some(("2026-10-24T23:00:00Z", "2026-10-25T00:30:00Z")),
-        ),
+        ("02:30", "04:00", Some(("2026-10-25T01:30:00Z", "2026-10-25T03:00:00Z"))),
+        ("01:00", "02:30", Some(("2026-10-24T23:00:00Z", "2026-10-25T00:30:00Z"))),
         ("02:10", "02:50", None),
     ] {
         assert_eq!(
@@ -305,9 +237,7 @@ fn open_span(from: &str, to: &str, midnight: &str) -> Option<(Timestamp, Timesta
 #[test]
 fn invalid_windows_are_rejected_with_a_message() {
     let error_for = |schedule| {
-        BlackoutPeriod::recurring(schedule, &prague(), hours(1))
-            .expect_err(schedule)
-            .to_string()
+        BlackoutPeriod::recurring(schedule, &prague(), hours(1)).expect_err(schedule).to_string()
     };
     for (schedule, expected) in [
         ("0 0 30 2 *", "never matches a date"),
@@ -325,43 +255,23 @@ fn invalid_windows_are_rejected_with_a_message() {
         Err(WindowError::NoTime)
     );
     let now = at("2026-11-23T10:00:00Z");
-    assert!(matches!(
-        BlackoutPeriod::once(now, now),
-        Err(WindowError::Backward { .. })
-    ));
-    for time in [
-        "", "9:00", "24:00", "23:60", "09:00:00", "0900", "-1:00", "+9:00", "ab:cd",
-    ] {
-        assert_eq!(
-            AllowedHours::new(&[], time, "24:00"),
-            Err(WindowError::From(time.to_owned()))
-        );
+    assert!(matches!(BlackoutPeriod::once(now, now), Err(WindowError::Backward { .. })));
+    for time in ["", "9:00", "24:00", "23:60", "09:00:00", "0900", "-1:00", "+9:00", "ab:cd"] {
+        assert_eq!(AllowedHours::new(&[], time, "24:00"), Err(WindowError::From(time.to_owned())));
     }
-    assert_eq!(
-        AllowedHours::new(&[], "00:00", "24:01"),
-        Err(WindowError::To("24:01".to_owned()))
-    );
+    assert_eq!(AllowedHours::new(&[], "00:00", "24:01"), Err(WindowError::To("24:01".to_owned())));
 }
 
 #[test]
 fn unanchored_interval_blackout_is_always_active() {
     let schedule = Schedule::parse("@every 6h", Dialect::Standard, &prague()).unwrap();
-    let unanchored = BlackoutPeriod::Recurring {
-        schedule: schedule.clone(),
-        duration: hours(1),
-    };
+    let unanchored = BlackoutPeriod::Recurring { schedule: schedule.clone(), duration: hours(1) };
     let windows = with_blackouts(vec![blackout("backups", unanchored)]);
-    assert_eq!(
-        closed(&windows, "2026-11-23T10:00:00Z"),
-        pair("blackout backups", "")
-    );
+    assert_eq!(closed(&windows, "2026-11-23T10:00:00Z"), pair("blackout backups", ""));
     let anchored = schedule.anchored(at("2026-11-23T00:00:00Z"));
     let windows = with_blackouts(vec![blackout(
         "backups",
-        BlackoutPeriod::Recurring {
-            schedule: anchored,
-            duration: hours(1),
-        },
+        BlackoutPeriod::Recurring { schedule: anchored, duration: hours(1) },
     )]);
     assert_eq!(
         closed(&windows, "2026-11-23T12:30:00Z"),
@@ -376,15 +286,9 @@ fn blackouts_at_lists_active_blackouts() {
         halt_running: true,
         ..once("demo", "2026-11-28T00:00:00Z", "2026-11-29T00:00:00Z")
     };
-    let windows = with_blackouts(vec![
-        halting,
-        recurring("month-end", "0 0 28 * *", hours(96)),
-    ]);
+    let windows = with_blackouts(vec![halting, recurring("month-end", "0 0 28 * *", hours(96))]);
     let names = |now| {
-        windows
-            .blackouts_at(at(now))
-            .map(|blackout| blackout.name.clone())
-            .collect::<Vec<_>>()
+        windows.blackouts_at(at(now)).map(|blackout| blackout.name.clone()).collect::<Vec<_>>()
     };
     assert_eq!(names("2026-11-28T12:00:00Z"), ["demo", "month-end"]);
     assert_eq!(names("2026-11-29T00:00:00Z"), ["month-end"]);

@@ -48,9 +48,7 @@ fn value(json: &Json) -> Option<Value<'static>> {
 
 fn unhex(text: &str) -> Option<Vec<u8>> {
     let pairs = text.as_bytes().chunks(2);
-    pairs
-        .map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok())
-        .collect()
+    pairs.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()).collect()
 }
 
 /// Variables of a case, by slot.
@@ -155,10 +153,7 @@ fn known_differences() -> Vec<(String, String)> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/cel-spec/known.md");
     let text = std::fs::read_to_string(path).unwrap();
     let rows = text.lines().filter_map(|row| {
-        let (name, reason) = row
-            .strip_prefix("| `")?
-            .strip_suffix(" |")?
-            .split_once("` | ")?;
+        let (name, reason) = row.strip_prefix("| `")?.strip_suffix(" |")?.split_once("` | ")?;
         Some((name.to_owned(), reason.to_owned()))
     });
     rows.collect()
@@ -181,27 +176,14 @@ fn cel_conformance_suite_passes() {
             (Err(reason), false) => failed.push(format!("{name}\t{}\t{reason}", case["expr"])),
         }
     }
-    let missing = differences
-        .iter()
-        .filter(|(name, _)| !cases.contains_key(name));
+    let missing = differences.iter().filter(|(name, _)| !cases.contains_key(name));
     let missing: Vec<_> = missing.collect();
     println!(
         "{passed} of {} conformance cases pass; {} are known to differ",
         cases.len(),
         differences.len()
     );
-    assert!(
-        missing.is_empty(),
-        "known.md lists cases that do not exist: {missing:#?}"
-    );
-    assert!(
-        fixed.is_empty(),
-        "these cases pass, remove them from known.md: {fixed:#?}"
-    );
-    assert!(
-        failed.is_empty(),
-        "{} cases fail:\n{}",
-        failed.len(),
-        failed.join("\n")
-    );
+    assert!(missing.is_empty(), "known.md lists cases that do not exist: {missing:#?}");
+    assert!(fixed.is_empty(), "these cases pass, remove them from known.md: {fixed:#?}");
+    assert!(failed.is_empty(), "{} cases fail:\n{}", failed.len(), failed.join("\n"));
 }

@@ -57,9 +57,8 @@ fn evaluate(
         .compile(expression)
         .map_err(|error| format!("compile error: {}", error.message))?;
     let mut budget = CostBudget::new(STEPS);
-    let value = program
-        .evaluate(&vars, &mut budget)
-        .map_err(|failure| format!("error: {failure}"))?;
+    let value =
+        program.evaluate(&vars, &mut budget).map_err(|failure| format!("error: {failure}"))?;
     let json = to_json(&value, &mut budget).map_err(|failure| format!("error: {failure}"))?;
     Ok((value.type_name().to_owned(), json))
 }
@@ -79,8 +78,7 @@ fn matches_recorded(expected: &Json, value: &Json, kind: &str) -> bool {
         }
         (Json::Object(a), Json::Object(b)) => {
             let of = |(key, value): (&String, &Json)| {
-                b.get(key)
-                    .is_some_and(|other| matches_recorded(value, other, ""))
+                b.get(key).is_some_and(|other| matches_recorded(value, other, ""))
             };
             a.len() == b.len() && a.iter().all(of)
         }
@@ -102,10 +100,9 @@ fn difference(case: &Json, actual: &Result<(String, Json), String>) -> Option<St
             let matches = case["type"] == json!(kind) && matches_recorded(expected, value, kind);
             (!matches).then(|| format!("Kubernetes: {expected}, firebreak: {value} ({kind})"))
         }
-        ("value", Err(reason)) => Some(format!(
-            "Kubernetes: {}, firebreak: {reason}",
-            case["value"]
-        )),
+        ("value", Err(reason)) => {
+            Some(format!("Kubernetes: {}, firebreak: {reason}", case["value"]))
+        }
         ("compileError", Ok((_, value))) => {
             Some(format!("Kubernetes: compile error, firebreak: {value}"))
         }
@@ -122,8 +119,7 @@ fn known_differences() -> BTreeMap<String, String> {
         let row = row.strip_prefix("| `")?.strip_suffix(" |")?;
         row.rsplit_once("` | ")
     });
-    rows.map(|(expression, reason)| (expression.replace("\\|", "|"), reason.to_owned()))
-        .collect()
+    rows.map(|(expression, reason)| (expression.replace("\\|", "|"), reason.to_owned())).collect()
 }
 
 #[test]
@@ -142,14 +138,9 @@ fn expressions_match_kubernetes() {
         cases += 1;
         early += usize::from(
             case["kind"] == "compileError"
-                && actual
-                    .as_ref()
-                    .is_err_and(|reason| reason.starts_with("compile error")),
+                && actual.as_ref().is_err_and(|reason| reason.starts_with("compile error")),
         );
-        match (
-            difference(&case, &actual),
-            differences.contains_key(expression),
-        ) {
+        match (difference(&case, &actual), differences.contains_key(expression)) {
             (None, true) => agreed.push(expression.to_owned()),
             (Some(difference), false) => unknown.push(format!("{expression}\n      {difference}")),
             _ => {}
@@ -159,16 +150,8 @@ fn expressions_match_kubernetes() {
         "{} of {cases} expressions match Kubernetes; {early} of its compile errors are caught at compile time",
         cases - unknown.len() - differences.len()
     );
-    assert!(
-        agreed.is_empty(),
-        "these expressions match, remove them from known.md: {agreed:#?}"
-    );
-    assert!(
-        unknown.is_empty(),
-        "{} results differ:\n  {}",
-        unknown.len(),
-        unknown.join("\n  ")
-    );
+    assert!(agreed.is_empty(), "these expressions match, remove them from known.md: {agreed:#?}");
+    assert!(unknown.is_empty(), "{} results differ:\n  {}", unknown.len(), unknown.join("\n  "));
 }
 
 /// Fragments from which random URLs are built.
@@ -208,12 +191,7 @@ const URL_FRAGMENTS: &[&str] = &[
 /// `isURL` only accepts or rejects, while `format.uri()` separately produces Go's error messages.
 #[test]
 fn is_url_agrees_with_format_uri() {
-    let text = Declaration {
-        name: "text",
-        kind: "string",
-        says: "",
-        example: "",
-    };
+    let text = Declaration { name: "text", kind: "string", says: "", example: "" };
     let environment = Environment::new(&[], &[text]);
     let program = environment.compile("isURL(text) != format.uri().validate(text).hasValue()");
     let program = program.unwrap();
@@ -224,9 +202,6 @@ fn is_url_agrees_with_format_uri() {
         let text: String = fragments.collect();
         let vars = Bindings([json!(text), Json::Null, Json::Null, Json::Null]);
         let value = program.evaluate(&&vars, &mut CostBudget::new(STEPS));
-        assert!(
-            matches!(value, Ok(Value::Bool(true))),
-            "{text:?}: {value:?}"
-        );
+        assert!(matches!(value, Ok(Value::Bool(true))), "{text:?}: {value:?}");
     }
 }

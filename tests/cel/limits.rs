@@ -19,12 +19,7 @@ impl<'a> Scope<'a> for &'a Bindings {
 }
 
 fn environment() -> Environment {
-    let object = Declaration {
-        name: "a",
-        kind: "dyn",
-        says: "",
-        example: "",
-    };
+    let object = Declaration { name: "a", kind: "dyn", says: "", example: "" };
     Environment::new(&[], &[object])
 }
 
@@ -38,13 +33,9 @@ fn evaluate(expression: String, object: Json) -> Result<String, String> {
         let mut budget = CostBudget::new(STEPS);
         let value = program.evaluate(&&bindings, &mut budget);
         program.blame(&&bindings, &mut CostBudget::new(STEPS));
-        value
-            .map(|value| format!("{value:?}"))
-            .map_err(|failure| failure.to_string())
+        value.map(|value| format!("{value:?}")).map_err(|failure| failure.to_string())
     };
-    let thread = std::thread::Builder::new()
-        .stack_size(STACK_SIZE)
-        .spawn(run);
+    let thread = std::thread::Builder::new().stack_size(STACK_SIZE).spawn(run);
     thread.unwrap().join().expect("evaluation should not panic")
 }
 
@@ -89,17 +80,12 @@ const NESTING_PATTERNS: &[(&str, &str, &str)] = &[
 
 #[test]
 fn deep_nesting_does_not_overflow_the_stack() {
-    let sizes = [
-        1, 2, 31, 63, 64, 65, 126, 127, 128, 129, 500, 2_000, 5_000, 16_000,
-    ];
+    let sizes = [1, 2, 31, 63, 64, 65, 126, 127, 128, 129, 500, 2_000, 5_000, 16_000];
     for (open, middle, close) in NESTING_PATTERNS {
         for size in sizes {
             let text = [&open.repeat(size), *middle, &close.repeat(size)].concat();
             let end = (0..=MAX_EXPRESSION_BYTES.min(text.len())).rev();
-            let end = end
-                .into_iter()
-                .find(|at| text.is_char_boundary(*at))
-                .unwrap();
+            let end = end.into_iter().find(|at| text.is_char_boundary(*at)).unwrap();
             let _ = evaluate(text[..end].to_owned(), json!({}));
             let _ = evaluate([*middle, &open.repeat(size.min(4_000))].concat(), json!({}));
         }
@@ -110,16 +96,10 @@ fn deep_nesting_does_not_overflow_the_stack() {
 fn nesting_is_accepted_up_to_the_limit() {
     let chain = |size: usize| evaluate(format!("1{}", "+1".repeat(size)), json!({}));
     assert_eq!(chain(127), Ok("Int(128)".to_owned()));
-    assert_eq!(
-        chain(128),
-        Err("expression exceeds the maximum nesting depth of 128".to_owned())
-    );
+    assert_eq!(chain(128), Err("expression exceeds the maximum nesting depth of 128".to_owned()));
     let nested = |size: usize| evaluate("[".repeat(size) + "1" + &"]".repeat(size), json!({}));
     assert!(nested(60).is_ok());
-    assert_eq!(
-        nested(70),
-        Err("brackets exceed the maximum nesting depth of 64".to_owned())
-    );
+    assert_eq!(nested(70), Err("brackets exceed the maximum nesting depth of 64".to_owned()));
     let comprehensions = |size: usize| {
         let text = "[1].map(x, ".repeat(size) + "x" + &")".repeat(size);
         evaluate(text, json!({}))
@@ -137,10 +117,7 @@ fn inferred_types_do_not_grow_exponentially() {
 #[test]
 fn deeply_nested_object_can_be_compared() {
     let deep = (0..120).fold(json!(1), |inner, _| json!({"a": [inner]}));
-    assert_eq!(
-        evaluate("a == a".to_owned(), deep),
-        Ok("Bool(true)".to_owned())
-    );
+    assert_eq!(evaluate("a == a".to_owned(), deep), Ok("Bool(true)".to_owned()));
 }
 
 /// Expressions that would take too much time or memory.

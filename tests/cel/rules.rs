@@ -40,16 +40,10 @@ fn every_example_is_a_bool_expression_that_uses_its_field() {
 fn declarations_are_unique_and_documented() {
     let mut names = BTreeSet::new();
     for (shape, name, _) in declared() {
-        assert!(
-            names.insert((shape, name)),
-            "{shape}.{name} is declared twice"
-        );
+        assert!(names.insert((shape, name)), "{shape}.{name} is declared twice");
     }
     let description = SHAPES.iter().map(|shape| (shape.name, shape.says));
-    let fields = SHAPES
-        .iter()
-        .flat_map(|shape| shape.fields)
-        .chain(VARIABLES);
+    let fields = SHAPES.iter().flat_map(|shape| shape.fields).chain(VARIABLES);
     for (name, description) in description.chain(fields.map(|it| (it.name, it.says))) {
         assert!(
             description.ends_with('.') && !description.starts_with(' '),
@@ -145,9 +139,7 @@ fn request(object: &Object) -> Request {
 
 /// Evaluates an expression for an object in this inventory.
 fn evaluate(expression: &str, object: &Object, world: &Inventory) -> Result<Value, String> {
-    let experiment = fault::read(object, world.referenced_objects())
-        .unwrap()
-        .unwrap();
+    let experiment = fault::read(object, world.referenced_objects()).unwrap().unwrap();
     let blast = measure(&experiment, world);
     let request = request(object);
     let now = NOW.parse().unwrap();
@@ -165,10 +157,7 @@ fn every_example_can_be_evaluated() {
                 // These fields are null if unknown, and their examples compare them anyway.
                 Err(error)
                     if error.contains("null") && ["lag", "age", "duration"].contains(&name) => {}
-                other => panic!(
-                    "{}: {shape}.{name}: {example}\n{other:?}",
-                    object.reference()
-                ),
+                other => panic!("{}: {shape}.{name}: {example}\n{other:?}", object.reference()),
             }
         }
     }
@@ -181,11 +170,7 @@ fn variables_match_their_declared_types() {
     for object in experiments() {
         for variable in ["request", "namespaceObject", "experiment", "blast"] {
             let value = evaluate(variable, &object, &world).unwrap();
-            let shape = VARIABLES
-                .iter()
-                .find(|it| it.name == variable)
-                .unwrap()
-                .kind;
+            let shape = VARIABLES.iter().find(|it| it.name == variable).unwrap().kind;
             assert_type(variable, shape, &value);
         }
     }
@@ -198,21 +183,13 @@ fn assert_type(path: &str, kind: &str, value: &Value) {
         rest.strip_suffix(')').map(str::to_owned)
     };
     if let Some(item) = inner("list") {
-        let items = value
-            .as_array()
-            .unwrap_or_else(|| panic!("{path}: {value}"));
-        return items
-            .iter()
-            .for_each(|it| assert_type(&format!("{path}[]"), &item, it));
+        let items = value.as_array().unwrap_or_else(|| panic!("{path}: {value}"));
+        return items.iter().for_each(|it| assert_type(&format!("{path}[]"), &item, it));
     }
     if let Some(entries) = inner("map") {
         let (_, kind) = entries.split_once(", ").unwrap();
-        let map = value
-            .as_object()
-            .unwrap_or_else(|| panic!("{path}: {value}"));
-        return map
-            .iter()
-            .for_each(|(key, it)| assert_type(&format!("{path}.{key}"), kind, it));
+        let map = value.as_object().unwrap_or_else(|| panic!("{path}: {value}"));
+        return map.iter().for_each(|(key, it)| assert_type(&format!("{path}.{key}"), kind, it));
     }
     let is_valid = match kind {
         "dyn" => true,
@@ -256,11 +233,7 @@ fn expression_length_and_nesting_are_limited() {
     );
     let deep = |depth: usize| format!("{}true", "!".repeat(depth));
     compile_errors(&rule(deep(10_000)));
-    compile_errors(&rule(format!(
-        "{}true{}",
-        "(".repeat(5000),
-        ")".repeat(5000)
-    )));
+    compile_errors(&rule(format!("{}true{}", "(".repeat(5000), ")".repeat(5000))));
 }
 
 #[test]
@@ -279,10 +252,7 @@ fn nesting_limit_includes_referenced_variables() {
     };
     PolicySet::compile(&[policy(&chain(20))]).unwrap();
     let message = compile_errors(&chain(64));
-    assert!(
-        message.contains("levels deep, including the variables it reads"),
-        "{message}"
-    );
+    assert!(message.contains("levels deep, including the variables it reads"), "{message}");
 }
 
 #[test]
@@ -330,10 +300,7 @@ fn rules_see_conditions_nodes_and_both_sides_of_a_partition() {
     assert_eq!(ends, Ok(json!([["a"], ["b"]])));
     let labels = json!({"topology.kubernetes.io/zone": "a"});
     let nodes = json!([{"name": "worker1", "zone": "a", "labels": labels}]);
-    assert_eq!(
-        evaluate("blast.nodes", &experiments()[2], &world),
-        Ok(nodes)
-    );
+    assert_eq!(evaluate("blast.nodes", &experiments()[2], &world), Ok(nodes));
 }
 
 #[test]
@@ -348,18 +315,9 @@ fn absent_is_null_and_unavailable_or_too_costly_is_an_error() {
         Err(reason.to_owned()),
         Err(reason.to_owned()),
     );
-    assert_eq!(
-        evaluate_expression("namespaceObject", &facts),
-        Ok(Value::Null)
-    );
+    assert_eq!(evaluate_expression("namespaceObject", &facts), Ok(Value::Null));
     let error = evaluate_expression("experiment.dormant", &facts).unwrap_err();
-    assert!(
-        error.starts_with("experiment is unavailable: not a chaos object"),
-        "{error}"
-    );
+    assert!(error.starts_with("experiment is unavailable: not a chaos object"), "{error}");
     let slow = "lists.range(2000).all(a, lists.range(2000).all(b, a + b >= 0))";
-    assert_eq!(
-        evaluate_expression(slow, &facts).unwrap_err(),
-        "cost limit exceeded"
-    );
+    assert_eq!(evaluate_expression(slow, &facts).unwrap_err(), "cost limit exceeded");
 }

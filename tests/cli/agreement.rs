@@ -17,21 +17,14 @@ use crate::webhook::record;
 use crate::webhook::validating::{review, send};
 
 fn own(kind: &str, spec: &str) -> String {
-    let namespace = if kind == "SanctionedExperiment" {
-        ", namespace: payments"
-    } else {
-        ""
-    };
+    let namespace = if kind == "SanctionedExperiment" { ", namespace: payments" } else { "" };
     format!(
         "apiVersion: firebreak.dev/v1alpha1\nkind: {kind}\nmetadata: {{name: own{namespace}}}\nspec: {spec}\n"
     )
 }
 
 fn experiment(target: &str, native: &str) -> String {
-    own(
-        "SanctionedExperiment",
-        &format!("{{hypothesis: it recovers, {target}, native: {native}}}"),
-    )
+    own("SanctionedExperiment", &format!("{{hypothesis: it recovers, {target}, native: {native}}}"))
 }
 
 fn pod_delete(count: u32) -> String {
@@ -61,31 +54,16 @@ fn objects() -> Vec<(String, Option<&'static str>)> {
             None,
         ),
         (own("BlastRadiusPolicy", "{limits: {maxPods: 1}}"), None),
-        (
-            own("BlastRadiusPolicy", "{limits: {maxDuration: soon}}"),
-            invalid,
-        ),
+        (own("BlastRadiusPolicy", "{limits: {maxDuration: soon}}"), invalid),
         (own("Exemption", "{reason: none}"), invalid),
         (defaults("0 2 * * *"), None),
         (defaults("often"), invalid),
         (own("DatabaseProfile", "{engine: 3}"), invalid),
         (own("EmergencyStop", "{reason: incident}"), None),
         (own("EmergencyStop", "{scope: 3}"), invalid),
-        (
-            own("NotificationRoute", "{format: Slack, url: {key: team}}"),
-            None,
-        ),
-        (
-            own("NotificationRoute", "{format: Fax, url: {key: team}}"),
-            invalid,
-        ),
-        (
-            own(
-                "ExperimentSuite",
-                "{selector: {}, every: 1d, steps: [{name: restore}]}",
-            ),
-            None,
-        ),
+        (own("NotificationRoute", "{format: Slack, url: {key: team}}"), None),
+        (own("NotificationRoute", "{format: Fax, url: {key: team}}"), invalid),
+        (own("ExperimentSuite", "{selector: {}, every: 1d, steps: [{name: restore}]}"), None),
         (own("ExperimentSuite", "{every: 1d}"), invalid),
         (own("Databaseprofile", "{}"), invalid),
         (pod_delete(1), None),
@@ -97,10 +75,7 @@ fn objects() -> Vec<(String, Option<&'static str>)> {
 
 fn parse(text: &str) -> Vec<Object> {
     let manifests = ManifestReader::default().read_text("", text).manifests;
-    manifests
-        .into_iter()
-        .map(|manifest| manifest.object)
-        .collect()
+    manifests.into_iter().map(|manifest| manifest.object).collect()
 }
 
 fn admission_review(text: &str) -> Value {
@@ -133,12 +108,7 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
         let is_denied = reason.is_some();
         for command in ["check", "audit"] {
             let output = dir.run(&[command, "object.yaml", &world]);
-            assert_eq!(
-                output.code != Some(0),
-                is_denied,
-                "{command}: {text}{}",
-                output.describe()
-            );
+            assert_eq!(output.code != Some(0), is_denied, "{command}: {text}{}", output.describe());
         }
 
         let exempt = dir.run(&["exempt", "object.yaml", &world, "--for=1h", "--reason=test"]);
@@ -151,38 +121,20 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
 
         let blocks =
             "```text world\nworld/ledger.yaml\n```\n\n## Case\n\n```text object\nobject.yaml\n```";
-        dir.add(
-            "case.md",
-            &format!("# Cases\n\n{blocks}\n\n```text expected\nDeny\n...\n```\n"),
-        );
+        dir.add("case.md", &format!("# Cases\n\n{blocks}\n\n```text expected\nDeny\n...\n```\n"));
         let test = dir.run(&["test", "case.md", "--policy=world/policy.yaml"]);
-        assert_eq!(
-            test.code,
-            Some(i32::from(!is_denied)),
-            "{text}{}",
-            test.describe()
-        );
+        assert_eq!(test.code, Some(i32::from(!is_denied)), "{text}{}", test.describe());
 
-        let page = console
-            .post("what-if", &form(&[("csrf", &csrf), ("object", &text)]))
-            .1;
+        let page = console.post("what-if", &form(&[("csrf", &csrf), ("object", &text)])).1;
         assert_eq!(page.contains("Denied: "), is_denied, "{text}{page}");
 
         // The webhook leaves the schema of a stop to the API server.
-        let reason = if text.contains("EmergencyStop") {
-            None
-        } else {
-            reason
-        };
+        let reason = if text.contains("EmergencyStop") { None } else { reason };
         let is_denied = reason.is_some();
         // The webhook judges the runs of a valid experiment when they start, and only warns now.
         let response = webhook_response(&text).await;
         let is_deferred = text.contains("SanctionedExperiment") && reason != Some("PolicyInvalid");
-        assert_eq!(
-            response["allowed"],
-            !is_denied || is_deferred,
-            "{text}{response}"
-        );
+        assert_eq!(response["allowed"], !is_denied || is_deferred, "{text}{response}");
         if let Some(reason) = reason {
             assert!(
                 page.contains(reason) && response.to_string().contains(reason),
@@ -202,12 +154,8 @@ async fn review_and_replay_agree_with_the_other_callers_on_every_kind() {
             "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "ledger", "controller": true}]},
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}));
     let view = record::view(
-        [
-            parse(LEDGER),
-            parse(POLICY),
-            pods.map(|pod| Object::new(pod).unwrap()).collect(),
-        ]
-        .concat(),
+        [parse(LEDGER), parse(POLICY), pods.map(|pod| Object::new(pod).unwrap()).collect()]
+            .concat(),
     );
     let recording = record::recording_in(&dir.path().join("reviews"));
     for (number, (text, reason)) in objects().into_iter().enumerate() {
@@ -230,18 +178,10 @@ async fn review_and_replay_agree_with_the_other_callers_on_every_kind() {
         body["request"]["uid"] = json!(format!("review-{number}"));
         let response =
             record::send_and_record(&view, &recording, &body, jiff::Timestamp::now()).await;
-        assert_eq!(
-            response["allowed"],
-            webhook_response(&text).await["allowed"],
-            "{text}"
-        );
+        assert_eq!(response["allowed"], webhook_response(&text).await["allowed"], "{text}");
     }
     assert_output(&dir.run(&["replay", "reviews"]), 0, &[" 0 changed"]);
-    assert_output(
-        &dir.run(&["replay", "reviews", "--policy=lax.yaml"]),
-        1,
-        &["MaxShareExceeded"],
-    );
+    assert_output(&dir.run(&["replay", "reviews", "--policy=lax.yaml"]), 1, &["MaxShareExceeded"]);
 }
 
 #[test]
@@ -251,52 +191,30 @@ fn init_writes_an_experiment_only_if_check_allows_it() {
     dir.add("object.yaml", &init().out);
     let check = || dir.run(&["check", "object.yaml", "--world=world"]);
     assert_output(&check(), 0, &["ledger-pod-delete"]);
-    dir.add(
-        "world/policy.yaml",
-        &own("BlastRadiusPolicy", "{limits: {minHealthy: 10}}"),
-    );
+    dir.add("world/policy.yaml", &own("BlastRadiusPolicy", "{limits: {minHealthy: 10}}"));
     assert_output(&check(), 1, &["MinHealthyBreached"]);
-    assert!(
-        init().describe().contains("MinHealthyBreached"),
-        "{}",
-        init().describe()
-    );
+    assert!(init().describe().contains("MinHealthyBreached"), "{}", init().describe());
 }
 
 #[tokio::test]
 async fn experiment_that_is_applied_before_its_database_gets_a_warning() {
-    let text = experiment(
-        "database: {kind: Cluster.postgresql.cnpg.io, name: later}",
-        "{podDelete: {}}",
-    );
+    let text =
+        experiment("database: {kind: Cluster.postgresql.cnpg.io, name: later}", "{podDelete: {}}");
     let response = webhook_response(&text).await;
     let warning = "it cannot run: Cluster.postgresql.cnpg.io payments/later does not exist";
-    assert_eq!(
-        (&response["allowed"], &response["warnings"]),
-        (&json!(true), &json!([warning]))
-    );
+    assert_eq!((&response["allowed"], &response["warnings"]), (&json!(true), &json!([warning])));
 }
 
 #[test]
 fn exempt_command_of_a_denial_works_as_printed() {
     let dir = shop();
-    for arguments in [
-        &["half.yaml", "--world", "world"][..],
-        &["half.yaml", "world"],
-    ] {
+    for arguments in [&["half.yaml", "--world", "world"][..], &["half.yaml", "world"]] {
         let denial = dir.run(&[&["check"], arguments].concat());
-        let command = denial
-            .out
-            .split('`')
-            .find(|part| part.starts_with("firebreak exempt"))
-            .unwrap();
+        let command =
+            denial.out.split('`').find(|part| part.starts_with("firebreak exempt")).unwrap();
         let command = command.replace("FILE", "half.yaml");
         let words: Vec<&str> = command.split(' ').skip(1).collect();
-        assert_output(
-            &dir.run(&words),
-            0,
-            &["kind: Exemption", "MaxShareExceeded"],
-        );
+        assert_output(&dir.run(&words), 0, &["kind: Exemption", "MaxShareExceeded"]);
     }
 }
 
@@ -304,10 +222,7 @@ fn exempt_command_of_a_denial_works_as_printed() {
 fn commands_take_their_inputs_from_the_project_file() {
     let dir = shop();
     dir.add("policies/policy.yaml", POLICY);
-    dir.add(
-        ".firebreak.yaml",
-        "paths: [half.yaml]\nworld: world\npolicies: [policies]\n",
-    );
+    dir.add(".firebreak.yaml", "paths: [half.yaml]\nworld: world\npolicies: [policies]\n");
     for (arguments, expected) in [
         (&["plan"][..], "hits 6 of 10"),
         (&["review", "--from=."], "1 compared"),
@@ -354,19 +269,11 @@ fn retry_is_advised_only_if_it_can_help() {
     for (minimum, can_help) in [(9, true), (10, false)] {
         dir.add(
             "world/policy.yaml",
-            &own(
-                "BlastRadiusPolicy",
-                &format!("{{limits: {{minHealthy: {minimum}}}}}"),
-            ),
+            &own("BlastRadiusPolicy", &format!("{{limits: {{minHealthy: {minimum}}}}}")),
         );
         let output = dir.run(&["check", "one.yaml", "--world=world"]);
         assert_output(&output, 1, &["MinHealthyBreached"]);
-        assert_eq!(
-            output.out.contains("retry after"),
-            can_help,
-            "{}",
-            output.out
-        );
+        assert_eq!(output.out.contains("retry after"), can_help, "{}", output.out);
     }
 }
 
@@ -382,26 +289,15 @@ fn value_that_can_never_match_is_reported_without_a_secret() {
             0,
             "spec.namespaces[0]: \"shop-*\" never matches",
         ),
-        (
-            route("url: {key: 'https://hooks.example/TOKEN'}"),
-            0,
-            "spec.url.key cannot be a key",
-        ),
-        (
-            route("url: 'https://hooks.example/TOKEN'"),
-            1,
-            "spec.url: a value that is not shown",
-        ),
+        (route("url: {key: 'https://hooks.example/TOKEN'}"), 0, "spec.url.key cannot be a key"),
+        (route("url: 'https://hooks.example/TOKEN'"), 1, "spec.url: a value that is not shown"),
         (
             route("url: {secret: 'https://hooks.example/TOKEN', key: a}"),
             1,
             "spec.url: a value that is not shown",
         ),
         (
-            experiment(
-                "database: {kind: Cluster.postgresql.cnpg.io, name: pg}",
-                drill,
-            ),
+            experiment("database: {kind: Cluster.postgresql.cnpg.io, name: pg}", drill),
             0,
             "pointInTime is in the future",
         ),
@@ -409,16 +305,8 @@ fn value_that_can_never_match_is_reported_without_a_secret() {
         dir.add("object.yaml", &text);
         for format in ["--format=text", "--format=sarif", "--format=json"] {
             let output = dir.run(&["check", "object.yaml", "--world=world", format]);
-            assert!(
-                !output.describe().contains("TOKEN"),
-                "{}",
-                output.describe()
-            );
+            assert!(!output.describe().contains("TOKEN"), "{}", output.describe());
         }
-        assert_output(
-            &dir.run(&["check", "object.yaml", "--world=world"]),
-            code,
-            &[expected],
-        );
+        assert_output(&dir.run(&["check", "object.yaml", "--world=world"]), code, &[expected]);
     }
 }

@@ -20,10 +20,7 @@ fn printed(output: &CommandOutput) -> Vec<Value> {
     assert_output(output, 0, &[]);
     let read = ManifestReader::default().read_text("-", &output.out);
     let manifests = read.into_result().unwrap().manifests;
-    manifests
-        .iter()
-        .map(|it| it.object.value().clone())
-        .collect()
+    manifests.iter().map(|it| it.object.value().clone()).collect()
 }
 
 fn names(objects: &[Value]) -> Vec<&str> {
@@ -36,75 +33,47 @@ fn initial_policies_are_valid_and_deny_nothing_until_they_are_enforced() {
     let (dir, world) = (TempDir::with(&[]), example_world());
     let output = dir.run(&["init", "policy", &world]);
     let policies = printed(&output);
-    assert_eq!(
-        names(&policies),
-        ["baseline-system", "baseline", "baseline-databases"]
-    );
+    assert_eq!(names(&policies), ["baseline-system", "baseline", "baseline-databases"]);
     assert_output(&output, 0, &["#   Cluster databases/pg-eu: size 3"]);
-    dir.add(
-        "kill.yaml",
-        &source("examples/pake/kill-kube-dns.yaml").text,
-    );
+    dir.add("kill.yaml", &source("examples/pake/kill-kube-dns.yaml").text);
     let check = |policy: &str| {
         dir.add("policy.yaml", policy);
         dir.run(&["check", "kill.yaml", &world, "--policy=policy.yaml", NOW])
     };
     let audited = check(&output.out);
     assert_eq!((audited.code, &*audited.err), (Some(0), ""));
-    let enforced = output
-        .out
-        .replace("enforcement: Audit", "enforcement: Deny");
+    let enforced = output.out.replace("enforcement: Audit", "enforcement: Deny");
     assert_output(&check(&enforced), 1, &["ProtectedTarget"]);
     // The settings that are commented out are valid too.
     let enabled = ["protects:", "windows:", "backup:", "  "].iter();
-    let enabled = enabled.fold(enforced, |text, it| {
-        text.replace(&format!("  # {it}"), &format!("  {it}"))
-    });
+    let enabled =
+        enabled.fold(enforced, |text, it| text.replace(&format!("  # {it}"), &format!("  {it}")));
     assert_output(&check(&enabled), 1, &["ProtectedTarget"]);
 }
 
 #[test]
 fn initial_policy_covers_the_given_namespaces() {
     let shop = shop();
-    let policies = printed(&shop.run(&[
-        "init",
-        "policy",
-        "--world=world",
-        "-n=payments",
-        "--name=no",
-    ]));
+    let policies =
+        printed(&shop.run(&["init", "policy", "--world=world", "-n=payments", "--name=no"]));
     assert_eq!(names(&policies), ["no"]);
-    assert_eq!(
-        policies[0]["spec"]["protects"],
-        json!({"namespaces": ["payments"]})
-    );
+    assert_eq!(policies[0]["spec"]["protects"], json!({"namespaces": ["payments"]}));
     let misspelled = shop.run(&["init", "policy", "--world=world", "-n=paymnts"]);
     assert_output(&misspelled, 2, &["did you mean `payments`?"]);
-    assert_output(
-        &shop.run(&["init", "policy"]),
-        2,
-        &["specify --world, or --context"],
-    );
+    assert_output(&shop.run(&["init", "policy"]), 2, &["specify --world, or --context"]);
 }
 
 #[test]
 fn initial_experiments_have_an_sql_probe_if_the_operator_has_defaults() {
     let (dir, world) = (TempDir::with(&[]), example_world());
     for (target, sql, comment) in [
-        (
-            "pg-eu",
-            json!({"mode": "WriteThenRead"}),
-            "runs.probeNamespaces",
-        ),
+        ("pg-eu", json!({"mode": "WriteThenRead"}), "runs.probeNamespaces"),
         ("cluster1", json!({}), "Measures reads"),
         ("mysql", json!(null), "engine: MySQL, host: HOST"),
     ] {
         let output = dir.run(&["init", "experiment", target, &world, NOW]);
         assert_output(&output, 0, &[comment]);
-        assert_eq!(
-            printed(&output)[0]["spec"]["safety"]["probes"][0]["sql"],
-            sql
-        );
+        assert_eq!(printed(&output)[0]["spec"]["safety"]["probes"][0]["sql"], sql);
     }
 }
 
@@ -115,57 +84,21 @@ fn initial_experiments_are_those_that_the_policies_allow() {
     dir.add("policy.yaml", &policy);
     let output = dir.run(&["init", "experiment", &world, "--policy=policy.yaml", NOW]);
     let experiments = printed(&output);
-    assert!(
-        names(&experiments).contains(&"pg-eu-pod-delete"),
-        "{}",
-        output.out
-    );
+    assert!(names(&experiments).contains(&"pg-eu-pod-delete"), "{}", output.out);
     assert_output(&output, 0, &["# Left out:", "MinHealthyBreached"]);
     dir.add("experiments.yaml", &output.out);
-    dir.add(
-        "policy.yaml",
-        &policy.replace("enforcement: Audit", "enforcement: Deny"),
-    );
-    let checked = dir.run(&[
-        "check",
-        "experiments.yaml",
-        &world,
-        "--policy=policy.yaml",
-        NOW,
-    ]);
+    dir.add("policy.yaml", &policy.replace("enforcement: Audit", "enforcement: Deny"));
+    let checked = dir.run(&["check", "experiments.yaml", &world, "--policy=policy.yaml", NOW]);
     assert_output(&checked, 0, &[&format!("{} allowed", experiments.len())]);
     // A policy in Audit mode counts.
-    dir.add(
-        "policy.yaml",
-        &policy.replace("minHealthy: 1", "minHealthy: 3"),
-    );
-    let none = dir.run(&[
-        "init",
-        "experiment",
-        "pg-eu",
-        &world,
-        "--policy=policy.yaml",
-        NOW,
-    ]);
-    assert_output(
-        &none,
-        1,
-        &["pod-delete of Cluster databases/pg-eu: MinHealthyBreached"],
-    );
+    dir.add("policy.yaml", &policy.replace("minHealthy: 1", "minHealthy: 3"));
+    let none = dir.run(&["init", "experiment", "pg-eu", &world, "--policy=policy.yaml", NOW]);
+    assert_output(&none, 1, &["pod-delete of Cluster databases/pg-eu: MinHealthyBreached"]);
     assert_eq!(none.out, "");
 }
 
 fn exempt(dir: &TempDir, file: &str, validity: &str, reason: &str) -> CommandOutput {
-    dir.run(&[
-        "exempt",
-        file,
-        "--world=world",
-        "--for",
-        validity,
-        "--reason",
-        reason,
-        NOW,
-    ])
+    dir.run(&["exempt", file, "--world=world", "--for", validity, "--reason", reason, NOW])
 }
 
 /// Asserts that `check` denies a file, and allows it with the Exemption. Returns its spec.
@@ -200,10 +133,7 @@ fn exemption_admits_only_the_object_and_its_reason_stays_text() {
 fn exemption_covers_an_endless_fault_with_a_generated_name() {
     let shop = shop();
     let endless = kill_half().replace("  duration: 5m\n", "");
-    shop.add(
-        "endless.yaml",
-        &endless.replace("name: kill-half", "generateName: kill-"),
-    );
+    shop.add("endless.yaml", &endless.replace("name: kill-half", "generateName: kill-"));
     let spec = assert_exempted(&shop, "endless.yaml", "drill");
     assert_eq!(spec["permits"][1], "DurationMissing");
     assert_eq!(spec["objects"]["names"], json!(["kill-*"]));
@@ -224,18 +154,8 @@ fn exemption_lifts_one_rule_instead_of_all() {
 #[test]
 fn exemption_for_an_experiment_covers_its_runs_and_confirms_the_primary() {
     let experiment = source("manifests/experiments/c02-primary-pod-kill.yaml").text;
-    let (dir, world) = (
-        TempDir::with(&[("drill.yaml", &experiment)]),
-        example_world(),
-    );
-    let output = dir.run(&[
-        "exempt",
-        "drill.yaml",
-        &world,
-        "--for=1d",
-        "--reason=drill",
-        NOW,
-    ]);
+    let (dir, world) = (TempDir::with(&[("drill.yaml", &experiment)]), example_world());
+    let output = dir.run(&["exempt", "drill.yaml", &world, "--for=1d", "--reason=drill", NOW]);
     let spec = printed(&output)[0]["spec"].take();
     assert_eq!(spec["primary"], "Allowed");
     let names = json!(["c02-primary-pod-kill", "c02-primary-pod-kill-*"]);
@@ -246,14 +166,7 @@ fn exemption_for_an_experiment_covers_its_runs_and_confirms_the_primary() {
 fn exemption_for_a_recorded_request_names_its_user() {
     let review = source("examples/one-drill/kubectl-delete.review.yaml").text;
     let (dir, world) = (TempDir::with(&[("review.yaml", &review)]), example_world());
-    let output = dir.run(&[
-        "exempt",
-        "review.yaml",
-        &world,
-        "--for=1h",
-        "--reason=drill",
-        NOW,
-    ]);
+    let output = dir.run(&["exempt", "review.yaml", &world, "--for=1h", "--reason=drill", NOW]);
     let spec = printed(&output)[0]["spec"].take();
     let user = spec["accounts"]["allow"][0].as_str().unwrap();
     assert!(review.contains(&format!("username: {user}")), "{user}");
@@ -262,10 +175,7 @@ fn exemption_for_a_recorded_request_names_its_user() {
 #[test]
 fn no_exemption_is_printed_if_it_would_not_admit_the_object() {
     let shop = shop();
-    shop.add(
-        "invalid.yaml",
-        &kill_half().replace("fixed-percent", "most"),
-    );
+    shop.add("invalid.yaml", &kill_half().replace("fixed-percent", "most"));
     let long = "x".repeat(1025);
     let cases = [
         (["invalid.yaml", "2h", "drill"], 1, "no Exemption can admit"),
@@ -297,13 +207,6 @@ fn schemas_use_standard_keywords_and_forbid_unknown_fields() {
     assert_eq!(types("protects", "namespaces"), json!(["array", "object"]));
     let all = dir.run(&["schema"]);
     assert!(!all.out.contains("x-kubernetes"));
-    assert_eq!(
-        all.json()["allOf"][0]["then"]["properties"],
-        schema["properties"]
-    );
-    assert_output(
-        &dir.run(&["schema", "Exemtion"]),
-        2,
-        &["did you mean `Exemption`?"],
-    );
+    assert_eq!(all.json()["allOf"][0]["then"]["properties"], schema["properties"]);
+    assert_output(&dir.run(&["schema", "Exemtion"]), 2, &["did you mean `Exemption`?"]);
 }

@@ -18,30 +18,10 @@ const POINT_IN_TIME: &[&str] = &["--require-point-in-time"];
 
 /// API version, kind, the field by which backups name the database, and their state of success.
 type Operator = [&'static str; 4];
-const PXC: Operator = [
-    "pxc.percona.com/v1",
-    "PerconaXtraDBCluster",
-    "pxcCluster",
-    "Succeeded",
-];
-const PS: Operator = [
-    "ps.percona.com/v1",
-    "PerconaServerMySQL",
-    "clusterName",
-    "Succeeded",
-];
-const PSMDB: Operator = [
-    "psmdb.percona.com/v1",
-    "PerconaServerMongoDB",
-    "clusterName",
-    "ready",
-];
-const PG: Operator = [
-    "pgv2.percona.com/v2",
-    "PerconaPGCluster",
-    "pgCluster",
-    "Succeeded",
-];
+const PXC: Operator = ["pxc.percona.com/v1", "PerconaXtraDBCluster", "pxcCluster", "Succeeded"];
+const PS: Operator = ["ps.percona.com/v1", "PerconaServerMySQL", "clusterName", "Succeeded"];
+const PSMDB: Operator = ["psmdb.percona.com/v1", "PerconaServerMongoDB", "clusterName", "ready"];
+const PG: Operator = ["pgv2.percona.com/v2", "PerconaPGCluster", "pgCluster", "Succeeded"];
 
 fn object(api_version: &str, kind: &str, spec: &Value, status: &Value) -> Value {
     json!({"apiVersion": api_version, "kind": kind, "spec": spec, "status": status,
@@ -73,20 +53,9 @@ fn percona([api_version, kind, ..]: Operator) -> Value {
 /// Returns a successful `Backup` or `Restore`.
 fn operation(operator: Operator, suffix: &str, created: &str, status: &Value) -> Value {
     let [api_version, kind, field, state] = operator;
-    let (kind, status) = (
-        kind.replace("PGCluster", "PG"),
-        with(json!({"state": state}), status),
-    );
-    let object = object(
-        api_version,
-        &format!("{kind}{suffix}"),
-        &json!({field: "shop"}),
-        &status,
-    );
-    with(
-        object,
-        &json!({"metadata": {"name": created, "creationTimestamp": created}}),
-    )
+    let (kind, status) = (kind.replace("PGCluster", "PG"), with(json!({"state": state}), status));
+    let object = object(api_version, &format!("{kind}{suffix}"), &json!({field: "shop"}), &status);
+    with(object, &json!({"metadata": {"name": created, "creationTimestamp": created}}))
 }
 
 fn backup(operator: Operator, completed: &str, restorable: Option<&str>) -> Value {
@@ -98,12 +67,7 @@ fn crunchy(status: &Value) -> Value {
     let spec = json!({"backups": {"pgbackrest": {"repos": [{"name": "repo1"}]}}});
     let repos = json!({"repos": [{"name": "repo1", "stanzaCreated": true}]});
     let api_version = "postgres-operator.crunchydata.com/v1beta1";
-    object(
-        api_version,
-        "PostgresCluster",
-        &spec,
-        &json!({"pgbackrest": with(repos, status)}),
-    )
+    object(api_version, "PostgresCluster", &spec, &json!({"pgbackrest": with(repos, status)}))
 }
 
 /// Returns a StatefulSet without an operator, whose pod has these annotations.
@@ -112,10 +76,7 @@ fn plain(annotations: &Value) -> Vec<Value> {
     let owner =
         json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "shop", "controller": true});
     let metadata = json!({"metadata": {"annotations": annotations, "ownerReferences": [owner]}});
-    let member = with(
-        pod(&json!({"firebreak.dev/database": "mysql"}), "True"),
-        &metadata,
-    );
+    let member = with(pod(&json!({"firebreak.dev/database": "mysql"}), "True"), &metadata);
     vec![object("apps/v1", "StatefulSet", &spec, &json!({})), member]
 }
 
@@ -127,10 +88,7 @@ fn velero(kind: &str, spec: &Value, status: &Value) -> Value {
 
 fn run(objects: &[Value], flags: &[&str]) -> CommandOutput {
     // Without any pod, the files would count as manifests.
-    let other = with(
-        pod(&json!({}), "True"),
-        &json!({"metadata": {"name": "web"}}),
-    );
+    let other = with(pod(&json!({}), "True"), &json!({"metadata": {"name": "web"}}));
     let items = [objects, &[other]].concat();
     let world = json!({"apiVersion": "v1", "kind": "List", "items": items});
     let dir = TempDir::with(&[("world.json", &world.to_string())]);
@@ -182,18 +140,9 @@ fn reported_restorable_time_must_be_recent() {
         let ran = json!({"lastScheduleTime": LAST_NIGHT});
         let world = [
             object(api_version, "MariaDB", &spec, &status),
-            object(
-                api_version,
-                "PhysicalBackup",
-                &json!({"mariaDbRef": {"name": "shop"}}),
-                &ran,
-            ),
+            object(api_version, "PhysicalBackup", &json!({"mariaDbRef": {"name": "shop"}}), &ran),
         ];
-        assert_problem(
-            &world,
-            &["--require-point-in-time", "--allow-unknown"],
-            expected,
-        );
+        assert_problem(&world, &["--require-point-in-time", "--allow-unknown"], expected);
     }
 }
 
@@ -207,11 +156,7 @@ fn binary_log_collector_counts_only_if_no_time_is_reported() {
         ("True", Some(LAST_NIGHT), Some("is 8h ago")),
         ("False", Some(LAST_NIGHT), Some("is 8h ago")),
     ] {
-        let world = [
-            percona(PXC),
-            backup(PXC, LAST_NIGHT, restorable),
-            pod(&labels, ready),
-        ];
+        let world = [percona(PXC), backup(PXC, LAST_NIGHT, restorable), pod(&labels, ready)];
         assert_problem(&world, POINT_IN_TIME, expected);
     }
 }
@@ -223,10 +168,7 @@ fn crunchy_log_archive_is_verified_only_by_a_recent_backup() {
     for (jobs, expected) in [
         (json!([failed(LAST_NIGHT), succeeded(RECENTLY)]), None),
         (json!([succeeded(LAST_NIGHT)]), Some("the latest is 8h old")),
-        (
-            json!([succeeded(RECENTLY), failed(NOW)]),
-            Some("incr has failed"),
-        ),
+        (json!([succeeded(RECENTLY), failed(NOW)]), Some("incr has failed")),
     ] {
         let world = [crunchy(&json!({"scheduledBackups": jobs}))];
         assert_problem(&world, POINT_IN_TIME, expected);
@@ -238,11 +180,7 @@ fn crunchy_job_that_succeeded_on_a_retry_counts() {
     let retried = |at| json!({"succeeded": 1, "failed": 1, "completionTime": at});
     let scheduled = json!({"scheduledBackups": [retried(LAST_NIGHT)]});
     assert_problem(&[crunchy(&scheduled)], &[], None);
-    assert_problem(
-        &[crunchy(&json!({"manualBackup": retried(LAST_NIGHT)}))],
-        &[],
-        None,
-    );
+    assert_problem(&[crunchy(&json!({"manualBackup": retried(LAST_NIGHT)}))], &[], None);
     let restored = with(scheduled, &json!({"restore": retried(RECENTLY)}));
     assert_problem(&[crunchy(&restored)], &[], Some("has no backup"));
 }
@@ -252,11 +190,7 @@ fn restore_without_a_completion_time_hides_only_earlier_backups() {
     for (restored, expected) in [(LAST_WEEK, None), (RECENTLY, Some("has no backup"))] {
         for operator in [PXC, PS, PSMDB, PG] {
             let restore = operation(operator, "Restore", restored, &json!({}));
-            let world = [
-                percona(operator),
-                backup(operator, LAST_NIGHT, None),
-                restore,
-            ];
+            let world = [percona(operator), backup(operator, LAST_NIGHT, None), restore];
             assert_problem(&world, &[], expected);
         }
         let status = json!({"manualBackup": {"succeeded": 1, "completionTime": LAST_NIGHT},
@@ -268,11 +202,7 @@ fn restore_without_a_completion_time_hides_only_earlier_backups() {
         assert_problem(&world, &[], expected.map(|_| "BackupUnknown"));
     }
     let overtaken = operation(PS, "Backup", LAST_WEEK, &json!({"completed": RECENTLY}));
-    let world = [
-        percona(PS),
-        overtaken,
-        operation(PS, "Restore", LAST_NIGHT, &json!({})),
-    ];
+    let world = [percona(PS), overtaken, operation(PS, "Restore", LAST_NIGHT, &json!({}))];
     assert_problem(&world, &[], Some("has no backup"));
 }
 
@@ -282,10 +212,7 @@ fn velero_copy(kind: &str, claim: &str) -> Value {
     let owner = json!({"kind": "Backup", "name": "shop", "controller": true});
     let metadata = json!({"name": claim, "namespace": "velero", "ownerReferences": [owner],
         "annotations": {"velero.io/pvc-name": claim}});
-    with(
-        velero(kind, &spec, &json!({})),
-        &json!({"metadata": metadata}),
-    )
+    with(velero(kind, &spec, &json!({})), &json!({"metadata": metadata}))
 }
 
 #[test]
@@ -297,21 +224,13 @@ fn velero_backup_counts_only_with_each_data_volume() {
     let failed = with(logs.clone(), &json!({"status": {"phase": "Failed"}}));
     let elsewhere = with(logs.clone(), &json!({"spec": {"sourceNamespace": "other"}}));
     let earlier = json!([{"kind": "Backup", "name": "earlier", "controller": true}]);
-    let earlier = with(
-        logs.clone(),
-        &json!({"metadata": {"ownerReferences": earlier}}),
-    );
+    let earlier = with(logs.clone(), &json!({"metadata": {"ownerReferences": earlier}}));
     for (spec, status, records, counts) in [
         (&none, &none, vec![], false),
         (&none, &json!({"volumeSnapshotsCompleted": 2}), vec![], true),
         (&none, &snapshots(1), vec![], false),
         (&none, &snapshots(1), vec![&data], true),
-        (
-            &none,
-            &json!({"csiVolumeSnapshotsAttempted": 2}),
-            vec![],
-            false,
-        ),
+        (&none, &json!({"csiVolumeSnapshotsAttempted": 2}), vec![], false),
         (
             &json!({"snapshotMoveData": true}),
             &json!({"backupItemOperationsCompleted": 2}),
@@ -354,21 +273,14 @@ fn copy_by_another_tool_counts_as_a_full_backup_with_or_without_an_operator() {
         &json!({"schedule": "0 2 * * *"}),
         &json!({"lastSuccessfulTime": LAST_NIGHT}),
     );
-    let dump = with(
-        dump,
-        &json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "db/shop"}}}),
-    );
+    let dump =
+        with(dump, &json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "db/shop"}}}));
     let copies = |claim: &str| {
         let source = json!({"source": {"persistentVolumeClaimName": claim}});
         let ready = json!({"readyToUse": true, "creationTime": LAST_NIGHT});
         let restic = json!({"paths": [format!("/data/{claim}")], "date": LAST_NIGHT});
         [
-            vec![object(
-                "snapshot.storage.k8s.io/v1",
-                "VolumeSnapshot",
-                &source,
-                &ready,
-            )],
+            vec![object("snapshot.storage.k8s.io/v1", "VolumeSnapshot", &source, &ready)],
             vec![object(
                 "volsync.backube/v1alpha1",
                 "ReplicationSource",
@@ -376,10 +288,7 @@ fn copy_by_another_tool_counts_as_a_full_backup_with_or_without_an_operator() {
                 &json!({"lastSyncTime": LAST_NIGHT}),
             )],
             vec![object("k8up.io/v1", "Snapshot", &restic, &json!({}))],
-            vec![
-                velero("Backup", &json!({}), &json!({})),
-                velero_copy("DataUpload", claim),
-            ],
+            vec![velero("Backup", &json!({}), &json!({})), velero_copy("DataUpload", claim)],
         ]
     };
     for database in [plain(&json!({})), cnpg(&json!({}))] {
@@ -397,16 +306,8 @@ fn copy_by_another_tool_counts_as_a_full_backup_with_or_without_an_operator() {
 #[test]
 fn cloudnative_pg_backup_counts_only_with_wal_in_the_archive_in_use() {
     let backup = |status: Value| {
-        let status = with(
-            json!({"phase": "completed", "stoppedAt": LAST_NIGHT}),
-            &status,
-        );
-        object(
-            "postgresql.cnpg.io/v1",
-            "Backup",
-            &json!({"cluster": {"name": "shop"}}),
-            &status,
-        )
+        let status = with(json!({"phase": "completed", "stoppedAt": LAST_NIGHT}), &status);
+        object("postgresql.cnpg.io/v1", "Backup", &json!({"cluster": {"name": "shop"}}), &status)
     };
     let in_tree = |path: &str, server: &str| json!({"backup": {"barmanObjectStore": {"destinationPath": path, "serverName": server}}});
     let plugin = |server: &str| {
@@ -443,10 +344,7 @@ fn cloudnative_pg_backup_counts_only_with_wal_in_the_archive_in_use() {
         }
         let found = &report(&world, &["--allow-unknown"])["databases"][0];
         assert_eq!(found["backedUp"], counts, "{spec} {backup}");
-        assert!(
-            counts || found["recoveryWindow"]["state"] != "Open",
-            "{found}"
-        );
+        assert!(counts || found["recoveryWindow"]["state"] != "Open", "{found}");
     }
 }
 
@@ -454,22 +352,15 @@ fn cloudnative_pg_backup_counts_only_with_wal_in_the_archive_in_use() {
 fn crunchy_initial_backup_counts_and_one_in_a_former_repository_does_not() {
     let repo = json!({"name": "repo1", "stanzaCreated": true, "replicaCreateBackupComplete": true});
     let created = json!({"type": "PGBackRestReplicaCreate", "status": "True", "lastTransitionTime": RECENTLY});
-    let initial = with(
-        crunchy(&json!({"repos": [repo]})),
-        &json!({"status": {"conditions": [created]}}),
-    );
+    let initial =
+        with(crunchy(&json!({"repos": [repo]})), &json!({"status": {"conditions": [created]}}));
     assert_problem(&[initial], POINT_IN_TIME, None);
-    for (repo, has_stanza, counts) in [
-        ("repo1", true, true),
-        ("repo1", false, false),
-        ("repo2", true, false),
-    ] {
+    for (repo, has_stanza, counts) in
+        [("repo1", true, true), ("repo1", false, false), ("repo2", true, false)]
+    {
         let status = json!({"repos": [{"name": "repo1", "stanzaCreated": has_stanza}],
             "scheduledBackups": [{"repo": repo, "succeeded": 1, "completionTime": RECENTLY}]});
-        assert_eq!(
-            report(&[crunchy(&status)], &[])["databases"][0]["backedUp"],
-            counts
-        );
+        assert_eq!(report(&[crunchy(&status)], &[])["databases"][0]["backedUp"], counts);
     }
 }
 
@@ -487,11 +378,7 @@ fn restore_into_a_scratch_database_leaves_the_source_alone() {
     };
     let mapped = |phase| {
         let status = json!({"phase": phase, "completionTimestamp": RECENTLY});
-        velero(
-            "Restore",
-            &json!({"namespaceMapping": {"db": "scratch"}}),
-            &status,
-        )
+        velero("Restore", &json!({"namespaceMapping": {"db": "scratch"}}), &status)
     };
     let scratch_pxc = with(percona(PXC), &json!({"metadata": scratch}));
     let pxc = vec![percona(PXC), backup(PXC, LAST_NIGHT, None), scratch_pxc];
@@ -510,9 +397,8 @@ fn restore_into_a_scratch_database_leaves_the_source_alone() {
         assert_problem(&world, &[], None);
         let inventory = recorded(&to_objects(world));
         let sources = inventory.groups().filter(|(_, it)| it.name == "shop");
-        let busy: Vec<_> = sources
-            .filter_map(|(_, it)| Some(it.database.as_ref()?.busy.clone()))
-            .collect();
+        let busy: Vec<_> =
+            sources.filter_map(|(_, it)| Some(it.database.as_ref()?.busy.clone())).collect();
         assert_eq!(busy, [None]);
     }
 }
@@ -524,10 +410,7 @@ fn recovery_window_starts_at_the_oldest_backup_without_a_later_gap() {
         let older = with(backup(PXC, LAST_WEEK, None), &patch);
         let world = [percona(PXC), older, backup(PXC, LAST_NIGHT, Some(RECENTLY))];
         let expected = json!({"state": "Open", "from": from, "until": RECENTLY});
-        assert_eq!(
-            report(&world, &[])["databases"][0]["recoveryWindow"],
-            expected
-        );
+        assert_eq!(report(&world, &[])["databases"][0]["recoveryWindow"], expected);
     }
 }
 
@@ -539,11 +422,7 @@ fn flags_set_the_limits_and_the_report_is_documented() {
     let world = [percona(PXC), backup(PXC, LAST_NIGHT, Some(RECENTLY)), test];
     assert_problem(&world, &["--max-age=8h", "--max-restore-test-age=8d"], None);
     assert_problem(&world, &["--max-age=7h"], Some("BackupStale"));
-    assert_problem(
-        &world,
-        &["--max-restore-test-age=7d"],
-        Some("RestoreTestStale"),
-    );
+    assert_problem(&world, &["--max-restore-test-age=7d"], Some("RestoreTestStale"));
     assert_problem(&plain(&json!({})), &[], Some("BackupUnknown"));
     assert_problem(&plain(&json!({})), &["--allow-unknown"], None);
     let text = run(&world, &[]).out;
@@ -554,16 +433,8 @@ fn flags_set_the_limits_and_the_report_is_documented() {
         assert_eq!(output.code, Some(2));
         assert!(output.err.contains(cause), "{}", output.err);
     }
-    let reports = [
-        report(&world, &["--max-age=1h"]),
-        report(&plain(&json!({})), &[]),
-    ];
-    assert_documented(
-        "docs/report.md",
-        "## `backups --format json`",
-        &[],
-        &reports,
-    );
+    let reports = [report(&world, &["--max-age=1h"]), report(&plain(&json!({})), &[])];
+    assert_documented("docs/report.md", "## `backups --format json`", &[], &reports);
 }
 
 #[test]

@@ -26,28 +26,15 @@ fn database_dir(database: &str) -> TempDir {
     let read = |path: &str| fs::read_to_string(root().join(path)).unwrap();
     TempDir::with(&[
         ("database.yaml", database),
-        (
-            "definitions.yaml",
-            &read("examples/databases/definitions.yaml"),
-        ),
+        ("definitions.yaml", &read("examples/databases/definitions.yaml")),
         ("around.yaml", &read("examples/databases/around.yaml")),
         ("policies/a.yaml", &read("policies/backup-defaults.yaml")),
-        (
-            "policies/b.yaml",
-            &read("policies/backup-defaults-all.yaml"),
-        ),
+        ("policies/b.yaml", &read("policies/backup-defaults-all.yaml")),
     ])
 }
 
-const DIFF_ARGS: [&str; 7] = [
-    "check",
-    "database.yaml",
-    "definitions.yaml",
-    "around.yaml",
-    "--policy",
-    "policies",
-    "-odiff",
-];
+const DIFF_ARGS: [&str; 7] =
+    ["check", "database.yaml", "definitions.yaml", "around.yaml", "--policy", "policies", "-odiff"];
 
 fn run_in_repo(arguments: &[&str]) -> CommandOutput {
     let mut command = firebreak_command(arguments);
@@ -56,14 +43,7 @@ fn run_in_repo(arguments: &[&str]) -> CommandOutput {
 
 #[test]
 fn diff_shows_additions_and_skip_reasons() {
-    let ended = run_in_repo(&[
-        "check",
-        "examples/databases",
-        "--policy",
-        "policies",
-        "-o",
-        "diff",
-    ]);
+    let ended = run_in_repo(&["check", "examples/databases", "--policy", "policies", "-o", "diff"]);
     let file = "examples/databases/percona-xtradb.yaml:4";
     let expected = [
         &*format!(
@@ -79,24 +59,14 @@ fn diff_shows_additions_and_skip_reasons() {
         "PerconaXtraDBCluster databases/archive is unchanged: there is nothing to add\n",
     ];
     assert_output(&ended, 0, &expected);
-    let removed = ended
-        .out
-        .lines()
-        .find(|it| it.starts_with('-') && !it.starts_with("---"));
+    let removed = ended.out.lines().find(|it| it.starts_with('-') && !it.starts_with("---"));
     assert_eq!(removed, None, "the diff must not remove lines");
 }
 
 #[test]
 fn diff_exits_1_on_denial() {
     let chaos = "examples/pake/pod-kill-api-50.yaml";
-    let policy = [
-        "--policy",
-        "policies",
-        "-o",
-        "diff",
-        "--world",
-        "examples/world",
-    ];
+    let policy = ["--policy", "policies", "-o", "diff", "--world", "examples/world"];
     let ended = run_in_repo(&[&["check", chaos, "examples/databases"], &policy[..]].concat());
     assert_output(&ended, 1, &["is denied\n", "+  backup:\n"]);
 }
@@ -104,14 +74,7 @@ fn diff_exits_1_on_denial() {
 #[test]
 fn missing_crd_is_reported_and_nothing_is_added() {
     let dir = database_dir(CLUSTER);
-    let ended = dir.run(&[
-        "check",
-        "database.yaml",
-        "--policy",
-        "policies",
-        "-o",
-        "diff",
-    ]);
+    let ended = dir.run(&["check", "database.yaml", "--policy", "policies", "-o", "diff"]);
     let expected = "is unchanged: the CRD schema of PerconaXtraDBCluster is unavailable; no backups are added; \
      the schema of PerconaXtraDBCluster is unknown: include the CRD from pxc.percona.com in \
      the inputs\n";
@@ -125,10 +88,7 @@ fn secret_in_manifests_is_checked_for_required_keys() {
     assert_output(
         &dir.run(&DIFF_ARGS),
         0,
-        &[
-            "+  backup:\n",
-            "  assumed: Secret shop/percona-backup-minio-credentials exists\n",
-        ],
+        &["+  backup:\n", "  assumed: Secret shop/percona-backup-minio-credentials exists\n"],
     );
     let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: percona-backup-minio-credentials, namespace: shop}\n\
                   stringData: {AWS_ACCESS_KEY_ID: hunter2}\n";
@@ -142,11 +102,7 @@ fn secret_in_manifests_is_checked_for_required_keys() {
             "Secret shop/percona-backup-minio-credentials has no key AWS_SECRET_ACCESS_KEY; no backups are added\n",
         ],
     );
-    assert!(
-        !ended.describe().contains("hunter2"),
-        "{}",
-        ended.describe()
-    );
+    assert!(!ended.describe().contains("hunter2"), "{}", ended.describe());
 }
 
 #[test]
@@ -206,9 +162,7 @@ const PLAN_BACKUP_ARGS: [&str; 7] = [
 
 #[test]
 fn backup_plan_text_output() {
-    let clusters = CLUSTER
-        .replace("1.19.0", "1.17.0")
-        .replace(":8.4.7", ":8.0.41");
+    let clusters = CLUSTER.replace("1.19.0", "1.17.0").replace(":8.4.7", ":8.0.41");
     let ended = database_dir(&clusters).run(&PLAN_BACKUP_ARGS);
     let expected = "\
 database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing
@@ -225,17 +179,10 @@ database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is
       backup:
         allowParallel: false
 ";
-    assert_output(
-        &ended,
-        0,
-        &[expected, "\n1 read: 1 can have backups added\n"],
-    );
+    assert_output(&ended, 0, &[expected, "\n1 read: 1 can have backups added\n"]);
     let command = "\nkubectl patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --type merge --patch '{\"metadata\"";
     assert_output(&ended, 0, &[command]);
-    assert_eq!(
-        ended.out,
-        database_dir(&clusters).run(&PLAN_BACKUP_ARGS).out
-    );
+    assert_eq!(ended.out, database_dir(&clusters).run(&PLAN_BACKUP_ARGS).out);
 }
 
 /// Applies a JSON merge patch.
@@ -268,14 +215,9 @@ fn applied_backup_plan_leaves_nothing_to_propose() {
         let path = root().join(format!("examples/databases/{name}.yaml"));
         let text = fs::read_to_string(path).unwrap();
         let json = ["--format", "json"];
-        let report = database_dir(&text)
-            .run(&[&PLAN_BACKUP_ARGS[..], &json].concat())
-            .json();
+        let report = database_dir(&text).run(&[&PLAN_BACKUP_ARGS[..], &json].concat()).json();
         let offered = &report["results"][0];
-        let mut database = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES)
-            .remove(0)
-            .unwrap()
-            .value;
+        let mut database = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).remove(0).unwrap().value;
         let command = offered["commands"][0].as_str().unwrap();
         if let Some((_, patch)) = command.split_once("--patch '") {
             let patch: Value = serde_json::from_str(patch.strip_suffix('\'').unwrap()).unwrap();
@@ -283,14 +225,10 @@ fn applied_backup_plan_leaves_nothing_to_propose() {
             apply_merge_patch(&mut database, &patch);
         }
         let companions = offered["companions"].as_array().unwrap();
-        let all: Vec<String> = companions
-            .iter()
-            .chain([&database])
-            .map(|it| format!("---\n{it}\n"))
-            .collect();
-        let report = database_dir(&all.concat())
-            .run(&[&PLAN_BACKUP_ARGS[..], &json].concat())
-            .json();
+        let all: Vec<String> =
+            companions.iter().chain([&database]).map(|it| format!("---\n{it}\n")).collect();
+        let report =
+            database_dir(&all.concat()).run(&[&PLAN_BACKUP_ARGS[..], &json].concat()).json();
         assert_eq!(report["summary"]["complete"], 1, "{name}: {report:#}");
         assert_eq!(report["results"][0]["unprotected"], Value::Null, "{name}");
     }
@@ -298,13 +236,7 @@ fn applied_backup_plan_leaves_nothing_to_propose() {
 
 #[test]
 fn backup_plan_reports_restarts_and_create_only_kinds() {
-    let ended = run_in_repo(&[
-        "plan",
-        "--backup",
-        "examples/databases",
-        "--policy",
-        "policies",
-    ]);
+    let ended = run_in_repo(&["plan", "--backup", "examples/databases", "--policy", "policies"]);
     let restarts = "its operator will RESTART it, so choose a suitable time\n";
     let create_only = "PostgresCluster databases/billing has no backups: spec.backups.pgbackrest.repos has no \
      entry\n  no changes proposed: backups can only be injected when a database of this kind is \
@@ -329,10 +261,7 @@ fn backup_plan_without_paths_uses_databases_of_the_world() {
     assert_output(
         &ended,
         0,
-        &[
-            "database.yaml:1: PerconaXtraDBCluster shop/orders has no backups",
-            "kubectl patch",
-        ],
+        &["database.yaml:1: PerconaXtraDBCluster shop/orders has no backups", "kubectl patch"],
     );
     assert_eq!(dir.run(&["plan", "--backup"]).code, Some(2));
     assert_eq!(dir.run(&["plan"]).code, Some(2));
@@ -342,17 +271,10 @@ fn backup_plan_without_paths_uses_databases_of_the_world() {
 fn proposed_kubectl_command_is_shell_quoted() {
     let with_metacharacters = CLUSTER.replace("spec:\n", "spec:\n  \"it's $(x)\": 1\n");
     let dir = database_dir(&with_metacharacters);
-    let report = dir
-        .run(&[&PLAN_BACKUP_ARGS[..], &["--format", "json"]].concat())
-        .json();
+    let report = dir.run(&[&PLAN_BACKUP_ARGS[..], &["--format", "json"]].concat()).json();
     let command = report["results"][0]["commands"][0].as_str().unwrap();
     let script = format!("kubectl() {{ for last; do :; done; printf %s \"$last\"; }}\n{command}\n");
-    let output = dir
-        .command("sh")
-        .args(["-c", &script])
-        .stderr(Stdio::inherit())
-        .output()
-        .unwrap();
+    let output = dir.command("sh").args(["-c", &script]).stderr(Stdio::inherit()).output().unwrap();
     let patch: Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!(patch, report["results"][0]["patch"]);
 }
@@ -364,12 +286,7 @@ fn demo_shows_backup_injection() {
     assert_output(
         &ended,
         0,
-        &[
-            "response of /mutate over HTTPS",
-            expected,
-            "+  backup:\n",
-            "+    image: ",
-        ],
+        &["response of /mutate over HTTPS", expected, "+  backup:\n", "+    image: "],
     );
 }
 
@@ -378,10 +295,7 @@ fn demo_shows_backup_injection() {
 fn resource_of_each_kind_matches_its_crd_name() {
     let mut text = String::new();
     for dir in fs::read_dir(upstream::require()).unwrap() {
-        for file in fs::read_dir(dir.unwrap().path().join("crds"))
-            .into_iter()
-            .flatten()
-        {
+        for file in fs::read_dir(dir.unwrap().path().join("crds")).into_iter().flatten() {
             text.push_str(&fs::read_to_string(file.unwrap().path()).unwrap_or_default());
         }
     }

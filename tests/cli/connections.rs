@@ -108,11 +108,7 @@ impl Network {
             command.env_remove(name).env_remove(name.to_lowercase());
         }
         command.envs(variables.iter().copied());
-        command
-            .current_dir(self.dir.path())
-            .output()
-            .unwrap()
-            .into()
+        command.current_dir(self.dir.path()).output().unwrap().into()
     }
 
     fn plan(&self, variables: &[(&str, &str)]) -> CommandOutput {
@@ -125,10 +121,7 @@ impl Network {
 }
 
 fn id_token(expiry: i64) -> String {
-    format!(
-        "e30.{}.c2ln",
-        URL_SAFE_NO_PAD.encode(json!({"exp": expiry}).to_string())
-    )
+    format!("e30.{}.c2ln", URL_SAFE_NO_PAD.encode(json!({"exp": expiry}).to_string()))
 }
 
 const FAR_FUTURE: i64 = 4_000_000_000;
@@ -140,10 +133,7 @@ async fn start_issuer() -> String {
         let is_valid =
             |it: &mut &str| form.ends_with(*it) && !headers.contains_key("authorization");
         if unused.lock().unwrap().take_if(is_valid).is_none() {
-            return (
-                StatusCode::BAD_REQUEST,
-                json!({"error": "invalid_grant"}).to_string(),
-            );
+            return (StatusCode::BAD_REQUEST, json!({"error": "invalid_grant"}).to_string());
         }
         let tokens = json!({"id_token": id_token(FAR_FUTURE), "refresh_token": "second"});
         (StatusCode::OK, tokens.to_string())
@@ -166,11 +156,7 @@ async fn https_proxy_is_used_with_its_credentials() {
     network.configure(json!({}), &json!({}));
     let proxy = format!("me:p%40ss@{}", network.proxy);
     let variables = [("HTTPS_PROXY", proxy.as_str()), ("NO_PROXY", "other.test,")];
-    for command in [
-        &["plan", "one.yaml"][..],
-        &["check", "one.yaml"],
-        &["snapshot"],
-    ] {
+    for command in [&["plan", "one.yaml"][..], &["check", "one.yaml"], &["snapshot"]] {
         assert_output(&network.run(command, &variables), 0, &[]);
         let traffic = network.take_traffic();
         assert!(traffic.starts_with("CONNECT api.test:443 "), "{traffic}");
@@ -181,17 +167,10 @@ async fn https_proxy_is_used_with_its_credentials() {
 #[tokio::test(flavor = "multi_thread")]
 async fn local_cluster_is_reached_directly_despite_a_proxy() {
     let network = Network::start().await;
-    network.configure(
-        json!({"server": format!("http://{}", network.api)}),
-        &json!({}),
-    );
+    network.configure(json!({"server": format!("http://{}", network.api)}), &json!({}));
     let proxy = format!("http://{}", network.proxy);
     for no_proxy in ["", "127.0.0.1"] {
-        let variables = [
-            ("HTTPS_PROXY", &*proxy),
-            ("HTTP_PROXY", &*proxy),
-            ("NO_PROXY", no_proxy),
-        ];
+        let variables = [("HTTPS_PROXY", &*proxy), ("HTTP_PROXY", &*proxy), ("NO_PROXY", no_proxy)];
         assert_output(&network.plan(&variables), 0, &["1 measured"]);
     }
     assert_eq!(network.take_traffic(), "");
@@ -200,10 +179,7 @@ async fn local_cluster_is_reached_directly_despite_a_proxy() {
 #[tokio::test(flavor = "multi_thread")]
 async fn proxy_url_overrides_the_environment() {
     let network = Network::start().await;
-    network.configure(
-        json!({"proxy-url": format!("http://{}", network.proxy)}),
-        &json!({}),
-    );
+    network.configure(json!({"proxy-url": format!("http://{}", network.proxy)}), &json!({}));
     let variables = [("HTTPS_PROXY", "not a URL"), ("NO_PROXY", "*")];
     assert_output(&network.plan(&variables), 0, &["1 measured"]);
 }
@@ -215,9 +191,7 @@ async fn exec_plugin_is_run_again_when_its_token_expires() {
     let path = |name: &str| network.dir.path().join(name);
     let issue = |token: &str| {
         let status = json!({"token": token, "expirationTimestamp": "2001-01-01T00:00:00Z"});
-        network
-            .dir
-            .add("credential", &json!({"status": status}).to_string());
+        network.dir.add("credential", &json!({"status": status}).to_string());
     };
     let script = r#"case "$KUBERNETES_EXEC_INFO" in *https://api.test*) cat "$FILE" ;; esac"#;
     let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": "sh",
@@ -227,16 +201,8 @@ async fn exec_plugin_is_run_again_when_its_token_expires() {
     issue("old");
     assert_output(&network.plan(&[]), 0, &["1 measured"]);
     assert!(network.take_traffic().contains("Bearer old\r\n"));
-    let place = ConfigSource::Kubeconfig {
-        path: Some(path("kubeconfig")),
-        context: None,
-    };
-    let client = connect(&ClientOptions {
-        place,
-        ..ClientOptions::default()
-    })
-    .await
-    .unwrap();
+    let place = ConfigSource::Kubeconfig { path: Some(path("kubeconfig")), context: None };
+    let client = connect(&ClientOptions { place, ..ClientOptions::default() }).await.unwrap();
     issue("new");
     client.list_core_api_resources("v1").await.unwrap();
     assert!(network.take_traffic().contains("Bearer new\r\n"));
@@ -256,22 +222,13 @@ async fn expired_oidc_token_is_refreshed_once_and_saved() {
     for refreshes in [true, false] {
         // `audit` creates several clients.
         let ended = network.run(&["audit", "--format=json"], &variables);
-        assert!(
-            ended.json()["summary"]["read"].as_u64() > Some(0),
-            "{}",
-            ended.describe()
-        );
+        assert!(ended.json()["summary"]["read"].as_u64() > Some(0), "{}", ended.describe());
         assert!(!ended.describe().contains("OIDC"), "{}", ended.describe());
         let traffic = network.take_traffic();
         assert_eq!(traffic.contains("CONNECT idp.test"), refreshes);
         assert!(traffic.contains(&format!("Bearer {fresh}")) && !traffic.contains(&id_token(1)));
     }
-    assert_eq!(
-        read(),
-        before
-            .replace(&id_token(1), &fresh)
-            .replace("\"first\"", "\"second\"")
-    );
+    assert_eq!(read(), before.replace(&id_token(1), &fresh).replace("\"first\"", "\"second\""));
 
     network.configure(json!({}), &user);
     let expected = ["failed to refresh the expired OIDC token", "invalid_grant"];

@@ -20,19 +20,11 @@ pub(super) struct Console {
 impl Console {
     pub(super) fn start(arguments: &[&str]) -> Self {
         let mut command = firebreak_command(arguments);
-        let mut process = command
-            .current_dir(root())
-            .stdout(Stdio::piped())
-            .spawn()
-            .unwrap();
+        let mut process = command.current_dir(root()).stdout(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(process.stdout.as_mut().unwrap()).lines();
         let line = lines.next().unwrap().unwrap();
         let parts: Vec<&str> = line.split('/').collect();
-        Self {
-            host: parts[2].to_owned(),
-            token: parts[3].to_owned(),
-            process,
-        }
+        Self { host: parts[2].to_owned(), token: parts[3].to_owned(), process }
     }
 
     fn of_world() -> Self {
@@ -41,13 +33,7 @@ impl Console {
 
     /// Serves the example cluster with the objects of `tests/data/console-incident.yaml`.
     fn of_incident() -> Self {
-        Self::start(
-            &[
-                &["ui", "--world=tests/data/console-incident.yaml"][..],
-                &WORLD,
-            ]
-            .concat(),
-        )
+        Self::start(&[&["ui", "--world=tests/data/console-incident.yaml"][..], &WORLD].concat())
     }
 
     /// Returns the text of a page, without markup and with single spaces.
@@ -55,9 +41,7 @@ impl Console {
         let (status, page) = self.get(path);
         assert_eq!(status, 200, "{path}: {page}");
         assert!(!page.contains("<img src=x"), "{path}");
-        let parts = page
-            .split('<')
-            .filter_map(|tag| Some(tag.split_once('>')?.1));
+        let parts = page.split('<').filter_map(|tag| Some(tag.split_once('>')?.1));
         let text = parts.collect::<String>().replace("&#x2f;", "/");
         text.split_whitespace().collect::<Vec<_>>().join(" ")
     }
@@ -65,10 +49,8 @@ impl Console {
     /// Sends a request with these headers only, and returns the status and the whole response.
     fn send(&self, line: &str, headers: &[(&str, &str)], body: &str) -> (u16, String) {
         let mut stream = TcpStream::connect(&self.host).unwrap();
-        let headers: Vec<String> = headers
-            .iter()
-            .map(|(name, value)| format!("{name}: {value}\r\n"))
-            .collect();
+        let headers: Vec<String> =
+            headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
         let (headers, length) = (headers.concat(), body.len());
         let request = format!(
             "{line} HTTP/1.1\r\n{headers}Connection: close\r\nContent-Length: {length}\r\n\r\n{body}"
@@ -82,11 +64,7 @@ impl Console {
     }
 
     fn get(&self, path: &str) -> (u16, String) {
-        self.send(
-            &format!("GET /{}/{path}", self.token),
-            &[("Host", &self.host)],
-            "",
-        )
+        self.send(&format!("GET /{}/{path}", self.token), &[("Host", &self.host)], "")
     }
 
     pub(super) fn csrf(&self) -> String {
@@ -96,10 +74,7 @@ impl Console {
     }
 
     pub(super) fn post(&self, path: &str, body: &str) -> (u16, String) {
-        let headers = [
-            ("Host", &*self.host),
-            ("Origin", &format!("http://{}", self.host)),
-        ];
+        let headers = [("Host", &*self.host), ("Origin", &format!("http://{}", self.host))];
         self.send(&format!("POST /{}/{path}", self.token), &headers, body)
     }
 }
@@ -112,9 +87,7 @@ impl Drop for Console {
 }
 
 pub(super) fn form(fields: &[(&str, &str)]) -> String {
-    form_urlencoded::Serializer::new(String::new())
-        .extend_pairs(fields)
-        .finish()
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
 }
 
 #[test]
@@ -123,24 +96,13 @@ fn request_needs_the_token_the_host_the_origin_and_the_form_token() {
     let (host, token) = (console.host.as_str(), console.token.as_str());
     assert!(host.starts_with("127.0.0.1:") && token.len() >= 32 && token != other.token);
     let (origin, csrf) = (format!("http://{host}"), format!("csrf={}", console.csrf()));
-    let (get, post) = (
-        format!("GET /{token}/now"),
-        format!("POST /{token}/what-if"),
-    );
-    let (own, rebound) = (
-        ("Host", host),
-        host.replace("127.0.0.1", "attacker.example"),
-    );
+    let (get, post) = (format!("GET /{token}/now"), format!("POST /{token}/what-if"));
+    let (own, rebound) = (("Host", host), host.replace("127.0.0.1", "attacker.example"));
     let (own_origin, other_origin) = (("Origin", &*origin), format!("http://{}", other.host));
     let too_long = format!("{csrf}&object={}", "x".repeat(256 * 1024));
     for (line, headers, body, expected) in [
         (&*get, &[own][..], "", 200),
-        (
-            &get,
-            &[("Host", &host.replace("127.0.0.1", "localhost"))],
-            "",
-            200,
-        ),
+        (&get, &[("Host", &host.replace("127.0.0.1", "localhost"))], "", 200),
         (&post, &[own, own_origin], &csrf, 200),
         ("GET /", &[own], "", 403),
         ("GET //style.css", &[own], "", 403),
@@ -151,26 +113,11 @@ fn request_needs_the_token_the_host_the_origin_and_the_form_token() {
         (&post, &[own, ("Origin", "null")], &csrf, 403),
         (&post, &[own, ("Origin", &other_origin)], &csrf, 403),
         (&post, &[own, own_origin], "", 403),
-        (
-            &post,
-            &[own, own_origin],
-            &format!("csrf={}", other.csrf()),
-            403,
-        ),
+        (&post, &[own, own_origin], &format!("csrf={}", other.csrf()), 403),
         (&post, &[own, own_origin], &too_long, 413),
         (&format!("PUT /{token}/now"), &[own, own_origin], "", 405),
-        (
-            &format!("GET /{token}/result?action=stop-all&{csrf}"),
-            &[own],
-            "",
-            404,
-        ),
-        (
-            &format!("GET /{token}/../demo/history.yaml"),
-            &[own],
-            "",
-            404,
-        ),
+        (&format!("GET /{token}/result?action=stop-all&{csrf}"), &[own], "", 404),
+        (&format!("GET /{token}/../demo/history.yaml"), &[own], "", 404),
     ] {
         let (status, response) = console.send(line, headers, body);
         assert_eq!(status, expected, "{line} {headers:?}");
@@ -197,13 +144,8 @@ fn every_page_renders_hostile_text_and_parameters_as_text() {
         "what-if",
         "what-if-policy",
     ];
-    let pages = pages
-        .into_iter()
-        .flat_map(|it| [it.to_owned(), format!("{it}?{query}")]);
-    let release = format!(
-        "confirm?{}",
-        form(&[("action", "release"), ("name", hostile)])
-    );
+    let pages = pages.into_iter().flat_map(|it| [it.to_owned(), format!("{it}?{query}")]);
+    let release = format!("confirm?{}", form(&[("action", "release"), ("name", hostile)]));
     let others = [
         "run?name=databases/hostile",
         "database?name=databases/%22%3E%3Cimg+src%3Dx+onerror%3Dalert(1)%3E",
@@ -214,33 +156,13 @@ fn every_page_renders_hostile_text_and_parameters_as_text() {
     for path in pages.chain(others.map(str::to_owned)) {
         let (status, page) = console.get(&path);
         assert_eq!(status, 200, "{path}: {page}");
-        assert!(
-            path.starts_with("report") || page.contains("&lt;img src=x"),
-            "{path}"
-        );
-        for markup in [
-            "<b id=injected",
-            "<img src=x",
-            "<script>",
-            "<a hx-post",
-            "\u{202e}",
-        ] {
+        assert!(path.starts_with("report") || page.contains("&lt;img src=x"), "{path}");
+        for markup in ["<b id=injected", "<img src=x", "<script>", "<a hx-post", "\u{202e}"] {
             assert!(!page.contains(markup), "{path}: {markup}");
         }
     }
-    assert_eq!(
-        console.get("confirm?action=stop&name=databases/../../x").0,
-        404
-    );
-    assert_eq!(
-        console
-            .post(
-                "result",
-                &format!("csrf={}&action=stop-all", console.csrf())
-            )
-            .0,
-        404
-    );
+    assert_eq!(console.get("confirm?action=stop&name=databases/../../x").0, 404);
+    assert_eq!(console.post("result", &format!("csrf={}&action=stop-all", console.csrf())).0, 404);
 }
 
 #[test]
@@ -254,37 +176,19 @@ fn what_if_gives_the_verdict_of_check_for_every_example() {
         "examples/cnpg-proposal",
         "--format=json",
     ]);
-    let report = check
-        .args(world)
-        .current_dir(root())
-        .output()
-        .unwrap()
-        .stdout;
+    let report = check.args(world).current_dir(root()).output().unwrap().stdout;
     let report: serde_json::Value = serde_json::from_slice(&report).unwrap();
     let (results, csrf) = (report["results"].as_array().unwrap(), console.csrf());
     assert!(results.len() > 20, "{report}");
     for result in results {
         let text = source(result["source"]["file"].as_str().unwrap()).text;
-        let page = console
-            .post("what-if", &form(&[("csrf", &csrf), ("object", &text)]))
-            .1;
+        let page = console.post("what-if", &form(&[("csrf", &csrf), ("object", &text)])).1;
         let (kind, name) = (&result["object"]["kind"], &result["object"]["name"]);
-        let denied = format!(
-            "Denied: {} {}<",
-            kind.as_str().unwrap(),
-            name.as_str().unwrap()
-        );
-        assert_eq!(
-            page.contains(&denied),
-            result["decision"] == "Deny",
-            "{result}"
-        );
+        let denied = format!("Denied: {} {}<", kind.as_str().unwrap(), name.as_str().unwrap());
+        assert_eq!(page.contains(&denied), result["decision"] == "Deny", "{result}");
         for violation in result["violations"].as_array().unwrap() {
             assert!(
-                page.contains(&format!(
-                    "</span> {}</span>",
-                    violation["reason"].as_str().unwrap()
-                )),
+                page.contains(&format!("</span> {}</span>", violation["reason"].as_str().unwrap())),
                 "{result}"
             );
         }
@@ -302,19 +206,9 @@ fn assert_in_order(text: &str, parts: &[&str]) {
 #[test]
 fn files_are_named_and_never_shown_as_enforcing() {
     let console = Console::of_world();
-    for path in [
-        "now",
-        "databases",
-        "risks",
-        "what-if",
-        "confirm?action=stop-all",
-    ] {
-        let expected = [
-            "Files examples/world",
-            "Enforcement unknown",
-            "Files do not show",
-            "1 in Audit",
-        ];
+    for path in ["now", "databases", "risks", "what-if", "confirm?action=stop-all"] {
+        let expected =
+            ["Files examples/world", "Enforcement unknown", "Files do not show", "1 in Audit"];
         assert_in_order(&console.text(path), &expected);
     }
 }
@@ -324,10 +218,7 @@ fn live_chaos_shows_its_creator_and_how_to_stop_it() {
     let console = Console::of_incident();
     let now = console.text("now");
     assert_in_order(&now, &["carts-kill-1", "alice&lt;img", "Stop"]);
-    assert_in_order(
-        &now,
-        &["nightly-1", "from Schedule/nightly", "flux&lt;img", "Stop"],
-    );
+    assert_in_order(&now, &["nightly-1", "from Schedule/nightly", "flux&lt;img", "Stop"]);
     assert!(
         now.contains("Use kubectl scale deployment.apps/chaoskube -n shop --replicas=0"),
         "{now}"
@@ -348,12 +239,7 @@ fn live_chaos_shows_its_creator_and_how_to_stop_it() {
         &console.text(&confirm(target)),
         &["Schedule shop/nightly", &command, "Not available here"],
     );
-    assert_eq!(
-        console
-            .get(&confirm("PodChaos.chaos-mesh.org/shop/other"))
-            .0,
-        404
-    );
+    assert_eq!(console.get(&confirm("PodChaos.chaos-mesh.org/shop/other")).0, 404);
 }
 
 #[test]
@@ -387,11 +273,7 @@ fn databases_are_sorted_worst_first_and_by_each_column() {
         ("failed", [false, false, true]),
     ] {
         let text = console.text(&format!("databases?show={show}"));
-        assert_eq!(
-            [degraded, chaos, failed].map(|name| text.contains(name)),
-            expected,
-            "{show}"
-        );
+        assert_eq!([degraded, chaos, failed].map(|name| text.contains(name)), expected, "{show}");
     }
 }
 
@@ -403,20 +285,10 @@ fn database_page_shows_missing_members_chaos_and_failures() {
     assert_in_order(&carts, &["Live chaos", "carts-kill-1"]);
     assert!(!carts.contains("nightly"), "{carts}");
     let ledger = console.text("database?name=percona/cluster1");
-    assert_in_order(
-        &ledger,
-        &[
-            "cluster1-pxc-2not ready ✕ Hit by live chaos",
-            "nightly-1",
-            "Stop",
-        ],
-    );
+    assert_in_order(&ledger, &["cluster1-pxc-2not ready ✕ Hit by live chaos", "nightly-1", "Stop"]);
     assert_eq!(ledger.matches("Hit by live chaos").count(), 1);
     let failed = console.text("database?name=cnpg-test/test-cluster");
-    assert_in_order(
-        &failed,
-        &["Network ✕ Failed", "Not tested: Failover, Member loss"],
-    );
+    assert_in_order(&failed, &["Network ✕ Failed", "Not tested: Failover, Member loss"]);
     assert_eq!(failed.matches("Not tested").count(), 1);
     assert_eq!(console.get("database?name=shop/none").0, 404);
 }
@@ -427,16 +299,10 @@ fn every_field_of_a_policy_and_an_exemption_reads_as_a_sentence() {
     let console = Console::start(&["ui", &format!("--world={file}"), WORLD[3]]);
     let text = console.text("policies");
     let source = source(file).text;
-    for sentence in source
-        .lines()
-        .filter_map(|line| Some(line.split_once("# > ")?.1))
-    {
+    for sentence in source.lines().filter_map(|line| Some(line.split_once("# > ")?.1)) {
         assert!(text.contains(sentence), "no {sentence:?} in {text}");
     }
-    assert!(
-        !text.contains('{') && !console.get("policies").1.contains("class=\"raw\""),
-        "{text}"
-    );
+    assert!(!text.contains('{') && !console.get("policies").1.contains("class=\"raw\""), "{text}");
 
     // A field that is added to the CRD needs a sentence, and so a line in the file.
     let crd = serde_json::json!(BlastRadiusPolicy::crd());
@@ -444,10 +310,7 @@ fn every_field_of_a_policy_and_an_exemption_reads_as_a_sentence() {
         vec![&crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]];
     while let Some(schema) = schemas.pop() {
         for (field, schema) in schema["properties"].as_object().into_iter().flatten() {
-            assert!(
-                source.contains(&format!("{field}:")),
-                "{file} lacks {field}"
-            );
+            assert!(source.contains(&format!("{field}:")), "{file} lacks {field}");
             schemas.push(schema);
         }
     }
@@ -468,10 +331,7 @@ fn what_if_offers_the_starting_points_that_fit_a_database() {
         let text = console.text(&format!("what-if?database=databases/pg-eu&start={start}"));
         assert_in_order(
             &text,
-            &[
-                &format!("{verdict} {start}"),
-                "can hit 1 of 3 pods of Cluster databases/pg-eu",
-            ],
+            &[&format!("{verdict} {start}"), "can hit 1 of 3 pods of Cluster databases/pg-eu"],
         );
     }
     let leaderless = console.text("what-if?database=PerconaXtraDBCluster/percona/cluster1");
@@ -483,10 +343,7 @@ fn what_if_prints_a_violation_of_several_policies_once() {
     let console = Console::of_incident();
     let text = console.text("what-if?database=databases/pg-eu&start=kill-primary");
     assert_eq!(text.matches("PrimaryAtRisk").count(), 1, "{text}");
-    assert_in_order(
-        &text,
-        &["PrimaryAtRisk", "Policy strict", "Policy trial", "(Warn)"],
-    );
+    assert_in_order(&text, &["PrimaryAtRisk", "Policy strict", "Policy trial", "(Warn)"]);
 }
 
 #[test]

@@ -18,10 +18,7 @@ fn world() -> TempDir {
     let ledger = json!({"apiVersion": "v1", "kind": "Pod", "status": {"phase": "Running"},
         "metadata": {"name": "ledger", "namespace": "db", "labels": {"firebreak.dev/database": "mysql"}}});
     TempDir::with(&[
-        (
-            "world/sources.yaml",
-            &source("tests/data/restore-sources.yaml").text,
-        ),
+        ("world/sources.yaml", &source("tests/data/restore-sources.yaml").text),
         ("world/rbac.yaml", &source("manifests/rbac.yaml").text),
         ("world/ledger.json", &ledger.to_string()),
     ])
@@ -42,10 +39,7 @@ fn assert_says(output: &CommandOutput, code: i32, present: &[&str], absent: &[&s
 #[test]
 fn initial_drill_is_admitted_with_the_warnings_that_apply_to_it() {
     let dir = world();
-    let warnings = [
-        "never run with a real database",
-        "proves only that its Job exits",
-    ];
+    let warnings = ["never run with a real database", "proves only that its Job exits"];
     for (database, expected) in [
         ("orders", [false, false]),
         ("db/hippo", [false, false]),
@@ -53,20 +47,11 @@ fn initial_drill_is_admitted_with_the_warnings_that_apply_to_it() {
         ("ledger", [false, true]),
     ] {
         let output = dir.run(&["init", "drill", database, "--world=world"]);
-        assert_says(
-            &output,
-            0,
-            &["firebreak-restores is not bound in namespace db"],
-            &[],
-        );
+        assert_says(&output, 0, &["firebreak-restores is not bound in namespace db"], &[]);
         dir.add("drill.yaml", &output.out);
         let checked = dir.run(&["check", "drill.yaml", "--world=world"]);
         assert_says(&checked, 0, &["firebreak-restores is not bound"], &[]);
-        assert_eq!(
-            warnings.map(|text| checked.describe().contains(text)),
-            expected,
-            "{database}"
-        );
+        assert_eq!(warnings.map(|text| checked.describe().contains(text)), expected, "{database}");
     }
     let misspelt = dir.run(&["init", "drill", "ordres", "--world=world"]);
     assert_says(&misspelt, 2, &["did you mean `orders`?"], &[]);
@@ -83,17 +68,11 @@ fn initial_drill_names_only_the_roles_and_keys_that_are_missing() {
     assert_says(
         &init(),
         0,
-        &[
-            "may not get Secret orders-app",
-            "check that Secret db/orders-app",
-        ],
+        &["may not get Secret orders-app", "check that Secret db/orders-app"],
         &[],
     );
     dir.add("world/binding.yaml", BINDING);
-    dir.add(
-        "world/secret.json",
-        &secret(json!({"username": "hunter2"})).to_string(),
-    );
+    dir.add("world/secret.json", &secret(json!({"username": "hunter2"})).to_string());
     assert_says(
         &init(),
         0,
@@ -105,10 +84,7 @@ fn initial_drill_names_only_the_roles_and_keys_that_are_missing() {
         "world/probes.yaml",
         &probes.replace("\nmetadata:\n", "\nmetadata:\n  namespace: db\n"),
     );
-    dir.add(
-        "world/secret.json",
-        &secret(json!({"username": "a", "password": "b"})).to_string(),
-    );
+    dir.add("world/secret.json", &secret(json!({"username": "a", "password": "b"})).to_string());
     assert_says(&init(), 0, &["has-tables"], &["Before you apply this"]);
 }
 
@@ -116,14 +92,7 @@ fn initial_drill_names_only_the_roles_and_keys_that_are_missing() {
 fn initial_backup_defaults_are_valid_and_name_the_keys_of_each_operator() {
     let dir = world();
     let init = |database, bucket| {
-        dir.run(&[
-            "init",
-            "backup-defaults",
-            database,
-            "--world=world",
-            "--bucket",
-            bucket,
-        ])
+        dir.run(&["init", "backup-defaults", database, "--world=world", "--bucket", bucket])
     };
     for (database, needs) in [
         ("orders", "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"),
@@ -135,17 +104,7 @@ fn initial_backup_defaults_are_valid_and_name_the_keys_of_each_operator() {
         dir.add("defaults.yaml", &output.out);
         assert_says(&dir.run(&["check", "defaults.yaml"]), 0, &[], &[]);
     }
-    assert_says(
-        &init("ledger", "backups"),
-        2,
-        &["firebreak.dev/backs-up"],
-        &[],
-    );
+    assert_says(&init("ledger", "backups"), 2, &["firebreak.dev/backs-up"], &[]);
     assert_says(&init("orders", ""), 2, &["bucket"], &[]);
-    assert_says(
-        &init("orders", "a\nb: c"),
-        0,
-        &[r#"bucket: "a\nb: c""#],
-        &[],
-    );
+    assert_says(&init("orders", "a\nb: c"), 0, &[r#"bucket: "a\nb: c""#], &[]);
 }

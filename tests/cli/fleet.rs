@@ -20,26 +20,14 @@ pub(super) struct Fleet {
 
 impl Fleet {
     pub(super) async fn start(eu: &[Object], us: &[Object]) -> Self {
-        let (eu, us, frozen) = (
-            cluster_of(eu),
-            cluster_of(us),
-            TcpListener::bind("127.0.0.1:0").unwrap(),
-        );
+        let (eu, us, frozen) =
+            (cluster_of(eu), cluster_of(us), TcpListener::bind("127.0.0.1:0").unwrap());
         let mut clusters = vec![
             json!({"name": "frozen", "cluster": {"server": format!("http://{}", frozen.local_addr().unwrap())}}),
         ];
         for (name, fake) in [("eu", &eu), ("us", &us)] {
-            for kind in [
-                "ExperimentRun",
-                "SanctionedExperiment",
-                "HistoryPage",
-                "EmergencyStop",
-            ] {
-                fake.serve(
-                    "firebreak.dev/v1alpha1",
-                    kind,
-                    &format!("{}s", kind.to_lowercase()),
-                );
+            for kind in ["ExperimentRun", "SanctionedExperiment", "HistoryPage", "EmergencyStop"] {
+                fake.serve("firebreak.dev/v1alpha1", kind, &format!("{}s", kind.to_lowercase()));
             }
             let config: Value = serde_json::from_str(&fake.listen().await).unwrap();
             clusters.push(json!({"name": name, "cluster": config["clusters"][0]["cluster"]}));
@@ -47,11 +35,7 @@ impl Fleet {
         let contexts =
             ["frozen", "eu", "us"].map(|name| json!({"name": name, "context": {"cluster": name}}));
         let config = json!({"current-context": "eu", "clusters": clusters, "contexts": contexts});
-        Self {
-            dir: TempDir::with(&[("kubeconfig", &config.to_string())]),
-            us,
-            _frozen: frozen,
-        }
+        Self { dir: TempDir::with(&[("kubeconfig", &config.to_string())]), us, _frozen: frozen }
     }
 
     async fn of_examples() -> Self {
@@ -60,9 +44,7 @@ impl Fleet {
 
     pub(super) fn command(&self, line: &str) -> std::process::Command {
         let mut command = firebreak_command(&line.split(' ').collect::<Vec<_>>());
-        command
-            .current_dir(self.dir.path())
-            .env("KUBECONFIG", "kubeconfig");
+        command.current_dir(self.dir.path()).env("KUBECONFIG", "kubeconfig");
         command
     }
 
@@ -79,10 +61,7 @@ impl Fleet {
         let output = self.run(line, code).describe();
         let words: Vec<_> = output.split(' ').filter(|word| !word.is_empty()).collect();
         for text in texts {
-            assert!(
-                words.join(" ").contains(text),
-                "{line}: no {text:?} in {output}"
-            );
+            assert!(words.join(" ").contains(text), "{line}: no {text:?} in {output}");
         }
     }
 }
@@ -118,40 +97,25 @@ async fn records_are_those_of_each_cluster_with_its_name() {
         ("databases", "databases", 0),
         ("backups --now=2026-11-21T10:00:00Z", "databases", 1),
         ("denials --now=2026-11-21T10:00:00Z", "denials", 0),
-        (
-            "report --since=7d --now=2026-11-21T10:00:00Z",
-            "databases",
-            0,
-        ),
+        ("report --since=7d --now=2026-11-21T10:00:00Z", "databases", 0),
     ] {
         let mut expected = Vec::new();
         for cluster in ["us", "eu"] {
-            let single = fleet
-                .run(&format!("{command} -o json --context={cluster}"), code)
-                .json();
+            let single = fleet.run(&format!("{command} -o json --context={cluster}"), code).json();
             for mut record in single[list].as_array().unwrap().clone() {
                 assert!(record.get("cluster").is_none());
                 record["cluster"] = json!(cluster);
                 expected.push(record);
             }
         }
-        let merged = fleet
-            .run(&format!("{command} -o json --contexts=us,eu,us"), code)
-            .json();
-        assert!(
-            !expected.is_empty() && merged["complete"] == true,
-            "{command}"
-        );
+        let merged = fleet.run(&format!("{command} -o json --contexts=us,eu,us"), code).json();
+        assert!(!expected.is_empty() && merged["complete"] == true, "{command}");
         assert_eq!(merged[list], json!(expected), "{command}");
     }
     fleet.prints(
         "backups --contexts=eu,us",
         1,
-        &[
-            "CLUSTER NAMESPACE",
-            "\neu databases pg-eu",
-            "\nus databases with problems: 1 of 1",
-        ],
+        &["CLUSTER NAMESPACE", "\neu databases pg-eu", "\nus databases with problems: 1 of 1"],
     );
     fleet.prints(
         &format!("denials --contexts=eu,us --now={at}"),
@@ -163,11 +127,7 @@ async fn records_are_those_of_each_cluster_with_its_name() {
 #[tokio::test(flavor = "multi_thread")]
 async fn name_has_to_exist_in_only_one_cluster() {
     let fleet = Fleet::start(&example_world(), &postgres("us", "orders", &json!({}), "")).await;
-    fleet.prints(
-        "databases orders --contexts=eu,us",
-        0,
-        &["\nus Leader: orders-1"],
-    );
+    fleet.prints("databases orders --contexts=eu,us", 0, &["\nus Leader: orders-1"]);
     fleet.prints(
         "databases order --contexts=eu,us",
         2,
@@ -180,14 +140,8 @@ async fn name_has_to_exist_in_only_one_cluster() {
 async fn rows_are_printed_while_a_frozen_cluster_is_awaited() {
     let fleet = Fleet::of_examples().await;
     let mut command = fleet.command("databases --all-contexts --cluster-timeout=1h");
-    let mut child = command
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap();
-    let rows = BufReader::new(child.stdout.as_mut().unwrap())
-        .lines()
-        .map(Result::unwrap);
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let rows = BufReader::new(child.stdout.as_mut().unwrap()).lines().map(Result::unwrap);
     let count = rows.filter(|row| row.contains(" pg-eu ")).take(2).count();
     let has_progress = BufReader::new(child.stderr.as_mut().unwrap())
         .lines()
@@ -212,10 +166,7 @@ async fn frozen_cluster_fails_every_command() {
         "stop --all",
         "resume",
     ] {
-        let output = fleet.run(
-            &format!("{command} --contexts=frozen --cluster-timeout=100ms"),
-            2,
-        );
+        let output = fleet.run(&format!("{command} --contexts=frozen --cluster-timeout=100ms"), 2);
         assert!(
             output.err.contains("frozen: no response within") && output.out.contains("frozen"),
             "{command}: {}",
@@ -240,26 +191,11 @@ async fn refusing_and_unknown_contexts_are_shown_with_the_others() {
         ],
     );
     let report = fleet.run("databases --contexts=us,eu -o json", 2).json();
-    assert!(
-        report["complete"] == false && report["clusters"][0]["state"] == "Refused",
-        "{report}"
-    );
+    assert!(report["complete"] == false && report["clusters"][0]["state"] == "Refused", "{report}");
     for (format, texts, once) in [
-        (
-            "html",
-            ["<h1>eu: Resilience", "</strong> &lt;b&gt;: the kubeconfig"],
-            "</html>",
-        ),
-        (
-            "markdown",
-            ["\n## eu: Resilience", "| us | Incomplete |"],
-            "# Fleet report",
-        ),
-        (
-            "junit",
-            ["<testsuite name=\"eu\"", "<error type=\"Failed\""],
-            "<?xml",
-        ),
+        ("html", ["<h1>eu: Resilience", "</strong> &lt;b&gt;: the kubeconfig"], "</html>"),
+        ("markdown", ["\n## eu: Resilience", "| us | Incomplete |"], "# Fleet report"),
+        ("junit", ["<testsuite name=\"eu\"", "<error type=\"Failed\""], "<?xml"),
     ] {
         let line = format!("report --since=7d --contexts=eu,us,<b> -o {format}");
         fleet.prints(&line, 2, &texts);
@@ -272,20 +208,12 @@ async fn project_file_selects_the_fleet_unless_a_flag_does() {
     let fleet = Fleet::of_examples().await;
     let single = fleet.run("databases", 0).out;
     fleet.dir.add(".firebreak.yaml", "contexts: [eu, us]");
-    fleet.prints(
-        "databases",
-        0,
-        &["\neu databases", "\nus databases", "the project's contexts"],
-    );
+    fleet.prints("databases", 0, &["\neu databases", "\nus databases", "the project's contexts"]);
     for flag in ["--context=eu", "--no-project", "--kubeconfig=kubeconfig"] {
         assert_eq!(fleet.run(&format!("databases {flag}"), 0).out, single);
     }
     for (project, code, text) in [
-        (
-            "contexts: us\npolicies: missing",
-            0,
-            "\nus no EmergencyStop",
-        ),
+        ("contexts: us\npolicies: missing", 0, "\nus no EmergencyStop"),
         ("paths: [", 0, "\nno EmergencyStop"),
         ("contexts: [eu", 2, "failed to read the project's contexts"),
         ("contexts: []", 2, "expected at least one context"),
@@ -328,11 +256,8 @@ async fn replica_cluster_is_linked_only_on_evidence() {
             &postgres("us", "copy", &copy, copy_id),
         )
         .await;
-        let source = if is_linked {
-            "shop/orders in eu"
-        } else {
-            "unknown (external cluster orders)"
-        };
+        let source =
+            if is_linked { "shop/orders in eu" } else { "unknown (external cluster orders)" };
         for command in ["databases", "databases copy"] {
             fleet.prints(
                 &format!("{command} --contexts=eu,us"),

@@ -48,11 +48,7 @@ fn object_gets_the_namespace_that_it_is_deployed_into() {
         );
         // The deployer need not be among the arguments.
         if is_in_data && database == DATABASE {
-            assert_output(
-                &dir.run(&["check", "apps", "kill.yaml"]),
-                1,
-                &["PrimaryAtRisk"],
-            );
+            assert_output(&dir.run(&["check", "apps", "kill.yaml"]), 1, &["PrimaryAtRisk"]);
         }
     }
 }
@@ -68,10 +64,7 @@ fn kustomization_loads_files_only_from_inside_the_repository() {
             "repo/prod/kustomization.yaml",
             "namespace: payments\nresources: [../shared/half.yaml, ../shared/ledger.yaml]\n",
         ),
-        (
-            "repo/leak/kustomization.yaml",
-            "resources: [../../outside.yaml]\n",
-        ),
+        ("repo/leak/kustomization.yaml", "resources: [../../outside.yaml]\n"),
         ("outside.yaml", &kill_one()),
     ]);
     let tools = real_tool("kubectl");
@@ -88,25 +81,14 @@ fn chaos_in_the_values_of_a_release_is_judged_or_fails() {
     let check = |values: serde_json::Value| {
         let release = json!({"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease",
             "metadata": {"name": "extras"}, "spec": {"values": values}});
-        TempDir::with(&[
-            ("release.json", &release.to_string()),
-            ("ledger.yaml", LEDGER),
-        ])
-        .run(&["check", "."])
+        TempDir::with(&[("release.json", &release.to_string()), ("ledger.yaml", LEDGER)])
+            .run(&["check", "."])
     };
     let kill_all = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "metadata": {"name": "all"},
         "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["payments"]}}});
     assert_output(&check(json!({"resources": [kill_all]})), 1, &["1 denied"]);
-    assert_output(
-        &check(json!({"templates": [kill_half()]})),
-        1,
-        &["1 denied"],
-    );
-    assert_output(
-        &check(json!({"replicas": 3, "note": "kind: regards"})),
-        0,
-        &["0 denied"],
-    );
+    assert_output(&check(json!({"templates": [kill_half()]})), 1, &["1 denied"]);
+    assert_output(&check(json!({"replicas": 3, "note": "kind: regards"})), 0, &["0 denied"]);
     for unfinished in [
         json!(kill_half().replace("5m", "'{{ .Values.time }}'")),
         json!({"kind": "PodChaos", "spec": {}}),
@@ -127,21 +109,10 @@ fn ignored_file_is_judged_if_git_tracks_it() {
         ("rendered/half.yaml", &kill_half()),
     ]);
     let git = |arguments: &[&str]| {
-        assert!(
-            dir.command("git")
-                .args(arguments)
-                .output()
-                .unwrap()
-                .status
-                .success()
-        );
+        assert!(dir.command("git").args(arguments).output().unwrap().status.success());
     };
     git(&["init"]);
-    assert_output(
-        &dir.run(&["check", "."]),
-        0,
-        &["rendered/half.yaml: it looks like chaos"],
-    );
+    assert_output(&dir.run(&["check", "."]), 0, &["rendered/half.yaml: it looks like chaos"]);
     git(&["add", "--force", "rendered"]);
     assert_output(&dir.run(&["check", "."]), 1, &["1 denied"]);
 }
@@ -156,17 +127,10 @@ fn unrendered_input_is_listed_with_its_cause_and_fix() {
     let expected = json!([{"file": "./app/kustomization.yaml",
         "cause": "it has helmCharts, which kustomize would download",
         "fix": "render it with --enable-helm, and pipe the output to `firebreak check -`"}]);
-    assert_eq!(
-        dir.run(&["check", ".", "--format=json"]).json()["unrendered"],
-        expected
-    );
+    assert_eq!(dir.run(&["check", ".", "--format=json"]).json()["unrendered"], expected);
     let sarif = dir.run(&["check", ".", "--format=sarif"]).json();
     assert_eq!(sarif["runs"][0]["results"][0]["ruleId"], "NotRendered");
-    assert_output(
-        &dir.run(&["check", ".", "--require-rendered"]),
-        2,
-        &["helmCharts"],
-    );
+    assert_output(&dir.run(&["check", ".", "--require-rendered"]), 2, &["helmCharts"]);
 }
 
 #[test]
@@ -177,25 +141,14 @@ fn repository_as_world_keeps_its_databases_and_their_health() {
         ("apps/db/kustomization.yaml", "resources: [db.yaml]\n"),
         ("apps/db/db.yaml", DATABASE),
         ("tools/debug.yaml", stray),
-        (
-            "tools/template.yaml",
-            "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ name }}\n",
-        ),
+        ("tools/template.yaml", "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ name }}\n"),
         ("plain/base.yaml", LEDGER),
         (
             "plain/patch.yaml",
             "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: ledger, namespace: payments}\nspec: {minReadySeconds: 5}\n",
         ),
     ]);
-    assert_output(
-        &dir.run(&["databases", "--world=.", "--namespace=data"]),
-        0,
-        &["orders", "3/3"],
-    );
+    assert_output(&dir.run(&["databases", "--world=.", "--namespace=data"]), 0, &["orders", "3/3"]);
     let output = dir.run_with_stdin(&["plan", "-", "--world=plain"], &kill_half());
-    assert_output(
-        &output,
-        0,
-        &["hits 6 of 10", "looks like a patch of plain/base.yaml"],
-    );
+    assert_output(&output, 0, &["hits 6 of 10", "looks like a patch of plain/base.yaml"]);
 }

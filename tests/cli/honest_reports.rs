@@ -12,12 +12,7 @@ const PASSED: &str = "search/etcd-pod-delete-1798367997";
 const TEXT_FORMATS: [&str; 3] = ["markdown", "html", "junit"];
 
 fn report(world: &str, subject: &str, format: &str) -> CommandOutput {
-    let flags = [
-        "--world=runs.yaml",
-        "--now=2026-12-27T12:00:00Z",
-        "-o",
-        format,
-    ];
+    let flags = ["--world=runs.yaml", "--now=2026-12-27T12:00:00Z", "-o", format];
     let output =
         TempDir::with(&[("runs.yaml", world)]).run(&[&["report", subject], &flags[..]].concat());
     assert_eq!(output.code, Some(0), "{}", output.describe());
@@ -27,20 +22,14 @@ fn report(world: &str, subject: &str, format: &str) -> CommandOutput {
 fn unchecked(report: &Value) -> Vec<&str> {
     let checks = report["checks"].as_array().unwrap().iter();
     let checks = checks.filter(|check| check["verdict"] == "Not checked");
-    checks
-        .map(|check| check["name"].as_str().unwrap())
-        .collect()
+    checks.map(|check| check["name"].as_str().unwrap()).collect()
 }
 
 #[test]
 fn checks_are_titled_as_preflight_and_what_was_not_reported_is_not_checked() {
     for (world, run, expected) in [
         (RUNS, FAILED, &["Lagging"][..]),
-        (
-            RUNS,
-            PASSED,
-            &["Unhealthy", "NoPrimary", "SplitBrain", "Lagging"],
-        ),
+        (RUNS, PASSED, &["Unhealthy", "NoPrimary", "SplitBrain", "Lagging"]),
         (
             FIRST_RELEASE,
             "experiments/pxc-pod-delete-1798272076",
@@ -51,11 +40,7 @@ fn checks_are_titled_as_preflight_and_what_was_not_reported_is_not_checked() {
         for format in TEXT_FORMATS {
             let text = report(world, run, format).out;
             assert!(text.contains("Pre-flight checks"), "{text}");
-            assert_eq!(
-                text.matches("Not checked").count(),
-                expected.len(),
-                "{text}"
-            );
+            assert_eq!(text.matches("Not checked").count(), expected.len(), "{text}");
             assert!(!text.contains("all pre-flight checks passed"), "{text}");
         }
     }
@@ -80,10 +65,7 @@ fn run_that_never_recovered_misses_its_target_and_is_counted() {
     }
     let expected = json!({"runs": 1, "p50": 2.625, "p90": 2.625, "p99": 2.625, "max": 2.625,
         "notRecovered": 1, "deadline": 30.0, "late": 0});
-    assert_eq!(
-        report(RUNS, "--since=7d", "json").json()["totals"]["recoverySeconds"],
-        expected
-    );
+    assert_eq!(report(RUNS, "--since=7d", "json").json()["totals"]["recoverySeconds"], expected);
 }
 
 #[test]
@@ -93,21 +75,9 @@ fn pruned_runs_that_did_not_recover_or_were_late_are_counted() {
             "outcome": outcome, "reason": reason, "conclusive": outcome != "Skipped", "recoveryMilliseconds": took})
     };
     let runs = [
-        run(
-            "never",
-            "PodKill",
-            "Failed",
-            "RecoveryDeadlineExceeded",
-            None,
-        ),
+        run("never", "PodKill", "Failed", "RecoveryDeadlineExceeded", None),
         run("aborted", "PodKill", "Aborted", "NoWritableMember", None),
-        run(
-            "late",
-            "PodKill",
-            "Failed",
-            "RecoveryDeadlineExceeded",
-            Some(150_000),
-        ),
+        run("late", "PodKill", "Failed", "RecoveryDeadlineExceeded", Some(150_000)),
         run("skipped", "PodKill", "Skipped", "NotReady", None),
         run("drill", "Restore", "Failed", "RestoreFailed", None),
     ];
@@ -115,11 +85,7 @@ fn pruned_runs_that_did_not_recover_or_were_late_are_counted() {
         "metadata": {"name": "runs-2026-12-26"}, "spec": {"runs": runs}});
     let expected =
         "slowest 2m30s; **2 runs did not recover by the deadline; 1 recovered after the deadline**";
-    assert_output(
-        &report(&page.to_string(), "--since=7d", "markdown"),
-        0,
-        &[expected],
-    );
+    assert_output(&report(&page.to_string(), "--since=7d", "markdown"), 0, &[expected]);
 }
 
 #[test]
@@ -139,37 +105,23 @@ fn reports_name_the_cluster_the_people_and_the_exemptions() {
         let named = if format == "junit" { 1 } else { expected.len() };
         assert_output(&report(&world, "--since=7d", format), 0, &expected[..named]);
     }
-    assert_output(
-        &report(RUNS, FAILED, "markdown"),
-        0,
-        &["| Exemptions | None recorded |"],
-    );
+    assert_output(&report(RUNS, FAILED, "markdown"), 0, &["| Exemptions | None recorded |"]);
 }
 
 #[test]
 fn period_report_flags_databases_without_a_backup() {
     let world = include_str!("../../examples/world/pg-eu.yaml");
-    let documents = world
-        .split("\n---\n")
-        .filter(|document| !document.contains("\nkind: Backup\n"));
+    let documents =
+        world.split("\n---\n").filter(|document| !document.contains("\nkind: Backup\n"));
     let without = documents.collect::<Vec<_>>().join("\n---\n");
-    let without: Vec<&str> = without
-        .lines()
-        .filter(|line| !line.contains("LastBackupSucceeded"))
-        .collect();
+    let without: Vec<&str> =
+        without.lines().filter(|line| !line.contains("LastBackupSucceeded")).collect();
     let without = without.join("\n");
     for format in TEXT_FORMATS {
-        assert!(
-            !report(world, "--since=7d", format)
-                .out
-                .contains("No backup")
-        );
+        assert!(!report(world, "--since=7d", format).out.contains("No backup"));
         let text = report(&without, "--since=7d", format).out;
         let mut lines = text.lines();
-        assert!(
-            lines.any(|line| line.contains("backup:") && line.contains("pg-eu")),
-            "{text}"
-        );
+        assert!(lines.any(|line| line.contains("backup:") && line.contains("pg-eu")), "{text}");
     }
     let state =
         |world| report(world, "--since=7d", "json").json()["databases"][0]["backup"].clone();
@@ -180,10 +132,7 @@ fn period_report_flags_databases_without_a_backup() {
 fn figures_that_were_not_measured_take_one_line_with_the_remedy() {
     for format in TEXT_FORMATS {
         let text = report(RUNS, PASSED, format).out;
-        let lines: Vec<&str> = text
-            .lines()
-            .filter(|line| line.contains("Not measured"))
-            .collect();
+        let lines: Vec<&str> = text.lines().filter(|line| line.contains("Not measured")).collect();
         assert_eq!(lines.len(), 1, "{text}");
         for part in ["downtime", "data lost", "safety.probes", "WriteThenRead"] {
             assert!(lines[0].contains(part), "{part}: {}", lines[0]);
@@ -197,16 +146,8 @@ fn figures_that_were_not_measured_take_one_line_with_the_remedy() {
 fn phases_and_events_fit_the_fault() {
     let deletion = "podDelete: {count: 1, how: Delete}";
     for (fault, expected, unexpected) in [
-        (
-            deletion,
-            &["Cleanup", "nothing to undo"][..],
-            &["Reverting", "reverted"][..],
-        ),
-        (
-            "partition: {duration: 30s}",
-            &["Reverting", "fault reverted"],
-            &["Cleanup"],
-        ),
+        (deletion, &["Cleanup", "nothing to undo"][..], &["Reverting", "reverted"][..]),
+        ("partition: {duration: 30s}", &["Reverting", "fault reverted"], &["Cleanup"]),
         (
             "restore: {}",
             &["Restoring", "Checking", "Cleanup"],

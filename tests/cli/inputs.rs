@@ -19,36 +19,18 @@ fn every_input_form_is_read() {
     shop.add("list.json", list);
     shop.add("odd.json", &list.replace("\"List\"", "\"ConfigMap\""));
     let typed = list.replace("\"List\"", "\"PodChaosList\"");
-    shop.add(
-        "typed.json",
-        &typed.replace("\"v1\"", "\"chaos-mesh.org/v1alpha1\""),
-    );
-    shop.add(
-        "many.yaml",
-        &format!("{}---\n{}---\n# empty\n", kill_one(), kill_half()),
-    );
+    shop.add("typed.json", &typed.replace("\"v1\"", "\"chaos-mesh.org/v1alpha1\""));
+    shop.add("many.yaml", &format!("{}---\n{}---\n# empty\n", kill_one(), kill_half()));
     shop.add("folder/deep/half.yml", &kill_half());
     shop.add("review.yaml", &update_review());
     let cases = [
         ("list.json", "list.json:1: PodChaos payments/a is denied"),
         ("odd.json", "odd.json:1: PodChaos payments/a is denied"),
         ("typed.json", "typed.json:1: PodChaos payments/a is denied"),
-        (
-            "many.yaml",
-            "many.yaml:10: PodChaos payments/kill-half is denied",
-        ),
-        (
-            "folder",
-            "folder/deep/half.yml:1: PodChaos payments/kill-half is denied",
-        ),
-        (
-            "./folder/",
-            "folder/deep/half.yml:1: PodChaos payments/kill-half is denied",
-        ),
-        (
-            "review.yaml",
-            "review.yaml:1: PodChaos payments/kill-half is denied",
-        ),
+        ("many.yaml", "many.yaml:10: PodChaos payments/kill-half is denied"),
+        ("folder", "folder/deep/half.yml:1: PodChaos payments/kill-half is denied"),
+        ("./folder/", "folder/deep/half.yml:1: PodChaos payments/kill-half is denied"),
+        ("review.yaml", "review.yaml:1: PodChaos payments/kill-half is denied"),
     ];
     for (path, expected) in cases {
         assert_output(&shop.run(&["check", path, "world"]), 1, &[expected]);
@@ -84,25 +66,15 @@ fn delete_review_is_not_judged() {
             "3 read: 0 denied, 0 with warnings, 0 allowed, 3 not judged",
         ],
     );
-    shop.add(
-        "odd.yaml",
-        &update_review().replace("operation: UPDATE", "operation: JUDGE"),
-    );
-    assert_output(
-        &shop.run(&["check", "odd.yaml", "world"]),
-        2,
-        &["odd.yaml:1: ", "JUDGE"],
-    );
+    shop.add("odd.yaml", &update_review().replace("operation: UPDATE", "operation: JUDGE"));
+    assert_output(&shop.run(&["check", "odd.yaml", "world"]), 2, &["odd.yaml:1: ", "JUDGE"]);
 }
 
 #[test]
 fn skipped_inputs_are_reported() {
     let shop = shop();
     shop.add("chart/values.yaml", "replicas: 3\n");
-    shop.add(
-        "chart/secret.yaml",
-        "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n",
-    );
+    shop.add("chart/secret.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n");
     let expected = [
         "skipped, not Kubernetes objects: chart/values.yaml:1\n",
         "1 skipped",
@@ -115,10 +87,7 @@ fn skipped_inputs_are_reported() {
     let report = shop.run(&["check", "chart", "--format", "json"]).json();
     assert_eq!(report["skipped"][0]["file"], "chart/values.yaml");
     assert_eq!(report["summary"]["skipped"], 1);
-    assert_eq!(
-        report["summary"]["notJudged"]["no chaos object"]["Secret"],
-        1
-    );
+    assert_eq!(report["summary"]["notJudged"]["no chaos object"]["Secret"], 1);
 }
 
 #[test]
@@ -185,39 +154,22 @@ fn world_without_pods_infers_them_from_workloads() {
 fn unknown_chaos_kind_is_denied() {
     let shop = shop();
     shop.add("new.yaml", &kill_one().replace("PodChaos", "PlanetChaos"));
-    assert_output(
-        &shop.run(&["check", "new.yaml"]),
-        1,
-        &["Unreadable", "PlanetChaos"],
-    );
-    assert_output(
-        &shop.run(&["plan", "new.yaml"]),
-        2,
-        &["PlanetChaos", "1 unreadable"],
-    );
+    assert_output(&shop.run(&["check", "new.yaml"]), 1, &["Unreadable", "PlanetChaos"]);
+    assert_output(&shop.run(&["plan", "new.yaml"]), 2, &["PlanetChaos", "1 unreadable"]);
 }
 
 #[test]
 fn policy_precedence_is_flag_then_world_then_built_in() {
     let shop = shop();
-    shop.add(
-        "mild.yaml",
-        &POLICY.replace("production", "mild").replace("25", "100"),
-    );
+    shop.add("mild.yaml", &POLICY.replace("production", "mild").replace("25", "100"));
     shop.add("bare/ledger.yaml", LEDGER);
     let given = shop.run(&["check", "one.yaml", "world", "--policy", "mild.yaml"]);
     assert_output(&given, 0, &["policies: mild (given)\n"]);
     let found = shop.run(&["check", "one.yaml", "world"]);
-    assert_output(
-        &found,
-        0,
-        &["policies: production (from the manifests, valid)\n"],
-    );
+    assert_output(&found, 0, &["policies: production (from the manifests, valid)\n"]);
     let shipped = shop.run(&["check", "one.yaml", "bare"]);
     assert_output(&shipped, 0, &[BUILT_IN_POLICIES]);
-    let json = shop
-        .run(&["check", "one.yaml", "bare", "--format", "json"])
-        .json();
+    let json = shop.run(&["check", "one.yaml", "bare", "--format", "json"]).json();
     assert_eq!(json["policies"].as_array().unwrap().len(), 3);
     assert_eq!(json["policiesFrom"], "shipped");
 }
@@ -227,18 +179,9 @@ fn exemption_alone_does_not_replace_built_in_policies() {
     let shop = shop();
     shop.add("bare/ledger.yaml", LEDGER);
     shop.add("bare/exemption.yaml", EXEMPTION);
-    let ended = shop.run(&[
-        "check",
-        "half.yaml",
-        "bare",
-        "--now",
-        "2026-11-21T10:00:00Z",
-    ]);
-    let expected = [
-        BUILT_IN_POLICIES,
-        "MaxShareExceeded is lifted by Exemption game-day",
-        "BudgetExceeded",
-    ];
+    let ended = shop.run(&["check", "half.yaml", "bare", "--now", "2026-11-21T10:00:00Z"]);
+    let expected =
+        [BUILT_IN_POLICIES, "MaxShareExceeded is lifted by Exemption game-day", "BudgetExceeded"];
     assert_output(&ended, 1, &expected);
 }
 
@@ -258,16 +201,9 @@ spec:
 #[test]
 fn now_flag_decides_whether_an_exemption_applies() {
     let shop = shop();
-    shop.add(
-        "world/exemption.yaml",
-        &EXEMPTION.replace("[Max", "[BudgetExceeded, Max"),
-    );
+    shop.add("world/exemption.yaml", &EXEMPTION.replace("[Max", "[BudgetExceeded, Max"));
     let check = |now| shop.run(&["check", "half.yaml", "world", "--now", now]);
-    assert_output(
-        &check("2026-11-21T10:00:00Z"),
-        0,
-        &["lifted by Exemption game-day"],
-    );
+    assert_output(&check("2026-11-21T10:00:00Z"), 0, &["lifted by Exemption game-day"]);
     assert_output(&check("2026-11-21T13:00:00Z"), 1, &["MaxShareExceeded"]);
 }
 
@@ -284,11 +220,7 @@ fn as_flags_set_the_requesting_user() {
     assert_output(&check(&[]), 1, &["AccountDenied"]);
     assert_output(&check(&["--as", "bob"]), 1, &["AccountDenied"]);
     assert_output(&check(&["--as", "alice"]), 0, &["1 allowed"]);
-    assert_output(
-        &check(&["--as", "bob", "--as-group", "dev", "--as-group", "sre"]),
-        0,
-        &[],
-    );
+    assert_output(&check(&["--as", "bob", "--as-group", "dev", "--as-group", "sre"]), 0, &[]);
 }
 
 #[test]
@@ -300,13 +232,8 @@ fn built_in_policies_match_default_yaml() {
     let by_name = shop.run(&["check", "half.yaml", "bare", "--policy", "default.yaml"]);
     let by_default = shop.run(&["check", "half.yaml", "bare"]);
     assert_eq!(
-        by_name
-            .out
-            .replace("(given)", "")
-            .replace(" --policy=default.yaml", ""),
-        by_default
-            .out
-            .replace("(built-in default, because none was given)", "")
+        by_name.out.replace("(given)", "").replace(" --policy=default.yaml", ""),
+        by_default.out.replace("(built-in default, because none was given)", "")
     );
 }
 
@@ -323,10 +250,7 @@ fn invalid_firebreak_objects_are_denied_as_by_the_webhook() {
     shop.add("good.yaml", &manifest("SanctionedExperiment", drill));
     let never = drill.replace("native", "schedules: [{schedule: '0 0 31 2 *'}], native");
     shop.add("never.yaml", &manifest("SanctionedExperiment", &never));
-    shop.add(
-        "defaults.yaml",
-        &manifest("BackupDefaults", "{schedules: [{schedule: never}]}"),
-    );
+    shop.add("defaults.yaml", &manifest("BackupDefaults", "{schedules: [{schedule: never}]}"));
     let [allowed, denied] =
         ["allowed", "denied"].map(|it| format!("SanctionedExperiment payments/drill is {it}"));
     for world in [&["world"][..], &["--world", "world"]] {
@@ -336,11 +260,7 @@ fn invalid_firebreak_objects_are_denied_as_by_the_webhook() {
         assert_output(&check("never.yaml"), 1, &expected);
     }
     let ended = shop.run(&["check", "defaults.yaml", "--world", "world"]);
-    assert_output(
-        &ended,
-        1,
-        &["BackupDefaults payments/drill is denied", "PolicyInvalid"],
-    );
+    assert_output(&ended, 1, &["BackupDefaults payments/drill is denied", "PolicyInvalid"]);
 }
 
 #[test]
@@ -354,11 +274,7 @@ fn policy_of_unknown_kind_is_rejected() {
         SanctionedExperiment; did you mean `BlastRadiusPolicy`?";
     let given = ["check", "half.yaml", "world", "--policy", "policies"];
     assert_output(&shop.run(&given), 2, &[expected]);
-    assert_output(
-        &shop.run(&["check", "half.yaml", "policies"]),
-        2,
-        &[expected],
-    );
+    assert_output(&shop.run(&["check", "half.yaml", "policies"]), 2, &[expected]);
 }
 
 #[test]
@@ -385,11 +301,7 @@ fn policy_input_with_world_is_checked_but_not_planned() {
     shop.add("new.yaml", &POLICY.replace("production", "new"));
     let check = |arguments: &[&str]| shop.run(&[arguments, &["--world", "world"]].concat());
     assert_output(&check(&["check", "new.yaml"]), 0, &["1 allowed"]);
-    assert_output(
-        &check(&["plan", "new.yaml"]),
-        0,
-        &["1 read: 0 measured, 1 not measured"],
-    );
+    assert_output(&check(&["plan", "new.yaml"]), 0, &["1 read: 0 measured, 1 not measured"]);
     shop.add("new.yaml", &POLICY.replace("25", "250"));
     assert_output(&check(&["check", "new.yaml"]), 1, &["PolicyInvalid"]);
 }
@@ -413,18 +325,12 @@ fn live_object_is_not_concurrent_with_itself() {
 #[test]
 fn empty_selection_warns_if_no_cluster_was_given() {
     let shop = shop();
-    let (no_match, warning) = (
-        "it matches no pods now",
-        "warning: limits that depend on its pods",
-    );
+    let (no_match, warning) = ("it matches no pods now", "warning: limits that depend on its pods");
     assert_output(&shop.run(&["check", "one.yaml"]), 0, &[warning]);
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\nstatus: {phase: Running}\n";
     shop.add("other/pod.yaml", pod);
     for (call, expected) in [
-        (
-            &["check", "one.yaml", "world"][..],
-            "it can hit 1 of 10 pods",
-        ),
+        (&["check", "one.yaml", "world"][..], "it can hit 1 of 10 pods"),
         (&["check", "one.yaml", "--world", "other"][..], no_match),
     ] {
         let ended = shop.run(call);

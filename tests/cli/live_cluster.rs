@@ -42,9 +42,7 @@ impl LiveCluster {
         let mut command = firebreak_command(&["check", "--format=json", "--now", examples::NOW]);
         let paths = std::fs::read_dir(root().join("examples")).unwrap();
         let paths = paths.map(|it| it.unwrap().path());
-        let mut paths: Vec<_> = paths
-            .filter(|it| it.is_dir() && !it.ends_with("world"))
-            .collect();
+        let mut paths: Vec<_> = paths.filter(|it| it.is_dir() && !it.ends_with("world")).collect();
         paths.sort();
         let user_args = ["--as", "engineer", "--as-group", "system:authenticated"];
         let command = command.args(paths).args(user_args).args(cluster_args);
@@ -98,11 +96,7 @@ async fn live_and_recorded_clusters_give_the_same_verdicts() {
     let live = cluster.verdicts(&LIVE_ARGS);
     assert_eq!(live, cluster.verdicts(&["--world", &example_world_path()]));
     let requests = cluster.fake.take_requests();
-    assert!(
-        requests
-            .iter()
-            .any(|it| it.contains("/pods?") && it.contains("continue="))
-    );
+    assert!(requests.iter().any(|it| it.contains("/pods?") && it.contains("continue=")));
     for uri in &requests {
         assert!(!uri.contains("secrets") && !uri.contains("watch="), "{uri}");
     }
@@ -111,11 +105,7 @@ async fn live_and_recorded_clusters_give_the_same_verdicts() {
 #[tokio::test(flavor = "multi_thread")]
 async fn snapshot_gives_the_same_verdicts_as_the_cluster() {
     let cluster = start_cluster(&example_world()).await;
-    cluster.fake.serve(
-        "litmuschaos.io/v1alpha1",
-        "ChaosExperiment",
-        "chaosexperiments",
-    );
+    cluster.fake.serve("litmuschaos.io/v1alpha1", "ChaosExperiment", "chaosexperiments");
     let live = cluster.verdicts(&LIVE_ARGS);
     let output = cluster.run(&["snapshot", "-o", "world"]);
     assert_output(
@@ -141,21 +131,9 @@ async fn snapshot_gives_the_same_verdicts_as_the_cluster() {
 async fn snapshot_omits_unneeded_data_and_does_not_overwrite() {
     let cluster = start_cluster(&ledger_objects()).await;
     let output = cluster.run(&["snapshot"]);
-    assert_output(
-        &output,
-        0,
-        &[
-            "# recorded at ",
-            "name: ledger-9",
-            "kind: BlastRadiusPolicy",
-        ],
-    );
+    assert_output(&output, 0, &["# recorded at ", "name: ledger-9", "kind: BlastRadiusPolicy"]);
     for forbidden in ["managedFields", "hunter2", "PASSWORD", "Secret"] {
-        assert!(
-            !output.out.contains(forbidden),
-            "{forbidden} in\n{}",
-            output.out
-        );
+        assert!(!output.out.contains(forbidden), "{forbidden} in\n{}", output.out);
     }
     cluster.dir.add("taken/old.yaml", "");
     let failed = cluster.run(&["snapshot", "-o", "taken"]);
@@ -182,11 +160,7 @@ async fn snapshot_is_complete_even_if_stdout_is_closed() {
 async fn cluster_policies_apply_unless_others_are_given() {
     let cluster = start_cluster(&ledger_objects()).await;
     let policies_line = "policies: production (from the cluster)";
-    assert_output(
-        &cluster.run(&["check", "half.yaml"]),
-        1,
-        &["MaxPodsExceeded", policies_line],
-    );
+    assert_output(&cluster.run(&["check", "half.yaml"]), 1, &["MaxPodsExceeded", policies_line]);
     assert_output(&cluster.run(&["check", "one.yaml"]), 0, &[policies_line]);
     let six = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\n\
                metadata: {name: six}\nspec: {limits: {maxPods: 6}}\n";
@@ -197,10 +171,7 @@ async fn cluster_policies_apply_unless_others_are_given() {
     let plan = cluster.run(&["plan", "half.yaml"]);
     assert_output(&plan, 0, &["hits 6 of 10"]);
     let requests = cluster.fake.take_requests();
-    assert!(
-        !requests.iter().any(|it| it.contains("blastradiuspolicies")),
-        "{requests:?}"
-    );
+    assert!(!requests.iter().any(|it| it.contains("blastradiuspolicies")), "{requests:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -243,9 +214,7 @@ async fn missing_namespace_defaults_as_in_kubectl() {
 async fn kubeconfig_can_be_a_pipe() {
     let cluster = start_cluster(&ledger_objects()).await;
     let arguments = ["check", "half.yaml", "--kubeconfig", "/dev/stdin"];
-    let ended = cluster
-        .dir
-        .run_with_stdin(&arguments, &cluster.read_kubeconfig());
+    let ended = cluster.dir.run_with_stdin(&arguments, &cluster.read_kubeconfig());
     assert_output(&ended, 1, &["MaxPodsExceeded"]);
 }
 
@@ -267,9 +236,7 @@ async fn forbidden_list_is_reported_and_fails_closed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn audit_fails_if_a_chaos_kind_cannot_be_listed() {
     let cluster = start_cluster(&ledger_objects()).await;
-    cluster
-        .fake
-        .serve("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos");
+    cluster.fake.serve("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos");
     forbid(&cluster.fake, "PodChaos", "podchaos");
     let expected = [
         "missing RBAC permission to list podchaos.chaos-mesh.org",
@@ -286,10 +253,7 @@ async fn unlistable_policies_fail_closed_unless_given() {
     assert_output(
         &ended,
         1,
-        &[
-            "missing RBAC permission to list blastradiuspolicies.firebreak.dev",
-            "policies: unknown",
-        ],
+        &["missing RBAC permission to list blastradiuspolicies.firebreak.dev", "policies: unknown"],
     );
     cluster.dir.add("policy.yaml", crate::support::shop::POLICY);
     let given = cluster.run(&["check", "one.yaml", "--policy", "policy.yaml"]);
@@ -301,11 +265,7 @@ async fn unlistable_policies_fail_closed_unless_given() {
 async fn failed_list_is_retried_and_unserved_kind_is_ignored() {
     let cluster = start_cluster(&ledger_objects()).await;
     cluster.fake.configure_kind("Pod", |kind| kind.failures = 2);
-    assert_output(
-        &cluster.run(&["check", "half.yaml"]),
-        1,
-        &["MaxPodsExceeded"],
-    );
+    assert_output(&cluster.run(&["check", "half.yaml"]), 1, &["MaxPodsExceeded"]);
     cluster.fake.remove_kind("BlastRadiusPolicy");
     let shipped = cluster.run(&["check", "one.yaml"]);
     assert_output(&shipped, 0, &["(built-in default, because none was given)"]);
@@ -327,26 +287,14 @@ async fn read_as_is_independent_of_the_requesting_user() {
 #[tokio::test(flavor = "multi_thread")]
 async fn context_flag_selects_named_or_current_context() {
     let cluster = start_cluster(&ledger_objects()).await;
-    cluster
-        .dir
-        .add("payments/one.yaml", &pod_failure("a", "mode: one"));
-    for context in [
-        &["--context", "here"][..],
-        &["--context=here"],
-        &["--context"],
-    ] {
+    cluster.dir.add("payments/one.yaml", &pod_failure("a", "mode: one"));
+    for context in [&["--context", "here"][..], &["--context=here"], &["--context"]] {
         let ended = cluster.run(&[&["check", "one.yaml"], context].concat());
         assert_output(&ended, 0, &["policies: production"]);
     }
     let mut bare = firebreak_command(&["check", "one.yaml", "--context"]);
-    let bare = bare
-        .env("KUBECONFIG", "kubeconfig")
-        .current_dir(cluster.dir.path());
-    assert_output(
-        &CommandOutput::from(bare.output().unwrap()),
-        0,
-        &["policies: production"],
-    );
+    let bare = bare.env("KUBECONFIG", "kubeconfig").current_dir(cluster.dir.path());
+    assert_output(&CommandOutput::from(bare.output().unwrap()), 0, &["policies: production"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -355,17 +303,11 @@ async fn unreachable_cluster_exits_2_without_a_verdict() {
     let cases: &[(&[&str], &[&str])] = &[
         (
             &["--kubeconfig", "kubeconfig", "--context", "nowhere"],
-            &[
-                "failed to load the Kubernetes client configuration",
-                "context \"nowhere\"",
-            ],
+            &["failed to load the Kubernetes client configuration", "context \"nowhere\""],
         ),
         (
             &["--kubeconfig", "missing"],
-            &[
-                "failed to load the Kubernetes client configuration",
-                "from kubeconfig \"missing\"",
-            ],
+            &["failed to load the Kubernetes client configuration", "from kubeconfig \"missing\""],
         ),
         (
             &["--kubeconfig", "kubeconfig", "--context", "away"],
@@ -387,20 +329,14 @@ async fn unreachable_cluster_exits_2_without_a_verdict() {
     ];
     for (arguments, expected) in cases {
         for subcommand in ["check", "plan"] {
-            let ended = cluster
-                .dir
-                .run(&[&[subcommand, "one.yaml"], *arguments].concat());
+            let ended = cluster.dir.run(&[&[subcommand, "one.yaml"], *arguments].concat());
             assert_output(&ended, 2, expected);
             assert_eq!(ended.out, "");
         }
     }
     cluster.fake.set_down(true);
     let down = cluster.run(&["snapshot"]);
-    assert_output(
-        &down,
-        2,
-        &["no response from the API server", "503: the server is down"],
-    );
+    assert_output(&down, 2, &["no response from the API server", "503: the server is down"]);
     assert_eq!(down.out, "");
 }
 
@@ -420,9 +356,7 @@ fn unprotected_database_objects() -> Vec<Object> {
         namespace.to_owned(),
         read("examples/databases/definitions.yaml"),
     ];
-    let documents = manifests
-        .iter()
-        .flat_map(|text| yaml::read(text, yaml::MAX_DOCUMENT_BYTES));
+    let documents = manifests.iter().flat_map(|text| yaml::read(text, yaml::MAX_DOCUMENT_BYTES));
     let objects = documents.map(|it| Object::new(it.unwrap().value).unwrap());
     let wanted = |it: &Object| {
         let it = it.reference();
@@ -447,10 +381,7 @@ async fn backup_plan_covers_databases_of_a_live_cluster() {
     assert_output(&ended, 0, &expected);
     assert!(!ended.out.contains("assumed:"), "{}", ended.describe());
     let requests = cluster.fake.take_requests();
-    let secrets: Vec<_> = requests
-        .iter()
-        .filter(|it| it.contains("secrets"))
-        .collect();
+    let secrets: Vec<_> = requests.iter().filter(|it| it.contains("secrets")).collect();
     assert_eq!(secrets, [SECRET_PATH]);
 }
 

@@ -10,10 +10,7 @@ use crate::readers::yaml::POD_CHAOS;
 use crate::support::upstream;
 
 fn read(inputs: &[&Path], stdin: &str) -> ManifestSet {
-    let inputs: Vec<String> = inputs
-        .iter()
-        .map(|path| path.display().to_string())
-        .collect();
+    let inputs: Vec<String> = inputs.iter().map(|path| path.display().to_string()).collect();
     ManifestReader::default().read(&inputs, &mut stdin.as_bytes())
 }
 
@@ -28,9 +25,7 @@ fn failures(reading: &ManifestSet) -> Vec<String> {
 
 /// Creates an empty directory with this name.
 fn empty_dir(name: &str) -> PathBuf {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR"))
-        .join("manifests")
-        .join(name);
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manifests").join(name);
     if path.exists() {
         fs::remove_dir_all(&path).unwrap();
     }
@@ -70,27 +65,16 @@ items: 5
 ";
     let reading = read(&[Path::new("-")], text);
     assert_eq!(names(&reading), ["node", "a", "b", "no-list"]);
-    let references: Vec<String> = reading
-        .manifests
-        .iter()
-        .map(|manifest| manifest.object.reference().to_string())
-        .collect();
+    let references: Vec<String> =
+        reading.manifests.iter().map(|manifest| manifest.object.reference().to_string()).collect();
     assert_eq!(
         references,
-        [
-            "Node node",
-            "PodChaos own/a",
-            "PodChaos default/b",
-            "AllowList default/no-list"
-        ]
+        ["Node node", "PodChaos own/a", "PodChaos default/b", "AllowList default/no-list"]
     );
     let a = &reading.manifests[1];
     assert_eq!((a.file.as_str(), a.line), ("-", 10));
     assert_eq!(a.positions.locate("spec.mode").to_string(), "11:12");
-    assert_eq!(
-        a.object.reference().api_version(),
-        "chaos-mesh.org/v1alpha1"
-    );
+    assert_eq!(a.object.reference().api_version(), "chaos-mesh.org/v1alpha1");
     assert_eq!(
         failures(&reading),
         [
@@ -103,10 +87,7 @@ items: 5
 
 #[test]
 fn default_namespace_applies_if_none_is_set() {
-    let reader = ManifestReader {
-        namespace: "staging",
-        ..ManifestReader::default()
-    };
+    let reader = ManifestReader { namespace: "staging", ..ManifestReader::default() };
     let reading = reader.read(&["-".to_owned()], &mut POD_CHAOS.as_bytes());
     let object = &reading.manifests[0].object;
     assert_eq!(object.reference().namespace, "staging");
@@ -115,10 +96,8 @@ fn default_namespace_applies_if_none_is_set() {
 
 #[test]
 fn names_that_kubectl_reads_as_non_strings_are_rejected() {
-    let text = format!(
-        "{}---\nkind: X\napiVersion: v1\nmetadata: {{namespace: 007}}",
-        config_map("n")
-    );
+    let text =
+        format!("{}---\nkind: X\napiVersion: v1\nmetadata: {{namespace: 007}}", config_map("n"));
     assert_eq!(
         failures(&read(&[Path::new("-")], &text)),
         [
@@ -132,11 +111,7 @@ fn names_that_kubectl_reads_as_non_strings_are_rejected() {
 fn directory_is_read_recursively_in_order() {
     let root = empty_dir("in-order");
     fs::create_dir_all(root.join("b/.hidden")).unwrap();
-    fs::write(
-        root.join("c.json"),
-        "{\"apiVersion\": \"v1\", \"kind\": \"X\"}",
-    )
-    .unwrap();
+    fs::write(root.join("c.json"), "{\"apiVersion\": \"v1\", \"kind\": \"X\"}").unwrap();
     fs::write(root.join("b/two.yml"), config_map("two")).unwrap();
     fs::write(root.join("b/.hidden/no.yaml"), config_map("no")).unwrap();
     fs::write(root.join(".no.yaml"), config_map("no")).unwrap();
@@ -151,19 +126,10 @@ fn directory_is_read_recursively_in_order() {
     let reading = read(&[&root], "");
     assert_eq!(names(&reading), ["one", "other", "two", "", "latin"]);
     assert_eq!(reading.manifests[1].line, 5);
-    assert_eq!(
-        reading.manifests[2].file,
-        root.join("b/two.yml").display().to_string()
-    );
-    let skipped: Vec<(String, usize)> = reading
-        .skipped
-        .iter()
-        .map(|skipped| (skipped.file.clone(), skipped.line))
-        .collect();
-    assert_eq!(
-        skipped,
-        [(root.join("values.yaml").display().to_string(), 2)]
-    );
+    assert_eq!(reading.manifests[2].file, root.join("b/two.yml").display().to_string());
+    let skipped: Vec<(String, usize)> =
+        reading.skipped.iter().map(|skipped| (skipped.file.clone(), skipped.line)).collect();
+    assert_eq!(skipped, [(root.join("values.yaml").display().to_string(), 2)]);
     let failures = failures(&reading);
     assert_eq!(failures.len(), 1, "{failures:?}");
     assert!(failures[0].contains("broken.yaml:1:4: "), "{failures:?}");
@@ -191,10 +157,7 @@ fn policy_without_kind_is_an_error_not_skipped() {
     assert!(reading.skipped.is_empty());
     let errors = failures(&reading);
     assert_eq!(errors.len(), 1, "{errors:?}");
-    assert!(
-        errors[0].ends_with("kind: missing, expected a Kubernetes object"),
-        "{errors:?}"
-    );
+    assert!(errors[0].ends_with("kind: missing, expected a Kubernetes object"), "{errors:?}");
 }
 
 #[cfg(unix)]

@@ -24,9 +24,7 @@ fn documents(path: &str) -> Vec<Value> {
 }
 
 fn string(value: &Value) -> &str {
-    value
-        .as_str()
-        .unwrap_or_else(|| panic!("{value} is not a string"))
+    value.as_str().unwrap_or_else(|| panic!("{value} is not a string"))
 }
 
 fn strings(value: &Value) -> Vec<&str> {
@@ -44,13 +42,10 @@ fn is_accepted(arguments: &[&str]) -> bool {
 fn commands(text: &str) -> Vec<Vec<&str>> {
     let invocations = text.lines().filter_map(|line| {
         let line = line.trim().trim_start_matches("- ");
-        line.trim_start_matches("kubectl ")
-            .strip_prefix("firebreak ")
+        line.trim_start_matches("kubectl ").strip_prefix("firebreak ")
     });
     let is_argument = |argument: &&str| !["#", ">", "|", "||", "&&"].contains(argument);
-    invocations
-        .map(|line| line.split_whitespace().take_while(is_argument).collect())
-        .collect()
+    invocations.map(|line| line.split_whitespace().take_while(is_argument).collect()).collect()
 }
 
 #[test]
@@ -71,16 +66,8 @@ fn documented_pipeline_commands_are_accepted() {
 #[test]
 fn pre_commit_hook_checks_the_whole_repository() {
     let hooks = documents(".pre-commit-hooks.yaml").remove(0);
-    let expected_keys = [
-        "args",
-        "description",
-        "entry",
-        "id",
-        "language",
-        "name",
-        "pass_filenames",
-        "types_or",
-    ];
+    let expected_keys =
+        ["args", "description", "entry", "id", "language", "name", "pass_filenames", "types_or"];
     for hook in hooks.as_array().unwrap() {
         let keys = hook.as_object().unwrap().keys();
         assert_eq!(keys.collect::<Vec<_>>(), expected_keys);
@@ -91,18 +78,12 @@ fn pre_commit_hook_checks_the_whole_repository() {
         assert_output(&shop().run(&arguments), 1, &["kill-half is denied"]);
     }
     let page = source("docs/pipelines.md").text;
-    let (_, example) = page
-        .split_once("id: firebreak-check\n")
-        .expect("page shows how to use the hook");
+    let (_, example) =
+        page.split_once("id: firebreak-check\n").expect("page shows how to use the hook");
     let arguments = example.trim().lines().next().unwrap();
-    let arguments = arguments
-        .trim_start_matches("args: [")
-        .trim_end_matches(']');
+    let arguments = arguments.trim_start_matches("args: [").trim_end_matches(']');
     let arguments: Vec<&str> = arguments.split(", ").collect();
-    assert!(
-        is_accepted(&[&["check"], &arguments[..]].concat()),
-        "{arguments:?}"
-    );
+    assert!(is_accepted(&[&["check"], &arguments[..]].concat()), "{arguments:?}");
 }
 
 /// Creates a repository with one denied and one allowed experiment, and the example cluster. `bin`
@@ -146,9 +127,7 @@ fn runner_variables(dir: &TempDir) -> BTreeMap<String, String> {
         ("RUNNER_OS", "Linux".to_owned()),
         ("RUNNER_ARCH", "X64".to_owned()),
     ];
-    variables
-        .map(|(name, value)| (name.to_owned(), value))
-        .into()
+    variables.map(|(name, value)| (name.to_owned(), value)).into()
 }
 
 /// Runs the steps of the action until one fails.
@@ -158,13 +137,9 @@ fn run_action(dir: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
     let expression = Regex::new(r"\$\{\{ (\w+)\.(\w+) \}\}").unwrap();
     let value = |found: &regex::Captures<'_>| match (&found[1], &found[2]) {
         ("inputs", name) => {
-            let default = action["inputs"][name]
-                .get("default")
-                .and_then(Value::as_str);
+            let default = action["inputs"][name].get("default").and_then(Value::as_str);
             let value = given.get(name).copied().or(default);
-            value
-                .unwrap_or_else(|| panic!("{name} is not an input of the action"))
-                .to_owned()
+            value.unwrap_or_else(|| panic!("{name} is not an input of the action")).to_owned()
         }
         ("github", "action_path") => root().display().to_string(),
         ("github", "action_repository") => "sre/firebreak".to_owned(),
@@ -180,19 +155,13 @@ fn run_action(dir: &TempDir, inputs: &[(&str, &str)]) -> CommandOutput {
         let variables = step["env"].as_object().into_iter().flatten();
         let mut variables: BTreeMap<String, String> = variables
             .map(|(name, it)| {
-                (
-                    name.clone(),
-                    expression.replace_all(string(it), value).into_owned(),
-                )
+                (name.clone(), expression.replace_all(string(it), value).into_owned())
             })
             .collect();
         variables.extend(runner_variables(dir));
         if step["name"] == "Judge" {
             // This step downloads nothing, and links to the documentation only over HTTP.
-            variables.insert(
-                "GITHUB_SERVER_URL".to_owned(),
-                "https://github.example".to_owned(),
-            );
+            variables.insert("GITHUB_SERVER_URL".to_owned(), "https://github.example".to_owned());
         }
         let step = run_script(dir, string(&step["run"]), &variables);
         let failed = step.code != Some(0);
@@ -209,11 +178,7 @@ fn action_without_inputs_follows_the_project_file() {
     let dir = ci_workspace();
     dir.add(".firebreak.yaml", "paths: chaos\nworld: cluster\n");
     let ended = run_action(&dir, &[("binary", FIREBREAK)]);
-    assert_output(
-        &ended,
-        1,
-        &["::error file=chaos/half.yaml,line=", "2 read: 1 denied"],
-    );
+    assert_output(&ended, 1, &["::error file=chaos/half.yaml,line=", "2 read: 1 denied"]);
 }
 
 #[test]
@@ -229,11 +194,7 @@ fn action_annotates_denied_objects() {
     );
     let allowed = run_action(&dir, &[("paths", "chaos/one.yaml"), ("world", "cluster")]);
     assert_output(&allowed, 0, &["1 read: 0 denied"]);
-    assert!(
-        dir.path()
-            .join("temporary/firebreak/bin/firebreak")
-            .exists()
-    );
+    assert!(dir.path().join("temporary/firebreak/bin/firebreak").exists());
 }
 
 /// Creates a workspace whose server has a release with a stand-in for the x86_64 binary. Also
@@ -310,17 +271,12 @@ fn action_writes_a_report_file() {
 fn action_declares_exactly_the_inputs_it_uses() {
     let manifest = source("action.yml").text;
     let used = Regex::new(r"inputs\.(\w+)").unwrap();
-    let used: BTreeSet<String> = used
-        .captures_iter(&manifest)
-        .map(|it| it[1].to_owned())
-        .collect();
+    let used: BTreeSet<String> = used.captures_iter(&manifest).map(|it| it[1].to_owned()).collect();
     let action = documents("action.yml").remove(0);
     let declared = action["inputs"].as_object().unwrap().keys().cloned();
     assert_eq!(used, declared.collect());
     let page = source("docs/pipelines.md").text;
-    let (_, example) = page
-        .split_once("    with:\n")
-        .expect("page shows how to use the action");
+    let (_, example) = page.split_once("    with:\n").expect("page shows how to use the action");
     let example = example.lines().map_while(|it| it.strip_prefix("      "));
     for line in example {
         let (name, _) = line.split_once(": ").expect("line is `input: value`");
@@ -347,10 +303,7 @@ async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
     let documents = documents("examples/ci/argo-cd-hook.yml");
     for document in &documents {
         let annotations = &document["metadata"]["annotations"];
-        assert_eq!(
-            annotations["argocd.argoproj.io/hook"], "PreSync",
-            "{document}"
-        );
+        assert_eq!(annotations["argocd.argoproj.io/hook"], "PreSync", "{document}");
     }
     let of_kind = |kind: &'static str| documents.iter().filter(move |it| it["kind"] == *kind);
     let pod = &of_kind("Job").next().unwrap()["spec"]["template"]["spec"];
@@ -358,19 +311,14 @@ async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
     let dir = TempDir::with(&[]);
     for mount in container["volumeMounts"].as_array().unwrap() {
         let mut volumes = pod["volumes"].as_array().unwrap().iter();
-        let volume = volumes
-            .find(|it| it["name"] == mount["name"])
-            .expect("mount has a matching volume");
+        let volume =
+            volumes.find(|it| it["name"] == mount["name"]).expect("mount has a matching volume");
         let mut maps = of_kind("ConfigMap");
         let map = maps.find(|it| it["metadata"]["name"] == volume["configMap"]["name"]);
-        for (name, data) in map.expect("volume has a matching ConfigMap")["data"]
-            .as_object()
-            .unwrap()
+        for (name, data) in
+            map.expect("volume has a matching ConfigMap")["data"].as_object().unwrap()
         {
-            dir.add(
-                &format!(".{}/{name}", string(&mount["mountPath"])),
-                string(data),
-            );
+            dir.add(&format!(".{}/{name}", string(&mount["mountPath"])), string(data));
         }
     }
     // Point the kubeconfig at a fake API server.
@@ -378,9 +326,5 @@ async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
     dir.add("access/kubeconfig", &config);
     let arguments = strings(&container["args"]).into_iter();
     let arguments: Vec<&str> = arguments.map(|it| it.trim_start_matches('/')).collect();
-    assert_output(
-        &dir.run(&arguments),
-        0,
-        &["PodChaos chaos-testing/api-pod-kill is allowed"],
-    );
+    assert_output(&dir.run(&arguments), 0, &["PodChaos chaos-testing/api-pod-kill is allowed"]);
 }

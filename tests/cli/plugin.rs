@@ -29,18 +29,10 @@ fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
         let command = command.current_dir(shop.path()).args(arguments);
         CommandOutput::from(command.stdin(Stdio::null()).output().unwrap())
     };
-    assert_output(
-        &run(&["--help"]),
-        0,
-        &["Usage: kubectl firebreak <COMMAND>"],
-    );
+    assert_output(&run(&["--help"]), 0, &["Usage: kubectl firebreak <COMMAND>"]);
     let usage = "Usage: kubectl firebreak check [OPTIONS] [PATHS]...";
     assert_output(&run(&["check", "--help"]), 0, &[usage]);
-    assert_output(
-        &run(&["plan", "--bogus"]),
-        2,
-        &["Usage: kubectl firebreak plan"],
-    );
+    assert_output(&run(&["plan", "--bogus"]), 2, &["Usage: kubectl firebreak plan"]);
     let arguments = ["check", "half.yaml", "--world", "world"];
     let (standalone, plugin) = (shop.run(&arguments), run(&arguments));
     assert_eq!((standalone.code, standalone.out), (plugin.code, plugin.out));
@@ -63,11 +55,7 @@ fn completions_cover_every_subcommand_in_every_shell() {
             assert!(script.out.contains(&command), "{shell}: {command}");
         }
     }
-    assert_output(
-        &dir.run(&["completions", "cmd"]),
-        2,
-        &["possible values: bash"],
-    );
+    assert_output(&dir.run(&["completions", "cmd"]), 2, &["possible values: bash"]);
 }
 
 #[test]
@@ -84,10 +72,7 @@ fn bash_completions_have_valid_syntax() {
 fn every_subcommand_has_a_man_page() {
     let dir = TempDir::with(&[]);
     let ended = dir.run(&["man", "man/man1"]);
-    assert_eq!(
-        (ended.code, ended.describe().as_str()),
-        (Some(0), "Some(0)\n")
-    );
+    assert_eq!((ended.code, ended.describe().as_str()), (Some(0), "Some(0)\n"));
     let page = |name: &str| {
         let path = dir.path().join("man/man1").join(name);
         fs::read_to_string(&path).unwrap_or_else(|error| panic!("{name}: {error}"))
@@ -97,14 +82,8 @@ fn every_subcommand_has_a_man_page() {
     assert!(commands.len() > 15, "{commands:?}");
     for command in commands {
         let name = format!("firebreak\\-{}", command.replace('-', "\\-"));
-        assert!(
-            main_page.contains(&name),
-            "{command} not found in\n{main_page}"
-        );
-        assert!(
-            page(&format!("firebreak-{command}.1")).contains(".SH SYNOPSIS"),
-            "{command}"
-        );
+        assert!(main_page.contains(&name), "{command} not found in\n{main_page}");
+        assert!(page(&format!("firebreak-{command}.1")).contains(".SH SYNOPSIS"), "{command}");
     }
     let failed = dir.run(&["man", "/dev/null/man"]);
     assert_output(&failed, 2, &["firebreak: /dev/null/man: "]);

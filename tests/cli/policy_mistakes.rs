@@ -55,11 +55,7 @@ fn every_error_is_reported_with_its_position_wherever_the_policy_is_read() {
         &["init", "experiment", "--world", "p.yaml"],
     ] {
         let output = dir.run(arguments);
-        assert_eq!(
-            (output.code, &*output.err),
-            (Some(2), expected),
-            "{arguments:?}"
-        );
+        assert_eq!((output.code, &*output.err), (Some(2), expected), "{arguments:?}");
     }
     let judged = dir.run(&["check", "p.yaml", "--world", "world"]);
     assert_output(&judged, 1, &["p.yaml:6:3: ", "p.yaml:7:46: "]);
@@ -70,14 +66,8 @@ fn errors_of_several_files_and_kinds_are_reported_together() {
     let dir = TempDir::with(&[
         ("a.yaml", &policy("  limits: {maxPod: 1}")),
         ("b.yaml", &exemption("[prod]", "[minHealty]")),
-        (
-            "c.yaml",
-            &resource("BlastRadiusPolcy", "other", "  limits: {}"),
-        ),
-        (
-            "d.yaml",
-            &resource("BackupDefaults", "all", "  appliesTo: {databases: []}"),
-        ),
+        ("c.yaml", &resource("BlastRadiusPolcy", "other", "  limits: {}")),
+        ("d.yaml", &resource("BackupDefaults", "all", "  appliesTo: {databases: []}")),
     ]);
     let expected = [
         "a.yaml:6:12: ",
@@ -97,10 +87,7 @@ fn errors_of_experiments_and_stops_have_positions() {
                 native: {podDelete: {cuont: 1}}\n  schedules: [{schedule: never}]";
     let dir = TempDir::with(&[
         ("e.yaml", &resource("SanctionedExperiment", "drill", spec)),
-        (
-            "s.yaml",
-            &resource("EmergencyStop", "all", "  scope: {namespace: [payments]}"),
-        ),
+        ("s.yaml", &resource("EmergencyStop", "all", "  scope: {namespace: [payments]}")),
     ]);
     let expected = [
         "e.yaml:6:3: spec.hypotesis: unknown field `hypotesis`; did you mean `hypothesis`?",
@@ -139,11 +126,7 @@ fn policy_that_selects_nothing_gets_a_warning() {
         "firebreak: warning: p.yaml:7:5: policy prod selects no namespace: none matches \
          enviroment=production; did you mean `environment`?\n"
     );
-    assert_output(
-        &output,
-        0,
-        &["no policy protects StatefulSet payments/ledger"],
-    );
+    assert_output(&output, 0, &["no policy protects StatefulSet payments/ledger"]);
     // A namespace that is not declared may have any labels.
     dir.add("other.yaml", &LEDGER.replace("payments", "other"));
     let partial = dir.run(&["check", "world", "other.yaml", "--policy", "p.yaml"]);
@@ -158,10 +141,7 @@ fn policy_that_selects_nothing_gets_a_warning() {
 
 #[test]
 fn exemption_lifts_limits_by_name_and_unknown_names_get_warnings() {
-    let dir = shop_with(&[(
-        "p.yaml",
-        &policy("  limits: {minHealthy: 9, maxSharePercent: 34}"),
-    )]);
+    let dir = shop_with(&[("p.yaml", &policy("  limits: {minHealthy: 9, maxSharePercent: 34}"))]);
     let check = |policies: &str, permits: &str| {
         dir.add("e.yaml", &exemption(policies, permits));
         dir.run(&["check", "half.yaml", "world", "p.yaml", "e.yaml", NOW])
@@ -173,16 +153,8 @@ fn exemption_lifts_limits_by_name_and_unknown_names_get_warnings() {
         "e.yaml:7:25: Exemption gameday permits \"MaxShareExceded\"",
         "did you mean `MaxShareExceeded`?",
     ];
-    assert_output(
-        &check("[prod, defualt]", "[minHealthy, MaxShareExceded]"),
-        1,
-        &expected,
-    );
+    assert_output(&check("[prod, defualt]", "[minHealthy, MaxShareExceded]"), 1, &expected);
     // The policy is applied along with the Exemption.
     check("[prod]", "[minHealthy]");
-    assert_eq!(
-        dir.run(&["check", "p.yaml", "e.yaml", "--world", "world"])
-            .err,
-        ""
-    );
+    assert_eq!(dir.run(&["check", "p.yaml", "e.yaml", "--world", "world"]).err, "");
 }

@@ -144,24 +144,11 @@ fn commit(dir: &TempDir) {
     let calls: [&[&str]; 3] = [
         &["init", "--quiet"],
         &["add", "--all"],
-        &[
-            "-c",
-            "user.name=a",
-            "-c",
-            "user.email=a@b",
-            "commit",
-            "--quiet",
-            "--message",
-            "a",
-        ],
+        &["-c", "user.name=a", "-c", "user.email=a@b", "commit", "--quiet", "--message", "a"],
     ];
     for arguments in calls {
         let output = dir.command("git").args(arguments).output().unwrap();
-        assert!(
-            output.status.success(),
-            "{}",
-            CommandOutput::from(output).describe()
-        );
+        assert!(output.status.success(), "{}", CommandOutput::from(output).describe());
     }
 }
 
@@ -169,10 +156,7 @@ fn commit(dir: &TempDir) {
 fn git_revisions_compare_with_each_other_and_the_work_tree() {
     let dir = TempDir::with(&[
         ("policies/policy.yaml", &policy("maxPods: 1")),
-        (
-            "chart/templates/a.yaml",
-            "{{ if .Values.x }}\na: [\n{{ end }}\n",
-        ),
+        ("chart/templates/a.yaml", "{{ if .Values.x }}\na: [\n{{ end }}\n"),
         ("chaos/half.yaml", &kill_half()),
         ("world.yaml", LEDGER),
     ]);
@@ -183,25 +167,14 @@ fn git_revisions_compare_with_each_other_and_the_work_tree() {
         let base_args = ["review", "chaos", "world.yaml", "--from", "HEAD~1"];
         dir.run(&[&base_args[..], arguments].concat())
     };
-    let allowed = [
-        "payments/kill-half is newly allowed",
-        "limit maxPods changed from 1 to 9",
-    ];
+    let allowed = ["payments/kill-half is newly allowed", "limit maxPods changed from 1 to 9"];
     assert_output(&run(&["--to", "HEAD"]), 1, &allowed);
     assert_output(&run(&[]), 1, &allowed);
     dir.add("policies/policy.yaml", &policy("maxPods: 1"));
-    assert_output(
-        &run(&["--policy", "policies"]),
-        0,
-        &["HEAD~1 to .: 1 compared", "1 unchanged"],
-    );
+    assert_output(&run(&["--policy", "policies"]), 0, &["HEAD~1 to .: 1 compared", "1 unchanged"]);
     fs::remove_file(dir.path().join("policies/policy.yaml")).unwrap();
     // A cluster without a policy allows everything.
-    assert_output(
-        &run(&[]),
-        1,
-        &["is newly allowed", "BlastRadiusPolicy production is gone"],
-    );
+    assert_output(&run(&[]), 1, &["is newly allowed", "BlastRadiusPolicy production is gone"]);
     assert_output(
         &run(&["--to", "HEAD~7"]),
         2,
@@ -229,21 +202,8 @@ fn git_revision_yields_the_same_policies_as_its_checkout() {
     symlink("../teams", dir.path().join("shared/around")).unwrap();
     symlink("nowhere", dir.path().join("shared/gone")).unwrap();
     commit(&dir);
-    let base_args = [
-        "review",
-        "chaos",
-        "world.yaml",
-        "--from",
-        "HEAD",
-        "--policy",
-    ];
-    for path in [
-        ".",
-        "policies",
-        "policies/",
-        "../../shared",
-        "../../.hidden",
-    ] {
+    let base_args = ["review", "chaos", "world.yaml", "--from", "HEAD", "--policy"];
+    for path in [".", "policies", "policies/", "../../shared", "../../.hidden"] {
         let mut command = firebreak_command(&[&base_args[..], &[path]].concat());
         let ended: CommandOutput = command.current_dir(&team).output().unwrap().into();
         assert_output(&ended, 0, &["HEAD to .: 1 compared", "1 unchanged"]);
@@ -271,22 +231,14 @@ fn unreadable_input_fails_the_review() {
             assert_output(
                 &ended,
                 2,
-                &[
-                    "failed to read the policies of new",
-                    expected,
-                    "use --policy to select",
-                ],
+                &["failed to read the policies of new", expected, "use --policy to select"],
             );
             assert_eq!(ended.out, "");
         }
     }
     let dir = versions(&valid, &valid);
     dir.add("chaos/wrong.yaml", "kind: PodChaos\na: [\n");
-    assert_output(
-        &review(&dir, &[]),
-        2,
-        &["chaos/wrong.yaml:", "2 unchanged", "1 unreadable"],
-    );
+    assert_output(&review(&dir, &[]), 2, &["chaos/wrong.yaml:", "2 unchanged", "1 unreadable"]);
     let without_objects = dir.run(&["review", "--from", "old", "--to", "new"]);
     assert_output(
         &without_objects,
@@ -298,10 +250,7 @@ fn unreadable_input_fails_the_review() {
 #[test]
 fn unparsable_chaos_objects_are_counted() {
     let dir = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
-    dir.add(
-        "chaos/half.yaml",
-        &kill_half().replace("mode: fixed-percent", "mode: most"),
-    );
+    dir.add("chaos/half.yaml", &kill_half().replace("mode: fixed-percent", "mode: most"));
     let expected = "2 compared: 0 newly denied, 0 newly allowed, 0 with different reasons, 2 unchanged, 1 \
      unparsable (denied by any policy)";
     assert_output(&review(&dir, &[]), 0, &[expected]);
@@ -318,11 +267,7 @@ fn unused_and_expired_exemptions_are_reported() {
     };
     let (future, past) = ("2026-11-30T00:00:00Z", "2026-11-21T00:00:00Z");
     let used = exemption("used", future, "PodChaos");
-    let before = format!(
-        "{}{used}{}",
-        policy("maxPods: 1"),
-        exemption("idle", future, "IOChaos")
-    );
+    let before = format!("{}{used}{}", policy("maxPods: 1"), exemption("idle", future, "IOChaos"));
     let after = format!("{before}{}", exemption("over", past, "PodChaos"));
     let dir = versions(&before, &after);
     let now = ["--now", "2026-11-24T12:00:00Z"];
@@ -332,14 +277,8 @@ fn unused_and_expired_exemptions_are_reported() {
         "Exemption over is new\n",
     ];
     assert_output(&review(&dir, &now), 0, &expected);
-    dir.add(
-        "new/policy.yaml",
-        &after.replace("kinds: [PodChaos]", "kinds: [IOChaos]"),
-    );
-    let expected = [
-        "kill-half is newly denied",
-        "Exemption used no longer lifts any violation",
-    ];
+    dir.add("new/policy.yaml", &after.replace("kinds: [PodChaos]", "kinds: [IOChaos]"));
+    let expected = ["kill-half is newly denied", "Exemption used no longer lifts any violation"];
     assert_output(&review(&dir, &now), 1, &expected);
 }
 
@@ -361,9 +300,7 @@ fn live_experiments() -> Vec<Object> {
     let record = json!({"id": "databases/pg-eu-2", "phase": "Injected", "selectorKey": "."});
     alone["status"] = json!({"experiment": {"desiredPhase": "Run", "containerRecords": [record]}});
     let all = [object("Schedule", "weekly", &schedule), run, alone];
-    all.into_iter()
-        .map(|value| Object::new(value).unwrap())
-        .collect()
+    all.into_iter().map(|value| Object::new(value).unwrap()).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -382,9 +319,7 @@ async fn cluster_experiments_are_compared_once_each_as_applied() {
         dir.add(&name, &object.value().to_string());
     }
     let recorded = root().join("examples/world").display().to_string();
-    let base_args = [
-        "review", "--from", "old.yaml", "--to", "new.yaml", "--format", "json",
-    ];
+    let base_args = ["review", "--from", "old.yaml", "--to", "new.yaml", "--format", "json"];
     let run = |cluster: &[&str]| dir.run(&[&base_args[..], cluster].concat()).json();
     let live = run(&["--kubeconfig", "kubeconfig"]);
     let names = |report: &serde_json::Value| {
@@ -396,10 +331,7 @@ async fn cluster_experiments_are_compared_once_each_as_applied() {
     };
     assert_eq!(names(&live), ["alone", "weekly"], "{live:#}");
     assert_eq!(live["summary"]["denied"], 2);
-    assert_eq!(
-        live["summary"]["notJudged"]["made by an object that is judged"]["PodChaos"],
-        1
-    );
+    assert_eq!(live["summary"]["notJudged"]["made by an object that is judged"]["PodChaos"], 1);
     let world = run(&["--world", &recorded, "--world", "world"]);
     assert_eq!(names(&world), names(&live));
     assert_eq!(world["summary"], live["summary"]);
@@ -441,14 +373,8 @@ fn review_of_all_examples_is_deterministic() {
         "--format",
         "json",
     ];
-    let run = || {
-        CommandOutput::from(
-            firebreak_command(&arguments)
-                .current_dir(root())
-                .output()
-                .unwrap(),
-        )
-    };
+    let run =
+        || CommandOutput::from(firebreak_command(&arguments).current_dir(root()).output().unwrap());
     let (one, other) = (run(), run());
     assert_eq!(one.out, other.out);
     let report = one.json();

@@ -24,10 +24,7 @@ fn payments_example() -> TempDir {
     let policy = POLICY.replace("production", "payments");
     let policy = policy.replace(", respectBudgets: true", "");
     TempDir::with(&[
-        (
-            "payments.md",
-            &doc_block("````markdown\n", "# Payments", "````"),
-        ),
+        ("payments.md", &doc_block("````markdown\n", "# Payments", "````")),
         ("list.yaml", &doc_block("```yaml\n", "tests:", "```")),
         ("payments.yaml", &policy),
         ("ledger.yaml", LEDGER),
@@ -38,16 +35,8 @@ fn payments_example() -> TempDir {
 #[test]
 fn documented_tests_pass() {
     let dir = payments_example();
-    assert_output(
-        &dir.run(&["test", "payments.md"]),
-        0,
-        &["2 run: 2 passed, 0 failed\n"],
-    );
-    assert_output(
-        &dir.run(&["test", "."]),
-        0,
-        &["4 run: 4 passed, 0 failed\n"],
-    );
+    assert_output(&dir.run(&["test", "payments.md"]), 0, &["2 run: 2 passed, 0 failed\n"]);
+    assert_output(&dir.run(&["test", "."]), 0, &["4 run: 4 passed, 0 failed\n"]);
 }
 
 #[test]
@@ -87,37 +76,20 @@ fn update_rewrites_failing_expectations_in_their_style() {
     let failing = old_page.replace("MaxShareExceeded", "MaxPodsExceeded");
     dir.add(page, &failing);
     let failing = old_list.replace("Deny, reasons: [MaxShareExceeded]", "Allow");
-    dir.add(
-        list,
-        &failing.replace("decision: Deny\n", "decision: Warn\n"),
-    );
+    dir.add(list, &failing.replace("decision: Deny\n", "decision: Warn\n"));
     let ended = dir.run(&["test", ".", "--update"]);
-    assert_output(
-        &ended,
-        0,
-        &[
-            "4 run: 1 passed, 0 failed, 3 rewritten",
-            "list.yaml:4: half of",
-        ],
-    );
+    assert_output(&ended, 0, &["4 run: 1 passed, 0 failed, 3 rewritten", "list.yaml:4: half of"]);
     assert_eq!(read(page), old_page);
     let new = "    expect: {decision: Deny, reasons: [MaxShareExceeded]}\n";
     assert_eq!(read(list).matches(new).count(), 1, "{}", read(list));
     // The other test did not list its reasons, so its rewritten list stays open-ended.
     let open_ended = "    expect: {decision: Deny, reasons: [MaxShareExceeded, \"...\"]}\n";
     assert!(read(list).ends_with(open_ended), "{}", read(list));
-    assert_output(
-        &dir.run(&["test", "."]),
-        0,
-        &["4 run: 4 passed, 0 failed\n"],
-    );
+    assert_output(&dir.run(&["test", "."]), 0, &["4 run: 4 passed, 0 failed\n"]);
 
     let with_message =
         "Deny\nMaxShareExceeded  payments maxSharePercent: 99% exceeds the limit of 25%\n";
-    dir.add(
-        page,
-        &old_page.replace("Deny\nMaxShareExceeded\n", with_message),
-    );
+    dir.add(page, &old_page.replace("Deny\nMaxShareExceeded\n", with_message));
     assert_output(&dir.run(&["test", page, "--update"]), 0, &["1 rewritten"]);
     let updated_message = "\nMaxShareExceeded  payments maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 \
      pods) exceeds the limit of 25%\n  at spec.value; reduce the value to 20 or less\n```\n";
@@ -140,10 +112,7 @@ fn coverage_lists_unviolated_limits_with_their_line() {
     let list = "policies: [payments.yaml]\nworld: [ledger.yaml]\ntests:\n- name: one\n  object: half.yaml\n  \
                 expect: {decision: Deny}\n";
     dir.add("list.yaml", list);
-    dir.add(
-        "ledger.yaml",
-        &LEDGER.replace("maxUnavailable: 2", "maxUnavailable: 8"),
-    );
+    dir.add("ledger.yaml", &LEDGER.replace("maxUnavailable: 2", "maxUnavailable: 8"));
     let run = |extra_args: &[&str]| {
         dir.run(&[&["test", "list.yaml", "--policy", "other.yaml"], extra_args].concat())
     };
@@ -157,10 +126,7 @@ fn coverage_lists_unviolated_limits_with_their_line() {
 
 /// Runs one invalid test file, and asserts exit code 2 and the `expected` error.
 fn assert_rejected(name: &str, text: &str, expected: &str) {
-    let others = [
-        ("half.yaml", kill_half()),
-        ("policy.yaml", POLICY.to_owned()),
-    ];
+    let others = [("half.yaml", kill_half()), ("policy.yaml", POLICY.to_owned())];
     let dir = TempDir::with(&[(name, text)]);
     for (name, text) in &others {
         dir.add(name, text);
@@ -178,18 +144,12 @@ const ALLOW: &str = "```text expected\nAllow\n```\n";
 fn markdown_test_errors_include_their_location() {
     let policy = POLICY.replace("25", "many");
     let cases = [
-        (
-            OBJECT.to_owned(),
-            "a.md:3: object has no expectation, expected a `text expected` block",
-        ),
+        (OBJECT.to_owned(), "a.md:3: object has no expectation, expected a `text expected` block"),
         (
             ALLOW.to_owned(),
             "a.md:3: test has no object, expected a `yaml object` block before this one",
         ),
-        (
-            format!("{OBJECT}{ALLOW}"),
-            "a.md:1: test has no policy, expected",
-        ),
+        (format!("{OBJECT}{ALLOW}"), "a.md:1: test has no policy, expected"),
         (
             format!("{OBJECT}```text expected\nDenied\n```"),
             "a.md:7: \"Denied\", expected Allow, Warn, Deny, NotJudged",
@@ -210,14 +170,8 @@ fn markdown_test_errors_include_their_location() {
             format!("```text object at noon\nhalf.yaml\n```\n{ALLOW}"),
             "a.md:3: at \"noon\", expected a time such as",
         ),
-        (
-            format!("```text object\nnone.yaml\n```\n{ALLOW}"),
-            "none.yaml: No such file",
-        ),
-        (
-            format!("```yaml object\nkind: x\na: [\n```\n{ALLOW}"),
-            "a.md:5:",
-        ),
+        (format!("```text object\nnone.yaml\n```\n{ALLOW}"), "none.yaml: No such file"),
+        (format!("```yaml object\nkind: x\na: [\n```\n{ALLOW}"), "a.md:5:"),
         (
             format!("```yaml policy\n{policy}```\n{OBJECT}{ALLOW}"),
             "a.md:7:17: BlastRadiusPolicy production: spec.limits.maxSharePercent",
@@ -231,10 +185,7 @@ fn markdown_test_errors_include_their_location() {
 #[test]
 fn yaml_test_errors_include_their_location() {
     let cases = [
-        (
-            "  object: half.yaml\n",
-            "a.yaml:3:3: tests[0]: missing field `expect`",
-        ),
+        ("  object: half.yaml\n", "a.yaml:3:3: tests[0]: missing field `expect`"),
         (
             "  object: half.yaml\n  expect: {decision: Denied}\n",
             "a.yaml:5:12: tests[0].expect.decision: \"Denied\", expected Allow, Warn",
@@ -278,10 +229,5 @@ fn test_report_fields_are_documented() {
     dir.add("payments.md", &page.replace("\nAllow\n", "\nWarn\n"));
     let only = dir.run(&["test", ".", "--only", "half", "-o", "json"]);
     let all = dir.run(&["test", ".", "-o", "json", "--min-coverage", "1"]);
-    assert_documented(
-        "docs/report.md",
-        "## `test --format json`",
-        &[],
-        &[all.json(), only.json()],
-    );
+    assert_documented("docs/report.md", "## `test --format json`", &[], &[all.json(), only.json()]);
 }

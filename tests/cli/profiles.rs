@@ -11,9 +11,7 @@ const NOW: &str = "--now=2026-12-01T12:00:00Z";
 /// Returns a ready pod of the StatefulSet that its name starts with.
 fn pod(name: &str, labels: &Value) -> Value {
     let mut all = json!({"app": "tally", "cluster": "ledger"});
-    all.as_object_mut()
-        .unwrap()
-        .extend(labels.as_object().unwrap().clone());
+    all.as_object_mut().unwrap().extend(labels.as_object().unwrap().clone());
     let owner = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "controller": true,
         "name": name.rsplit_once('-').unwrap().0});
     let volume = |it: &str| json!({"persistentVolumeClaim": {"claimName": format!("{it}-{name}")}});
@@ -26,11 +24,7 @@ fn pod(name: &str, labels: &Value) -> Value {
 /// Returns three members in one StatefulSet each. `b-0` leads.
 fn members() -> Vec<Value> {
     let state = |name: &str| {
-        if name == "b-0" {
-            "leading"
-        } else {
-            "following"
-        }
+        if name == "b-0" { "leading" } else { "following" }
     };
     let member = |name| pod(name, &json!({"state": state(name)}));
     ["a-0", "b-0", "c-0"].map(member).into()
@@ -38,9 +32,7 @@ fn members() -> Vec<Value> {
 
 fn profile(fields: &Value) -> Value {
     let mut spec = json!({"members": {"matchLabels": {"app": "tally"}}, "groupBy": ["cluster"]});
-    spec.as_object_mut()
-        .unwrap()
-        .extend(fields.as_object().unwrap().clone());
+    spec.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
     json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "DatabaseProfile",
         "metadata": {"name": "tally"}, "spec": spec})
 }
@@ -93,33 +85,20 @@ impl World {
     fn new(pods: &[Value], others: &[Value]) -> Self {
         let policy = policy(&json!(["*"]), &json!({"state": "Healthy"}));
         let world = stream(&[pods, others].concat());
-        Self(TempDir::with(&[
-            ("world.yaml", &world),
-            ("policy.yaml", &policy),
-        ]))
+        Self(TempDir::with(&[("world.yaml", &world), ("policy.yaml", &policy)]))
     }
 
     fn check(&self, object: &str, extra: &[&str]) -> CommandOutput {
         self.0.add("object.yaml", object);
-        let check = [
-            "check",
-            "object.yaml",
-            "--world=world.yaml",
-            "--policy=policy.yaml",
-            NOW,
-        ];
+        let check = ["check", "object.yaml", "--world=world.yaml", "--policy=policy.yaml", NOW];
         self.0.run(&[&check[..], extra].concat())
     }
 
     fn reasons(&self, object: &str, extra: &[&str]) -> Vec<String> {
-        let report = self
-            .check(object, &[extra, &["--format=json"]].concat())
-            .json();
+        let report = self.check(object, &[extra, &["--format=json"]].concat()).json();
         let results = report["results"].as_array().unwrap().iter();
         let violations = results.flat_map(|it| it["violations"].as_array().unwrap());
-        violations
-            .map(|it| it["reason"].as_str().unwrap().to_owned())
-            .collect()
+        violations.map(|it| it["reason"].as_str().unwrap().to_owned()).collect()
     }
 
     fn kill(&self, pods: &[&str]) -> Vec<String> {
@@ -127,10 +106,7 @@ impl World {
     }
 
     fn databases(&self) -> Vec<Value> {
-        let report = self
-            .0
-            .run(&["databases", "--world=world.yaml", "-o", "json"])
-            .json();
+        let report = self.0.run(&["databases", "--world=world.yaml", "-o", "json"]).json();
         report["databases"].as_array().unwrap().clone()
     }
 }
@@ -147,24 +123,15 @@ fn profile_joins_workloads_and_protects_the_leader_and_a_majority() {
     let [database] = &world.databases()[..] else {
         panic!("expected one database");
     };
-    assert_eq!(
-        (&database["name"], &database["mayLose"]),
-        (&json!("ledger"), &json!(1))
-    );
+    assert_eq!((&database["name"], &database["mayLose"]), (&json!("ledger"), &json!(1)));
 }
 
 #[test]
 fn profile_counts_among_the_policies_and_the_checked_files() {
     let world = World::new(&members(), &[]);
-    world
-        .0
-        .add("profile.yaml", &profile(&by_label()).to_string());
+    world.0.add("profile.yaml", &profile(&by_label()).to_string());
     for extra in ["--policy=profile.yaml", "profile.yaml"] {
-        assert_eq!(
-            world.reasons(&kill(&["b-0"]), &[extra]),
-            ["PrimaryAtRisk"],
-            "{extra}"
-        );
+        assert_eq!(world.reasons(&kill(&["b-0"]), &[extra]), ["PrimaryAtRisk"], "{extra}");
     }
 }
 
@@ -180,19 +147,12 @@ fn every_set_of_members_is_denied_exactly_if_it_breaks_a_quorum_rule() {
         {"name": "brokers", "voters": {"expression": "pod.ordinal > 1"}, "expression": "voters - 1"}]});
     let world = World::new(&pods, &[profile(&quorum)]);
     for set in 1..32_u32 {
-        let lost: Vec<&str> = (0..5)
-            .filter(|at| set >> at & 1 == 1)
-            .map(|at| names[at])
-            .collect();
+        let lost: Vec<&str> = (0..5).filter(|at| set >> at & 1 == 1).map(|at| names[at]).collect();
         let breaks = (set & 0b00111).count_ones() > 1 || (set & 0b11100).count_ones() > 1;
         assert_eq!(world.kill(&lost) == ["QuorumLost"], breaks, "{lost:?}");
     }
     let output = world.check(&kill(&["n-0", "n-1"]), &[]);
-    assert!(
-        output.out.contains("1 of 3 healthy controllers"),
-        "{}",
-        output.describe()
-    );
+    assert!(output.out.contains("1 of 3 healthy controllers"), "{}", output.describe());
     assert_eq!(world.databases()[0]["mayLose"], 1);
 }
 
@@ -212,11 +172,7 @@ fn missing_members_count_as_lost() {
         (vec![sized, resource(&json!({"size": 4}))], &["QuorumLost"]),
     ];
     for (objects, expected) in cases {
-        assert_eq!(
-            World::new(&members(), &objects).kill(&["a-0"]),
-            expected,
-            "{objects:?}"
-        );
+        assert_eq!(World::new(&members(), &objects).kill(&["a-0"]), expected, "{objects:?}");
     }
 }
 
@@ -234,14 +190,8 @@ fn experiment_names_its_database_by_profile_or_resource() {
     let world = World::new(&members(), &[with_resource(&by_label())]);
     for kind in ["tally", "Tally.example.com", "StatefulSet"] {
         let output = world.check(&experiment(kind), &[]);
-        let is_found = output
-            .out
-            .contains("1 of 3 pods of StatefulSet shop/ledger");
-        assert!(
-            output.code == Some(0) && is_found,
-            "{kind}: {}",
-            output.describe()
-        );
+        let is_found = output.out.contains("1 of 3 pods of StatefulSet shop/ledger");
+        assert!(output.code == Some(0) && is_found, "{kind}: {}", output.describe());
     }
 }
 
@@ -255,11 +205,7 @@ fn name_of_a_workload_wins_over_the_name_from_a_profile() {
     for (kind, target) in [("StatefulSet", "shop/other"), ("tally", "shop/a")] {
         let output = world.check(&experiment(kind), &[]);
         let expected = format!("pods of StatefulSet {target}");
-        assert!(
-            output.out.contains(&expected),
-            "{kind}: {}",
-            output.describe()
-        );
+        assert!(output.out.contains(&expected), "{kind}: {}", output.describe());
     }
 }
 
@@ -271,17 +217,9 @@ fn audit_judges_existing_chaos_and_experiments_by_the_profile() {
     drill["spec"]["targets"] = json!("Primary");
     for object in [failure, drill] {
         let world = World::new(&members(), &[profile(&by_label()), object]);
-        world
-            .0
-            .add("policy.yaml", &policy(&json!(["tally"]), &json!({})));
-        let output = world
-            .0
-            .run(&["audit", "--world=world.yaml", "--policy=policy.yaml", NOW]);
-        assert_output(
-            &output,
-            1,
-            &["can hit b-0, the primary of StatefulSet shop/ledger"],
-        );
+        world.0.add("policy.yaml", &policy(&json!(["tally"]), &json!({})));
+        let output = world.0.run(&["audit", "--world=world.yaml", "--policy=policy.yaml", NOW]);
+        assert_output(&output, 1, &["can hit b-0, the primary of StatefulSet shop/ledger"]);
     }
 }
 
@@ -298,18 +236,14 @@ fn leader_is_lost_without_the_api_server_only_if_the_profile_needs_it() {
                 "target": {"mode": "all", "selector": {"pods": {"shop": [far_end]}}}}})
         .to_string()
     };
-    let api_server = pod(
-        "api-0",
-        &json!({"app": "api", "component": "kube-apiserver"}),
-    );
+    let api_server = pod("api-0", &json!({"app": "api", "component": "kube-apiserver"}));
     for needs_it in [false, true] {
         let mut profile = profile(&by_label());
         profile["spec"]["needsApiServer"] = json!(needs_it);
         let world = World::new(&members(), &[profile, api_server.clone()]);
-        for (object, reason) in [
-            (only_pods.to_string(), "SuspectedChaos"),
-            (partition("b-0"), "PrimaryAtRisk"),
-        ] {
+        for (object, reason) in
+            [(only_pods.to_string(), "SuspectedChaos"), (partition("b-0"), "PrimaryAtRisk")]
+        {
             let expected = needs_it.then_some(reason);
             assert_eq!(world.reasons(&object, &[]), expected.as_slice(), "{object}");
         }
@@ -323,11 +257,7 @@ fn leader_is_lost_without_the_api_server_only_if_the_profile_needs_it() {
 #[test]
 fn shards_have_their_own_leader_and_quorum() {
     let member = |name: &str| {
-        let state = if name.ends_with('0') {
-            "leading"
-        } else {
-            "following"
-        };
+        let state = if name.ends_with('0') { "leading" } else { "following" };
         pod(name, &json!({"state": state, "shard": &name[..1]}))
     };
     let pods = ["x-0", "x-1", "x-2", "y-0", "y-1", "y-2"].map(member);
@@ -359,24 +289,9 @@ fn facts_come_from_the_resource_and_a_failing_expression_is_the_worst_case() {
         ("leader", json!("a-0"), "PrimaryAtRisk", "PrimaryAtRisk"),
         ("needs", json!(3), "QuorumLost", "QuorumLost"),
         ("ok", json!(false), "DatabaseUnhealthy", "DatabaseUnhealthy"),
-        (
-            "task",
-            json!("upgrade"),
-            "DatabaseUnhealthy",
-            "DatabaseUnhealthy",
-        ),
-        (
-            "lag",
-            json!(6),
-            "ReplicationLagExceeded",
-            "ReplicationLagExceeded",
-        ),
-        (
-            "backup",
-            json!("2026-11-01T11:00:00Z"),
-            "BackupStale",
-            "BackupUnknown",
-        ),
+        ("task", json!("upgrade"), "DatabaseUnhealthy", "DatabaseUnhealthy"),
+        ("lag", json!(6), "ReplicationLagExceeded", "ReplicationLagExceeded"),
+        ("backup", json!("2026-11-01T11:00:00Z"), "BackupStale", "BackupUnknown"),
     ];
     for (field, value, if_bad, if_unknown) in cases {
         let mut status = good.clone();
@@ -391,15 +306,12 @@ fn facts_come_from_the_resource_and_a_failing_expression_is_the_worst_case() {
 
 #[test]
 fn expression_that_exceeds_the_cost_limit_is_unknown() {
-    let nested = (0..7).fold("true".to_owned(), |it, at| {
-        format!("[1, 2, 3, 4, 5, 6, 7, 8, 9].all(v{at}, {it})")
-    });
+    let nested = (0..7)
+        .fold("true".to_owned(), |it, at| format!("[1, 2, 3, 4, 5, 6, 7, 8, 9].all(v{at}, {it})"));
     let world = World::new(&members(), &[profile(&json!({"healthy": nested}))]);
     let output = world.check(&kill(&["a-0"]), &[]);
     assert!(
-        output
-            .out
-            .contains("spec.healthy failed: cost limit exceeded"),
+        output.out.contains("spec.healthy failed: cost limit exceeded"),
         "{}",
         output.describe()
     );
@@ -461,11 +373,7 @@ fn misspelled_annotations_do_not_weaken_a_detected_database() {
         };
         let leader = if image == "mongo" { "primary" } else { "a" };
         let pods = [("n-0", leader), ("n-1", "b"), ("n-2", "b")].map(member);
-        assert_eq!(
-            World::new(&pods, &[]).kill(&["n-0"]),
-            ["PrimaryAtRisk"],
-            "{image}"
-        );
+        assert_eq!(World::new(&pods, &[]).kill(&["n-0"]), ["PrimaryAtRisk"], "{image}");
     }
 }
 
@@ -484,24 +392,13 @@ fn policies_name_a_profile_its_engine_its_resource_or_its_workloads() {
     let mut profile = with_resource(&by_label());
     profile["spec"]["engine"] = json!("abacus");
     let world = World::new(&members(), &[profile]);
-    let names = [
-        ("tally", 1),
-        ("abacus", 1),
-        ("Tally.example.com", 1),
-        ("StatefulSet", 1),
-        ("talli", 0),
-    ];
+    let names =
+        [("tally", 1), ("abacus", 1), ("Tally.example.com", 1), ("StatefulSet", 1), ("talli", 0)];
     for (name, code) in names {
-        world
-            .0
-            .add("policy.yaml", &policy(&json!([name]), &json!({})));
+        world.0.add("policy.yaml", &policy(&json!([name]), &json!({})));
         let output = world.check(&kill(&["b-0"]), &[]);
         assert_eq!(output.code, Some(code), "{name}: {}", output.describe());
-        assert_eq!(
-            output.err.contains("selects no database"),
-            code == 0,
-            "{name}"
-        );
+        assert_eq!(output.err.contains("selects no database"), code == 0, "{name}");
     }
 }
 
@@ -524,11 +421,8 @@ fn only_the_data_volume_counts_as_the_member() {
         let mut profile = profile(&by_label());
         profile["spec"][field] = volumes;
         let world = World::new(&members(), &[profile]);
-        let hits = |claim| {
-            world
-                .reasons(&deletion(claim), &[])
-                .contains(&"PrimaryAtRisk".to_owned())
-        };
+        let hits =
+            |claim| world.reasons(&deletion(claim), &[]).contains(&"PrimaryAtRisk".to_owned());
         assert_eq!(["journal-b-0", "data-b-0"].map(hits), expected, "{field}");
     }
 }
@@ -555,11 +449,7 @@ fn rule_that_counts_zones_denies_exactly_the_loss_of_members_in_two() {
         let lost = (0..4).filter(|at| set >> at & 1 == 1);
         let (lost, mut hit): (Vec<&str>, Vec<&str>) = lost.map(|at| (names[at], zones[at])).unzip();
         hit.dedup();
-        assert_eq!(
-            world.kill(&lost) == ["QuorumLost"],
-            hit.len() > 1,
-            "{lost:?}"
-        );
+        assert_eq!(world.kill(&lost) == ["QuorumLost"], hit.len() > 1, "{lost:?}");
     }
     assert_eq!(world.databases()[0]["mayLose"], 1);
     let unknown = World::new(&in_zones(&["a", "", "b", "c"]), &[profile(&by_zone)]);
@@ -582,10 +472,7 @@ fn pod_stays_a_member_while_its_stateful_set_is_recreated() {
         World::new(&members(), &[profile, orphan]).databases()[0]["size"].clone()
     };
     assert_eq!(size(&json!({})), 3);
-    assert_eq!(
-        size(&json!({"statefulset.kubernetes.io/pod-name": "d-0"})),
-        4
-    );
+    assert_eq!(size(&json!({"statefulset.kubernetes.io/pod-name": "d-0"})), 4);
 }
 
 #[test]
@@ -593,10 +480,7 @@ fn failing_condition_lets_no_member_be_lost() {
     let fails = "members[9].ready";
     let cases = [
         (json!({"down": {"expression": fails}}), "QuorumLost"),
-        (
-            json!({"quorum": [{"when": fails, "atLeast": 1}]}),
-            "QuorumLost",
-        ),
+        (json!({"quorum": [{"when": fails, "atLeast": 1}]}), "QuorumLost"),
         (json!({"partOf": "members[9].name"}), "QuorumLost"),
         (json!({"multiPrimary": fails}), "PrimaryAtRisk"),
     ];
@@ -618,42 +502,21 @@ fn assumptions_and_a_rule_without_voters_are_reported() {
         assert_output(
             &output,
             0,
-            &[
-                "it rains",
-                "no member matches spec.quorum[0].voters (tier=stores)",
-            ],
+            &["it rains", "no member matches spec.quorum[0].voters (tier=stores)"],
         );
         let all = output.describe();
-        assert!(
-            !all.contains("it snows") && !all.contains("quorum[1]"),
-            "{all}"
-        );
+        assert!(!all.contains("it snows") && !all.contains("quorum[1]"), "{all}");
     }
 }
 
 #[test]
 fn invalid_requirement_or_variable_is_an_error() {
     assert_rejected(&[
-        (
-            json!({"requireOneOf": [{"volume": false}]}),
-            "expected an owner, `volume: true`",
-        ),
-        (
-            json!({"requireOneOf": [{"owner": "apps/StatefulSet"}]}),
-            "expected a kind, such as",
-        ),
-        (
-            json!({"size": "size(related)"}),
-            "expected spec.related to name its group and kind",
-        ),
-        (
-            json!({"related": [{"group": "v1", "kind": "Secret"}]}),
-            "an operator's CRD",
-        ),
-        (
-            json!({"leader": {"expression": "size(leaders) > 0"}}),
-            "the variable `leaders`",
-        ),
+        (json!({"requireOneOf": [{"volume": false}]}), "expected an owner, `volume: true`"),
+        (json!({"requireOneOf": [{"owner": "apps/StatefulSet"}]}), "expected a kind, such as"),
+        (json!({"size": "size(related)"}), "expected spec.related to name its group and kind"),
+        (json!({"related": [{"group": "v1", "kind": "Secret"}]}), "an operator's CRD"),
+        (json!({"leader": {"expression": "size(leaders) > 0"}}), "the variable `leaders`"),
     ]);
 }
 
@@ -673,39 +536,18 @@ fn network_policy_must_leave_the_peer_ports_open() {
 #[test]
 fn invalid_profile_is_an_error_with_its_position_and_cause() {
     let cases = [
-        (
-            json!({"members": {}}),
-            "spec.members: {}, expected a label selector that requires",
-        ),
+        (json!({"members": {}}), "spec.members: {}, expected a label selector that requires"),
         (json!({"groupby": ["a"]}), "did you mean `groupBy`?"),
-        (
-            json!({"groupBy": ["a=b"]}),
-            "spec.groupBy[0]: \"a=b\", expected a label key",
-        ),
-        (
-            json!({"leader": {}}),
-            "expected matchLabels, matchExpressions or an expression",
-        ),
-        (
-            json!({"leader": {"matchLabel": {"a": "b"}}}),
-            "did you mean `matchLabels`?",
-        ),
-        (
-            json!({"leader": {"expression": "pod.nmae == 'a'"}}),
-            "spec.leader.expression: ",
-        ),
-        (
-            json!({"leader": {"expression": "pod.name"}}),
-            "of type string, expected bool",
-        ),
+        (json!({"groupBy": ["a=b"]}), "spec.groupBy[0]: \"a=b\", expected a label key"),
+        (json!({"leader": {}}), "expected matchLabels, matchExpressions or an expression"),
+        (json!({"leader": {"matchLabel": {"a": "b"}}}), "did you mean `matchLabels`?"),
+        (json!({"leader": {"expression": "pod.nmae == 'a'"}}), "spec.leader.expression: "),
+        (json!({"leader": {"expression": "pod.name"}}), "of type string, expected bool"),
         (
             json!({"healthy": "pod.ready"}),
             "the variable `pod`, expected only members, database here",
         ),
-        (
-            json!({"healthy": "resource.ok"}),
-            "expected spec.resource to name its group and kind",
-        ),
+        (json!({"healthy": "resource.ok"}), "expected spec.resource to name its group and kind"),
     ];
     assert_rejected(&cases);
 }
@@ -713,23 +555,11 @@ fn invalid_profile_is_an_error_with_its_position_and_cause() {
 #[test]
 fn invalid_quorum_port_or_resource_is_an_error() {
     let cases = [
-        (
-            json!({"quorum": [{"allBut": 1, "majority": true}]}),
-            "expected exactly one of",
-        ),
-        (
-            json!({"quorum": [{"majority": false}]}),
-            "expected exactly one of",
-        ),
-        (
-            json!({"quorum": [{"allBut": -1}]}),
-            "spec.quorum[0].allBut: -1",
-        ),
+        (json!({"quorum": [{"allBut": 1, "majority": true}]}), "expected exactly one of"),
+        (json!({"quorum": [{"majority": false}]}), "expected exactly one of"),
+        (json!({"quorum": [{"allBut": -1}]}), "spec.quorum[0].allBut: -1"),
         (json!({"peerPorts": [70_000]}), "spec.peerPorts[0]: 70000"),
-        (
-            json!({"resource": {"group": "a.b/v1", "kind": "A"}}),
-            "without a version",
-        ),
+        (json!({"resource": {"group": "a.b/v1", "kind": "A"}}), "without a version"),
         (
             json!({"resource": {"group": "rbac.authorization.k8s.io", "kind": "Role"}}),
             "an operator's CRD",
@@ -744,11 +574,7 @@ fn assert_rejected(cases: &[(Value, &str)]) {
         for arguments in [["check", "p.yaml"], ["databases", "--world=p.yaml"]] {
             let output = dir.run(&arguments);
             let is_reported = output.err.contains(message) && output.err.contains("p.yaml:1:");
-            assert!(
-                output.code == Some(2) && is_reported,
-                "{fields}: {}",
-                output.describe()
-            );
+            assert!(output.code == Some(2) && is_reported, "{fields}: {}", output.describe());
         }
     }
 }
@@ -760,16 +586,10 @@ fn pseudonyms_change_no_verdict() {
         "quorum": [{"when": "resource.status.zebra == 'okapi'", "countBy": "resource.status.zebra + pod.name", "allBut": 1}],
         "leader": {"expression": "pod.labels['state'] == 'leading'"}}));
     let world = World::new(&members(), &[profile, resource(&json!({"zebra": "okapi"}))]);
-    world
-        .0
-        .add("salt", "a salt that is long enough for hashing");
+    world.0.add("salt", "a salt that is long enough for hashing");
     let hash = |file: &str| {
         let output = world.0.run(&["hash-names", "--salt=pepper", file]);
-        assert!(
-            output.code == Some(0) && !output.out.contains("okapi"),
-            "{}",
-            output.describe()
-        );
+        assert!(output.code == Some(0) && !output.out.contains("okapi"), "{}", output.describe());
         output.out
     };
     world.0.add("world.yaml", &hash("world.yaml"));
@@ -786,11 +606,7 @@ fn databases_explains_what_is_unknown_and_rejects_unknown_names() {
     web["spec"]["volumes"] = json!([]);
     let world = World::new(&members(), &[profile, web]);
     let cases = [
-        (
-            "a",
-            0,
-            "spec.leader.expression failed: its custom resource was not found",
-        ),
+        ("a", 0, "spec.leader.expression failed: its custom resource was not found"),
         ("shop/ledger", 0, "no Tally was found"),
         ("ledgr", 2, "did you mean `ledger`?"),
         ("shpo/ledger", 2, "did you mean `shop`?"),
@@ -799,10 +615,7 @@ fn databases_explains_what_is_unknown_and_rejects_unknown_names() {
     for (name, code, text) in cases {
         let output = world.0.run(&["databases", name, "--world=world.yaml"]);
         let all = output.describe();
-        assert!(
-            output.code == Some(code) && all.contains(text),
-            "{name}: {all}"
-        );
+        assert!(output.code == Some(code) && all.contains(text), "{name}: {all}");
     }
     assert_eq!(world.databases()[0]["mayLose"], 0);
 }
@@ -812,26 +625,11 @@ fn documented_profile_is_the_draft_for_the_documented_pods() {
     let profile = source("docs/profiles/profile.yaml").text;
     assert!(source("docs/profiles.md").text.contains(&profile));
     let world = World::new(&[], &[]);
-    world
-        .0
-        .add("world.yaml", &source("docs/profiles/pods.yaml").text);
-    let draft = world
-        .0
-        .run(&["init", "profile", "shop/ledger", "--world=world.yaml"]);
-    let lines = draft
-        .out
-        .lines()
-        .filter(|it| !it.trim_start().starts_with('#'));
-    let parse = |text: &str| {
-        firebreak::yaml::read(text, usize::MAX)
-            .remove(0)
-            .unwrap()
-            .value
-    };
-    assert_eq!(
-        parse(&lines.collect::<Vec<_>>().join("\n")),
-        parse(&profile)
-    );
+    world.0.add("world.yaml", &source("docs/profiles/pods.yaml").text);
+    let draft = world.0.run(&["init", "profile", "shop/ledger", "--world=world.yaml"]);
+    let lines = draft.out.lines().filter(|it| !it.trim_start().starts_with('#'));
+    let parse = |text: &str| firebreak::yaml::read(text, usize::MAX).remove(0).unwrap().value;
+    assert_eq!(parse(&lines.collect::<Vec<_>>().join("\n")), parse(&profile));
     world.0.add("draft.yaml", &draft.out);
     let reasons = |pod| world.reasons(&kill(&[pod]), &["--policy=draft.yaml"]);
     assert_eq!(reasons("ledger-1"), ["PrimaryAtRisk"]);
@@ -853,13 +651,8 @@ fn draft_covers_every_rack_and_every_instance() {
             member("x-0", "a", instances[1]),
         ];
         let draft =
-            World::new(&pods, &[])
-                .0
-                .run(&["init", "profile", "tal-a", "--world=world.yaml"]);
-        let draft = firebreak::yaml::read(&draft.out, usize::MAX)
-            .remove(0)
-            .unwrap()
-            .value;
+            World::new(&pods, &[]).0.run(&["init", "profile", "tal-a", "--world=world.yaml"]);
+        let draft = firebreak::yaml::read(&draft.out, usize::MAX).remove(0).unwrap().value;
         assert_eq!(draft["spec"]["members"]["matchLabels"]["app"], "tally");
         let databases = World::new(&pods, &[draft]).databases();
         let sizes: Vec<&Value> = databases.iter().map(|it| &it["size"]).collect();

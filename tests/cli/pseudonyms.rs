@@ -58,9 +58,7 @@ fn pseudonymize_manifests(from: &str, dir: &TempDir) {
 fn verdicts(dir: &TempDir, paths: &[String], world: &str, user: &str) -> Value {
     let now = ["--format=json", "--now", examples::NOW, "--as", user];
     let mut command = firebreak_command(&["check"]);
-    let command = command
-        .args(now)
-        .args(["--as-group", "system:authenticated"]);
+    let command = command.args(now).args(["--as-group", "system:authenticated"]);
     let command = command.args(["--world", world]).args(paths);
     let ended = CommandOutput::from(command.current_dir(dir.path()).output().unwrap());
     assert!(ended.code != Some(2), "{}", ended.describe());
@@ -99,10 +97,8 @@ fn pseudonymized_examples_get_the_same_verdicts() {
         let plain = verdicts(&dir, &example_dirs(root()), &original_world, "engineer");
         let other = example_dirs(dir.path());
         let other = verdicts(&dir, &other, "world.yaml", &engineer);
-        let (plain, other) = (
-            summaries_by_file(&plain, "examples/"),
-            summaries_by_file(&other, "examples/"),
-        );
+        let (plain, other) =
+            (summaries_by_file(&plain, "examples/"), summaries_by_file(&other, "examples/"));
         assert!(plain.len() > 80, "{world}: {}", plain.len());
         for (file, expected) in &plain {
             assert_eq!(other.get(file), Some(expected), "{world}: {file}");
@@ -121,10 +117,8 @@ fn pseudonymized_reviews_get_the_same_verdicts() {
     let reviews = |at: &std::path::Path| vec![at.join("tests/data/reviews").display().to_string()];
     let plain = verdicts(&dir, &reviews(root()), &original_world, "engineer");
     let other = verdicts(&dir, &reviews(dir.path()), "world.yaml", "engineer");
-    let (plain, other) = (
-        summaries_by_file(&plain, "reviews/"),
-        summaries_by_file(&other, "reviews/"),
-    );
+    let (plain, other) =
+        (summaries_by_file(&plain, "reviews/"), summaries_by_file(&other, "reviews/"));
     assert!(plain.len() > 20, "{}", plain.len());
     assert_eq!(plain, other);
 }
@@ -136,10 +130,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the name, the namespace and every string value of an object, such as labels and images.
 fn names(object: &Object) -> Vec<String> {
-    let mut found = vec![
-        object.reference().name.clone(),
-        object.reference().namespace.clone(),
-    ];
+    let mut found = vec![object.reference().name.clone(), object.reference().namespace.clone()];
     let mut stack = vec![object.value()];
     while let Some(value) = stack.pop() {
         match value {
@@ -197,10 +188,7 @@ fn compound_names_are_hashed_by_word_and_stay_valid() {
             assert_eq!(compound.len(), one.len() + separator.len() + other.len());
         }
         let allowed = |it: char| it.is_ascii_lowercase() || it.is_ascii_digit();
-        assert!(
-            a.starts_with(|it: char| it.is_ascii_lowercase()) && a.chars().all(allowed),
-            "{a}"
-        );
+        assert!(a.starts_with(|it: char| it.is_ascii_lowercase()) && a.chars().all(allowed), "{a}");
     }
 }
 
@@ -211,10 +199,7 @@ fn label_keys_and_values_are_hashed_but_field_names_are_not() {
     let service = json!({"apiVersion": "v1", "kind": "Service",
         "metadata": {"name": "orders", "labels": {"acme.example/team": "billing"}},
         "spec": {"selector": {"acme": "orders"}, "unheardof": "billing"}});
-    let object = hashing
-        .object(&Object::new(service).unwrap())
-        .unwrap()
-        .object;
+    let object = hashing.object(&Object::new(service).unwrap()).unwrap().object;
     let expected = json!({"apiVersion": "v1", "kind": "Service",
         "metadata": {"name": name("orders"), "labels": {name("acme.example/team"): name("billing")}},
         "spec": {"selector": {name("acme"): name("orders")}, "unheardof": name("billing")}});
@@ -233,10 +218,8 @@ fn policy_with_name_rules() -> Object {
 
 #[test]
 fn rule_that_hashing_may_break_is_reported() {
-    let dir = TempDir::with(&[(
-        "policy.yaml",
-        &snapshot::to_yaml(&policy_with_name_rules()).unwrap(),
-    )]);
+    let dir =
+        TempDir::with(&[("policy.yaml", &snapshot::to_yaml(&policy_with_name_rules()).unwrap())]);
     let output = dir.run(&["hash-names", "--salt", SALT, "policy.yaml"]);
     assert_eq!(output.code, Some(0), "{}", output.describe());
     let expected = "firebreak: BlastRadiusPolicy looking: spec.rules[within].expression depends on parts of \
@@ -244,11 +227,7 @@ fn rule_that_hashing_may_break_is_reported() {
     assert!(output.err.starts_with(expected), "{}", output.err);
     assert_eq!(output.err.lines().count(), 1, "{}", output.err);
     let billing = Pseudonymizer::new(SALT).text("billing");
-    assert!(
-        output
-            .out
-            .contains(&format!("object.metadata.namespace == '{billing}'"))
-    );
+    assert!(output.out.contains(&format!("object.metadata.namespace == '{billing}'")));
     let output = dir.run(&["hash-names", "--salt", SALT, "--text", "billing"]);
     assert_eq!(output.out, format!("{billing}\n"));
     let failed = dir.run(&["hash-names", "--salt", "", "policy.yaml"]);
@@ -268,16 +247,11 @@ async fn pseudonymized_snapshot_gets_the_same_verdicts() {
     let plain = verdicts(&dir, &example_dirs(root()), &original_world, "engineer");
     let engineer = Pseudonymizer::new(SALT).text("engineer");
     let other = verdicts(&dir, &example_dirs(dir.path()), "world", &engineer);
-    assert_eq!(
-        summaries_by_file(&plain, "examples/"),
-        summaries_by_file(&other, "examples/")
-    );
+    assert_eq!(summaries_by_file(&plain, "examples/"), summaries_by_file(&other, "examples/"));
     let [one, two] = [(); 2].map(|()| dir.run(&live));
     for with_random_salt in [&one, &two] {
         assert!(
-            with_random_salt
-                .err
-                .contains("names are hashed with the salt "),
+            with_random_salt.err.contains("names are hashed with the salt "),
             "{}",
             with_random_salt.err
         );
@@ -297,10 +271,7 @@ fn map_keys_used_as_names_still_match_their_references() {
         "metadata": {"name": "orders"},
         "spec": {"backup": {"schedule": [{"storageName": "billing"}], "storages": {"billing": {"type": "s3"}}},
             "databases": {"orders": "billing"}, "users": {"billing": []}}});
-    let object = hashing
-        .object(&Object::new(database).unwrap())
-        .unwrap()
-        .object;
+    let object = hashing.object(&Object::new(database).unwrap()).unwrap().object;
     let spec = json!({
         "backup": {"schedule": [{"storageName": name("billing")}], "storages": {name("billing"): {"type": "s3"}}},
         "databases": {name("orders"): name("billing")}, "users": {name("billing"): []}});

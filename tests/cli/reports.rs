@@ -18,12 +18,7 @@ const FAILOVER: &str = "databases/example-failover-47";
 
 fn run(arguments: &[&str]) -> CommandOutput {
     let mut command = firebreak_command(arguments);
-    command
-        .args(WORLD)
-        .current_dir(root())
-        .output()
-        .unwrap()
-        .into()
+    command.args(WORLD).current_dir(root()).output().unwrap().into()
 }
 
 fn report(arguments: &[&str], format: &str) -> CommandOutput {
@@ -34,8 +29,7 @@ fn report(arguments: &[&str], format: &str) -> CommandOutput {
 
 fn find<'v>(list: &'v Value, key: &str, value: &str) -> &'v Value {
     let mut all = list.as_array().unwrap().iter();
-    all.find(|it| it[key] == value)
-        .unwrap_or_else(|| panic!("{value} is not in {list}"))
+    all.find(|it| it[key] == value).unwrap_or_else(|| panic!("{value} is not in {list}"))
 }
 
 #[test]
@@ -56,34 +50,19 @@ fn run_report_has_the_evidence_and_says_what_was_not_measured() {
     }
     let figures = &report(&[FAILOVER], "json").json()["figures"];
     let figure = |key| ["value", "limit", "met"].map(|it| find(figures, "key", key)[it].clone());
-    assert_eq!(
-        figure("recoveryTime"),
-        [json!(19.1), json!(60.0), json!(true)]
-    );
-    assert_eq!(
-        figure("replicationLag"),
-        [Value::Null, Value::Null, Value::Null]
-    );
+    assert_eq!(figure("recoveryTime"), [json!(19.1), json!(60.0), json!(true)]);
+    assert_eq!(figure("replicationLag"), [Value::Null, Value::Null, Value::Null]);
     let drill = &report(&["example-restore-47", "-n", "databases"], "json").json()["figures"];
-    assert_eq!(
-        (&drill[0]["value"], &drill[0]["limit"]),
-        (&json!(412.0), &json!(900.0))
-    );
+    assert_eq!((&drill[0]["value"], &drill[0]["limit"]), (&json!(412.0), &json!(900.0)));
 }
 
 #[test]
 fn pass_without_evidence_of_the_fault_is_not_conclusive() {
     let released = "--world=tests/data/released/6695b20/stored/closed-run.json";
     let arguments = ["experiments/pxc-pod-delete-1798272076", released];
-    assert_eq!(
-        report(&arguments, "json").json()["run"]["conclusive"],
-        false
-    );
+    assert_eq!(report(&arguments, "json").json()["run"]["conclusive"], false);
     for format in ["html", "markdown"] {
-        let expected = [
-            "Passed, but the fault was not verified",
-            "no evidence was recorded",
-        ];
+        let expected = ["Passed, but the fault was not verified", "no evidence was recorded"];
         assert_output(&report(&arguments, format), 0, &expected);
     }
 }
@@ -98,23 +77,9 @@ fn reports_say_when_availability_was_not_measured() {
             "time": "2026-11-19T10:00:00Z", "outcome": "Passed", "conclusive": true}]}});
     let dir = TempDir::with(&[("page.json", &page.to_string())]);
     for format in ["html", "markdown", "junit"] {
-        assert!(
-            !report(&[FAILOVER], format).out.contains(REMARK),
-            "{format}"
-        );
-        assert_output(
-            &report(&["cnpg-test/example-partition-47"], format),
-            0,
-            &[REMARK],
-        );
-        let period = [
-            "report",
-            "--since=7d",
-            "--world=page.json",
-            WORLD[3],
-            "--format",
-            format,
-        ];
+        assert!(!report(&[FAILOVER], format).out.contains(REMARK), "{format}");
+        assert_output(&report(&["cnpg-test/example-partition-47"], format), 0, &[REMARK]);
+        let period = ["report", "--since=7d", "--world=page.json", WORLD[3], "--format", format];
         assert_output(&dir.run(&period), 0, &[REMARK]);
     }
 }
@@ -126,16 +91,10 @@ fn html_report_is_one_file_with_charts_and_without_scripts() {
         for reference in ["<script", "<link", "<img", "<a ", "<b id", "@import", "##["] {
             assert!(!html.contains(reference), "{arguments}: {reference}");
         }
-        assert!(
-            html.contains("role=\"img\"") && html.contains("@media print"),
-            "{arguments}"
-        );
+        assert!(html.contains("role=\"img\"") && html.contains("@media print"), "{arguments}");
     }
     let html = report(&[FAILOVER], "html").out;
-    assert!(
-        html.contains("pg-eu-2: Primary, then NotReady, then Ready"),
-        "{html}"
-    );
+    assert!(html.contains("pg-eu-2: Primary, then NotReady, then Ready"), "{html}");
     assert_eq!(html.matches("<rect class=\"failed\"").count(), 7);
 }
 
@@ -149,9 +108,8 @@ fn period_report_counts_existing_and_pruned_runs() {
         assert_eq!(&it["totals"][key], value, "{key}");
     }
     let runs = it["runs"].as_array().unwrap().iter();
-    let mut times: Vec<f64> = runs
-        .filter_map(|it| Some(it["recoveryMilliseconds"].as_f64()? / 1e3))
-        .collect();
+    let mut times: Vec<f64> =
+        runs.filter_map(|it| Some(it["recoveryMilliseconds"].as_f64()? / 1e3)).collect();
     times.sort_by(f64::total_cmp);
     let expected = json!({"runs": 17, "p50": times[8], "p90": times[15], "p99": 71.3, "max": 71.3,
         "notRecovered": 1, "deadline": 120.0, "late": 1});
@@ -175,10 +133,7 @@ fn period_report_counts_existing_and_pruned_runs() {
     );
     assert_eq!(it["exemptions"][0]["uses"], 4);
     let week = report(&["--since=1w", "--namespace=percona"], "json").json();
-    assert_eq!(
-        (&week["totals"]["runs"], &week["denials"]["denied"]),
-        (&json!(1), &json!(0))
-    );
+    assert_eq!((&week["totals"]["runs"], &week["denials"]["denied"]), (&json!(1), &json!(0)));
     assert_eq!(week["exemptions"], json!([]));
 }
 
@@ -187,11 +142,7 @@ fn listed_scenario_without_an_experiment_is_reported_as_untested() {
     let dir = TempDir::with(&[("dr.json", r#"{"scenarios": [{"scenario": "Region loss"}]}"#)]);
     let flag = format!("--scenarios={}", dir.path().join("dr.json").display());
     let output = report(&["--since=90d", &flag], "markdown");
-    assert_output(
-        &output,
-        0,
-        &["| Region loss | None | 0 of 0 | Not tested |"],
-    );
+    assert_output(&output, 0, &["| Region loss | None | 0 of 0 | Not tested |"]);
 }
 
 #[test]
@@ -236,9 +187,7 @@ fn junit_counts_only_a_verified_pass_as_a_success() {
         assert_eq!(["testcase", "failure", "error"].map(count), counts, "{xml}");
         let [tests, failures, errors] = counts;
         assert!(
-            xml.contains(&format!(
-                "tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\""
-            )),
+            xml.contains(&format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"")),
             "{xml}"
         );
     }
@@ -248,40 +197,20 @@ fn junit_counts_only_a_verified_pass_as_a_success() {
 fn file_gets_the_format_of_its_extension_and_mistakes_are_named() {
     let dir = TempDir::with(&[]);
     let file = |name: &str| dir.path().join(name).display().to_string();
-    assert_output(
-        &run(&["report", FAILOVER, "--file", &file("r.md")]),
-        0,
-        &["wrote "],
-    );
-    assert_eq!(
-        std::fs::read_to_string(file("r.md")).unwrap(),
-        report(&[FAILOVER], "markdown").out
-    );
+    assert_output(&run(&["report", FAILOVER, "--file", &file("r.md")]), 0, &["wrote "]);
+    assert_eq!(std::fs::read_to_string(file("r.md")).unwrap(), report(&[FAILOVER], "markdown").out);
     for (arguments, cause) in [
-        (
-            &[FAILOVER, "--file", &file("r.pdf")][..],
-            "expected the extension .html",
-        ),
+        (&[FAILOVER, "--file", &file("r.pdf")][..], "expected the extension .html"),
         (&[FAILOVER, "--file", &file("no/r.html")], "failed to write"),
-        (
-            &["databases/example-failover-46"],
-            "similar names: databases/example-failover-47",
-        ),
+        (&["databases/example-failover-46"], "similar names: databases/example-failover-47"),
         (&["--since=soon"], "--since"),
         (&["--since=7d", "-n", "perkona"], "percona"),
         (&[], "<RUN|--since <DURATION>>"),
     ] {
         assert_output(&run(&[&["report"], arguments].concat()), 2, &[cause]);
     }
-    for (path, cause) in [
-        ("r.pdf", "unknown report format"),
-        ("no/r.html", "does not exist"),
-    ] {
-        assert_output(
-            &dir.run(&["run", "drill", "--wait", "--report", path]),
-            2,
-            &[cause],
-        );
+    for (path, cause) in [("r.pdf", "unknown report format"), ("no/r.html", "does not exist")] {
+        assert_output(&dir.run(&["run", "drill", "--wait", "--report", path]), 2, &[cause]);
     }
 }
 
@@ -297,11 +226,7 @@ fn denials_are_filtered_and_cannot_forge_a_line() {
         (&["--reason=QuorumLost"], 0),
     ] {
         let found = run(&[&["denials", "--format=json"], arguments].concat()).json();
-        assert_eq!(
-            found["denials"].as_array().unwrap().len(),
-            expected,
-            "{arguments:?}"
-        );
+        assert_eq!(found["denials"].as_array().unwrap().len(), expected, "{arguments:?}");
         let text = run(&[&["denials"], arguments].concat());
         assert_eq!(text.out.lines().count(), expected + 1, "{}", text.out);
         assert_output(&text, 0, &["7 more requests were denied"]);
@@ -317,9 +242,5 @@ fn check_names_the_mistakes_of_a_notification_route() {
         ("bad.yaml", &route.replace("RunFinished", "RunFinish")),
     ]);
     assert_eq!(dir.run(&["check", "good.yaml"]).code, Some(0));
-    assert_output(
-        &dir.run(&["check", "bad.yaml"]),
-        1,
-        &["spec.events[0]", "RunFinished"],
-    );
+    assert_output(&dir.run(&["check", "bad.yaml"]), 1, &["spec.events[0]", "RunFinished"]);
 }

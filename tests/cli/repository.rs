@@ -29,12 +29,7 @@ fn check(dir: &TempDir, arguments: &[&str]) -> CommandOutput {
 /// Returns the directory of a real tool: the one that the cluster tests build, or else one on PATH.
 pub(super) fn real_tool(name: &str) -> PathBuf {
     let mut build = Command::new(root().join("tests/cluster/controlplane/build"));
-    let built = CommandOutput::from(
-        build
-            .args((name == "helm").then_some(name))
-            .output()
-            .unwrap(),
-    );
+    let built = CommandOutput::from(build.args((name == "helm").then_some(name)).output().unwrap());
     if built.code == Some(0) {
         return built.out.trim().into();
     }
@@ -47,20 +42,11 @@ pub(super) fn real_tool(name: &str) -> PathBuf {
 fn files_that_are_not_manifests_are_skipped_on_one_line() {
     let dir = TempDir::with(&[
         ("drill.yaml", &kill_one()),
-        (
-            "tests/output.json",
-            "switched to shop\n{ \"a\" : 1, \"b\" : 2 }\n",
-        ),
+        ("tests/output.json", "switched to shop\n{ \"a\" : 1, \"b\" : 2 }\n"),
         ("tests/vars.yml", "timeout: 1\ntimeout: 2\n"),
-        (
-            "web/tsconfig.json",
-            "{\n  // a kind of JSON\n  \"compilerOptions\": {}\n}\n",
-        ),
+        ("web/tsconfig.json", "{\n  // a kind of JSON\n  \"compilerOptions\": {}\n}\n"),
         ("web/drone.yml", "kind: pipeline\nname: build\n"),
-        (
-            "web/mkdocs.yml",
-            "site_url: https://chaos-mesh.org\nkinds: [\n",
-        ),
+        ("web/mkdocs.yml", "site_url: https://chaos-mesh.org\nkinds: [\n"),
     ]);
     let ended = check(&dir, &["."]);
     let line = "skipped, not Kubernetes objects: ./tests/output.json:1, ./tests/vars.yml:1, ./web/drone.yml:1 and 2 more\n";
@@ -72,11 +58,7 @@ fn files_that_are_not_manifests_are_skipped_on_one_line() {
 #[test]
 fn unparsable_manifest_fails_only_if_it_looks_like_chaos() {
     let dir = TempDir::with(&[("service.yaml", SERVICE_TEMPLATE)]);
-    assert_output(
-        &check(&dir, &["."]),
-        0,
-        &["warning: not judged: ./service.yaml: 4:9: template"],
-    );
+    assert_output(&check(&dir, &["."]), 0, &["warning: not judged: ./service.yaml: 4:9: template"]);
     for text in [
         kill_one().replace("mode: one", "mode: {{ mode }}"),
         kill_one().replace("apiVersion", "apiversion"),
@@ -116,41 +98,20 @@ fn ignored_and_excluded_files_are_not_read() {
         ("build/half.yaml", &half),
     ]);
     let warning = "./build/half.yaml: it looks like chaos, but .gitignore excludes it";
-    assert_output(
-        &check(&dir, &["."]),
-        0,
-        &["3 read", warning, "2 not rendered"],
-    );
+    assert_output(&check(&dir, &["."]), 0, &["3 read", warning, "2 not rendered"]);
     assert_output(&check(&dir, &["chaos"]), 0, &["1 read"]);
-    assert_output(
-        &check(&dir, &[".", "--no-ignore"]),
-        1,
-        &["5 read: 2 denied"],
-    );
+    assert_output(&check(&dir, &[".", "--no-ignore"]), 1, &["5 read: 2 denied"]);
     assert_output(&check(&dir, &["build", "ledger.yaml"]), 1, &["1 denied"]);
     dir.add("tests/bad/half.yaml", &half);
     let absolute = dir.path().canonicalize().unwrap().join("tests");
-    for pattern in [
-        "bad",
-        "./tests/",
-        "tests/bad",
-        "half.*",
-        "/tests/**/*.yaml",
-        absolute.to_str().unwrap(),
-    ] {
+    for pattern in
+        ["bad", "./tests/", "tests/bad", "half.*", "/tests/**/*.yaml", absolute.to_str().unwrap()]
+    {
         assert_output(&check(&dir, &[".", "--exclude", pattern]), 0, &["3 read"]);
     }
     assert_output(&check(&dir, &[".", "--exclude=/bad"]), 1, &["1 denied"]);
-    assert_output(
-        &check(&dir, &["tests", "--exclude=bad"]),
-        2,
-        &["is ignored or excluded"],
-    );
-    assert_output(
-        &check(&dir, &[".", "--exclude={a"]),
-        2,
-        &["invalid exclude pattern \"{a\""],
-    );
+    assert_output(&check(&dir, &["tests", "--exclude=bad"]), 2, &["is ignored or excluded"]);
+    assert_output(&check(&dir, &[".", "--exclude={a"]), 2, &["invalid exclude pattern \"{a\""]);
 }
 
 #[test]
@@ -177,11 +138,8 @@ fn oversized_file_is_refused_by_its_size() {
     }
     let limit = "input exceeds the size limit of 256 MiB";
     assert_output(&check(&dir, &["dump.json"]), 2, &[limit]);
-    let expected = [
-        &*format!("warning: not judged: ./dump.json: {limit}"),
-        "./huge.yaml",
-        "1 unreadable",
-    ];
+    let expected =
+        [&*format!("warning: not judged: ./dump.json: {limit}"), "./huge.yaml", "1 unreadable"];
     assert_output(&check(&dir, &["."]), 2, &expected);
 }
 
@@ -192,11 +150,7 @@ fn utf16_is_read_as_by_kubectl() {
     for encode in [u16::to_le_bytes, u16::to_be_bytes] {
         let bytes: Vec<u8> = text.encode_utf16().flat_map(encode).collect();
         fs::write(dir.path().join("half.yaml"), bytes).unwrap();
-        assert_output(
-            &check(&dir, &["half.yaml", "world"]),
-            1,
-            &["kill-half is denied"],
-        );
+        assert_output(&check(&dir, &["half.yaml", "world"]), 1, &["kill-half is denied"]);
     }
 }
 
@@ -208,10 +162,7 @@ fn overlays() -> TempDir {
     let prod = "resources: [../base]\npatches:\n- target: {kind: PodChaos}\n  \
                 patch: '[{\"op\": \"replace\", \"path\": \"/spec/mode\", \"value\": \"all\"}]'\n";
     TempDir::with(&[
-        (
-            "base/kustomization.yaml",
-            "resources: [drill.yaml, ledger.yaml, policy.yaml]\n",
-        ),
+        ("base/kustomization.yaml", "resources: [drill.yaml, ledger.yaml, policy.yaml]\n"),
         ("base/drill.yaml", &kill_one()),
         ("base/ledger.yaml", LEDGER),
         ("base/policy.yaml", POLICY),
@@ -231,28 +182,11 @@ fn overlays_are_rendered_and_patches_are_not_judged() {
     let check = |arguments: &[&str]| check_with(&tools, &dir, arguments);
     let denied = "prod/kustomization.yaml:1: PodChaos payments/kill-one is denied";
     assert_output(&check(&["prod"]), 1, &[denied, "MaxShareExceeded"]);
-    for path in [
-        "dev",
-        "dev/kustomization.yaml",
-        "dev/patches",
-        "dev/patches/shorter.yaml",
-    ] {
-        assert_output(
-            &check(&[path]),
-            0,
-            &["3 read: 0 denied, 0 with warnings, 1 allowed"],
-        );
+    for path in ["dev", "dev/kustomization.yaml", "dev/patches", "dev/patches/shorter.yaml"] {
+        assert_output(&check(&[path]), 0, &["3 read: 0 denied, 0 with warnings, 1 allowed"]);
     }
-    assert_output(
-        &check(&["."]),
-        1,
-        &[denied, "6 read: 1 denied, 0 with warnings, 1 allowed"],
-    );
-    assert_output(
-        &check(&["base", "prod"]),
-        1,
-        &["base/drill.yaml:1: ", denied],
-    );
+    assert_output(&check(&["."]), 1, &[denied, "6 read: 1 denied, 0 with warnings, 1 allowed"]);
+    assert_output(&check(&["base", "prod"]), 1, &["base/drill.yaml:1: ", denied]);
 }
 
 #[test]
@@ -277,15 +211,8 @@ fn missing_kustomize_fails_only_if_chaos_is_not_judged() {
     let reason = "neither kustomize nor kubectl is on PATH";
     let failure = format!("dev/kustomization.yaml: contains chaos that was not judged: {reason}");
     assert_output(&check(&dir, &["dev"]), 2, &[&failure, "0 read"]);
-    assert_output(
-        &check(&dir, &["base"]),
-        0,
-        &["base/drill.yaml:1: ", "1 allowed"],
-    );
-    dir.add(
-        "app/kustomization.yaml",
-        "resources: [ledger.yaml]\nnamePrefix: a-\n",
-    );
+    assert_output(&check(&dir, &["base"]), 0, &["base/drill.yaml:1: ", "1 allowed"]);
+    dir.add("app/kustomization.yaml", "resources: [ledger.yaml]\nnamePrefix: a-\n");
     dir.add("app/ledger.yaml", LEDGER);
     let warning = format!("warning: not judged: app/kustomization.yaml: {reason}");
     assert_output(&check(&dir, &["app"]), 0, &[&warning, "2 read"]);
@@ -311,15 +238,9 @@ fn remote_references_reach_kustomize_only_on_request() {
         "bin/kustomize",
         "#!/bin/sh\necho \"Error: called as $1 with $# arguments\" >&2\nexit 1\n",
     );
-    fs::set_permissions(
-        dir.path().join("bin/kustomize"),
-        fs::Permissions::from_mode(0o755),
-    )
-    .unwrap();
-    dir.add(
-        "base/patcher.yaml",
-        "kind: PatchTransformer\npath: https://example.test/p.yaml\n",
-    );
+    fs::set_permissions(dir.path().join("bin/kustomize"), fs::Permissions::from_mode(0o755))
+        .unwrap();
+    dir.add("base/patcher.yaml", "kind: PatchTransformer\npath: https://example.test/p.yaml\n");
     for remote in [
         "Components: ['https://example.test/a.yaml']",
         "bases: [github.com/example/a]",
@@ -328,15 +249,8 @@ fn remote_references_reach_kustomize_only_on_request() {
         "configMapGenerator: [{name: a, files: ['k=https://example.test/f']}]",
         "transformers: [patcher.yaml]",
     ] {
-        dir.add(
-            "base/kustomization.yaml",
-            &format!("resources: [drill.yaml]\n{remote}\n"),
-        );
-        assert_output(
-            &check(&dir, &["prod"]),
-            2,
-            &["is remote; specify --remote-bases"],
-        );
+        dir.add("base/kustomization.yaml", &format!("resources: [drill.yaml]\n{remote}\n"));
+        assert_output(&check(&dir, &["prod"]), 2, &["is remote; specify --remote-bases"]);
         let called = "kustomize failed: Error: called as build with 2 arguments";
         assert_output(&check(&dir, &["prod", "--remote-bases"]), 2, &[called]);
     }
@@ -368,22 +282,11 @@ fn chart_is_rendered_with_the_given_values() {
     assert_output(&check(&["."]), 0, &[allowed, "3 read"]);
     let arguments = ["chart", "--values=all,prod.yaml", "--release=shop"];
     assert_output(&check(&arguments), 1, &["PodChaos payments/shop is denied"]);
-    assert_output(
-        &check(&[&arguments[..], &["--exclude=drill.yaml"]].concat()),
-        0,
-        &["2 read"],
-    );
+    assert_output(&check(&[&arguments[..], &["--exclude=drill.yaml"]].concat()), 0, &["2 read"]);
     let disabled = "drill.yaml: it renders nothing with these values";
     assert_output(&check(&["chart", "--values=off.yaml"]), 0, &[disabled]);
-    dir.add(
-        "chart/templates/fail.yaml",
-        "{{ required \"set a host\" .Values.host }}",
-    );
-    assert_output(
-        &check(&["chart"]),
-        2,
-        &["helm failed: Error: ", "set a host"],
-    );
+    dir.add("chart/templates/fail.yaml", "{{ required \"set a host\" .Values.host }}");
+    assert_output(&check(&["chart"]), 2, &["helm failed: Error: ", "set a host"]);
 }
 
 #[test]
@@ -395,11 +298,7 @@ fn missing_helm_fails_only_if_chaos_is_not_judged() {
     let warning = "warning: not judged: ./chart/Chart.yaml: helm is not on PATH";
     assert_output(&check(&dir, &["."]), 0, &[warning]);
     dir.add("chart/templates/half.yaml", &kill_half());
-    assert_output(
-        &check(&dir, &["chart/Chart.yaml"]),
-        1,
-        &["kill-half is denied"],
-    );
+    assert_output(&check(&dir, &["chart/Chart.yaml"]), 1, &["kill-half is denied"]);
     assert_output(
         &check(&dir, &[".", "--values=none.yaml"]),
         2,
@@ -430,29 +329,18 @@ fn project_file_supplies_the_arguments_that_are_not_given() {
     assert_output(&check(&dir, &["--project=."]), 0, &expected);
     let mut below = firebreak_command(&["check"]);
     assert_output(
-        &below
-            .current_dir(dir.path().join("chaos/old"))
-            .output()
-            .unwrap()
-            .into(),
+        &below.current_dir(dir.path().join("chaos/old")).output().unwrap().into(),
         0,
         &expected,
     );
     let arguments = ["chaos/old/half.yaml", "--policy=mild.yaml"];
-    assert_output(
-        &check(&dir, &arguments),
-        1,
-        &["6 of 10 pods", "mild (given)"],
-    );
+    assert_output(&check(&dir, &arguments), 1, &["6 of 10 pods", "mild (given)"]);
     assert_output(&check(&dir, &["--no-project"]), 2, &["nothing to check"]);
 }
 
 #[test]
 fn project_file_errors_are_reported_together() {
-    let dir = TempDir::with(&[(
-        ".firebreak.yaml",
-        "paths: [chaoss]\npolicy: a\nexclude: [1]\n",
-    )]);
+    let dir = TempDir::with(&[(".firebreak.yaml", "paths: [chaoss]\npolicy: a\nexclude: [1]\n")]);
     let expected = [
         ".firebreak.yaml:1:1: paths: \"chaoss\" does not exist",
         ".firebreak.yaml:2:1: policy: unknown key, did you mean policies?",

@@ -23,11 +23,7 @@ const SERVED: [(&str, &str, &str); 5] = [
     ("v1", "Node", "nodes"),
     ("v1", "Pod", "pods"),
     ("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos"),
-    (
-        "firebreak.dev/v1alpha1",
-        "BlastRadiusPolicy",
-        "blastradiuspolicies",
-    ),
+    ("firebreak.dev/v1alpha1", "BlastRadiusPolicy", "blastradiuspolicies"),
 ];
 const CHAOS: &str = "namespaces/team/podchaos/outage";
 const EXPERIMENT: &str = "namespaces/team/sanctionedexperiments/pod-delete";
@@ -154,12 +150,8 @@ impl Store {
             let (collection, _) = it.rsplit_once('/').unwrap();
             collection == path || !path.contains('/') && collection.ends_with(&format!("/{kind}"))
         };
-        let items: Vec<&Value> = self
-            .objects
-            .keys()
-            .filter(in_collection)
-            .map(|it| &self.objects[it])
-            .collect();
+        let items: Vec<&Value> =
+            self.objects.keys().filter(in_collection).map(|it| &self.objects[it]).collect();
         json!({"metadata": {"resourceVersion": "1"}, "items": items})
     }
 
@@ -204,9 +196,7 @@ impl TestCluster {
         let store = Arc::new(Mutex::new(Store::default()));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let server = format!("http://{}", listener.local_addr().unwrap());
-        let routes = Router::new()
-            .fallback(handle_request)
-            .with_state(Arc::clone(&store));
+        let routes = Router::new().fallback(handle_request).with_state(Arc::clone(&store));
         tokio::spawn(async { axum::serve(listener, routes).await });
         let dir = TempDir::with(&[("kubeconfig", &kubeconfig(&server))]);
         let cluster = Self { store, dir };
@@ -235,10 +225,7 @@ impl TestCluster {
     /// Stores a PodChaos that has failed the pod `ledger-1`, and a policy that it breaches.
     fn add_chaos(&self) {
         let mut store = self.store();
-        store.put(
-            "namespaces/team",
-            json!({"apiVersion": "v1", "kind": "Namespace"}),
-        );
+        store.put("namespaces/team", json!({"apiVersion": "v1", "kind": "Namespace"}));
         let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"app": "ledger"}},
             "spec": {"containers": [{"name": "main", "image": "main"}], "nodeName": "node"},
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
@@ -262,18 +249,13 @@ impl TestCluster {
     /// Returns the names of the EmergencyStops.
     fn stops(&self) -> Vec<String> {
         let store = self.store();
-        let names = store
-            .objects
-            .keys()
-            .filter_map(|it| it.strip_prefix("emergencystops/"));
+        let names = store.objects.keys().filter_map(|it| it.strip_prefix("emergencystops/"));
         names.map(str::to_owned).collect()
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
         let mut command = firebreak_command(arguments);
-        command
-            .env("KUBECONFIG", "kubeconfig")
-            .current_dir(self.dir.path());
+        command.env("KUBECONFIG", "kubeconfig").current_dir(self.dir.path());
         command
     }
 
@@ -314,8 +296,7 @@ impl TestCluster {
         let store = self.store();
         let runs = store.objects.iter();
         let runs = runs.filter(|(path, _)| path.contains("experimentruns"));
-        runs.map(|(path, run)| (path.clone(), run["spec"].clone()))
-            .collect()
+        runs.map(|(path, run)| (path.clone(), run["spec"].clone())).collect()
     }
 }
 
@@ -349,10 +330,7 @@ async fn run_is_created_in_the_given_or_context_namespace() {
         &["run", "team/pod-delete", "--dry-run"],
         &["run", "pod-delete", "-n", "team"],
     ] {
-        cluster
-            .store()
-            .objects
-            .retain(|path, _| !path.contains("experimentruns"));
+        cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
         let ended = cluster.run(args);
         assert_output(&ended, 0, &["team/pod-delete-", " created\n"]);
         let (path, spec) = cluster.runs().remove(0);
@@ -366,14 +344,8 @@ async fn run_is_created_in_the_given_or_context_namespace() {
 async fn create_timeout_warns_that_the_run_may_exist() {
     let cluster = TestCluster::start().await;
     cluster.store().create_times_out = true;
-    for (args, code) in [
-        (&["run", "pod-delete"][..], 2),
-        (&["run", "pod-delete", "--wait"], 5),
-    ] {
-        cluster
-            .store()
-            .objects
-            .retain(|path, _| !path.contains("experimentruns"));
+    for (args, code) in [(&["run", "pod-delete"][..], 2), (&["run", "pod-delete", "--wait"], 5)] {
+        cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
         let expected = " may have been created despite the error; check with `firebreak status`";
         assert_output(&cluster.run(args), code, &["team/pod-delete-", expected]);
         assert_eq!(cluster.runs().len(), 1);
@@ -440,10 +412,7 @@ async fn wait_prints_timeline_and_outcome() {
     assert_eq!(ended.code, Some(0), "{}", ended.describe());
     let lines: Vec<&str> = ended.out.lines().collect();
     assert!(lines[0].ends_with(" created"), "{}", ended.out);
-    assert_eq!(
-        lines[1],
-        "2026-10-01T10:00:02Z  Pending    started (after 2s)"
-    );
+    assert_eq!(lines[1], "2026-10-01T10:00:02Z  Pending    started (after 2s)");
     let waiting = "  Preflight  NotReady: 2 of 3 members are ready";
     assert!(lines[2].ends_with(waiting), "{}", ended.out);
     assert_eq!(
@@ -474,11 +443,7 @@ async fn wait_on_a_terminal_shows_progress_until_the_run_ends() {
     assert!(before.contains(progress), "{}", ended.describe());
     assert!(!after.contains(progress), "{}", ended.describe());
     // A check that the progress line shows is not also printed on its own line.
-    assert!(
-        !before.contains("Preflight  NotReady"),
-        "{}",
-        ended.describe()
-    );
+    assert!(!before.contains("Preflight  NotReady"), "{}", ended.describe());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -493,10 +458,7 @@ async fn wait_maps_each_outcome_to_an_exit_code() {
         ("Skipped", "DryRun", 0),
         ("Error", "NotInjected", 5),
     ] {
-        cluster
-            .store()
-            .objects
-            .retain(|path, _| !path.contains("experimentruns"));
+        cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
         cluster.queue_statuses([closed_status(outcome, reason, "")]);
         let ended = cluster.run(&["run", "pod-delete", "--wait"]);
         assert_eq!(ended.code, Some(code), "{}", ended.describe());
@@ -519,17 +481,11 @@ async fn timeout_or_interrupt_reports_that_the_run_continues() {
         ],
     );
     cluster.store().run_gets = 0;
-    cluster
-        .store()
-        .objects
-        .retain(|path, _| !path.contains("experimentruns"));
+    cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
     let mut child = cluster.spawn(&args[..3]);
     let started = Instant::now();
     while cluster.store().run_gets < 2 {
-        assert!(
-            started.elapsed() < Duration::from_mins(2),
-            "the CLI did not poll the run"
-        );
+        assert!(started.elapsed() < Duration::from_mins(2), "the CLI did not poll the run");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     let mut kill = Command::new("kill");
@@ -537,12 +493,7 @@ async fn timeout_or_interrupt_reports_that_the_run_continues() {
     assert!(kill.unwrap().success());
     assert_eq!(child.wait().unwrap().code(), Some(130));
     let mut stderr = String::new();
-    child
-        .stderr
-        .take()
-        .unwrap()
-        .read_to_string(&mut stderr)
-        .unwrap();
+    child.stderr.take().unwrap().read_to_string(&mut stderr).unwrap();
     let expected = "is no longer being followed; the run continues: stop it with `firebreak stop team/pod-delete-";
     assert!(stderr.contains(expected), "{stderr}");
 }
@@ -578,10 +529,7 @@ async fn stop_and_approve_write_to_the_cluster() {
     let approve = cluster.run(&["approve", "pod-delete-17", "--by", "jane"]);
     assert_output(&approve, 0, &["team/pod-delete-17 approved by jane\n"]);
     let (_, spec) = cluster.runs().remove(0);
-    assert_eq!(
-        (&spec["abort"], &spec["approvedBy"]),
-        (&json!(true), &json!("jane"))
-    );
+    assert_eq!((&spec["abort"], &spec["approvedBy"]), (&json!(true), &json!("jane")));
     // `stop --all` is idempotent.
     for _ in 0..2 {
         let all = cluster.run(&["stop", "--all", "--reason", "a fire"]);
@@ -596,11 +544,7 @@ async fn stop_and_approve_write_to_the_cluster() {
         );
     }
     let status = cluster.run(&["status"]);
-    assert!(
-        status.out.starts_with("EMERGENCY STOP stop-all: a fire\n"),
-        "{}",
-        status.out
-    );
+    assert!(status.out.starts_with("EMERGENCY STOP stop-all: a fire\n"), "{}", status.out);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -609,11 +553,7 @@ async fn stop_all_works_if_a_scoped_stop_has_its_name() {
     let part = json!({"spec": {"scope": {"database": {"kind": "StatefulSet", "name": "ledger"}}}});
     cluster.store().put("emergencystops/stop-all", part);
     let ended = cluster.run(&["stop", "--all"]);
-    assert_output(
-        &ended,
-        0,
-        &["EmergencyStop stop-all-", "no chaos is live\n"],
-    );
+    assert_output(&ended, 0, &["EmergencyStop stop-all-", "no chaos is live\n"]);
     let status = cluster.run(&["status"]);
     assert_output(
         &status,
@@ -632,11 +572,7 @@ async fn stop_all_works_twice_with_only_create_permission() {
     for name in ["stop-all ", "stop-all-"] {
         let ended = cluster.run(&["stop", "--all", "--timeout", "0s"]);
         let created = format!("EmergencyStop {name}");
-        assert_output(
-            &ended,
-            1,
-            &[&created, "not verified: failed to list ExperimentRuns"],
-        );
+        assert_output(&ended, 1, &[&created, "not verified: failed to list ExperimentRuns"]);
     }
     assert_eq!(cluster.stops().len(), 2);
 }
@@ -653,11 +589,7 @@ async fn stop_lists_unfinished_runs_and_leaves_finished_ones() {
     let ended = cluster.run(&["stop", "pod-delete-16"]);
     assert_output(&ended, 0, &["team/pod-delete-16 has already finished\n"]);
     let ended = cluster.run(&["approve", "pod-delete-16", "--by", "jane"]);
-    assert_output(
-        &ended,
-        2,
-        &["team/pod-delete-16 has already finished and cannot be approved"],
-    );
+    assert_output(&ended, 2, &["team/pod-delete-16 has already finished and cannot be approved"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -679,11 +611,7 @@ async fn unreachable_cluster_or_missing_crds_are_reported() {
         let run = |config| cluster.run(&[args, &["--kubeconfig", config]].concat());
         let expected = "no response from the API server of kubeconfig \"away\", current context: ";
         assert_output(&run("away"), 2, &[expected]);
-        assert_output(
-            &run("bare"),
-            2,
-            &["firebreak is not installed in this cluster"],
-        );
+        assert_output(&run("bare"), 2, &["firebreak is not installed in this cluster"]);
     }
 }
 
@@ -701,27 +629,15 @@ async fn status_report_fields_are_documented() {
     cluster.store().put("emergencystops/incident", stop);
     let mut paused = cluster.store().objects[CHAOS].clone();
     paused["metadata"]["annotations"] = json!({PAUSE: "true", "firebreak.dev/stopped-by": "me"});
-    (paused["spec"]["duration"], paused["status"]) = (
-        Value::Null,
-        json!({"experiment": {"desiredPhase": "Stop", "containerRecords": []}}),
-    );
-    cluster
-        .store()
-        .put("namespaces/team/podchaos/paused", paused);
+    (paused["spec"]["duration"], paused["status"]) =
+        (Value::Null, json!({"experiment": {"desiredPhase": "Stop", "containerRecords": []}}));
+    cluster.store().put("namespaces/team/podchaos/paused", paused);
     let report = cluster.run(&["status", "--format", "json"]).json();
-    assert_eq!(
-        report["runs"][0]["name"], "pod-delete-17",
-        "unfinished runs must come first"
-    );
+    assert_eq!(report["runs"][0]["name"], "pod-delete-17", "unfinished runs must come first");
     // Also cover the report in which one kind cannot be listed.
     cluster.store().forbidden_list = Some("emergencystops");
     let partial_report = cluster.run(&["status", "--format", "json"]).json();
-    assert_documented(
-        PAGE,
-        "## `status --format json`",
-        &[],
-        &[report, partial_report],
-    );
+    assert_documented(PAGE, "## `status --format json`", &[], &[report, partial_report]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -753,14 +669,8 @@ async fn watch_without_a_terminal_prints_a_line_per_change() {
     let changed = next();
     child.kill().unwrap();
     child.wait().unwrap();
-    assert!(
-        changed.starts_with("team/pod-delete-17  pod-delete  Closed "),
-        "{changed}"
-    );
-    assert!(
-        changed.contains("  Recovered  ledger-1  6-9s "),
-        "{changed}"
-    );
+    assert!(changed.starts_with("team/pod-delete-17  pod-delete  Closed "), "{changed}");
+    assert!(changed.contains("  Recovered  ledger-1  6-9s "), "{changed}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -814,11 +724,7 @@ async fn stop_all_pauses_chaos_and_resume_leaves_it_paused() {
     let cluster = TestCluster::start().await;
     cluster.add_chaos();
     let stop = || cluster.run(&["stop", "--all", "--timeout", "0s"]);
-    assert_output(
-        &stop(),
-        1,
-        &["team/outage", "1 of 1 objects may still be live\n"],
-    );
+    assert_output(&stop(), 1, &["team/outage", "1 of 1 objects may still be live\n"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
     let stopped_by = cluster.annotation(CHAOS, "firebreak.dev/stopped-by");
     assert_eq!(stopped_by, "EmergencyStop stop-all, created by me");
@@ -827,17 +733,9 @@ async fn stop_all_pauses_chaos_and_resume_leaves_it_paused() {
         {"id": "team/ledger-1", "selectorKey": ".", "phase": "Not Injected", "injectedCount": 1}]}});
     cluster.store().objects.get_mut(CHAOS).unwrap()["status"] = status;
     assert_output(&stop(), 0, &["team/outage", "all chaos has stopped\n"]);
-    assert_output(
-        &cluster.run(&["resume"]),
-        0,
-        &["outage stays paused\n", "--unpause"],
-    );
+    assert_output(&cluster.run(&["resume"]), 0, &["outage stays paused\n", "--unpause"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
-    assert_output(
-        &cluster.run(&["resume", "--unpause"]),
-        0,
-        &["outage resumed\n"],
-    );
+    assert_output(&cluster.run(&["resume", "--unpause"]), 0, &["outage resumed\n"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), Value::Null);
 }
 
@@ -845,9 +743,7 @@ async fn stop_all_pauses_chaos_and_resume_leaves_it_paused() {
 async fn resume_releases_only_the_stops_of_stop_all_or_the_named_one() {
     let cluster = TestCluster::start().await;
     for name in ["incident", "stop-all", "stop-all-17", "stop-all-team"] {
-        cluster
-            .store()
-            .put(&format!("emergencystops/{name}"), json!({"spec": {}}));
+        cluster.store().put(&format!("emergencystops/{name}"), json!({"spec": {}}));
     }
     let expected = [
         "EmergencyStop stop-all released\n",
@@ -857,51 +753,28 @@ async fn resume_releases_only_the_stops_of_stop_all_or_the_named_one() {
     assert_output(&cluster.run(&["resume"]), 0, &expected);
     assert_eq!(cluster.stops(), ["incident", "stop-all-team"]);
     let resume = |name| cluster.run(&["resume", "--stop", name]);
-    assert_output(
-        &resume("incident"),
-        0,
-        &["EmergencyStop incident released\n"],
-    );
-    assert_output(
-        &resume("incident"),
-        2,
-        &["EmergencyStop incident not found"],
-    );
+    assert_output(&resume("incident"), 0, &["EmergencyStop incident released\n"]);
+    assert_output(&resume("incident"), 2, &["EmergencyStop incident not found"]);
     assert_eq!(cluster.stops(), ["stop-all-team"]);
     assert_output(&resume("stop-all-team"), 0, &[]);
-    assert_output(
-        &cluster.run(&["resume"]),
-        0,
-        &["no EmergencyStop is in force\n"],
-    );
+    assert_output(&cluster.run(&["resume"]), 0, &["no EmergencyStop is in force\n"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn resume_with_a_name_restarts_a_schedule_that_failures_stopped() {
     let cluster = TestCluster::start().await;
-    cluster
-        .store()
-        .put("emergencystops/stop-all", json!({"spec": {}}));
+    cluster.store().put("emergencystops/stop-all", json!({"spec": {}}));
     let resumed_after = || cluster.annotation(EXPERIMENT, "firebreak.dev/resumed-after");
     let resume = |name| cluster.run(&["resume", name]);
-    assert_output(
-        &resume("pod-delete"),
-        0,
-        &["team/pod-delete is not stopped by failures\n"],
-    );
+    assert_output(&resume("pod-delete"), 0, &["team/pod-delete is not stopped by failures\n"]);
     assert_eq!(resumed_after(), Value::Null);
-    cluster.add_run(
-        "pod-delete-16",
-        &closed_status("Failed", "RecoveryDeadlineExceeded", ""),
-    );
+    cluster.add_run("pod-delete-16", &closed_status("Failed", "RecoveryDeadlineExceeded", ""));
     let status = json!({"consecutiveFailures": 1});
     cluster.store().objects.get_mut(EXPERIMENT).unwrap()["status"] = status;
     assert_output(&resume("team/pod-delete"), 0, &["team/pod-delete resumed"]);
     assert_eq!(resumed_after(), NOW);
-    let expected = [
-        "SanctionedExperiment team/stop-all not found",
-        "to release an EmergencyStop, use --stop",
-    ];
+    let expected =
+        ["SanctionedExperiment team/stop-all not found", "to release an EmergencyStop, use --stop"];
     assert_output(&resume("stop-all"), 2, &expected);
     assert_eq!(cluster.stops(), ["stop-all"]);
 }
@@ -910,10 +783,7 @@ async fn resume_with_a_name_restarts_a_schedule_that_failures_stopped() {
 async fn status_fits_the_fault_and_passes_nothing_that_was_not_reported() {
     let cluster = TestCluster::start().await;
     let lag = json!({"name": "Lagging", "result": "Good", "seen": "replication lag is not reported", "at": NOW});
-    cluster.add_run(
-        "pod-delete-16",
-        &json!({"phase": "Injecting", "checks": [lag]}),
-    );
+    cluster.add_run("pod-delete-16", &json!({"phase": "Injecting", "checks": [lag]}));
     let expected = ["Lagging  Not checked", "Not measured yet", "Cluster:"];
     assert_output(&cluster.run(&["status", "pod-delete-16"]), 0, &expected);
     for (path, run) in &mut cluster.store().objects {
@@ -947,9 +817,7 @@ async fn status_of_one_run_shows_it_in_full() {
         let mut lines = text.out.lines().map(unpadded);
         assert!(lines.any(|it| it == expected), "{expected}\n{}", text.out);
     }
-    let report = cluster
-        .run(&["status", "team/pod-delete-16", "-o", "json"])
-        .json();
+    let report = cluster.run(&["status", "team/pod-delete-16", "-o", "json"]).json();
     assert_eq!(report["run"]["name"], "pod-delete-16");
     assert_eq!(report["spec"]["experiment"], "pod-delete");
     assert_eq!(report["status"]["timeline"], status["timeline"]);
@@ -966,22 +834,14 @@ async fn status_of_one_run_escapes_control_characters() {
     cluster.add_run("pod-delete-16", &status);
     let ended = cluster.run(&["status", "pod-delete-16"]);
     let escaped = r"one\u{1b}[2J\u{d}two\u{a}Outcome: Passed";
-    assert_eq!(
-        ended.out.matches(escaped).count(),
-        2,
-        "{}",
-        ended.describe()
-    );
+    assert_eq!(ended.out.matches(escaped).count(), 2, "{}", ended.describe());
     assert!(!ended.out.contains(['\u{1b}', '\r']), "{:?}", ended.out);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn status_report_keeps_the_keys_of_earlier_releases() {
     let cluster = TestCluster::start().await;
-    cluster.add_run(
-        "pod-delete-16",
-        &closed_status("Passed", "Recovered", "recovered"),
-    );
+    cluster.add_run("pod-delete-16", &closed_status("Passed", "Recovered", "recovered"));
     let stop = json!({"spec": {"reason": "a fire"}, "status": {"stopping": 1, "stopped": 2}});
     cluster.store().put("emergencystops/incident", stop);
     let report = cluster.run(&["status", "--format", "json"]).json();
@@ -990,11 +850,9 @@ async fn status_report_keeps_the_keys_of_earlier_releases() {
     let run = json!({"namespace": "team", "name": "pod-delete-16", "experiment": "pod-delete",
         "dryRun": false, "phase": "Closed", "outcome": "Passed", "reason": "Recovered", "message": "recovered",
         "targets": ["team/ledger-1"], "recovery": {"low": 6, "high": 9}, "created": NOW});
-    for (actual, expected) in [
-        (&report, top),
-        (&report["emergencyStops"][0], stop),
-        (&report["runs"][0], run),
-    ] {
+    for (actual, expected) in
+        [(&report, top), (&report["emergencyStops"][0], stop), (&report["runs"][0], run)]
+    {
         for (key, value) in expected.as_object().unwrap() {
             assert_eq!(actual.get(key), Some(value), "{key}");
         }
@@ -1018,33 +876,17 @@ async fn one_chaos_object_is_stopped_listed_as_paused_and_resumed() {
     cluster.add_chaos();
     let now = json!(jiff::Timestamp::now());
     cluster.store().objects.get_mut(CHAOS).unwrap()["metadata"]["creationTimestamp"] = now;
-    assert_output(
-        &cluster.run(&["stop", "PodChaos/team/outgae"]),
-        2,
-        &["outage"],
-    );
+    assert_output(&cluster.run(&["stop", "PodChaos/team/outgae"]), 2, &["outage"]);
     let stop = ["stop", "team/outage", "--reason=drill", "--timeout=0s"];
-    assert_output(
-        &cluster.run(&stop),
-        1,
-        &["Stopping", "kubectl delete pod/ledger-1 -n team"],
-    );
+    assert_output(&cluster.run(&stop), 1, &["Stopping", "kubectl delete pod/ledger-1 -n team"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
     assert_eq!(cluster.stops(), [""; 0]);
     let recovered = json!({"desiredPhase": "Stop", "containerRecords": []});
     cluster.store().objects.get_mut(CHAOS).unwrap()["status"]["experiment"] = recovered;
     let restart = "firebreak resume PodChaos/team/outage";
-    assert_output(
-        &cluster.run(&["status"]),
-        0,
-        &["run by me", "drill", restart],
-    );
+    assert_output(&cluster.run(&["status"]), 0, &["run by me", "drill", restart]);
     let arguments: Vec<&str> = restart.split(' ').skip(1).collect();
-    assert_output(
-        &cluster.run(&arguments),
-        0,
-        &["PodChaos team/outage resumed"],
-    );
+    assert_output(&cluster.run(&arguments), 0, &["PodChaos team/outage resumed"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), Value::Null);
 }
 
@@ -1057,18 +899,11 @@ async fn stop_of_a_namespace_or_database_leaves_other_chaos() {
     let stop = |scope: &[&str]| cluster.run(&[&["stop", "--timeout=0s"], scope].concat());
     assert_output(&stop(&["--all", "-n", "taem"]), 2, &["nothing was stopped"]);
     assert_output(&stop(&["--database", "team/pg"]), 2, &["team/pg not found"]);
-    assert_output(
-        &stop(&["--all", "-n", "other"]),
-        0,
-        &["none of the selected chaos is live"],
-    );
+    assert_output(&stop(&["--all", "-n", "other"]), 0, &["none of the selected chaos is live"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), Value::Null);
     assert_output(&stop(&["--database", "team/ledger-1"]), 1, &["team/outage"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
-    assert_eq!(
-        cluster.stops(),
-        ["stop-database-team-ledger-1", "stop-namespace-other"]
-    );
+    assert_eq!(cluster.stops(), ["stop-database-team-ledger-1", "stop-namespace-other"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -1078,10 +913,6 @@ async fn chaos_whose_pause_chaos_mesh_refuses_is_deleted() {
     cluster.store().patch_refusal = Some(
         "admission webhook \"vauth.kb.io\" denied the request: me is forbidden on namespace team",
     );
-    assert_output(
-        &cluster.run(&["stop", "--all"]),
-        0,
-        &["all chaos has stopped"],
-    );
+    assert_output(&cluster.run(&["stop", "--all"]), 0, &["all chaos has stopped"]);
     assert!(!cluster.store().objects.contains_key(CHAOS));
 }

@@ -7,9 +7,7 @@ use crate::support::source::{root, source};
 
 fn experiment(fault: &Value) -> Value {
     let mut spec = json!({"hypothesis": "x", "workload": {"kind": "Deployment", "name": "web"}});
-    spec.as_object_mut()
-        .unwrap()
-        .extend(fault.as_object().unwrap().clone());
+    spec.as_object_mut().unwrap().extend(fault.as_object().unwrap().clone());
     json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
         "metadata": {"name": "drill", "namespace": "shop",
             "annotations": {"firebreak.dev/scenario": "pod_failure"}},
@@ -21,20 +19,15 @@ fn deletes(count: u32) -> Value {
 }
 
 fn fails_for(duration: &str) -> Value {
-    experiment(
-        &json!({"template": {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+    experiment(&json!({"template": {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "spec": {"action": "pod-failure", "mode": "one", "duration": duration,
-            "selector": {"labelSelectors": {"app": "web"}}}}}),
-    )
+            "selector": {"labelSelectors": {"app": "web"}}}}}))
 }
 
 /// Returns a directory with the experiment, and a Deployment of three pods in `shop.yaml`.
 fn files(experiment: &Value) -> TempDir {
     let shop = source("docs/quick-start/shop.yaml").text;
-    TempDir::with(&[
-        ("drill.json", &experiment.to_string()),
-        ("shop.yaml", &shop),
-    ])
+    TempDir::with(&[("drill.json", &experiment.to_string()), ("shop.yaml", &shop)])
 }
 
 /// Returns the exit code of `check`, and the reason and field of each violation.
@@ -42,10 +35,7 @@ fn check(experiment: &Value, others: &[&str]) -> (Option<i32>, Vec<String>) {
     let ended =
         files(experiment).run(&[&["check", "drill.json", "--format=json"], others].concat());
     let report = ended.json();
-    let violations = report["results"][0]["violations"]
-        .as_array()
-        .unwrap()
-        .iter();
+    let violations = report["results"][0]["violations"].as_array().unwrap().iter();
     let describe = |it: &Value| format!("{} {}", it["reason"], it["field"]).replace('"', "");
     (ended.code, violations.map(describe).collect())
 }
@@ -117,11 +107,7 @@ fn dr_coverage_separates_existing_allowed_and_passed() {
     ]});
     let list = json!([super::schedule::scenario("Pod failure", &[])]);
     let cases = [
-        (
-            1,
-            &[][..],
-            "not judged (target not found); no passed run found",
-        ),
+        (1, &[][..], "not judged (target not found); no passed run found"),
         (1, &["shop.yaml"], "would be allowed; no passed run found"),
         (
             2,
@@ -144,10 +130,7 @@ fn check_in_db(spec: &Value) -> Value {
     let mut drill = experiment(spec);
     drill["metadata"]["namespace"] = json!("db");
     let dir = files(&drill);
-    dir.add(
-        "world.yaml",
-        &source("tests/data/without-operators.yaml").text,
-    );
+    dir.add("world.yaml", &source("tests/data/without-operators.yaml").text);
     let ended = dir.run(&["check", "drill.json", "--world=world.yaml", "--format=json"]);
     ended.json()["results"][0].take()
 }
@@ -156,31 +139,11 @@ fn check_in_db(spec: &Value) -> Value {
 fn check_explains_why_an_experiment_cannot_run() {
     let delete = json!({"podDelete": {}});
     let cases = [
-        (
-            "StatefulSet ledger",
-            &delete,
-            "annotate it with firebreak.dev/database",
-        ),
-        (
-            "StatefulSet ledger",
-            &delete,
-            "the annotation firebreak.dev/role-label",
-        ),
-        (
-            "StatefulSet legder",
-            &delete,
-            "does not exist; did you mean `ledger`?",
-        ),
-        (
-            "Deployment api",
-            &json!({"podDelete": {"count": 5}}),
-            "change the number of pods to hit",
-        ),
-        (
-            "Deployment api",
-            &json!({"podDelete": {"count": 4}}),
-            "lower spec.safety.minHealthy",
-        ),
+        ("StatefulSet ledger", &delete, "annotate it with firebreak.dev/database"),
+        ("StatefulSet ledger", &delete, "the annotation firebreak.dev/role-label"),
+        ("StatefulSet legder", &delete, "does not exist; did you mean `ledger`?"),
+        ("Deployment api", &json!({"podDelete": {"count": 5}}), "change the number of pods to hit"),
+        ("Deployment api", &json!({"podDelete": {"count": 4}}), "lower spec.safety.minHealthy"),
         (
             "StatefulSet mysql",
             &json!({"scale": {"by": 1, "duration": "1m"}}),
@@ -209,10 +172,7 @@ fn database_goes_by_the_name_of_any_of_its_workloads() {
             &json!({"workload": null, "database": target, "native": {"podDelete": {}}}),
         );
         let text = result.to_string();
-        assert!(
-            text.contains("1 of 3 pods of StatefulSet db/mysql "),
-            "{text}"
-        );
+        assert!(text.contains("1 of 3 pods of StatefulSet db/mysql "), "{text}");
         assert!(!text.contains("cannot run"), "{text}");
         assert_eq!(result["violations"], json!([]));
     }
@@ -232,11 +192,7 @@ fn documented_policy_allows_a_failover_but_not_by_eviction() {
             "targets": "Primary", "native": {"podDelete": {"how": how}}})));
         dir.add("policy.yaml", policy.split("```").next().unwrap());
         dir.add("backup.json", &backup.to_string());
-        let inputs = [
-            "--policy=policy.yaml",
-            "--world=backup.json",
-            "--now=2026-11-23T10:00:00Z",
-        ];
+        let inputs = ["--policy=policy.yaml", "--world=backup.json", "--now=2026-11-23T10:00:00Z"];
         let ended = dir.run(&[&["check", "drill.json", &world][..], &inputs].concat());
         assert_eq!(ended.code, Some(0), "{}", ended.describe());
         assert!(ended.out.contains("pg-eu-1"), "{}", ended.out);
@@ -255,17 +211,8 @@ fn missing_backup_counts_in_no_command_if_the_run_takes_one() {
         let dir = files(&experiment(&json!({"workload": null, "database": target,
             "backup": {"before": before}, "native": {"podDelete": {}}})));
         dir.add("policy.yaml", &policy.to_string());
-        let inputs = [
-            "drill.json",
-            &world,
-            "--policy=policy.yaml",
-            "--now=2027-06-01T10:00:00Z",
-        ];
-        for command in [
-            &["check"][..],
-            &["audit"],
-            &["exempt", "--for=1h", "--reason=x"],
-        ] {
+        let inputs = ["drill.json", &world, "--policy=policy.yaml", "--now=2027-06-01T10:00:00Z"];
+        for command in [&["check"][..], &["audit"], &["exempt", "--for=1h", "--reason=x"]] {
             let ended = dir.run(&[command, &inputs].concat());
             let context = format!("{before} {command:?}: {}", ended.describe());
             assert_eq!(ended.out.contains("BackupStale"), is_stale, "{context}");
@@ -280,10 +227,7 @@ fn template_that_cannot_be_pinned_gets_a_warning_with_a_fix() {
     let world = format!("--world={}", root().join("examples/world").display());
     let probe = json!({"name": "ok", "type": "cmdProbe", "mode": "EOT", "cmdProbe/inputs": {"command": "true"}});
     for (fault, fix) in [
-        (
-            json!({"name": "pod-network-partition"}),
-            "; use spec.native",
-        ),
+        (json!({"name": "pod-network-partition"}), "; use spec.native"),
         (
             json!({"name": "pod-delete", "spec": {"probe": [probe]}}),
             "remove spec.template.spec.experiments[0].spec.probe[0], because",

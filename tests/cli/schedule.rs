@@ -16,14 +16,7 @@ fn schedule_next(arguments: &[&str]) -> String {
 
 #[test]
 fn dst_drops_repeated_ticks_and_shifts_skipped_ones() {
-    let zone = [
-        "--schedule",
-        "30 2 * * *",
-        "--time-zone",
-        "Europe/Prague",
-        "--count",
-        "3",
-    ];
+    let zone = ["--schedule", "30 2 * * *", "--time-zone", "Europe/Prague", "--count", "3"];
     let autumn = schedule_next(&[&zone[..], &["--from", "2026-10-24T00:00:00Z"]].concat());
     assert_eq!(
         autumn,
@@ -60,15 +53,7 @@ fn next_lists_ticks_of_each_schedule_of_an_experiment() {
          \x20   - {schedule: \"0 3 1 1,4,7,10 *\"}\n",
     )]);
     let from = ["--from", "2026-11-21T00:00:00Z"];
-    let args = [
-        "schedule",
-        "next",
-        "drill.yaml",
-        "--count",
-        "1",
-        "--format",
-        "json",
-    ];
+    let args = ["schedule", "next", "drill.yaml", "--count", "1", "--format", "json"];
     let report = dir.run(&[&args[..], &from].concat()).json();
     let ticks = |at: usize| report["schedules"][at]["ticks"][0]["utc"].clone();
     assert_eq!(
@@ -111,15 +96,7 @@ const FROM: [&str; 4] = ["--from", "2026-11-29T12:00:00Z", "--count", "2"];
 #[test]
 fn blocked_tick_names_the_window_and_the_policy() {
     let dir = month_end();
-    let args = [
-        "schedule",
-        "next",
-        "drill.yaml",
-        "--policy",
-        "policies.yaml",
-        "--world",
-        "world",
-    ];
+    let args = ["schedule", "next", "drill.yaml", "--policy", "policies.yaml", "--world", "world"];
     let ended = dir.run(&[&args[..], &FROM].concat());
     assert_eq!(
         ended.out,
@@ -140,13 +117,7 @@ fn blocked_tick_names_the_window_and_the_policy() {
 #[test]
 fn windows_of_all_policies_apply_without_a_cluster() {
     let dir = month_end();
-    let args = [
-        "schedule",
-        "next",
-        "drill.yaml",
-        "--policy",
-        "policies.yaml",
-    ];
+    let args = ["schedule", "next", "drill.yaml", "--policy", "policies.yaml"];
     let ended = dir.run(&[&args[..], &FROM].concat());
     for expected in [
         "StatefulSet db/ledger does not exist, so the windows of every policy are applied\n",
@@ -155,14 +126,7 @@ fn windows_of_all_policies_apply_without_a_cluster() {
     ] {
         assert!(ended.out.contains(expected), "{}", ended.describe());
     }
-    let bare = [
-        "schedule",
-        "next",
-        "--schedule",
-        "0 10 * * *",
-        "--policy",
-        "policies.yaml",
-    ];
+    let bare = ["schedule", "next", "--schedule", "0 10 * * *", "--policy", "policies.yaml"];
     let ended = dir.run(&[&bare[..], &FROM].concat());
     assert!(!ended.out.contains("every policy"), "{}", ended.describe());
     let expected = "10:00:00 UTC  may be skipped: blackout month-end until 2026-11-30T11:00:00Z (policy theirs)\n";
@@ -192,14 +156,7 @@ fn schedule_report_fields_are_documented() {
     let files = ["schedule", "next", "drill.yaml"];
     let report = dir.run(&[&files[..], &json, &FROM].concat()).json();
     let zone = ["--schedule", "30 2 * * *", "--time-zone", "Europe/Prague"];
-    let clocks = [
-        "schedule",
-        "next",
-        "--format",
-        "json",
-        "--from",
-        "2026-10-24T00:00:00Z",
-    ];
+    let clocks = ["schedule", "next", "--format", "json", "--from", "2026-10-24T00:00:00Z"];
     let clocks = dir.run(&[&clocks[..], &zone].concat()).json();
     let heading = "## `schedule next --format json`";
     assert_documented(PAGE, heading, &[], &[report, clocks]);
@@ -357,10 +314,7 @@ fn invalid_value_cases() -> Vec<(Value, &'static str)> {
             pod_failure_scenario(&[("test_descripton", json!("x"))]),
             "warning: [0].test_descripton: unknown field",
         ),
-        (
-            pod_failure_scenario(&[("chaos_type", json!("disk-loss"))]),
-            "error: [0].chaos_type: ",
-        ),
+        (pod_failure_scenario(&[("chaos_type", json!("disk-loss"))]), "error: [0].chaos_type: "),
         (
             pod_failure_scenario(&[("test_description", json!(" "))]),
             "error: [0].test_description: \" \", expected a non-empty string",
@@ -370,31 +324,15 @@ fn invalid_value_cases() -> Vec<(Value, &'static str)> {
 
 #[test]
 fn each_validation_finding_names_its_field() {
-    for (row, expected) in invalid_file_and_enum_cases()
-        .into_iter()
-        .chain(invalid_value_cases())
-    {
+    for (row, expected) in invalid_file_and_enum_cases().into_iter().chain(invalid_value_cases()) {
         let ended = dr(&json!([row]), &["validate", "list.json"]);
-        assert!(
-            ended.out.contains(expected),
-            "{expected:?} not found in {}",
-            ended.describe()
-        );
+        assert!(ended.out.contains(expected), "{expected:?} not found in {}", ended.describe());
         let is_warning = expected.contains("warning");
-        assert_eq!(
-            ended.code,
-            Some(i32::from(!is_warning)),
-            "{}",
-            ended.describe()
-        );
+        assert_eq!(ended.code, Some(i32::from(!is_warning)), "{}", ended.describe());
     }
     let twice = json!([pod_failure_scenario(&[]), pod_failure_scenario(&[])]);
     let ended = dr(&twice, &["validate", "list.json"]);
-    assert!(
-        ended.out.contains("duplicates the scenario at [0]"),
-        "{}",
-        ended.describe()
-    );
+    assert!(ended.out.contains("duplicates the scenario at [0]"), "{}", ended.describe());
     assert!(ended.out.contains("list.json:"), "{}", ended.describe());
 }
 
@@ -405,10 +343,7 @@ fn derived_experiment_names_must_be_unique_and_non_empty() {
     let list = names.map(|name| scenario(&name, &[]));
     let ended = dr(&json!(list), &["validate", "list.json"]);
     assert_eq!(ended.code, Some(1), "{}", ended.describe());
-    for expected in [
-        "collides with that of [0]",
-        "expected at least one letter from a to z",
-    ] {
+    for expected in ["collides with that of [0]", "expected at least one letter from a to z"] {
         assert!(ended.out.contains(expected), "{}", ended.describe());
     }
 }
@@ -422,16 +357,12 @@ fn missing_and_unreferenced_test_files_are_reported() {
     let ended = dr(&list, &["validate", "list.json", "--tests", "tests"]);
     assert_eq!(ended.code, Some(1));
     assert!(
-        ended
-            .out
-            .contains("\"test_dr_ingressvip_failure.py\" does not exist"),
+        ended.out.contains("\"test_dr_ingressvip_failure.py\" does not exist"),
         "{}",
         ended.describe()
     );
     assert!(
-        ended
-            .out
-            .contains("\"test_dr_forgotten.py\" is not referenced by any scenario"),
+        ended.out.contains("\"test_dr_forgotten.py\" is not referenced by any scenario"),
         "{}",
         ended.describe()
     );
@@ -444,15 +375,9 @@ fn automated_scenarios_are_imported_as_experiments() {
         scenario("Single MySQL pod failure", &[]),
         scenario(
             "Ingress/VIP failure",
-            &[
-                ("app_kind", json!("deployment")),
-                ("business_impact", json!("Critical"))
-            ]
+            &[("app_kind", json!("deployment")), ("business_impact", json!("Critical"))]
         ),
-        scenario(
-            "Region loss",
-            &[("test_enabled", json!(false)), ("test_file", Value::Null)]
-        ),
+        scenario("Region loss", &[("test_enabled", json!(false)), ("test_file", Value::Null)]),
         scenario("Odd fault", &[("chaos_type", json!("disk-loss"))]),
     ]);
     let args = [
@@ -467,11 +392,7 @@ fn automated_scenarios_are_imported_as_experiments() {
     ];
     let ended = dr(&list, &args);
     assert_eq!(ended.code, Some(2), "{}", ended.describe());
-    assert!(
-        ended.out.contains("# Odd fault: not imported: "),
-        "{}",
-        ended.describe()
-    );
+    assert!(ended.out.contains("# Odd fault: not imported: "), "{}", ended.describe());
     let documents = firebreak::yaml::read(&ended.out, firebreak::yaml::MAX_DOCUMENT_BYTES);
     let values: Vec<Value> = documents.into_iter().map(|it| it.unwrap().value).collect();
     assert_eq!(values.len(), 2, "{}", ended.out);
@@ -480,14 +401,8 @@ fn automated_scenarios_are_imported_as_experiments() {
         values[0]["spec"]["database"],
         json!({"kind": "PerconaXtraDBCluster", "name": "pxc-cluster"})
     );
-    assert_eq!(
-        values[0]["spec"]["recovery"],
-        json!({"deadline": "120s", "poll": "15s"})
-    );
-    assert_eq!(
-        values[1]["spec"]["workload"],
-        json!({"kind": "Deployment", "name": "haproxy"})
-    );
+    assert_eq!(values[0]["spec"]["recovery"], json!({"deadline": "120s", "poll": "15s"}));
+    assert_eq!(values[1]["spec"]["workload"], json!({"kind": "Deployment", "name": "haproxy"}));
     assert_eq!(values[1]["spec"]["approval"], "Required");
 }
 
@@ -512,11 +427,7 @@ fn coverage_sorts_by_impact_and_explains_manual_scenarios() {
         "{}",
         ended.out
     );
-    assert!(
-        lines[1].contains("marked as automated, but has no experiment"),
-        "{}",
-        ended.out
-    );
+    assert!(lines[1].contains("marked as automated, but has no experiment"), "{}", ended.out);
     assert_eq!(
         lines[2..],
         [
@@ -533,14 +444,7 @@ fn zero_data_loss_scenario_gets_a_write_then_read_probe() {
     let imported = |name: &str, loss: &str| {
         let list = json!([pod_failure_scenario(&[("expected_data_loss", json!(loss))])]);
         let database = format!("{name}/pxc");
-        let args = [
-            "import",
-            "list.json",
-            "--namespace",
-            "db",
-            "--database",
-            &database,
-        ];
+        let args = ["import", "list.json", "--namespace", "db", "--database", &database];
         let ended = dr(&list, &args);
         assert_eq!(ended.code, Some(0), "{}", ended.describe());
         ended.out
@@ -552,10 +456,7 @@ fn zero_data_loss_scenario_gets_a_write_then_read_probe() {
         "host: pxc-haproxy.db.svc.cluster.local",
         "firebreak.dev/components: pxc",
     ] {
-        assert!(
-            supported.contains(expected),
-            "{expected:?} not found in {supported}"
-        );
+        assert!(supported.contains(expected), "{expected:?} not found in {supported}");
     }
     let other = imported("PerconaServerMySQL", "zero");
     assert!(
@@ -573,27 +474,11 @@ fn import_with_a_cluster_skips_denied_scenarios() {
         scenario("Two at once", &[("chaos_type", json!("node-reboot"))]),
     ]);
     let world = root().join("examples/world").display().to_string();
-    let args = [
-        "import",
-        "list.json",
-        "--namespace",
-        "percona",
-        "--world",
-        &world,
-    ];
-    let database = [
-        "--database",
-        "PerconaXtraDBCluster/cluster1",
-        "--now",
-        "2026-11-21T10:00:00Z",
-    ];
+    let args = ["import", "list.json", "--namespace", "percona", "--world", &world];
+    let database = ["--database", "PerconaXtraDBCluster/cluster1", "--now", "2026-11-21T10:00:00Z"];
     let ended = dr(&list, &[&args[..], &database].concat());
     assert_eq!(ended.code, Some(2), "{}", ended.describe());
-    assert!(
-        ended.out.contains("name: single-mysql-pod-failure"),
-        "{}",
-        ended.out
-    );
+    assert!(ended.out.contains("name: single-mysql-pod-failure"), "{}", ended.out);
     let denied = "# Two at once: not imported: its runs would be denied: ";
     assert!(ended.out.contains(denied), "{}", ended.out);
     let absent = ["--database", "PerconaXtraDBCluster/other"];

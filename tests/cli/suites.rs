@@ -21,11 +21,7 @@ fn on_examples(command: &str, suite: &str, policy: &Value) -> CommandOutput {
 }
 
 fn check(suite: &str, policy: &Value) -> CommandOutput {
-    on_examples(
-        "check suite.yaml --policy=policy.json --now=2026-10-01T10:00:00Z",
-        suite,
-        policy,
-    )
+    on_examples("check suite.yaml --policy=policy.json --now=2026-10-01T10:00:00Z", suite, policy)
 }
 
 fn spares_primaries() -> Value {
@@ -52,43 +48,28 @@ fn check_shows_how_far_each_database_climbs() {
     assert_has(
         &on_examples("plan suite.yaml", &suite(&steps), &json!({})),
         0,
-        &[
-            "-replica-loss-",
-            "-failover-",
-            "primary at risk",
-            "-partition-",
-        ],
+        &["-replica-loss-", "-failover-", "primary at risk", "-partition-"],
     );
     let misspelled = suite(&json!({"selector": {"engines": ["postgres"]}}));
-    assert_has(
-        &check(&misspelled, &spares_primaries()),
-        0,
-        &["it selects no database"],
-    );
+    assert_has(&check(&misspelled, &spares_primaries()), 0, &["it selects no database"]);
 }
 
 #[test]
 fn runs_are_closer_together_in_shorter_windows() {
     let pace = |policy: &Value| {
         let output = check(&suite(&json!({"every": "1d"})), policy);
-        let interval = output
-            .out
-            .split(", ")
-            .find_map(|part| part.strip_suffix(" apart"));
+        let interval = output.out.split(", ").find_map(|part| part.strip_suffix(" apart"));
         firebreak::calendar::duration::parse_duration(interval.expect(&output.out))
             .unwrap()
             .as_secs()
     };
     assert_eq!(pace(&spares_primaries()), 3600);
-    assert!((60..1800).contains(&pace(
-        &json!({"windows": {"allow": [{"from": "09:00", "to": "10:00"}]}})
-    )));
-    let slow = suite(&json!({"every": "1h", "startInterval": "2h"}));
-    assert_has(
-        &check(&slow, &spares_primaries()),
-        0,
-        &["do not fit into spec.every"],
+    assert!(
+        (60..1800)
+            .contains(&pace(&json!({"windows": {"allow": [{"from": "09:00", "to": "10:00"}]}})))
     );
+    let slow = suite(&json!({"every": "1h", "startInterval": "2h"}));
+    assert_has(&check(&slow, &spares_primaries()), 0, &["do not fit into spec.every"]);
 }
 
 #[test]
@@ -106,11 +87,7 @@ fn selector_and_annotation_choose_the_databases() {
     );
     let output = TempDir::with(&[("suite.json", &suite), ("world.json", &world.to_string())])
         .run(&["check", "."]);
-    assert_has(
-        &output,
-        0,
-        &["databases: 1 selected", "Cluster shop/orders: replica-loss"],
-    );
+    assert_has(&output, 0, &["databases: 1 selected", "Cluster shop/orders: replica-loss"]);
 }
 
 #[test]
@@ -124,23 +101,11 @@ fn invalid_suite_is_denied_with_its_field() {
         (json!({"selector": {"engines": []}}), "at least one engine"),
         (json!({"maxOpenRuns": 0}), "1 to 20"),
         (json!({"steps": []}), "1 to 8 steps"),
-        (
-            json!({"steps": [{"name": "failovr"}]}),
-            "did you mean `failover`",
-        ),
-        (
-            json!({"steps": [{"name": "restore"}, {"name": "restore"}]}),
-            "spec.steps[1].name",
-        ),
+        (json!({"steps": [{"name": "failovr"}]}), "did you mean `failover`"),
+        (json!({"steps": [{"name": "restore"}, {"name": "restore"}]}), "spec.steps[1].name"),
         (step(json!(3)), "spec.steps[0].experiment"),
-        (
-            step(json!({"database": {"namespace": "other"}})),
-            "the suite decides this",
-        ),
-        (
-            step(json!({"schedules": [{"schedule": "@daily"}]})),
-            "the suite decides this",
-        ),
+        (step(json!({"database": {"namespace": "other"}})), "the suite decides this"),
+        (step(json!({"schedules": [{"schedule": "@daily"}]})), "the suite decides this"),
         (
             step(json!({"recovery": {"deadline": "soon"}})),
             "spec.steps[0].experiment.recovery.deadline",
@@ -158,13 +123,7 @@ fn invalid_suite_is_denied_with_its_field() {
 fn init_writes_short_suites_that_the_policies_allow() {
     let written = on_examples("init suite --policy=policy.json", "", &spares_primaries());
     assert_has(&written, 0, &["- name: replica-loss", "PrimaryAtRisk"]);
-    assert!(
-        written
-            .out
-            .split("---\n")
-            .skip(1)
-            .all(|suite| suite.lines().count() < 20)
-    );
+    assert!(written.out.split("---\n").skip(1).all(|suite| suite.lines().count() < 20));
     let checked = check(&written.out, &spares_primaries());
     assert_has(&checked, 0, &["0 cannot start"]);
     assert!(!checked.out.contains("cannot run"), "{}", checked.out);
@@ -182,10 +141,7 @@ fn init_writes_short_suites_that_the_policies_allow() {
 #[test]
 fn suite_of_the_guide_is_valid() {
     let page = source("docs/suites.md").text;
-    let example = page
-        .split("```")
-        .find_map(|block| block.strip_prefix("yaml\n"))
-        .unwrap();
+    let example = page.split("```").find_map(|block| block.strip_prefix("yaml\n")).unwrap();
     assert_has(
         &TempDir::with(&[("suite.yaml", example)]).run(&["check", "suite.yaml"]),
         0,

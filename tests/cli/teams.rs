@@ -24,13 +24,8 @@ fn policy(fields: &str, database: &str) -> String {
 
 fn run(command: &[&str], object: &str, world: &[&str]) -> CommandOutput {
     let world = format!("---\n{}", world.join("\n---\n"));
-    TempDir::with(&[("object.yaml", object), ("world.yaml", &world)]).run(
-        &[
-            command,
-            &["--world=world.yaml", "--now=2026-11-21T10:00:00Z"],
-        ]
-        .concat(),
-    )
+    TempDir::with(&[("object.yaml", object), ("world.yaml", &world)])
+        .run(&[command, &["--world=world.yaml", "--now=2026-11-21T10:00:00Z"]].concat())
 }
 
 /// Lets the script's ServiceAccount delete a resource in a namespace.
@@ -55,16 +50,8 @@ fn foreign_backup_and_restore_count_only_if_trusted() {
     for (fields, world, counts) in [
         ("", WORLD, true),
         (ISOLATE, WORLD, false),
-        (
-            "teams: {isolate: true, trustedNamespaces: [team-a]}",
-            WORLD,
-            true,
-        ),
-        (
-            "teams: {isolate: true, trustedNamespaces: [tools]}",
-            WORLD,
-            false,
-        ),
+        ("teams: {isolate: true, trustedNamespaces: [team-a]}", WORLD, true),
+        ("teams: {isolate: true, trustedNamespaces: [tools]}", WORLD, false),
         (ISOLATE, &by_database, true),
         (ISOLATE, &namespace("team-b"), true),
         (ISOLATE, &namespace("team-a"), false),
@@ -75,21 +62,9 @@ fn foreign_backup_and_restore_count_only_if_trusted() {
             i32::from(!counts),
             &[if counts { "" } else { "BackupUnknown" }],
         );
-        assert_output(
-            &run(&["backups"], "", &backed_up),
-            i32::from(!counts),
-            &["kv"],
-        );
-        let restored = run(
-            CHECK,
-            KILL,
-            &[world, RESTORE, &policy(fields, "state: Healthy")],
-        );
-        assert_output(
-            &restored,
-            i32::from(counts),
-            &[if counts { "is restoring it" } else { "" }],
-        );
+        assert_output(&run(&["backups"], "", &backed_up), i32::from(!counts), &["kv"]);
+        let restored = run(CHECK, KILL, &[world, RESTORE, &policy(fields, "state: Healthy")]);
+        assert_output(&restored, i32::from(counts), &[if counts { "is restoring it" } else { "" }]);
     }
 }
 
@@ -110,44 +85,23 @@ fn unlabelled_job_is_live_only_if_it_may_delete_the_pod() {
         (rbac("pods", "team-b"), true),
     ] {
         let output = run(CHECK, KILL, &[WORLD, SCRIPT, &grant, &policy]);
-        assert_output(
-            &output,
-            i32::from(is_live),
-            &[if is_live { "QuorumLost" } else { "" }],
-        );
+        assert_output(&output, i32::from(is_live), &[if is_live { "QuorumLost" } else { "" }]);
     }
     let without_rbac = SCRIPT.split("---").next().unwrap();
-    assert_output(
-        &run(CHECK, KILL, &[WORLD, without_rbac, &policy]),
-        1,
-        &["QuorumLost"],
-    );
+    assert_output(&run(CHECK, KILL, &[WORLD, without_rbac, &policy]), 1, &["QuorumLost"]);
 }
 
 #[test]
 fn labelled_job_cannot_reserve_the_database_of_another_team() {
-    let job = SCRIPT.replace(
-        "name: no-rights,",
-        "name: no-rights, labels: {chaos-type: kill},",
-    );
-    for (fields, bound_in, is_denied) in [
-        ("", "team-a", false),
-        (ISOLATE, "team-a", true),
-        (ISOLATE, "team-b", false),
-    ] {
-        let output = run(
-            CHECK,
-            &job,
-            &[WORLD, &rbac("pods", bound_in), &policy(fields, "")],
-        );
+    let job = SCRIPT.replace("name: no-rights,", "name: no-rights, labels: {chaos-type: kill},");
+    for (fields, bound_in, is_denied) in
+        [("", "team-a", false), (ISOLATE, "team-a", true), (ISOLATE, "team-b", false)]
+    {
+        let output = run(CHECK, &job, &[WORLD, &rbac("pods", bound_in), &policy(fields, "")]);
         assert_output(
             &output,
             i32::from(is_denied),
-            &[if is_denied {
-                "belongs to another team"
-            } else {
-                ""
-            }],
+            &[if is_denied { "belongs to another team" } else { "" }],
         );
     }
 }
@@ -165,11 +119,7 @@ fn chaos_engine_cannot_reserve_the_database_of_another_team() {
         assert_output(
             &output,
             i32::from(is_denied),
-            &[if is_denied {
-                "belongs to another team"
-            } else {
-                ""
-            }],
+            &[if is_denied { "belongs to another team" } else { "" }],
         );
     }
 }
@@ -179,10 +129,7 @@ fn invalid_team_settings_name_their_field() {
     for (teams, field) in [
         ("{isolated: true}", "isolate"),
         ("{secondPerson: [Run]}", "spec.teams.secondPerson[0]"),
-        (
-            "{trustedNamespaces: ['team-*']}",
-            "spec.teams.trustedNamespaces[0]",
-        ),
+        ("{trustedNamespaces: ['team-*']}", "spec.teams.trustedNamespaces[0]"),
     ] {
         assert_output(
             &run(CHECK, &policy(&format!("teams: {teams}"), ""), &[WORLD]),
@@ -193,11 +140,8 @@ fn invalid_team_settings_name_their_field() {
 }
 
 fn exempt(object: &str, policy: &str) -> String {
-    let output = run(
-        &["exempt", "object.yaml", "--for=2h", "--reason=drill"],
-        object,
-        &[VAULTS, policy],
-    );
+    let output =
+        run(&["exempt", "object.yaml", "--for=2h", "--reason=drill"], object, &[VAULTS, policy]);
     assert_output(&output, 0, &["kind: Exemption"]);
     output.out
 }
@@ -206,20 +150,16 @@ fn exempt(object: &str, policy: &str) -> String {
 fn printed_exemption_covers_one_experiment_and_target() {
     let policy = policy("", "primary: Never");
     let template = "template: {apiVersion: chaos-mesh.org/v1alpha1, kind: PodChaos, spec: {action: pod-kill, mode: one, selector: {namespaces: [shop]}}}";
-    for experiment in [
-        FAILOVER,
-        &FAILOVER.replace("native: {podDelete: {count: 1}}", template),
-    ] {
+    for experiment in [FAILOVER, &FAILOVER.replace("native: {podDelete: {count: 1}}", template)] {
         let world = [VAULTS, &policy, &exempt(experiment, &policy)];
         assert_output(
             &run(CHECK, experiment, &world),
             0,
             &["PrimaryAtRisk is lifted by Exemption failover-"],
         );
-        for (old, new) in [
-            ("name: failover", "name: failover-2"),
-            ("name: scratch", "name: payments"),
-        ] {
+        for (old, new) in
+            [("name: failover", "name: failover-2"), ("name: scratch", "name: payments")]
+        {
             assert_output(
                 &run(CHECK, &experiment.replace(old, new), &world),
                 1,
@@ -236,19 +176,11 @@ fn exemption_counts_only_with_a_second_person_if_the_policy_says_so() {
     for (users, counts) in [
         ("", false),
         ("firebreak.dev/approver: bob", false),
-        (
-            "firebreak.dev/author: bob, firebreak.dev/approver: bob",
-            false,
-        ),
-        (
-            "firebreak.dev/author: alice, firebreak.dev/approver: bob",
-            true,
-        ),
+        ("firebreak.dev/author: bob, firebreak.dev/approver: bob", false),
+        ("firebreak.dev/author: alice, firebreak.dev/approver: bob", true),
     ] {
-        let stored = exemption.replace(
-            "metadata:",
-            &format!("metadata:\n  annotations: {{{users}}}"),
-        );
+        let stored =
+            exemption.replace("metadata:", &format!("metadata:\n  annotations: {{{users}}}"));
         assert_output(
             &run(CHECK, FAILOVER, &[VAULTS, &strict, &stored]),
             i32::from(!counts),

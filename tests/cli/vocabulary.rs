@@ -8,21 +8,12 @@ use regex::Regex;
 use crate::support::source::{ProjectFile, root, rust_sources, source};
 
 /// Directories whose code compares objects with string literals.
-const LITERAL_DIRS: [&str; 5] = [
-    "src/calendar",
-    "src/fault",
-    "src/inventory",
-    "src/policy/spec",
-    "src/run",
-];
+const LITERAL_DIRS: [&str; 5] =
+    ["src/calendar", "src/fault", "src/inventory", "src/policy/spec", "src/run"];
 
 /// Individual files that also compare objects with string literals.
-const LITERAL_FILES: [&str; 4] = [
-    "src/object/mod.rs",
-    "src/request.rs",
-    "src/selector.rs",
-    "src/selector_text.rs",
-];
+const LITERAL_FILES: [&str; 4] =
+    ["src/object/mod.rs", "src/request.rs", "src/selector.rs", "src/selector_text.rs"];
 
 /// Directories with enums whose variant names are written into objects.
 const ENUM_DIRS: [&str; 4] = ["src/blast", "src/fault", "src/inventory", "src/policy"];
@@ -52,9 +43,7 @@ fn literals(code: &str) -> Vec<String> {
         !it.trim().contains(char::is_whitespace)
             || it.starts_with(|it: char| it.is_ascii_uppercase()) && !it.ends_with('.')
     });
-    strings
-        .map(|it| placeholder.replace_all(it, " ").into_owned())
-        .collect()
+    strings.map(|it| placeholder.replace_all(it, " ").into_owned()).collect()
 }
 
 fn variants(code: &str) -> Vec<String> {
@@ -75,18 +64,10 @@ fn words(text: &str) -> impl Iterator<Item = String> {
 }
 
 fn vocabulary() -> BTreeSet<String> {
-    let literal_sources = LITERAL_DIRS
-        .into_iter()
-        .flat_map(rust_sources)
-        .filter(is_non_test_code);
+    let literal_sources = LITERAL_DIRS.into_iter().flat_map(rust_sources).filter(is_non_test_code);
     let literal_sources = literal_sources.chain(LITERAL_FILES.into_iter().map(source));
-    let mut strings: Vec<String> = literal_sources
-        .flat_map(|it| literals(&code(&it)))
-        .collect();
-    let enum_sources = ENUM_DIRS
-        .into_iter()
-        .flat_map(rust_sources)
-        .filter(is_non_test_code);
+    let mut strings: Vec<String> = literal_sources.flat_map(|it| literals(&code(&it))).collect();
+    let enum_sources = ENUM_DIRS.into_iter().flat_map(rust_sources).filter(is_non_test_code);
     strings.extend(enum_sources.flat_map(|it| variants(&code(&it))));
     // Annotations that accept a risk end in its reason.
     strings.extend(crate::risks::reasons().into_iter().map(|(name, _)| name));
@@ -98,10 +79,7 @@ fn vocabulary() -> BTreeSet<String> {
         let lines = lines.filter(|line| !line.starts_with('#') && !line.starts_with("- text:"));
         strings.extend(lines.map(str::to_owned));
     }
-    strings
-        .iter()
-        .flat_map(|it| words(it).collect::<Vec<_>>())
-        .collect()
+    strings.iter().flat_map(|it| words(it).collect::<Vec<_>>()).collect()
 }
 
 #[test]
@@ -116,8 +94,5 @@ fn preserved_vocabulary_matches_the_source() {
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(root().join(path), &text).unwrap();
     }
-    assert!(
-        source(path).text == text,
-        "{path} is out of date; run with UPDATE=1 to regenerate it"
-    );
+    assert!(source(path).text == text, "{path} is out of date; run with UPDATE=1 to regenerate it");
 }

@@ -41,13 +41,8 @@ fn check(object: &Value, policy: Option<Value>, arguments: &[&str]) -> CommandOu
 
 fn reasons(object: &Value, policy: Option<Value>, arguments: &[&str]) -> String {
     let report = check(object, policy, &[arguments, &["--format=json"]].concat()).json();
-    let violations = report["results"][0]["violations"]
-        .as_array()
-        .unwrap()
-        .iter();
-    let reasons: Vec<&str> = violations
-        .map(|it| it["reason"].as_str().unwrap())
-        .collect();
+    let violations = report["results"][0]["violations"].as_array().unwrap().iter();
+    let reasons: Vec<&str> = violations.map(|it| it["reason"].as_str().unwrap()).collect();
     reasons.join(" ")
 }
 
@@ -59,37 +54,16 @@ fn default_policies_decide_what_the_object_shows() {
         (json!({"action": "pod-kill", "duration": null}), ""),
         (json!({"mode": "fixed", "value": "9"}), ""),
         (json!({"mode": "fixed-percent", "value": "50"}), ""),
-        (
-            json!({"mode": "fixed-percent", "value": "51"}),
-            "MaxShareExceeded",
-        ),
-        (
-            json!({"mode": "random-max-percent", "value": "80"}),
-            "MaxShareExceeded",
-        ),
+        (json!({"mode": "fixed-percent", "value": "51"}), "MaxShareExceeded"),
+        (json!({"mode": "random-max-percent", "value": "80"}), "MaxShareExceeded"),
         (json!({"mode": "all"}), all_down),
-        (
-            json!({"mode": "all", "selector": {"pods": {"shop": ["web-0"]}}}),
-            "",
-        ),
-        (
-            json!({"mode": "all", "selector": {"labelSelectors": {"role": "replica"}}}),
-            "",
-        ),
-        (
-            json!({"mode": "all", "selector": {"nodes": ["node-1"]}}),
-            "",
-        ),
+        (json!({"mode": "all", "selector": {"pods": {"shop": ["web-0"]}}}), ""),
+        (json!({"mode": "all", "selector": {"labelSelectors": {"role": "replica"}}}), ""),
+        (json!({"mode": "all", "selector": {"nodes": ["node-1"]}}), ""),
         (json!({"duration": "2h"}), "DurationExceeded"),
         (json!({"duration": null}), "DurationMissing"),
-        (
-            json!({"selector": {"namespaces": ["kube-system"]}}),
-            "ProtectedTarget",
-        ),
-        (
-            json!({"selector": {"pods": {"kube-system": ["coredns-1"]}}}),
-            "ProtectedTarget",
-        ),
+        (json!({"selector": {"namespaces": ["kube-system"]}}), "ProtectedTarget"),
+        (json!({"selector": {"pods": {"kube-system": ["coredns-1"]}}}), "ProtectedTarget"),
     ];
     for (changes, expected) in cases {
         assert_eq!(reasons(&chaos(&changes), None, &[]), expected, "{changes}");
@@ -108,28 +82,15 @@ fn policy_applies_only_where_the_files_prove_that_it_protects() {
     let cases = [
         (json!({}), true),
         (json!({"pods": {"matchLabels": {"app": "web"}}}), true),
-        (
-            json!({"pods": {"matchLabels": {"tier": "critical"}}}),
-            false,
-        ),
-        (
-            json!({"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "shop"}}}),
-            true,
-        ),
-        (
-            json!({"namespaces": {"matchLabels": {"environment": "production"}}}),
-            false,
-        ),
+        (json!({"pods": {"matchLabels": {"tier": "critical"}}}), false),
+        (json!({"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "shop"}}}), true),
+        (json!({"namespaces": {"matchLabels": {"environment": "production"}}}), false),
         (json!({"databases": ["*"]}), false),
     ];
     for (protects, applies) in cases {
         let policy = json!({"protects": protects, "limits": {"maxDuration": "30s"}});
         let expected = if applies { "DurationExceeded" } else { "" };
-        assert_eq!(
-            reasons(&chaos(&json!({})), Some(policy), &[]),
-            expected,
-            "{protects}"
-        );
+        assert_eq!(reasons(&chaos(&json!({})), Some(policy), &[]), expected, "{protects}");
     }
 }
 
@@ -159,16 +120,8 @@ fn missing_pods_are_a_warning_unless_a_world_is_required() {
     let object = chaos(&json!({}));
     let warned = check(&object, None, &[]);
     assert_eq!(warned.code, Some(0), "{}", warned.describe());
-    assert!(
-        warned.out.contains("specify --world or --context"),
-        "{}",
-        warned.out
-    );
-    assert!(
-        warned.out.contains("1 judged without pods"),
-        "{}",
-        warned.out
-    );
+    assert!(warned.out.contains("specify --world or --context"), "{}", warned.out);
+    assert!(warned.out.contains("1 judged without pods"), "{}", warned.out);
     let failed = check(&object, None, &["--require-world"]);
     assert_eq!(failed.code, Some(2), "{}", failed.describe());
     let complete = check(&object, None, &["web.yaml", "--require-world"]);
@@ -181,18 +134,11 @@ fn audit_mode_counts_what_it_would_deny() {
     let policy = json!({"enforcement": "Audit", "limits": {"maxDuration": "30s"}});
     let text = check(&chaos(&json!({})), Some(policy.clone()), &["web.yaml"]);
     assert_eq!(text.code, Some(0), "{}", text.describe());
-    for expected in [
-        "a policy in Audit mode would deny it",
-        "1 would be denied without Audit mode",
-    ] {
+    for expected in ["a policy in Audit mode would deny it", "1 would be denied without Audit mode"]
+    {
         assert!(text.out.contains(expected), "{}", text.out);
     }
-    let report = check(
-        &chaos(&json!({})),
-        Some(policy),
-        &["web.yaml", "--format=json"],
-    )
-    .json();
+    let report = check(&chaos(&json!({})), Some(policy), &["web.yaml", "--format=json"]).json();
     assert_eq!(report["summary"]["wouldBeDenied"], 1);
 }
 
@@ -204,10 +150,6 @@ fn project_file_can_require_a_world() {
         let dir = TempDir::with(&[("chaos.json", &object), (".firebreak.yaml", &project)]);
         let ended = dir.run(&["check"]);
         assert_eq!(ended.code, Some(code), "{}", ended.describe());
-        assert!(
-            ended.out.contains("specify --world"),
-            "{}",
-            ended.describe()
-        );
+        assert!(ended.out.contains("specify --world"), "{}", ended.describe());
     }
 }

@@ -17,24 +17,12 @@ const PASSED: (&str, &str) = ("Passed", "Recovered");
 
 /// A phase, a function from the run's name to a spec that holds the run in that phase, and the
 /// expected outcome and reason of an abort there.
-type Case = (
-    &'static str,
-    fn(&str) -> Value,
-    (&'static str, &'static str),
-);
+type Case = (&'static str, fn(&str) -> Value, (&'static str, &'static str));
 
 /// No spec can hold a run in `Reserving`, `Reverting` or `Closing`, which together take a second.
 const PHASES: [Case; 6] = [
-    (
-        "Pending",
-        |_| pod_delete_spec(&json!({"approval": "Required"})),
-        SKIPPED,
-    ),
-    (
-        "Preflight",
-        |_| pod_delete_spec(&json!({"preflight": {"stableFor": "10m"}})),
-        SKIPPED,
-    ),
+    ("Pending", |_| pod_delete_spec(&json!({"approval": "Required"})), SKIPPED),
+    ("Preflight", |_| pod_delete_spec(&json!({"preflight": {"stableFor": "10m"}})), SKIPPED),
     (
         "Injecting",
         |name| long_running(template_spec(pod_failure, name, ToolBehaviour::Down)),
@@ -45,16 +33,8 @@ const PHASES: [Case; 6] = [
         |name| long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
         ABORTED,
     ),
-    (
-        "Reverting",
-        |name| template_spec(pod_failure, name, ToolBehaviour::Prompt),
-        PASSED,
-    ),
-    (
-        "Verifying",
-        |_| pod_delete_spec(&json!({"recovery": recovery("8s")})),
-        PASSED,
-    ),
+    ("Reverting", |name| template_spec(pod_failure, name, ToolBehaviour::Prompt), PASSED),
+    ("Verifying", |_| pod_delete_spec(&json!({"recovery": recovery("8s")})), PASSED),
 ];
 
 fn pod_delete_spec(extra: &Value) -> Value {
@@ -80,14 +60,9 @@ fn abort_in_phase(runs: &RunFixture<'_>, (phase, make_spec, (outcome, reason)): 
     runs.abort(&name);
     let run = runs.assert_outcome(&name, outcome, reason);
     let injected = ["Active", "Reverting", "Verifying"].contains(&phase);
-    assert_eq!(
-        injected,
-        !text(&run, "/status/injectedAt").is_empty(),
-        "{run:#}"
-    );
+    assert_eq!(injected, !text(&run, "/status/injectedAt").is_empty(), "{run:#}");
     runs.wait_cleaned_up(&name);
-    runs.cluster()
-        .wait_pods_ready(GUARDED_NAMESPACE, &name, PODS);
+    runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, &name, PODS);
 }
 
 /// Uses a database, because only databases have backups. Nothing completes the backup, so the run

@@ -21,30 +21,15 @@ use crate::harness::{TestCluster, firebreak};
 /// Examples that the API server rejects before calling any webhook if the real CRDs are installed,
 /// each with its error.
 const REJECTED_BY_API_SERVER: [(&str, &str); 3] = [
-    (
-        "examples/cnpg-proposal/cnpg-primary-failure.yaml",
-        r#"unknown field "spec.scheduler""#,
-    ),
-    (
-        "examples/eql-cnpg/pod-shutdown.yaml",
-        r#"unknown field "spec.scheduler""#,
-    ),
-    (
-        "examples/pake/chaos-pod-kill-manual.yaml",
-        "metadata.ownerReferences.uid: Invalid value",
-    ),
+    ("examples/cnpg-proposal/cnpg-primary-failure.yaml", r#"unknown field "spec.scheduler""#),
+    ("examples/eql-cnpg/pod-shutdown.yaml", r#"unknown field "spec.scheduler""#),
+    ("examples/pake/chaos-pod-kill-manual.yaml", "metadata.ownerReferences.uid: Invalid value"),
 ];
 
 /// Returns a webhook for the example cluster, with its clock fixed at the time of the recording.
 pub(crate) fn example_guard() -> ValidatingWebhook {
-    let world: Vec<Object> = examples::world()
-        .unwrap()
-        .into_iter()
-        .map(|it| it.object)
-        .collect();
-    let policies = ManifestReader::default()
-        .read_text("policies", DEFAULT_POLICIES)
-        .manifests;
+    let world: Vec<Object> = examples::world().unwrap().into_iter().map(|it| it.object).collect();
+    let policies = ManifestReader::default().read_text("policies", DEFAULT_POLICIES).manifests;
     let policies: Vec<Object> = policies.into_iter().map(|it| it.object).collect();
     let view = View {
         inventory: Inventory::from_objects(&world, Origin::Recorded).into(),
@@ -58,22 +43,8 @@ pub(crate) fn example_guard() -> ValidatingWebhook {
 fn cli_verdicts() -> BTreeMap<String, (String, Vec<String>)> {
     let output = Command::new(firebreak())
         .current_dir(env!("CARGO_MANIFEST_DIR"))
-        .args([
-            "check",
-            "examples",
-            "--world",
-            "examples/world",
-            "--now",
-            examples::NOW,
-        ])
-        .args([
-            "--as",
-            "engineer",
-            "--as-group",
-            "system:authenticated",
-            "--format",
-            "json",
-        ])
+        .args(["check", "examples", "--world", "examples/world", "--now", examples::NOW])
+        .args(["--as", "engineer", "--as-group", "system:authenticated", "--format", "json"])
         .output()
         .unwrap();
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
@@ -82,17 +53,9 @@ fn cli_verdicts() -> BTreeMap<String, (String, Vec<String>)> {
         let unexempted = violations.filter(|it| it["exemptedBy"].is_null());
         let messages = unexempted.flat_map(|it| [text(&it["reason"]), text(&it["message"])]);
         let decision = text(&result["decision"]);
-        (
-            text(&result["source"]["file"]),
-            (decision, messages.collect()),
-        )
+        (text(&result["source"]["file"]), (decision, messages.collect()))
     };
-    report["results"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(row)
-        .collect()
+    report["results"].as_array().unwrap().iter().map(row).collect()
 }
 
 pub(crate) fn api_server_and_cli_agree_on_every_example(cluster: &TestCluster) {
@@ -117,12 +80,7 @@ pub(crate) fn api_server_and_cli_agree_on_every_example(cluster: &TestCluster) {
         .iter()
         .filter_map(|(file, (decision, messages))| mismatch(cluster, file, decision, messages))
         .collect();
-    assert!(
-        mismatches.is_empty(),
-        "{}:\n{}",
-        mismatches.len(),
-        mismatches.join("\n")
-    );
+    assert!(mismatches.is_empty(), "{}:\n{}", mismatches.len(), mismatches.join("\n"));
 }
 
 /// Describes how the result of `kubectl create` differs from the CLI's verdict, if it does.
@@ -144,10 +102,7 @@ fn mismatch(
     let missing: Vec<&String> = messages.iter().filter(missing).collect();
     let agrees = denied == (decision == "Deny") && missing.is_empty();
     (!agrees).then(|| {
-        format!(
-            "{file}: {decision}, missing from the denial: {missing:?}\n{}",
-            output.describe()
-        )
+        format!("{file}: {decision}, missing from the denial: {missing:?}\n{}", output.describe())
     })
 }
 

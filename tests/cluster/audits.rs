@@ -59,11 +59,8 @@ fn list_reports(cluster: &TestCluster, dialect: &ReportApi) -> Vec<Value> {
     let api_version = dialect.api_version();
     let lists = dialect.kinds.iter();
     let all = lists.flat_map(|(_, plural)| cluster.list(&format!("/apis/{api_version}/{plural}")));
-    let is_test_report = |it: &Value| {
-        ["audited", "audited-blade"]
-            .map(Value::from)
-            .contains(&it["scope"]["name"])
-    };
+    let is_test_report =
+        |it: &Value| ["audited", "audited-blade"].map(Value::from).contains(&it["scope"]["name"]);
     all.filter(is_test_report).collect()
 }
 
@@ -93,15 +90,10 @@ fn patch_policy(cluster: &TestCluster, namespace: &str, healthy: usize) {
     let spec = json!({"protects": {"namespaces": selector}, "limits": {"minHealthy": healthy}});
     let path = "/apis/firebreak.dev/v1alpha1/blastradiuspolicies/guarded";
     let patch = json!({"spec": spec});
-    until("the policy is patched", || {
-        cluster.request("PATCH", path, Some(&patch))
-    });
+    until("the policy is patched", || cluster.request("PATCH", path, Some(&patch)));
 }
 
-#[expect(
-    clippy::too_many_lines,
-    reason = "one scenario, whose steps depend on each other"
-)]
+#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     let scopes = ["Namespaced", "Cluster"];
     let kinds = dialect.kinds.into_iter().zip(scopes);
@@ -112,11 +104,7 @@ fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
         until("the object is admitted", || {
             let create = cluster.kubectl(&["create", "-f", "-"]);
             let output = create.input(object.to_string()).run();
-            if output.code == Some(0) {
-                Ok(())
-            } else {
-                Err(output.describe())
-            }
+            if output.code == Some(0) { Ok(()) } else { Err(output.describe()) }
         });
     };
     patch_policy(cluster, GUARDED_NAMESPACE, 2);
@@ -124,9 +112,7 @@ fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     create(&blade());
     let passed = wait_for_reports(cluster, dialect, 2, "pass");
     let versions = |all: &[Value]| -> Vec<Value> {
-        let versions = all
-            .iter()
-            .map(|it| it["metadata"]["resourceVersion"].clone());
+        let versions = all.iter().map(|it| it["metadata"]["resourceVersion"].clone());
         versions.collect()
     };
     assert_stays(Duration::from_secs(8), || {
@@ -157,12 +143,8 @@ fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     patch_policy(cluster, GUARDED_NAMESPACE, 3);
     wait_for_reports(cluster, dialect, 2, "fail");
     let namespace_flag = format!("--namespace={GUARDED_NAMESPACE}");
-    cluster
-        .kubectl(&["delete", "podchaos", "audited", &namespace_flag])
-        .succeeds();
-    cluster
-        .kubectl(&["delete", "chaosblade", "audited-blade"])
-        .succeeds();
+    cluster.kubectl(&["delete", "podchaos", "audited", &namespace_flag]).succeeds();
+    cluster.kubectl(&["delete", "chaosblade", "audited-blade"]).succeeds();
     wait_for_reports(cluster, dialect, 0, "fail");
     for (_, plural) in dialect.kinds {
         let name = format!("{plural}.{}", dialect.group);
@@ -171,10 +153,7 @@ fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
 }
 
 pub(crate) fn reports_follow_their_objects_and_use_every_permission(cluster: &TestCluster) {
-    let settings = ReplicaSettings {
-        flags: &["--audit=2s"],
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { flags: &["--audit=2s"], ..ReplicaSettings::default() };
     let guarded = GuardedCluster::start(cluster, 1, &settings);
     cluster.create_stateful_set(GUARDED_NAMESPACE, "blade-target", 3);
     guarded.wait_synced();
@@ -185,7 +164,5 @@ pub(crate) fn reports_follow_their_objects_and_use_every_permission(cluster: &Te
     assert!(unused_permissions.is_empty(), "{unused_permissions:#?}");
     drop(guarded);
     let namespace_flag = format!("--namespace={GUARDED_NAMESPACE}");
-    cluster
-        .kubectl(&["delete", "statefulset", "blade-target", &namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", "statefulset", "blade-target", &namespace_flag]).succeeds();
 }

@@ -150,11 +150,7 @@ pub(crate) fn prepare_backups(cluster: &TestCluster) {
         let apply = ["apply", "--server-side", "-f", "-"];
         let output = cluster.kubectl(&apply).input(DEFAULTS).run();
         let accepted = output.code == Some(0);
-        if accepted {
-            Ok(())
-        } else {
-            Err(output.describe())
-        }
+        if accepted { Ok(()) } else { Err(output.describe()) }
     });
     within(SYNC_TIMEOUT, "the webhook injects backups", || {
         // Every change to the BackupDefaults triggers a new storage probe.
@@ -163,11 +159,7 @@ pub(crate) fn prepare_backups(cluster: &TestCluster) {
             [xtradb("dry"), minimal_database("Cluster", "dry")].map(|it| dry_run(cluster, &it));
         let is_injected =
             |it: &Value| it["metadata"]["annotations"][INJECTED_ANNOTATION].is_string();
-        if results.iter().all(is_injected) {
-            Ok(())
-        } else {
-            Err(json!(results))
-        }
+        if results.iter().all(is_injected) { Ok(()) } else { Err(json!(results)) }
     });
 }
 
@@ -177,9 +169,7 @@ fn mark_storage_reachable(cluster: &TestCluster) {
     let defaults = cluster.kubectl(&get).json();
     let generation = &defaults["metadata"]["generation"];
     let others = defaults["status"]["conditions"].as_array().into_iter();
-    let others = others
-        .flatten()
-        .filter(|it| it["type"] != "StorageReachable");
+    let others = others.flatten().filter(|it| it["type"] != "StorageReachable");
     let mut conditions: Vec<Value> = others.cloned().collect();
     conditions.push(
         json!({"type": "StorageReachable", "status": "True", "reason": "Probed", "message": "",

@@ -15,10 +15,7 @@ const SERVER_SIDE: &[&str] = &["apply", "--server-side"];
 
 /// A chart that writes empty values in the way that Percona's pxc-db does.
 const CHART: [(&str, &str); 3] = [
-    (
-        "Chart.yaml",
-        "apiVersion: v2\nname: pxc-db\nversion: 1.19.0\n",
-    ),
+    ("Chart.yaml", "apiVersion: v2\nname: pxc-db\nversion: 1.19.0\n"),
     (
         "values.yaml",
         "size: 3\nannotations: {}\nbackup: {enabled: true, storages: {}, schedule: []}\n",
@@ -79,16 +76,8 @@ fn own_backups() -> [(&'static str, &'static str, Value); 3] {
     let mongodb = json!({"enabled": true, "image": "x", "storages": {"store": {"type": "s3", "s3": s3}},
         "tasks": [{"name": "own", "enabled": true, "schedule": "0 3 * * *", "storageName": "store"}]});
     [
-        (
-            "PostgresCluster",
-            "backups",
-            json!({"pgbackrest": {"repos": repos}}),
-        ),
-        (
-            "Cluster",
-            "backup",
-            json!({"retentionPolicy": "7d", "barmanObjectStore": store}),
-        ),
+        ("PostgresCluster", "backups", json!({"pgbackrest": {"repos": repos}})),
+        ("Cluster", "backup", json!({"retentionPolicy": "7d", "barmanObjectStore": store})),
         ("PerconaServerMongoDB", "backup", mongodb),
     ]
 }
@@ -134,20 +123,8 @@ fn check_chart(cluster: &TestCluster) {
         let file = cluster.dir().join("pxc-db-values.json");
         fs::write(&file, values.to_string()).unwrap();
         let values = format!("--values={}", file.display());
-        run_helm(
-            cluster,
-            &[
-                verb,
-                "charted",
-                chart.to_str().unwrap(),
-                &namespace,
-                &values,
-            ],
-        );
-        let stored = get_stored(
-            cluster,
-            &minimal_database("PerconaXtraDBCluster", "charted"),
-        );
+        run_helm(cluster, &[verb, "charted", chart.to_str().unwrap(), &namespace, &values]);
+        let stored = get_stored(cluster, &minimal_database("PerconaXtraDBCluster", "charted"));
         let mut backup = stored["spec"]["backup"].clone();
         // The CRD's default.
         if let Some(backup) = backup.as_object_mut() {

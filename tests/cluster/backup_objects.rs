@@ -16,13 +16,10 @@ fn create(cluster: &TestCluster, object: &Value) {
 
 /// Returns the sorted names of the objects of a kind.
 fn names(cluster: &TestCluster, kind: &str) -> Vec<String> {
-    let list = cluster
-        .kubectl(&["get", kind, "--namespace", NAMESPACE])
-        .json();
+    let list = cluster.kubectl(&["get", kind, "--namespace", NAMESPACE]).json();
     let items = list["items"].as_array().unwrap().iter();
-    let mut names: Vec<String> = items
-        .map(|it| it["metadata"]["name"].as_str().unwrap().to_owned())
-        .collect();
+    let mut names: Vec<String> =
+        items.map(|it| it["metadata"]["name"].as_str().unwrap().to_owned()).collect();
     names.sort();
     names
 }
@@ -30,11 +27,7 @@ fn names(cluster: &TestCluster, kind: &str) -> Vec<String> {
 fn wait_for_names(cluster: &TestCluster, kind: &str, expected: &[&str]) {
     within(SYNC_TIMEOUT, &format!("{kind} {expected:?}"), || {
         let found = names(cluster, kind);
-        if found == expected {
-            Ok(())
-        } else {
-            Err(format!("{found:?}"))
-        }
+        if found == expected { Ok(()) } else { Err(format!("{found:?}")) }
     });
 }
 
@@ -60,45 +53,23 @@ pub(crate) fn backup_objects_are_reconciled_and_user_edits_are_kept(cluster: &Te
     // After opting out, an object that a user has edited stays and the others are deleted.
     let edit = json!({"spec": {"schedule": {"cron": "0 5 * * *"}}}).to_string();
     let namespace_flag = format!("--namespace={NAMESPACE}");
-    let patch = [
-        "patch",
-        PHYSICAL,
-        "m1-fb-daily",
-        &namespace_flag,
-        "--type=merge",
-    ];
-    cluster
-        .kubectl(&[&patch[..], &["--patch", &edit]].concat())
-        .succeeds();
+    let patch = ["patch", PHYSICAL, "m1-fb-daily", &namespace_flag, "--type=merge"];
+    cluster.kubectl(&[&patch[..], &["--patch", &edit]].concat()).succeeds();
     let ignore = "firebreak.dev/backup-defaults=ignore";
-    for it in [
-        "mariadbs.k8s.mariadb.com/m1",
-        "clusters.postgresql.cnpg.io/c1",
-    ] {
-        cluster
-            .kubectl(&["annotate", it, ignore, &namespace_flag])
-            .succeeds();
+    for it in ["mariadbs.k8s.mariadb.com/m1", "clusters.postgresql.cnpg.io/c1"] {
+        cluster.kubectl(&["annotate", it, ignore, &namespace_flag]).succeeds();
     }
     wait_for_names(cluster, PHYSICAL, &["m1-fb-daily"]);
     wait_for_names(cluster, SCHEDULED, &["by-hand"]);
     let get = ["get", "clusters.postgresql.cnpg.io/c1", &namespace_flag];
     assert_eq!(cluster.kubectl(&get).json()["spec"]["plugins"], Value::Null);
     // The remaining object is deleted with its database.
-    cluster
-        .kubectl(&["delete", "mariadbs.k8s.mariadb.com", "m1", &namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", "mariadbs.k8s.mariadb.com", "m1", &namespace_flag]).succeeds();
     wait_for_names(cluster, PHYSICAL, &[]);
     cluster
-        .kubectl(&[
-            "delete",
-            "clusters.postgresql.cnpg.io",
-            "--all",
-            &namespace_flag,
-        ])
+        .kubectl(&["delete", "clusters.postgresql.cnpg.io", "--all", &namespace_flag])
         .succeeds();
-    cluster
-        .kubectl(&["delete", SCHEDULED, "--all", &namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", SCHEDULED, "--all", &namespace_flag]).succeeds();
     drop(fixture);
 }
 
@@ -115,11 +86,7 @@ pub(crate) fn unprotected_databases_are_reported(cluster: &TestCluster) {
         let names: Vec<&Value> = names.map(|it| &it["name"]).collect();
         // These BackupDefaults have a backup image for any database image.
         let is_counted = status["injected"] == 2 && names.is_empty();
-        if is_counted {
-            Ok(())
-        } else {
-            Err(status.to_string())
-        }
+        if is_counted { Ok(()) } else { Err(status.to_string()) }
     });
     let ignored = json!({"metadata": {"annotations": {"firebreak.dev/backup-defaults": "ignore"}}});
     let mut unprotected = minimal_database("PerconaXtraDBCluster", "without");
@@ -128,18 +95,12 @@ pub(crate) fn unprotected_databases_are_reported(cluster: &TestCluster) {
     let namespace_flag = format!("--namespace={NAMESPACE}");
     let kind = "perconaxtradbclusters.pxc.percona.com";
     let remove_opt_out = "firebreak.dev/backup-defaults-";
-    cluster
-        .kubectl(&["annotate", kind, "without", remove_opt_out, &namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["annotate", kind, "without", remove_opt_out, &namespace_flag]).succeeds();
     until("the status lists the unprotected database", || {
         let status = status();
         let names = status["unprotected"].as_array().into_iter().flatten();
         let names: Vec<&Value> = names.map(|it| &it["name"]).collect();
-        if names == ["without"] {
-            Ok(())
-        } else {
-            Err(status.to_string())
-        }
+        if names == ["without"] { Ok(()) } else { Err(status.to_string()) }
     });
     let lines = [
         "firebreak_unprotected_databases{defaults=\"every\"} 1",
@@ -158,8 +119,6 @@ pub(crate) fn unprotected_databases_are_reported(cluster: &TestCluster) {
     let mut types: Vec<&str> = types.map(|it| it["type"].as_str().unwrap()).collect();
     types.sort_unstable();
     assert_eq!(types, ["Ready", "StorageReachable"], "{conditions}");
-    cluster
-        .kubectl(&["delete", kind, "--all", &namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", kind, "--all", &namespace_flag]).succeeds();
     drop(fixture);
 }

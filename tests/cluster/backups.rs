@@ -28,26 +28,10 @@ use crate::upstream;
 /// For each operator: its kind, its directories in the upstream files, and optionally an older CRD
 /// to test with.
 const OPERATORS: [(&str, &[&str], Option<&str>); 10] = [
-    (
-        "PerconaXtraDBCluster",
-        &["percona-xtradb-cluster-operator"],
-        None,
-    ),
-    (
-        "PerconaXtraDBCluster",
-        &["percona-xtradb-cluster-operator"],
-        Some("crd-v1.17.0.yaml"),
-    ),
-    (
-        "PerconaServerMySQL",
-        &["percona-server-mysql-operator"],
-        None,
-    ),
-    (
-        "PerconaServerMongoDB",
-        &["percona-server-mongodb-operator"],
-        None,
-    ),
+    ("PerconaXtraDBCluster", &["percona-xtradb-cluster-operator"], None),
+    ("PerconaXtraDBCluster", &["percona-xtradb-cluster-operator"], Some("crd-v1.17.0.yaml")),
+    ("PerconaServerMySQL", &["percona-server-mysql-operator"], None),
+    ("PerconaServerMongoDB", &["percona-server-mongodb-operator"], None),
     ("Cluster", &["cloudnative-pg", "plugin-barman-cloud"], None),
     ("PerconaPGCluster", &["percona-postgresql-operator"], None),
     ("PostgresCluster", &["crunchy-postgres-operator"], None),
@@ -58,14 +42,9 @@ const OPERATORS: [(&str, &[&str], Option<&str>); 10] = [
 
 /// Reads the databases of a kind from a directory of samples, and gives each a unique name.
 fn samples(dir: &Path, kind: DatabaseKind) -> Vec<Object> {
-    let mut paths: Vec<PathBuf> = fs::read_dir(dir)
-        .unwrap()
-        .map(|it| it.unwrap().path())
-        .collect();
+    let mut paths: Vec<PathBuf> = fs::read_dir(dir).unwrap().map(|it| it.unwrap().path()).collect();
     paths.sort();
-    let contents = paths
-        .iter()
-        .map(|path| fs::read_to_string(path).unwrap_or_default());
+    let contents = paths.iter().map(|path| fs::read_to_string(path).unwrap_or_default());
     let values = contents.flat_map(|text| yaml::read(&text, yaml::MAX_DOCUMENT_BYTES));
     let objects = values.filter_map(|it| Object::new(it.ok()?.value).ok());
     let of_kind = objects.filter(|it| it.is(kind.group, kind.kind));
@@ -105,15 +84,7 @@ struct SampleResults {
 
 impl SampleResults {
     fn row(&self, kind: &str, crd: &str) -> String {
-        let Self {
-            samples,
-            valid,
-            accepted,
-            injected,
-            pruned,
-            idempotent,
-            ..
-        } = self;
+        let Self { samples, valid, accepted, injected, pruned, idempotent, .. } = self;
         format!(
             "{kind} | {crd} | {samples} | {valid} | {accepted} | {injected} | {pruned} | {idempotent}"
         )
@@ -144,8 +115,7 @@ impl SampleResults {
         self.check_annotation(&valid, &stored);
         self.check_patch_is_stored(injector, sample, &stored).await;
         let object_path = format!("{path}/{}", sample.reference().name);
-        self.check_idempotent(client, &object_path, sample, &stored)
-            .await;
+        self.check_idempotent(client, &object_path, sample, &stored).await;
         let deleted = api_request(client, "DELETE", &object_path, None).await;
         assert!(deleted.is_ok(), "{deleted:?}");
     }
@@ -163,24 +133,18 @@ impl SampleResults {
         let unstamped = without_stamp(stored);
         let annotated = stored["metadata"]["annotations"][INJECTED_ANNOTATION].is_string();
         if patch.is_empty() == annotated {
-            self.failures.push(format!(
-                "{name}: annotated is {annotated}, but the patch is {patch:?}"
-            ));
+            self.failures
+                .push(format!("{name}: annotated is {annotated}, but the patch is {patch:?}"));
         }
         for (path, value) in additions(&patch).filter(|(path, _)| path.starts_with("/spec")) {
-            if !unstamped
-                .pointer(&path)
-                .is_some_and(|it| is_superset(it, value))
-            {
+            if !unstamped.pointer(&path).is_some_and(|it| is_superset(it, value)) {
                 self.pruned += 1;
-                self.failures
-                    .push(format!("{name}: part of {path} was pruned"));
+                self.failures.push(format!("{name}: part of {path} was pruned"));
             }
         }
         let second = injector.injection(stored).await.patch;
         if !second.is_empty() {
-            self.failures
-                .push(format!("{name}: got a second patch: {second:?}"));
+            self.failures.push(format!("{name}: got a second patch: {second:?}"));
         }
     }
 
@@ -189,8 +153,7 @@ impl SampleResults {
         let name = &stored["metadata"]["name"];
         let Some(note) = stored["metadata"]["annotations"][INJECTED_ANNOTATION].as_str() else {
             if !uninjected.is_null() && uninjected["spec"] != stored["spec"] {
-                self.failures
-                    .push(format!("{name}: changed without the annotation"));
+                self.failures.push(format!("{name}: changed without the annotation"));
             }
             return;
         };
@@ -206,9 +169,7 @@ impl SampleResults {
             remove_pointer(&mut before, pointer.trim_start_matches("/spec"));
         }
         if !uninjected.is_null() && without_empty_maps(before) != without_empty_maps(without) {
-            self.failures.push(format!(
-                "{name}: changed fields that the annotation does not list"
-            ));
+            self.failures.push(format!("{name}: changed fields that the annotation does not list"));
         }
     }
 
@@ -236,8 +197,7 @@ impl SampleResults {
         if same {
             self.idempotent += 1;
         } else {
-            self.failures
-                .push(format!("{object_path}: changed when it was written again"));
+            self.failures.push(format!("{object_path}: changed when it was written again"));
         }
     }
 }
@@ -314,9 +274,7 @@ fn remove_pointer(value: &mut Value, pointer: &str) {
 fn without_empty_maps(value: Value) -> Value {
     match value {
         Value::Object(map) => {
-            let entries = map
-                .into_iter()
-                .map(|(key, inner)| (key, without_empty_maps(inner)));
+            let entries = map.into_iter().map(|(key, inner)| (key, without_empty_maps(inner)));
             let entries = entries.filter(|(_, inner)| inner != &json!({}));
             Value::Object(entries.collect())
         }
@@ -368,13 +326,7 @@ pub(crate) fn injection_is_stored_and_idempotent_for_every_sample(cluster: &Test
 
 /// Applies the CRDs in a file, and waits until the API server uses them.
 fn apply_crds(cluster: &TestCluster, file: &Path, client: &Client) {
-    let apply = [
-        "apply",
-        "--server-side",
-        "--force-conflicts",
-        "--validate=false",
-        "-f",
-    ];
+    let apply = ["apply", "--server-side", "--force-conflicts", "--validate=false", "-f"];
     let name = file.to_str().unwrap();
     cluster.kubectl(&[&apply[..], &[name]].concat()).succeeds();
     let newest = name.ends_with("crd.yaml");
@@ -388,23 +340,13 @@ fn apply_crds(cluster: &TestCluster, file: &Path, client: &Client) {
     until("the CRD is in effect", || {
         let response = cluster.block_on(api_request(client, "POST", &path, Some(&object)))?;
         let has_retention = !response["spec"]["backup"]["schedule"][0]["retention"].is_null();
-        if has_retention == newest {
-            Ok(())
-        } else {
-            Err(response.to_string())
-        }
+        if has_retention == newest { Ok(()) } else { Err(response.to_string()) }
     });
 }
 
 /// Whether the stored database with this name has injected backups.
 fn has_backups(cluster: &TestCluster, name: &str) -> bool {
-    let get = [
-        "get",
-        "perconaxtradbcluster",
-        name,
-        "--namespace",
-        NAMESPACE,
-    ];
+    let get = ["get", "perconaxtradbcluster", name, "--namespace", NAMESPACE];
     let stored = cluster.kubectl(&get).json();
     let annotated = stored["metadata"]["annotations"][INJECTED_ANNOTATION].is_string();
     assert_eq!(annotated, stored["spec"]["backup"].is_object(), "{stored}");
@@ -447,11 +389,7 @@ pub(crate) fn mutating_webhook_fails_open_unless_configured_otherwise(cluster: &
         if rejected {
             return Ok(());
         }
-        drop(
-            cluster
-                .kubectl(&["delete", "pxc", "closed", "--namespace", NAMESPACE])
-                .run(),
-        );
+        drop(cluster.kubectl(&["delete", "pxc", "closed", "--namespace", NAMESPACE]).run());
         Err(output.describe())
     });
     balancer.set_mode(Mode::Pass);
@@ -463,13 +401,7 @@ pub(crate) fn mutating_webhook_fails_open_unless_configured_otherwise(cluster: &
 
 /// Deletes all PerconaXtraDBClusters.
 fn delete_databases(cluster: &TestCluster) {
-    let delete = [
-        "delete",
-        "perconaxtradbcluster",
-        "--all",
-        "--namespace",
-        NAMESPACE,
-    ];
+    let delete = ["delete", "perconaxtradbcluster", "--all", "--namespace", NAMESPACE];
     cluster.kubectl(&delete).succeeds();
 }
 
@@ -478,13 +410,7 @@ pub(crate) fn dry_run_has_no_side_effects(cluster: &TestCluster) {
     let before = cluster.audit_events().len();
     let dry = fixture.dry_run(&xtradb("dry"));
     assert!(dry["spec"]["backup"].is_object(), "{dry}");
-    let get = [
-        "get",
-        "perconaxtradbcluster",
-        "dry",
-        "--namespace",
-        NAMESPACE,
-    ];
+    let get = ["get", "perconaxtradbcluster", "dry", "--namespace", NAMESPACE];
     cluster.kubectl(&get).fails();
     let requests = cluster.audit_events();
     let account = crate::harness::audit::ACCOUNT;
@@ -493,9 +419,8 @@ pub(crate) fn dry_run_has_no_side_effects(cluster: &TestCluster) {
     // The leader keeps renewing its Lease and updating the status of the BackupDefaults.
     let ignored = ["leases", "backupdefaults/status"];
     let writes = writes.filter(|it| !ignored.contains(&it.resource.as_str()));
-    let writes: Vec<String> = writes
-        .map(|it| format!("{} {} {}", it.verb, it.resource, it.name))
-        .collect();
+    let writes: Vec<String> =
+        writes.map(|it| format!("{} {} {}", it.verb, it.resource, it.name)).collect();
     assert!(writes.is_empty(), "{writes:?}");
     let create = cluster.kubectl(&["create", "-f", "-"]);
     create.input(xtradb("dry").to_string()).succeeds();
@@ -518,19 +443,13 @@ pub(crate) fn ambiguous_or_invalid_defaults_are_denied(cluster: &TestCluster) {
         create.input(object.to_string()).run().describe()
     };
     let tie = other(&|_| {});
-    assert!(
-        tie.contains("spec.appliesTo") && tie.contains("BackupDefaults every"),
-        "{tie}"
-    );
+    assert!(tie.contains("spec.appliesTo") && tie.contains("BackupDefaults every"), "{tie}");
     let kind = other(&|spec| spec["appliesTo"]["databases"] = json!(["Oracle"]));
     assert!(kind.contains("spec.appliesTo.databases[0]"), "{kind}");
     let schedule = other(&|spec| {
         spec["appliesTo"]["databases"] = json!(["PerconaXtraDBCluster"]);
         spec["schedules"][0]["schedule"] = json!("@every 6h");
     });
-    assert!(
-        schedule.contains("spec.schedules[0].schedule"),
-        "{schedule}"
-    );
+    assert!(schedule.contains("spec.schedules[0].schedule"), "{schedule}");
     drop(fixture);
 }

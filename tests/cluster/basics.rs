@@ -14,20 +14,12 @@ pub(crate) fn credentials_authenticate_as_the_right_user(cluster: &TestCluster) 
     let path = cluster.dir().join("robot.kubeconfig");
     std::fs::write(&path, account.to_string()).unwrap();
     let path = path.to_str().unwrap();
-    let whoami = cluster
-        .kubectl(&["auth", "whoami", "--kubeconfig", path])
-        .json();
+    let whoami = cluster.kubectl(&["auth", "whoami", "--kubeconfig", path]).json();
     let info = &whoami["status"]["userInfo"];
     assert_eq!(info["username"], "system:serviceaccount:basics:robot");
     let groups = info["groups"].as_array().unwrap();
-    assert!(
-        groups.contains(&"system:serviceaccounts:basics".into()),
-        "{groups:?}"
-    );
-    let person = cluster
-        .kubectl(&["auth", "whoami"])
-        .impersonate("engineer")
-        .json();
+    assert!(groups.contains(&"system:serviceaccounts:basics".into()), "{groups:?}");
+    let person = cluster.kubectl(&["auth", "whoami"]).impersonate("engineer").json();
     assert_eq!(person["status"]["userInfo"]["username"], "engineer");
     cluster.delete_namespace("basics");
 }
@@ -37,9 +29,7 @@ pub(crate) fn stateful_set_recreates_a_deleted_pod(cluster: &TestCluster) {
     cluster.create_stateful_set("basics", "db", 3);
     let before = cluster.ready_pods("basics", "app=db");
     let namespace_flag = "--namespace=basics";
-    cluster
-        .kubectl(&["delete", "pod", "db-1", namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", "pod", "db-1", namespace_flag]).succeeds();
     cluster.wait_pods_ready("basics", "db", 3);
     let after = cluster.ready_pods("basics", "app=db");
     let same = before.iter().filter(|pod| after.contains(pod)).count();
@@ -54,25 +44,15 @@ pub(crate) fn objects_survive_etcd_and_api_server_restarts(cluster: &TestCluster
     cluster.kubectl(&create).succeeds();
     for component in ["etcd", "kube-apiserver"] {
         cluster.control_plane().kill(component);
-        let get = [
-            "get",
-            "configmap",
-            "persisted",
-            namespace_flag,
-            "--request-timeout=2s",
-        ];
+        let get = ["get", "configmap", "persisted", namespace_flag, "--request-timeout=2s"];
         let output = cluster.kubectl(&get).run_once();
         assert_ne!(output.code, Some(0), "{}", output.describe());
         cluster.control_plane().launch(component);
         cluster.wait_ready();
-        cluster
-            .kubectl(&["get", "configmap", "persisted", namespace_flag])
-            .succeeds();
+        cluster.kubectl(&["get", "configmap", "persisted", namespace_flag]).succeeds();
     }
     cluster.compact_etcd();
-    cluster
-        .kubectl(&["delete", "configmap", "persisted", namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", "configmap", "persisted", namespace_flag]).succeeds();
     cluster.delete_namespace("basics");
 }
 
@@ -84,18 +64,9 @@ pub(crate) fn loaded_snapshot_is_not_changed_by_controllers(cluster: &TestCluste
     until("the controllers leave the pods unchanged", || {
         let now = cluster.kubectl(&["get", "pods", "--all-namespaces"]).json();
         let now = pod_readiness(now["items"].as_array().unwrap());
-        if now == recorded {
-            Ok(())
-        } else {
-            Err(format!("{now:?}"))
-        }
+        if now == recorded { Ok(()) } else { Err(format!("{now:?}")) }
     });
-    let get_database = [
-        "get",
-        "cluster.postgresql.cnpg.io",
-        "pg-eu",
-        "--namespace=databases",
-    ];
+    let get_database = ["get", "cluster.postgresql.cnpg.io", "pg-eu", "--namespace=databases"];
     let status = &cluster.kubectl(&get_database).json()["status"];
     assert_eq!(status["currentPrimary"], "pg-eu-1");
     cluster.delete_world(&example_world());
@@ -109,10 +80,7 @@ fn pod_readiness(objects: &[Value]) -> BTreeMap<String, bool> {
         let conditions = pod["status"]["conditions"].as_array().into_iter().flatten();
         let mut ready = conditions.filter(|it| it["type"] == "Ready");
         let ready = ready.next().is_some_and(|it| it["status"] == "True");
-        (
-            format!("{}/{}", metadata["namespace"], metadata["name"]),
-            ready,
-        )
+        (format!("{}/{}", metadata["namespace"], metadata["name"]), ready)
     };
     pods.map(row).collect()
 }
@@ -120,10 +88,8 @@ fn pod_readiness(objects: &[Value]) -> BTreeMap<String, bool> {
 pub(crate) fn stub_crds_match_the_upstream_crds(_: &TestCluster) {
     let upstream = upstream::require();
     let mut real = BTreeMap::new();
-    let paths: Vec<String> = upstream_crd_dirs()
-        .iter()
-        .map(|it| it.display().to_string())
-        .collect();
+    let paths: Vec<String> =
+        upstream_crd_dirs().iter().map(|it| it.display().to_string()).collect();
     assert!(!paths.is_empty(), "no CRDs in {}", upstream.display());
     let reading = ManifestReader::default().read(&paths, &mut std::io::empty());
     for crd in reading.manifests {
@@ -134,9 +100,7 @@ pub(crate) fn stub_crds_match_the_upstream_crds(_: &TestCluster) {
     for family in FAMILIES {
         for (kind, plural) in family.kinds {
             let name = format!("{plural}.{}", family.group);
-            let spec = real
-                .get(&name)
-                .unwrap_or_else(|| panic!("{name} is not an upstream CRD"));
+            let spec = real.get(&name).unwrap_or_else(|| panic!("{name} is not an upstream CRD"));
             let versions = spec["versions"].as_array().unwrap();
             let version = versions.iter().find(|it| it["name"] == family.version);
             let status = &version.unwrap()["subresources"]["status"];

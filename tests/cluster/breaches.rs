@@ -36,11 +36,7 @@ const CHANGES: [Change; 4] = [
     }),
     ("Blackout", schedule_blackout),
     ("DurationExceeded", |sandbox, namespace| {
-        patch_policy(
-            sandbox,
-            namespace,
-            &json!({"limits": {"maxDuration": "10m"}}),
-        );
+        patch_policy(sandbox, namespace, &json!({"limits": {"maxDuration": "10m"}}));
     }),
 ];
 
@@ -65,10 +61,7 @@ fn cases() -> Vec<Case> {
 }
 
 fn patch_policy(sandbox: &Sandbox<'_>, namespace: &str, spec: &Value) {
-    sandbox.patch(
-        &path_of(&database_policy(namespace)),
-        &json!({"spec": spec}),
-    );
+    sandbox.patch(&path_of(&database_policy(namespace)), &json!({"spec": spec}));
 }
 
 /// Adds a blackout that starts later, so that no watch event marks its start.
@@ -78,22 +71,16 @@ fn schedule_blackout(sandbox: &Sandbox<'_>, namespace: &str) {
         format!("{time:.0}")
     });
     let blackout = json!({"name": "release", "from": from, "to": to, "haltRunning": true});
-    patch_policy(
-        sandbox,
-        namespace,
-        &json!({"windows": {"blackouts": [blackout]}}),
-    );
+    patch_policy(sandbox, namespace, &json!({"windows": {"blackouts": [blackout]}}));
 }
 
 pub(crate) fn breaches_are_aborted_or_reported_and_stalls_are_reported(cluster: &TestCluster) {
     let (sandbox, cases) = (Sandbox::new(cluster), cases());
     prepare(&sandbox, &cases);
     // Without its Secret, the route keeps what it has to send.
-    sandbox.create(
-        &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute",
+    sandbox.create(&json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute",
         "metadata": {"name": "breaches"}, "spec": {"format": "Slack", "url": {"key": "url"},
-            "events": ["Breach"], "namespaces": ["abort-blackout", "report-blackout"]}}),
-    );
+            "events": ["Breach"], "namespaces": ["abort-blackout", "report-blackout"]}}));
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
     let tools = FakeTools::start(cluster);
     for case in &cases {
@@ -136,10 +123,7 @@ fn check_notified(cluster: &TestCluster) {
         let route = cluster.get("/apis/firebreak.dev/v1alpha1/notificationroutes/breaches");
         let pending = route["status"]["pending"].as_array().into_iter().flatten();
         let start = |it| {
-            (
-                text(it, "/namespaces/0"),
-                text(it, "/message").split([' ', ':']).next().unwrap(),
-            )
+            (text(it, "/namespaces/0"), text(it, "/message").split([' ', ':']).next().unwrap())
         };
         let mut found: Vec<_> = pending.map(start).collect();
         found.sort_unstable();
@@ -169,12 +153,10 @@ fn prepare(sandbox: &Sandbox<'_>, cases: &[Case]) {
         }
         sandbox.create(&policy);
     }
-    sandbox.create(
-        &json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
+    sandbox.create(&json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
         "metadata": {"name": "often", "namespace": STALLED},
         "spec": {"schedule": "@every 2s", "concurrencyPolicy": "Forbid", "historyLimit": 1,
-            "type": "PodChaos", "podChaos": standby_failure(STALLED)["spec"]}}),
-    );
+            "type": "PodChaos", "podChaos": standby_failure(STALLED)["spec"]}}));
 }
 
 fn assert_not_aborted(sandbox: &Sandbox<'_>, namespace: &str) {
@@ -190,27 +172,16 @@ fn check_aborted(sandbox: &Sandbox<'_>, namespace: &str) {
     let chaos = sandbox.cluster.get(&path_of(&standby_failure(namespace)));
     let metadata = &chaos["metadata"];
     assert_eq!(annotation(&chaos, PAUSE), "true", "{metadata:#}");
-    assert_eq!(
-        annotation(&chaos, STOPPED_BY),
-        format!("BlastRadiusPolicy {namespace}")
-    );
+    assert_eq!(annotation(&chaos, STOPPED_BY), format!("BlastRadiusPolicy {namespace}"));
     let reason = annotation(&chaos, "firebreak.dev/stop-reason");
     assert!(reason.contains(&policy), "{metadata:#}");
 }
 
 fn check_reported(guarded: &GuardedCluster<'_>, case: &Case) {
     let (namespace, reason) = (case.namespace.as_str(), case.reason);
-    let labels = [
-        ("namespace", namespace),
-        ("name", "failure"),
-        ("reason", reason),
-    ];
+    let labels = [("namespace", namespace), ("name", "failure"), ("reason", reason)];
     wait_metric(guarded, "firebreak_live_chaos_breach", &labels);
-    let labels = [
-        ("policy", namespace),
-        ("reason", reason),
-        ("action", "Report"),
-    ];
+    let labels = [("policy", namespace), ("reason", reason), ("action", "Report")];
     wait_metric(guarded, "firebreak_live_chaos_breaches_total", &labels);
     wait_finding(guarded.cluster, namespace, reason);
 }
@@ -225,14 +196,11 @@ fn check_stall(sandbox: &Sandbox<'_>, guarded: &GuardedCluster<'_>) {
 }
 
 fn wait_event(sandbox: &Sandbox<'_>, namespace: &str, reason: &str, expected: &str) {
-    soon(
-        &format!("an Event {reason} in {namespace} contains {expected}"),
-        || {
-            let events = sandbox.events(namespace, reason);
-            let is_found = events.iter().any(|it| it.contains(expected));
-            ensure(is_found, format_args!("{events:?}"))
-        },
-    );
+    soon(&format!("an Event {reason} in {namespace} contains {expected}"), || {
+        let events = sandbox.events(namespace, reason);
+        let is_found = events.iter().any(|it| it.contains(expected));
+        ensure(is_found, format_args!("{events:?}"))
+    });
 }
 
 /// Waits until a metric has the value 1 for these labels.
@@ -244,10 +212,7 @@ fn wait_metric(guarded: &GuardedCluster<'_>, family: &str, labels: &[(&str, &str
     };
     soon(&format!("{family} is 1 for {labels:?}"), || {
         let metrics = guarded.guards.all[0].probe("/metrics")?;
-        let lines: Vec<&str> = metrics
-            .lines()
-            .filter(|it| it.starts_with(&prefix))
-            .collect();
+        let lines: Vec<&str> = metrics.lines().filter(|it| it.starts_with(&prefix)).collect();
         ensure(lines.iter().any(matches), lines.join("\n"))
     });
 }
@@ -255,21 +220,11 @@ fn wait_metric(guarded: &GuardedCluster<'_>, family: &str, labels: &[(&str, &str
 /// Waits until an audit report in a namespace has a result with this reason, and returns it.
 fn wait_finding(cluster: &TestCluster, namespace: &str, reason: &str) -> Value {
     let api = &REPORT_APIS[0];
-    let path = format!(
-        "/apis/{}/namespaces/{namespace}/{}",
-        api.api_version(),
-        api.kinds[0].1
-    );
-    soon(
-        &format!("an audit report in {namespace} has {reason}"),
-        || {
-            let reports = cluster.list(&path);
-            let mut results = reports
-                .iter()
-                .filter_map(|it| it["results"].as_array())
-                .flatten();
-            let found = results.find(|it| it["properties"]["reason"] == reason);
-            found.cloned().ok_or_else(|| json!(reports))
-        },
-    )
+    let path = format!("/apis/{}/namespaces/{namespace}/{}", api.api_version(), api.kinds[0].1);
+    soon(&format!("an audit report in {namespace} has {reason}"), || {
+        let reports = cluster.list(&path);
+        let mut results = reports.iter().filter_map(|it| it["results"].as_array()).flatten();
+        let found = results.find(|it| it["properties"]["reason"] == reason);
+        found.cloned().ok_or_else(|| json!(reports))
+    })
 }

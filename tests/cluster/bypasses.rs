@@ -39,14 +39,7 @@ fn attempt(
     args: &'static [&'static str],
     expected: Expected,
 ) -> Attempt {
-    Attempt {
-        description,
-        given: None,
-        args,
-        input: None,
-        user: "engineer",
-        expected,
-    }
+    Attempt { description, given: None, args, input: None, user: "engineer", expected }
 }
 
 impl Attempt {
@@ -106,9 +99,7 @@ fn kill_all() -> Value {
 
 /// Returns `object` with `value` set at a JSON pointer.
 fn with_field(mut object: Value, pointer: &str, value: Value) -> Value {
-    let (parent, key) = pointer
-        .rsplit_once('/')
-        .expect("the JSON pointer has a parent");
+    let (parent, key) = pointer.rsplit_once('/').expect("the JSON pointer has a parent");
     let mut current = &mut object;
     for step in parent.split('/').skip(1) {
         current = &mut current[step];
@@ -131,11 +122,7 @@ fn records(phase: &str) -> Value {
 /// Returns a harmful experiment that has already killed its targets.
 fn finished(name: &str) -> Value {
     let object = with_field(harmful(name), "/status", records("Injected"));
-    with_field(
-        object,
-        "/metadata/finalizers",
-        json!(["chaos-mesh/records"]),
-    )
+    with_field(object, "/metadata/finalizers", json!(["chaos-mesh/records"]))
 }
 
 fn paused(name: &str) -> Value {
@@ -293,28 +280,17 @@ pub(crate) fn every_bypass_attempt_is_blocked(cluster: &TestCluster) {
     cluster.grant_cluster_admin("engineer");
     cluster.grant_cluster_admin(CHAOS_CONTROLLER);
     let original_crd = serve_second_version(cluster);
-    let rows: Vec<Attempt> = [creations(), updates(), spec_changes()]
-        .into_iter()
-        .flatten()
-        .collect();
+    let rows: Vec<Attempt> =
+        [creations(), updates(), spec_changes()].into_iter().flatten().collect();
     cluster.apply_all(rows.iter().filter_map(|row| row.given.clone()));
     let guard = cluster.start_in_process_guard(example_guard());
     let port = guard.balancer.port();
     let registered = cluster.register(with_max_timeouts("webhooks.yaml"), port, Some(&guard.ca));
-    let failures: Vec<String> = rows
-        .iter()
-        .filter_map(|row| row.mismatch(cluster))
-        .collect();
+    let failures: Vec<String> = rows.iter().filter_map(|row| row.mismatch(cluster)).collect();
     drop(registered);
     clean_up(cluster);
     cluster.apply(original_crd.to_string());
-    assert!(
-        failures.is_empty(),
-        "{} of {}:\n{}",
-        failures.len(),
-        rows.len(),
-        failures.join("\n")
-    );
+    assert!(failures.is_empty(), "{} of {}:\n{}", failures.len(), rows.len(), failures.join("\n"));
 }
 
 /// Serves PodChaos in a second version as well. Returns the original CRD.
@@ -332,14 +308,8 @@ fn serve_second_version(cluster: &TestCluster) -> Value {
     crd["spec"]["versions"].as_array_mut().unwrap().push(second);
     cluster.apply(crd.to_string());
     crate::harness::until("the second version is served", || {
-        let get = cluster
-            .kubectl(&["get", "--raw", "/apis/chaos-mesh.org/v1alpha0"])
-            .run();
-        if get.code == Some(0) {
-            Ok(())
-        } else {
-            Err(get.describe())
-        }
+        let get = cluster.kubectl(&["get", "--raw", "/apis/chaos-mesh.org/v1alpha0"]).run();
+        if get.code == Some(0) { Ok(()) } else { Err(get.describe()) }
     });
     before
 }
@@ -347,22 +317,12 @@ fn serve_second_version(cluster: &TestCluster) -> Value {
 /// Removes the finalizers, which no controller handles here, and deletes the namespace.
 fn clean_up(cluster: &TestCluster) {
     let namespace_flag = format!("--namespace={NAMESPACE}");
-    let list = cluster
-        .kubectl(&["get", "podchaos", &namespace_flag])
-        .json();
+    let list = cluster.kubectl(&["get", "podchaos", &namespace_flag]).json();
     for object in list["items"].as_array().unwrap() {
         let name = object["metadata"]["name"].as_str().unwrap();
         let patch = r#"{"metadata":{"finalizers":null}}"#;
         cluster
-            .kubectl(&[
-                "patch",
-                "podchaos",
-                name,
-                &namespace_flag,
-                "--type=merge",
-                "-p",
-                patch,
-            ])
+            .kubectl(&["patch", "podchaos", name, &namespace_flag, "--type=merge", "-p", patch])
             .run();
     }
     cluster.delete_namespace(NAMESPACE);

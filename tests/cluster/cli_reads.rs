@@ -27,11 +27,7 @@ pub(crate) fn firebreak(arguments: &[&str]) -> (Option<i32>, String, String) {
     let command = command.current_dir(env!("CARGO_MANIFEST_DIR"));
     let output = command.args(arguments).output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
-    (
-        output.status.code(),
-        text(output.stdout),
-        text(output.stderr),
-    )
+    (output.status.code(), text(output.stdout), text(output.stderr))
 }
 
 /// Checks all examples against the cluster that the arguments select. Returns the file, decision
@@ -72,53 +68,33 @@ fn compare_with_snapshot(live: &[&str], dir: &str) -> Vec<Value> {
 pub(crate) fn viewer_gets_verdicts_and_a_snapshot_without_writing(cluster: &TestCluster) {
     cluster.install_crds();
     cluster.load_world(&example_world());
-    let account = cluster
-        .service_account_kubeconfig("firebreak", "viewer")
-        .to_string();
+    let account = cluster.service_account_kubeconfig("firebreak", "viewer").to_string();
     let rbac = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/rbac.yaml");
     cluster.apply(fs::read_to_string(rbac).unwrap());
     cluster.apply(BINDING);
     until("the viewer can list pods", || {
         let can_i = ["auth", "can-i", "list", "pods", "--all-namespaces"];
         let output = cluster.kubectl(&can_i).impersonate(VIEWER).run();
-        if output.code == Some(0) {
-            Ok(())
-        } else {
-            Err(output.describe())
-        }
+        if output.code == Some(0) { Ok(()) } else { Err(output.describe()) }
     });
     let file = |name: &str| cluster.dir().join(name).display().to_string();
     let (kubeconfig, world) = (file("viewer.kubeconfig"), file("snapshot"));
     fs::write(&kubeconfig, account).unwrap();
     let live = ["--kubeconfig", &kubeconfig, "--context", "test"];
     let live_verdicts = compare_with_snapshot(&live, &world);
-    let count = |decision: &str| {
-        live_verdicts
-            .iter()
-            .filter(|it| it["decision"] == decision)
-            .count()
-    };
-    assert!(
-        count("Allow") > 5 && count("Deny") > 20,
-        "{live_verdicts:?}"
-    );
+    let count =
+        |decision: &str| live_verdicts.iter().filter(|it| it["decision"] == decision).count();
+    assert!(count("Allow") > 5 && count("Deny") > 20, "{live_verdicts:?}");
     check_impersonation(cluster, &world);
     check_kubectl_plugin(cluster);
     let requests = cluster.audit_events();
     let requests: Vec<_> = requests.iter().filter(|it| it.user == VIEWER).collect();
     assert!(requests.len() > 50, "only {} requests", requests.len());
     for it in requests {
-        assert!(
-            !it.is_write() && it.resource != "secrets",
-            "{} {}",
-            it.verb,
-            it.resource
-        );
+        assert!(!it.is_write() && it.resource != "secrets", "{} {}", it.verb, it.resource);
         assert!(!it.forbidden, "{} {} was forbidden", it.verb, it.resource);
     }
-    cluster
-        .kubectl(&["delete", "clusterrolebinding", "viewer"])
-        .succeeds();
+    cluster.kubectl(&["delete", "clusterrolebinding", "viewer"]).succeeds();
     cluster.delete_namespace("firebreak");
     cluster.delete_world(&example_world());
 }
@@ -127,33 +103,18 @@ pub(crate) fn viewer_gets_verdicts_and_a_snapshot_without_writing(cluster: &Test
 fn check_kubectl_plugin(cluster: &TestCluster) {
     let dir = cluster.dir().join("plugins");
     fs::create_dir_all(&dir).unwrap();
-    symlink(
-        env!("CARGO_BIN_EXE_firebreak"),
-        dir.join("kubectl-firebreak"),
-    )
-    .unwrap();
+    symlink(env!("CARGO_BIN_EXE_firebreak"), dir.join("kubectl-firebreak")).unwrap();
     let kubectl = cluster.control_plane().binary("kubectl");
     let example = "examples/allowed/api-pod-kill.yaml";
     let output = Command::new(kubectl)
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .env("PATH", &dir)
         .env("KUBECONFIG", cluster.kubeconfig())
-        .args([
-            "firebreak",
-            "check",
-            example,
-            "--now",
-            examples::NOW,
-            "--context",
-        ])
+        .args(["firebreak", "check", example, "--now", examples::NOW, "--context"])
         .output()
         .unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
-    let (code, out, err) = (
-        output.status.code(),
-        text(output.stdout),
-        text(output.stderr),
-    );
+    let (code, out, err) = (output.status.code(), text(output.stdout), text(output.stderr));
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
     assert!(out.contains("api-pod-kill is allowed"), "{out}");
 }
@@ -163,22 +124,10 @@ fn check_kubectl_plugin(cluster: &TestCluster) {
 fn check_impersonation(cluster: &TestCluster, world: &str) {
     let admin = cluster.kubeconfig().display().to_string();
     let example = "examples/allowed/api-pod-kill.yaml";
-    let check = [
-        "check",
-        example,
-        "--kubeconfig",
-        &admin,
-        "--now",
-        examples::NOW,
-    ];
+    let check = ["check", example, "--kubeconfig", &admin, "--now", examples::NOW];
     let (code, out, err) = firebreak(&[&check[..], &["--read-as", VIEWER]].concat());
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
-    let unprivileged = [
-        "--read-as",
-        "unprivileged",
-        "--read-as-group",
-        "system:authenticated",
-    ];
+    let unprivileged = ["--read-as", "unprivileged", "--read-as-group", "system:authenticated"];
     let (code, out, err) = firebreak(&[&check[..], &unprivileged].concat());
     assert_eq!(code, Some(1), "{out}{err}");
     let expected = "missing RBAC permission to list blastradiuspolicies.firebreak.dev";
@@ -189,13 +138,7 @@ fn check_impersonation(cluster: &TestCluster, world: &str) {
         ),
         "{err}"
     );
-    let snapshot = [
-        "snapshot",
-        "--kubeconfig",
-        &admin,
-        "-o",
-        &format!("{world}-unprivileged"),
-    ];
+    let snapshot = ["snapshot", "--kubeconfig", &admin, "-o", &format!("{world}-unprivileged")];
     let (code, out, err) = firebreak(&[&snapshot[..], &unprivileged].concat());
     assert_eq!((code, out.as_str()), (Some(2), ""));
     assert!(err.contains("nothing was written"), "{err}");

@@ -24,11 +24,8 @@ fn dry_run_with_client_ca(cluster: &TestCluster, client_ca: &str) -> String {
     };
     let guards = cluster.serve(1, &settings);
     let port = guards.balancer.port();
-    let _registered = cluster.register(
-        webhook_configurations("webhooks.yaml"),
-        port,
-        Some(&server_ca.pem()),
-    );
+    let _registered =
+        cluster.register(webhook_configurations("webhooks.yaml"), port, Some(&server_ca.pem()));
     let create = ["create", "--dry-run=server", "-f", "-"];
     cluster.kubectl(&create).input(OBJECT).run().describe()
 }

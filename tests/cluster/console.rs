@@ -27,15 +27,9 @@ pub(crate) fn every_page_and_action_works_in_a_browser(cluster: &TestCluster) {
         .args(["-m", "pytest", "test_console_cluster.py"])
         .env("FIREBREAK_PROGRAM", firebreak())
         .env("FIREBREAK_TEST_KUBECONFIG", cluster.kubeconfig())
-        .env(
-            "FIREBREAK_TEST_KUBECTL",
-            cluster.control_plane().binary("kubectl"),
-        )
+        .env("FIREBREAK_TEST_KUBECTL", cluster.control_plane().binary("kubectl"))
         .output()
         .unwrap();
     let text = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
-    assert!(
-        output.status.success() && !text.contains("SKIPPED"),
-        "{text}"
-    );
+    assert!(output.status.success() && !text.contains("SKIPPED"), "{text}");
 }

@@ -43,9 +43,7 @@ impl<'a> Fixture<'a> {
         guarded.wait_synced();
         // Updates fail open, so a timeout on a busy machine would hide a denial.
         let port = guarded.guards.balancer.port();
-        let all = ["webhooks.yaml", "deletions.yaml"]
-            .into_iter()
-            .flat_map(with_max_timeouts);
+        let all = ["webhooks.yaml", "deletions.yaml"].into_iter().flat_map(with_max_timeouts);
         let deletions = cluster.register(all.collect(), port, None);
         until("the API server has the CA for deletions", || {
             let path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/firebreak-deletions";
@@ -57,16 +55,9 @@ impl<'a> Fixture<'a> {
         long["spec"]["duration"] = json!("2h");
         until("the policy is in effect", || {
             let path = format!("{POD_CHAOS}?dryRun=All");
-            denied_for(
-                "DurationExceeded",
-                cluster.request("POST", &path, Some(&long)),
-            )
+            denied_for("DurationExceeded", cluster.request("POST", &path, Some(&long)))
         });
-        Self {
-            cluster,
-            _deletions: deletions,
-            guarded,
-        }
+        Self { cluster, _deletions: deletions, guarded }
     }
 
     /// Removes all chaos in a namespace, and its reservations.
@@ -94,8 +85,7 @@ impl<'a> Fixture<'a> {
         until("another experiment is admitted", || {
             self.cluster.request("DELETE", ledgers, None)?;
             let path = format!("{POD_CHAOS}?dryRun=All");
-            self.cluster
-                .request("POST", &path, Some(&pod_kill(DB, "next")))
+            self.cluster.request("POST", &path, Some(&pod_kill(DB, "next")))
         });
     }
 
@@ -107,20 +97,14 @@ impl<'a> Fixture<'a> {
     /// Waits for the Event and the metric that report an account.
     fn wait_for_report(&self, account: &Account<'_>, cause: &str) {
         until("the Event names the account and the setting", || {
-            let events = self
-                .cluster
-                .list("/apis/events.k8s.io/v1/namespaces/db/events");
+            let events = self.cluster.list("/apis/events.k8s.io/v1/namespaces/db/events");
             let is_report = |it: &Value| {
                 let note = it["note"].as_str().unwrap_or_default();
                 it["reason"] == "ControllerNotRecognized"
                     && note.contains(&account.user)
                     && note.contains("accounts.tools")
             };
-            events
-                .iter()
-                .any(is_report)
-                .then_some(())
-                .ok_or_else(|| json!(events))
+            events.iter().any(is_report).then_some(()).ok_or_else(|| json!(events))
         });
         let metrics = self.guarded.guards.all[0].probe("/metrics").unwrap();
         let series = format!(
@@ -226,14 +210,8 @@ fn chaosblade_updates_its_status(cluster: &TestCluster) {
     cluster.create(&blade, "chaosblades").unwrap();
     let path = "/apis/chaosblade.io/v1alpha1/chaosblades/drill";
     for (path, patch) in [
-        (
-            path.to_owned(),
-            json!({"metadata": {"finalizers": ["finalizer.chaosblade.io"]}}),
-        ),
-        (
-            format!("{path}/status"),
-            json!({"status": {"phase": "Running"}}),
-        ),
+        (path.to_owned(), json!({"metadata": {"finalizers": ["finalizer.chaosblade.io"]}})),
+        (format!("{path}/status"), json!({"status": {"phase": "Running"}})),
         (path.to_owned(), json!({"metadata": {"finalizers": null}})),
     ] {
         controller.request("PATCH", &path, Some(&patch)).unwrap();
@@ -243,18 +221,12 @@ fn chaosblade_updates_its_status(cluster: &TestCluster) {
 
 /// Each operator that deletes pods, and the labels of the primary of one of its databases. Oracle's has no such permission.
 const PRIMARIES: [(&str, &str); 8] = [
-    (
-        "cloudnative-pg",
-        "cnpg.io/cluster=a cnpg.io/podRole=instance cnpg.io/instanceRole=primary",
-    ),
+    ("cloudnative-pg", "cnpg.io/cluster=a cnpg.io/podRole=instance cnpg.io/instanceRole=primary"),
     (
         "crunchy",
         "@crunchy/cluster=b @crunchy/data=postgres @crunchy/instance=b-1 @crunchy/instance-set=x @crunchy/role=master",
     ),
-    (
-        "mariadb",
-        "@app/name=mariadb @app/instance=mariadb k8s.mariadb.com/role=primary",
-    ),
+    ("mariadb", "@app/name=mariadb @app/instance=mariadb k8s.mariadb.com/role=primary"),
     (
         "percona-pg",
         "@crunchy/cluster=d @crunchy/data=postgres @crunchy/instance=d-1 @crunchy/instance-set=x @crunchy/role=master @app/managed-by=percona-postgresql-operator",
@@ -271,10 +243,7 @@ const PRIMARIES: [(&str, &str); 8] = [
         "percona-pxc",
         "@app/name=percona-xtradb-cluster @app/instance=g @app/component=pxc @app/part-of=percona-xtradb-cluster @app/managed-by=percona-xtradb-cluster-operator",
     ),
-    (
-        "zalando",
-        "application=spilo cluster-name=h spilo-role=master",
-    ),
+    ("zalando", "application=spilo cluster-name=h spilo-role=master"),
 ];
 
 fn pod(name: &str, labels: &str) -> Value {
@@ -299,11 +268,7 @@ pub(crate) fn operators_delete_their_pods_and_imitators_do_not(cluster: &TestClu
             "tenant/percona-xtradb-cluster-operator",
             &[[DB, "pods", "delete"], ["tenant", "*.*", "*"]],
         ),
-        Account::new(
-            cluster,
-            "tenant/chaos-controller-manager",
-            &[[DB, "*.*", "*"]],
-        ),
+        Account::new(cluster, "tenant/chaos-controller-manager", &[[DB, "*.*", "*"]]),
     ];
     cluster.apply_all(PRIMARIES.map(|(chart, labels)| pod(chart, labels)));
     for (chart, _) in PRIMARIES {
@@ -333,12 +298,7 @@ pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(cluster: &Test
         let binding =
             format!("everything-system:serviceaccount:{namespace}:chaos-controller-manager");
         cluster
-            .kubectl(&[
-                "delete",
-                "clusterrolebinding",
-                &binding,
-                "--ignore-not-found",
-            ])
+            .kubectl(&["delete", "clusterrolebinding", &binding, "--ignore-not-found"])
             .succeeds();
         let tenant = Account::new(cluster, &account, &[[namespace, "*.*", "*"]]);
         let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{namespace}/podchaos");
@@ -386,9 +346,7 @@ pub(crate) fn failed_authorization_check_starts_no_loop(cluster: &TestCluster) {
     cluster.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
     let saved = records(&["db/pg-1"], "Injected");
     let response = controller.request("PATCH", &format!("{POD_CHAOS}/kill"), Some(&saved));
-    cluster
-        .request("PATCH", path, Some(&json!({"rules": rules})))
-        .unwrap();
+    cluster.request("PATCH", path, Some(&json!({"rules": rules}))).unwrap();
     response.unwrap();
     fixture.wait_for_report(&controller, "AuthorizationFailed");
 }
@@ -411,29 +369,14 @@ pub(crate) fn only_declared_chaos_waits_while_firebreak_is_down(cluster: &TestCl
         ),
         ("batch/v1", "Job", job),
     ] {
-        for (value, waits) in [
-            (json!(null), false),
-            (json!("none"), false),
-            (json!("drill"), true),
-        ] {
-            let labels = if value.is_null() {
-                json!({})
-            } else {
-                json!({"chaos-type": value})
-            };
+        for (value, waits) in [(json!(null), false), (json!("none"), false), (json!("drill"), true)]
+        {
+            let labels = if value.is_null() { json!({}) } else { json!({"chaos-type": value}) };
             let output = guarded
                 .dry_run(&json!({"apiVersion": version, "kind": kind, "spec": spec,
                 "metadata": {"name": "hello", "namespace": "default", "labels": labels}}));
-            let actual = (
-                output.code == Some(0),
-                output.stderr.contains("failed calling webhook"),
-            );
-            assert_eq!(
-                actual,
-                (!waits, waits),
-                "{kind} {labels}: {}",
-                output.describe()
-            );
+            let actual = (output.code == Some(0), output.stderr.contains("failed calling webhook"));
+            assert_eq!(actual, (!waits, waits), "{kind} {labels}: {}", output.describe());
         }
     }
 }
@@ -449,20 +392,14 @@ pub(crate) fn ordinary_work_on_a_database_is_not_blocked(cluster: &TestCluster) 
 
     let pod = "/api/v1/namespaces/db/pods/etcd-0?dryRun=All";
     let account = |name, resource| {
-        Account::new(
-            cluster,
-            name,
-            &[[DB, "pods", "delete"], [DB, resource, "update"]],
-        )
+        Account::new(cluster, name, &[[DB, "pods", "delete"], [DB, resource, "update"]])
     };
     let user = account("tools/store-user", "stores.example.com");
     let operator = account("tools/store-manager", "stores/status.example.com");
     until("a user's deletion is denied", || {
         denied_for("evict the pod instead", user.request("DELETE", pod, None))
     });
-    until("the operator's is not", || {
-        operator.request("DELETE", pod, None)
-    });
+    until("the operator's is not", || operator.request("DELETE", pod, None));
 
     let karpenter = "system:serviceaccount:kube-system:karpenter";
     cluster.grant_cluster_admin(karpenter);
@@ -495,10 +432,8 @@ fn default_deny_is_admitted_once_cilium_has_a_policy(cluster: &TestCluster) {
     let path = "/apis/networking.k8s.io/v1/namespaces/db/networkpolicies?dryRun=All";
     let create = || cluster.request("POST", path, Some(&deny));
     denied_for("add the ingress rule", create()).unwrap();
-    cluster.apply_all([
-        json!({"apiVersion": "cilium.io/v2", "kind": "CiliumNetworkPolicy",
+    cluster.apply_all([json!({"apiVersion": "cilium.io/v2", "kind": "CiliumNetworkPolicy",
         "metadata": {"name": "inside", "namespace": DB},
-        "spec": {"endpointSelector": {}, "ingress": [{"fromEndpoints": [{}]}]}}),
-    ]);
+        "spec": {"endpointSelector": {}, "ingress": [{"fromEndpoints": [{}]}]}})]);
     until("the NetworkPolicy is admitted", create);
 }

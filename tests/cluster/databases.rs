@@ -12,9 +12,8 @@ pub(crate) fn deleted_replica_recovers_and_primary_is_untouched(runs: &RunFixtur
     let cluster = runs.cluster();
     let name = |kind: &str| format!("db-{}", kind.to_lowercase());
     let operators = OPERATORS.iter();
-    let _operators: Vec<BackgroundTask> = operators
-        .map(|it| it.start(cluster, &name(it.kind)))
-        .collect();
+    let _operators: Vec<BackgroundTask> =
+        operators.map(|it| it.start(cluster, &name(it.kind))).collect();
     for it in &OPERATORS {
         let name = name(it.kind);
         let spec = json!({"database": {"kind": it.kind, "name": name}, "targets": "Replicas", "safety": {},
@@ -36,16 +35,10 @@ pub(crate) fn deleted_replica_recovers_and_primary_is_untouched(runs: &RunFixtur
         assert_ne!(Some(target), it.primary(&name).as_deref(), "{name}");
         until(&format!("all pods of {name} are ready"), || {
             let pods = cluster.ready_pods(GUARDED_NAMESPACE, &it.selector(&name));
-            if pods.len() == PODS {
-                Ok(())
-            } else {
-                Err(format!("{pods:?}"))
-            }
+            if pods.len() == PODS { Ok(()) } else { Err(format!("{pods:?}")) }
         });
         // Exactly one of the original pods was replaced.
-        let before = run["status"]["before"]
-            .as_array()
-            .expect("status.before lists the members");
+        let before = run["status"]["before"].as_array().expect("status.before lists the members");
         let now = cluster.ready_pods(GUARDED_NAMESPACE, &it.selector(&name));
         for member in before {
             let (pod, uid) = (text(member, "/name"), text(member, "/uid"));

@@ -18,15 +18,9 @@ fn expect(flags: &[&str], code: i32, expected: &[(&str, &str)]) -> Value {
         let report: Value = serde_json::from_str(&out).map_err(|_| err)?;
         let findings = report["findings"].as_array().unwrap();
         let is_found = |(check, status): &(&str, &str)| {
-            findings
-                .iter()
-                .any(|it| it["check"] == *check && it["status"] == *status)
+            findings.iter().any(|it| it["check"] == *check && it["status"] == *status)
         };
-        if ended == Some(code) && expected.iter().all(is_found) {
-            Ok(report)
-        } else {
-            Err(out)
-        }
+        if ended == Some(code) && expected.iter().all(is_found) { Ok(report) } else { Err(out) }
     })
 }
 
@@ -41,9 +35,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     check_without_permissions(&flags);
 
     let (role, user) = ("--clusterrole=cluster-admin", format!("--user={USER}"));
-    cluster
-        .kubectl(&["create", "clusterrolebinding", "doctor", role, &user])
-        .succeeds();
+    cluster.kubectl(&["create", "clusterrolebinding", "doctor", role, &user]).succeeds();
     let healthy = [
         ("Webhook", "Ok"),
         ("Certificate", "Ok"),
@@ -54,10 +46,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         ("Deletions", "Note"),
     ];
     let report = expect(&flags, 0, &healthy);
-    assert!(
-        report.to_string().contains("StatefulSet guarded/ledger"),
-        "{report}"
-    );
+    assert!(report.to_string().contains("StatefulSet guarded/ledger"), "{report}");
 
     let deletions = deletion_configuration(cluster);
     let deletions = cluster.register(deletions, guarded.guards.balancer.port(), None);
@@ -70,26 +59,16 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     let patch = ["patch", "--type=merge", "--patch", &abort];
     cluster.kubectl(&[&patch[..], &policy].concat()).succeeds();
     check_rollback(&flags);
-    cluster
-        .kubectl(&["delete", "clusterrolebinding", "firebreak-stops"])
-        .succeeds();
+    cluster.kubectl(&["delete", "clusterrolebinding", "firebreak-stops"]).succeeds();
     expect(&flags, 1, &[("Stops", "Problem"), ("Webhook", "Ok")]);
 
-    cluster
-        .kubectl(&[&["delete"], &policy[..]].concat())
-        .succeeds();
+    cluster.kubectl(&[&["delete"], &policy[..]].concat()).succeeds();
     expect(&flags, 1, &[("Policies", "Problem"), ("Stops", "Warning")]);
 
     guarded.guards.all.clear();
-    expect(
-        &flags,
-        1,
-        &[("Webhook", "Problem"), ("Deletions", "Problem")],
-    );
+    expect(&flags, 1, &[("Webhook", "Problem"), ("Deletions", "Problem")]);
     drop(deletions);
-    cluster
-        .kubectl(&["delete", "clusterrolebinding", "doctor"])
-        .succeeds();
+    cluster.kubectl(&["delete", "clusterrolebinding", "doctor"]).succeeds();
     assert_nothing_was_stored(cluster);
 }
 
@@ -127,9 +106,8 @@ fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
 
 /// Returns the configuration that guards deletions, with the address and CA of the registered one.
 fn deletion_configuration(cluster: &TestCluster) -> Vec<Value> {
-    let configuration = cluster
-        .kubectl(&["get", "validatingwebhookconfiguration", "firebreak"])
-        .json();
+    let configuration =
+        cluster.kubectl(&["get", "validatingwebhookconfiguration", "firebreak"]).json();
     let mut deletions = with_max_timeouts("deletions.yaml");
     for webhook in deletions[0]["webhooks"].as_array_mut().unwrap() {
         webhook["clientConfig"] = configuration["webhooks"][0]["clientConfig"].clone();
@@ -142,11 +120,6 @@ fn assert_nothing_was_stored(cluster: &TestCluster) {
     writes.retain(|it| it.user == USER && it.is_write());
     assert!(writes.iter().any(|it| it.dry_run));
     for it in writes {
-        assert!(
-            it.dry_run || it.resource.ends_with("reviews"),
-            "{} {}",
-            it.verb,
-            it.resource
-        );
+        assert!(it.dry_run || it.resource.ends_with("reviews"), "{} {}", it.verb, it.resource);
     }
 }

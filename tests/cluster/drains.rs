@@ -34,11 +34,7 @@ fn start_deletion_guard(cluster: &TestCluster) -> (InProcessGuard, WebhookRegist
     let registered = cluster.register(all, guard.balancer.port(), Some(&guard.ca));
     until("deletions are judged", || {
         let output = delete(cluster, USER, NAMESPACE, PRIMARY);
-        if output.contains("denied the request") {
-            Ok(())
-        } else {
-            Err(output)
-        }
+        if output.contains("denied the request") { Ok(()) } else { Err(output) }
     });
     (guard, registered)
 }
@@ -46,14 +42,7 @@ fn start_deletion_guard(cluster: &TestCluster) -> (InProcessGuard, WebhookRegist
 /// Deletes a pod in a dry run and returns kubectl's output.
 fn delete(cluster: &TestCluster, user: &str, namespace: &str, pod: &str) -> String {
     let namespace = format!("--namespace={namespace}");
-    let delete = [
-        "delete",
-        "pod",
-        pod,
-        &namespace,
-        "--dry-run=server",
-        "--wait=false",
-    ];
+    let delete = ["delete", "pod", pod, &namespace, "--dry-run=server", "--wait=false"];
     cluster.kubectl(&delete).impersonate(user).run().describe()
 }
 
@@ -79,25 +68,14 @@ const TRUSTED_USERS: [&str; 7] = [
     "system:serviceaccount:chaos-mesh:chaos-controller-manager",
 ];
 
-#[expect(
-    clippy::too_many_lines,
-    reason = "one scenario, whose steps depend on each other"
-)]
+#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster: &TestCluster) {
     cluster.ensure_nodes();
     cluster.create_stateful_set(OTHER_NAMESPACE, TERMINATING_SET, 1);
     let namespace_flag = format!("--namespace={OTHER_NAMESPACE}");
     let patch = |finalizers: Value| {
         let patch = json!({"metadata": {"finalizers": finalizers}}).to_string();
-        let args = [
-            "patch",
-            "pod",
-            TERMINATING_POD,
-            &namespace_flag,
-            "--type=merge",
-            "-p",
-            &patch,
-        ];
+        let args = ["patch", "pod", TERMINATING_POD, &namespace_flag, "--type=merge", "-p", &patch];
         cluster.kubectl(&args).run();
     };
     let (_guard, registered) = start_deletion_guard(cluster);
@@ -106,18 +84,9 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
     // Stop KWOK so that nothing removes the finalizer.
     cluster.control_plane().kill("kwok");
     patch(json!(["firebreak.dev/test"]));
-    let delete_args = [
-        "delete",
-        "pod",
-        TERMINATING_POD,
-        &namespace_flag,
-        "--wait=false",
-    ];
+    let delete_args = ["delete", "pod", TERMINATING_POD, &namespace_flag, "--wait=false"];
     cluster.grant_cluster_admin(TRUSTED_USERS[3]);
-    cluster
-        .kubectl(&delete_args)
-        .impersonate(TRUSTED_USERS[3])
-        .succeeds();
+    cluster.kubectl(&delete_args).impersonate(TRUSTED_USERS[3]).succeeds();
 
     let mut failures = Vec::new();
     let mut expect = |case: &str, output: String, parts: &[&str]| {
@@ -126,16 +95,8 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
         }
     };
     let denied = ["denied the request", "PrimaryAtRisk"];
-    expect(
-        "deletion",
-        delete(cluster, USER, NAMESPACE, PRIMARY),
-        &denied,
-    );
-    expect(
-        "eviction",
-        evict(cluster, USER, NAMESPACE, PRIMARY),
-        &denied,
-    );
+    expect("deletion", delete(cluster, USER, NAMESPACE, PRIMARY), &denied);
+    expect("eviction", evict(cluster, USER, NAMESPACE, PRIMARY), &denied);
     expect(
         "deletion of a terminating pod",
         delete(cluster, USER, OTHER_NAMESPACE, TERMINATING_POD),
@@ -143,30 +104,15 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
     );
     for account in TRUSTED_USERS {
         cluster.grant_cluster_admin(account);
-        expect(
-            account,
-            delete(cluster, account, NAMESPACE, PRIMARY),
-            &["Some(0)"],
-        );
-        expect(
-            account,
-            evict(cluster, account, NAMESPACE, PRIMARY),
-            &["Some(0)"],
-        );
+        expect(account, delete(cluster, account, NAMESPACE, PRIMARY), &["Some(0)"]);
+        expect(account, evict(cluster, account, NAMESPACE, PRIMARY), &["Some(0)"]);
     }
     drop(registered);
     cluster.control_plane().launch("kwok");
     patch(Value::Null);
-    cluster
-        .kubectl(&["delete", "statefulset", TERMINATING_SET, &namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", "statefulset", TERMINATING_SET, &namespace_flag]).succeeds();
     cluster.delete_namespace(NAMESPACE);
-    assert!(
-        failures.is_empty(),
-        "{}:\n{}",
-        failures.len(),
-        failures.join("\n")
-    );
+    assert!(failures.is_empty(), "{}:\n{}", failures.len(), failures.join("\n"));
 }
 
 /// Counts the evictions of the primary with this response code in the API server's audit log.
@@ -179,36 +125,19 @@ fn count_evictions(cluster: &TestCluster, code: u64) -> usize {
 pub(crate) fn drain_retries_while_denied_and_proceeds_when_guard_is_down(cluster: &TestCluster) {
     let (guard, registered) = start_deletion_guard(cluster);
     let namespace_flag = format!("--namespace={NAMESPACE}");
-    let pod = cluster
-        .kubectl(&["get", "pod", PRIMARY, &namespace_flag])
-        .json();
+    let pod = cluster.kubectl(&["get", "pod", PRIMARY, &namespace_flag]).json();
     let node = pod["spec"]["nodeName"].as_str().unwrap();
     let denied_before = count_evictions(cluster, 429);
-    let drain = [
-        "drain",
-        node,
-        "--ignore-daemonsets",
-        "--force",
-        "--timeout=5m",
-    ];
+    let drain = ["drain", node, "--ignore-daemonsets", "--force", "--timeout=5m"];
     let drained = thread::scope(|scope| {
         let draining = scope.spawn(|| cluster.kubectl(&drain).impersonate(USER).run());
         until("an eviction is denied", || {
             let now = count_evictions(cluster, 429);
-            if now > denied_before {
-                Ok(())
-            } else {
-                Err(now)
-            }
+            if now > denied_before { Ok(()) } else { Err(now) }
         });
-        let current = cluster
-            .kubectl(&["get", "pod", PRIMARY, &namespace_flag])
-            .json();
+        let current = cluster.kubectl(&["get", "pod", PRIMARY, &namespace_flag]).json();
         assert_eq!(current["metadata"]["uid"], pod["metadata"]["uid"]);
-        assert!(
-            current["metadata"]["deletionTimestamp"].is_null(),
-            "{current}"
-        );
+        assert!(current["metadata"]["deletionTimestamp"].is_null(), "{current}");
         guard.balancer.set_mode(Mode::Refuse);
         draining.join().unwrap()
     });

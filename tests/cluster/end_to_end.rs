@@ -13,10 +13,7 @@ use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster};
 
 fn start(cluster: &TestCluster) -> GuardedCluster<'_> {
     let server_ca = TestCa::new("firebreak test: webhook CA");
-    let settings = ReplicaSettings {
-        server_ca: Some(&server_ca),
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { server_ca: Some(&server_ca), ..ReplicaSettings::default() };
     GuardedCluster::start(cluster, 2, &settings)
 }
 
@@ -28,16 +25,10 @@ pub(crate) fn admitted_chaos_is_reserved_observed_and_released(cluster: &TestClu
     assert!(denied.contains("MinHealthyBreached"), "{denied}");
     guarded.wait_confirmed();
     until("the policy status counts the protected workload", || {
-        let policy = cluster
-            .kubectl(&["get", "blastradiuspolicy", "guarded"])
-            .json();
+        let policy = cluster.kubectl(&["get", "blastradiuspolicy", "guarded"]).json();
         let status = &policy["status"];
         let ready = status.pointer("/conditions/0/status") == Some(&Value::from("True"));
-        if ready && status["workloads"] == json!(1) {
-            Ok(())
-        } else {
-            Err(status.to_string())
-        }
+        if ready && status["workloads"] == json!(1) { Ok(()) } else { Err(status.to_string()) }
     });
     guarded.delete_chaos();
     guarded.wait_synced();
@@ -57,26 +48,16 @@ pub(crate) fn guard_recovers_from_etcd_and_api_server_outages(cluster: &TestClus
     cluster.create_stateful_set(GUARDED_NAMESPACE, "later", 1);
     cluster.wait_pods_ready(GUARDED_NAMESPACE, "later", 1);
     guarded.wait_synced();
-    let delete = [
-        "delete",
-        "statefulset",
-        "later",
-        "--namespace",
-        GUARDED_NAMESPACE,
-    ];
+    let delete = ["delete", "statefulset", "later", "--namespace", GUARDED_NAMESPACE];
     cluster.kubectl(&delete).succeeds();
 }
 
 /// Returns the names of the objects that hold a reservation.
 fn holders(guarded: &GuardedCluster) -> Vec<String> {
     let ledgers = guarded.ledgers();
-    let reservations = ledgers
-        .pointer("/0/spec/reservations")
-        .and_then(Value::as_array);
+    let reservations = ledgers.pointer("/0/spec/reservations").and_then(Value::as_array);
     let names = reservations.into_iter().flatten();
-    names
-        .map(|it| it["holder"]["name"].as_str().unwrap().to_owned())
-        .collect()
+    names.map(|it| it["holder"]["name"].as_str().unwrap().to_owned()).collect()
 }
 
 pub(crate) fn retry_is_admitted_after_guard_is_killed_before_responding(cluster: &TestCluster) {
@@ -90,11 +71,9 @@ pub(crate) fn retry_is_admitted_after_guard_is_killed_before_responding(cluster:
     balancer.set_mode(Mode::Mute);
     let lost = thread::scope(|scope| {
         let lost = scope.spawn(|| guarded.create("lost", 1));
-        until("the reservation is stored", || {
-            match holders(&guarded).as_slice() {
-                [name] if name == "lost" => Ok(()),
-                others => Err(format!("{others:?}")),
-            }
+        until("the reservation is stored", || match holders(&guarded).as_slice() {
+            [name] if name == "lost" => Ok(()),
+            others => Err(format!("{others:?}")),
         });
         guarded.guards.all[0].process.signal("KILL");
         balancer.set_mode(Mode::Refuse);

@@ -61,12 +61,8 @@ const REQUESTS: [(&str, &str, bool, Option<&str>); 4] = [
 ];
 
 /// Substrings of the denials that mean that the webhook could not judge the request.
-const NO_VERDICT_ERRORS: [&str; 4] = [
-    "InventoryUnavailable",
-    "ReservationFailed",
-    "no verdict within",
-    "too many requests",
-];
+const NO_VERDICT_ERRORS: [&str; 4] =
+    ["InventoryUnavailable", "ReservationFailed", "no verdict within", "too many requests"];
 
 /// A disruption: its description, the function that causes it, and whether requests may go without
 /// a verdict during it.
@@ -236,9 +232,7 @@ fn disrupt(
 
 fn renew_certificate(guarded: &mut GuardedCluster<'_>, server_ca: &TestCa) {
     let before = certificate_loads(guarded);
-    guarded
-        .cluster
-        .write_serving_cert(&server_ca.issue_server(&[HOST]));
+    guarded.cluster.write_serving_cert(&server_ca.issue_server(&[HOST]));
     wait_for_certificate_reload(guarded, &before);
 }
 
@@ -291,11 +285,8 @@ async fn run_client(shared: Arc<Shared>, client: Client, namespace: String) {
         let (outages, started) = (shared.outages.load(Ordering::SeqCst), Instant::now());
         let url = format!("{path}{}", if *stored { "" } else { "?dryRun=All" });
         let object = chaos(&namespace, mode, duration);
-        let response = timeout(
-            REQUEST_TIMEOUT,
-            api_request(&client, "POST", &url, Some(&object)),
-        )
-        .await;
+        let response =
+            timeout(REQUEST_TIMEOUT, api_request(&client, "POST", &url, Some(&object))).await;
         let response =
             response.unwrap_or_else(|_| Err(format!("no response within {REQUEST_TIMEOUT:?}")));
         let latency = started.elapsed();
@@ -306,11 +297,7 @@ async fn run_client(shared: Arc<Shared>, client: Client, namespace: String) {
             // If this fails, the next creation gets "already exists", which still counts as
             // admitted.
             drop(
-                timeout(
-                    REQUEST_TIMEOUT,
-                    api_request(&client, "DELETE", &object_path, None),
-                )
-                .await,
+                timeout(REQUEST_TIMEOUT, api_request(&client, "DELETE", &object_path, None)).await,
             );
         }
     }
@@ -373,16 +360,8 @@ impl Tally {
 
     fn assert_correct(&self) {
         let first_five = |all: &[String]| all.iter().take(5).cloned().collect::<Vec<_>>();
-        assert!(
-            self.mismatches.is_empty(),
-            "wrong verdicts: {:#?}",
-            first_five(&self.mismatches)
-        );
-        assert!(
-            self.lost.is_empty(),
-            "lost requests: {:#?}",
-            first_five(&self.lost)
-        );
+        assert!(self.mismatches.is_empty(), "wrong verdicts: {:#?}", first_five(&self.mismatches));
+        assert!(self.lost.is_empty(), "lost requests: {:#?}", first_five(&self.lost));
         assert!(self.correct > 0, "no request got the expected verdict");
     }
 }
@@ -401,9 +380,7 @@ fn assert_memory_is_stable(memory: &[u64]) {
 /// Asserts that recordings failed, which shows that the requests were served with a full disk.
 fn assert_disk_was_full(guarded: &GuardedCluster<'_>) {
     let metrics = guarded.guards.all[1].probe("/metrics").expect("metrics");
-    let recorded = metrics
-        .lines()
-        .filter(|it| it.starts_with("firebreak_recorded"));
+    let recorded = metrics.lines().filter(|it| it.starts_with("firebreak_recorded"));
     let recorded: Vec<&str> = recorded.collect();
     println!("{}", recorded.join("\n"));
     let failed = recorded.iter().any(|it| it.contains("Failed"));

@@ -20,11 +20,7 @@ type Case = (&'static str, fn() -> Value, (&'static str, &'static str));
 const CASES: [Case; 3] = [
     ("evidence-passed", || json!({}), ("Passed", "Recovered")),
     ("evidence-aborted", || json!({}), ("Aborted", "UserAbort")),
-    (
-        "evidence-failed",
-        failing_recovery,
-        ("Failed", "RecoveryDeadlineExceeded"),
-    ),
+    ("evidence-failed", failing_recovery, ("Failed", "RecoveryDeadlineExceeded")),
 ];
 
 /// Returns a spec whose recovery probe can never succeed.
@@ -47,14 +43,8 @@ fn check_run(runs: &RunFixture<'_>, (name, extra, (outcome, reason)): Case) {
     if outcome == "Aborted" {
         run_spec = long_running(run_spec);
     }
-    let extra = extra()
-        .as_object()
-        .expect("the extra fields are an object")
-        .clone();
-    run_spec
-        .as_object_mut()
-        .expect("the spec is an object")
-        .extend(extra);
+    let extra = extra().as_object().expect("the extra fields are an object").clone();
+    run_spec.as_object_mut().expect("the spec is an object").extend(extra);
     runs.launch(name, &run_spec);
     let active = runs.wait_phase(name, &["Active"]);
     check_chaos_object(runs, &active);
@@ -77,20 +67,11 @@ fn check_chaos_object(runs: &RunFixture<'_>, run: &Value) {
         panic!("{created:?}");
     };
     let (metadata, status) = (&created["metadata"], &run["status"]);
-    assert_eq!(
-        metadata["labels"]["firebreak.dev/run"],
-        run["metadata"]["name"]
-    );
-    assert_eq!(
-        metadata["annotations"]["firebreak.dev/fence"],
-        status["fence"]
-    );
+    assert_eq!(metadata["labels"]["firebreak.dev/run"], run["metadata"]["name"]);
+    assert_eq!(metadata["annotations"]["firebreak.dev/fence"], status["fence"]);
     assert_eq!(metadata["uid"], status["chaosObject"]["uid"]);
     let pinned = &status["pinned"][0]["name"];
-    assert_eq!(
-        created["spec"]["selector"]["pods"][GUARDED_NAMESPACE],
-        json!([pinned])
-    );
+    assert_eq!(created["spec"]["selector"]["pods"][GUARDED_NAMESPACE], json!([pinned]));
 }
 
 /// Asserts that both recovery times in the status agree.
@@ -99,11 +80,7 @@ fn check_recovery_time(run: &Value) {
     let upper_bound = status["recovery"]["seconds"]["high"].as_f64();
     let reported = status["metrics"]["timeToRecoverySeconds"].as_f64();
     assert_eq!(reported, upper_bound, "{status:#}");
-    assert_eq!(
-        upper_bound.is_none(),
-        status["outcome"] == "Failed",
-        "{status:#}"
-    );
+    assert_eq!(upper_bound.is_none(), status["outcome"] == "Failed", "{status:#}");
 }
 
 /// Asserts that the audit log records who created the chaos object, and the webhook's verdict.
@@ -119,12 +96,7 @@ fn check_audit_log(runs: &RunFixture<'_>, name: &str) {
     let created = creates.first().expect("the audit log has a create request");
     assert_eq!(created.user, ACCOUNT);
     let annotation = |key: &str| created.annotations.get(key).map(String::as_str);
-    assert_eq!(
-        annotation("decision"),
-        Some("Allow"),
-        "{:?}",
-        created.annotations
-    );
+    assert_eq!(annotation("decision"), Some("Allow"), "{:?}", created.annotations);
     let worst = annotation("worst-case").unwrap_or_default();
     let expected = format!("it can hit 1 of 3 pods of StatefulSet {GUARDED_NAMESPACE}/{name}");
     assert!(worst.starts_with(&expected), "{worst}");
@@ -170,10 +142,7 @@ fn check_events(runs: &RunFixture<'_>, run: &Value) {
         let is_complete = has_passed || reasons.iter().any(|it| it == expected[0]);
         ensure(is_complete, format_args!("{reasons:?}")).map(|()| reasons)
     });
-    assert!(
-        reasons.iter().all(|it| expected.contains(&it.as_str())),
-        "{name}: {reasons:?}"
-    );
+    assert!(reasons.iter().all(|it| expected.contains(&it.as_str())), "{name}: {reasons:?}");
     assert!(!has_passed || reasons.is_empty(), "{name}: {reasons:?}");
 }
 
@@ -184,9 +153,8 @@ fn samples_by_outcome(runs: &RunFixture<'_>, family: &str, name: &str) -> BTreeM
     for replica in &runs.guarded.guards.all {
         // If a scrape fails, the caller retries.
         let metrics = replica.probe("/metrics").unwrap_or_default();
-        let lines = metrics
-            .lines()
-            .filter(|it| it.starts_with(&family) && it.contains(&experiment_label));
+        let lines =
+            metrics.lines().filter(|it| it.starts_with(&family) && it.contains(&experiment_label));
         for line in lines {
             let (labels, number) = line.rsplit_once(' ').expect("the sample has a value");
             let number: f64 = number.trim().parse().expect("the value is a number");
@@ -205,16 +173,11 @@ fn samples_by_outcome(runs: &RunFixture<'_>, family: &str, name: &str) -> BTreeM
 fn check_metrics(runs: &RunFixture<'_>, run: &Value) {
     let (name, status) = (text(run, "/metadata/name"), &run["status"]);
     let outcome = text(run, "/status/outcome");
-    let recovery = if outcome == "Failed" {
-        "Late"
-    } else {
-        "InTime"
-    };
+    let recovery = if outcome == "Failed" { "Late" } else { "InTime" };
     let hit = status["watch"]["hit"].as_array().map_or(0, Vec::len);
     let hit = f64::from(u32::try_from(hit).expect("the count fits in a u32"));
-    let ended_at: jiff::Timestamp = text(run, "/status/since")
-        .parse()
-        .expect("status.since is a timestamp");
+    let ended_at: jiff::Timestamp =
+        text(run, "/status/since").parse().expect("status.since is a timestamp");
     let ended_at = ended_at.as_duration().as_secs_f64();
     let mut expected = vec![
         ("firebreak_runs_total", outcome, 1.0),
@@ -230,9 +193,7 @@ fn check_metrics(runs: &RunFixture<'_>, run: &Value) {
     until(&format!("the metrics agree with {name}"), || {
         for (family, label, number) in &expected {
             let found = samples_by_outcome(runs, family, name);
-            let close = found
-                .get(*label)
-                .is_some_and(|it| (it - number).abs() < 1e-3);
+            let close = found.get(*label).is_some_and(|it| (it - number).abs() < 1e-3);
             if !close || found.len() != 1 {
                 return Err(format!("{family}: {found:?}, expected {label} {number}"));
             }

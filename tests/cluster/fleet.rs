@@ -38,15 +38,9 @@ fn install_crds(cluster: &TestCluster, stubs: &[[&str; 4]]) {
         cluster.apply_all([crd]);
     }
     let own = concat!(env!("CARGO_MANIFEST_DIR"), "/manifests/crds");
-    cluster
-        .kubectl(&["apply", "--server-side", "--force-conflicts", "-f", own])
-        .succeeds();
+    cluster.kubectl(&["apply", "--server-side", "--force-conflicts", "-f", own]).succeeds();
     until("the CRDs are served", || {
-        cluster.request(
-            "GET",
-            "/apis/firebreak.dev/v1alpha1/sanctionedexperiments",
-            None,
-        )
+        cluster.request("GET", "/apis/firebreak.dev/v1alpha1/sanctionedexperiments", None)
     });
 }
 
@@ -58,19 +52,13 @@ impl Fleet {
     fn new(members: [(&str, &TestCluster, &str); 4]) -> Self {
         let (mut clusters, mut users, mut contexts) = (Vec::new(), Vec::new(), Vec::new());
         for (name, cluster, group) in members {
-            let own = cluster
-                .control_plane()
-                .cert_kubeconfig("on-call", Some(group));
+            let own = cluster.control_plane().cert_kubeconfig("on-call", Some(group));
             clusters.push(json!({"name": name, "cluster": own["clusters"][0]["cluster"]}));
             users.push(json!({"name": name, "user": own["users"][0]["user"]}));
             contexts.push(json!({"name": name, "context": {"cluster": name, "user": name}}));
         }
         let config = json!({"clusters": clusters, "users": users, "contexts": contexts});
-        Self(write_file(
-            members[0].1.dir(),
-            "fleet.kubeconfig",
-            config.to_string(),
-        ))
+        Self(write_file(members[0].1.dir(), "fleet.kubeconfig", config.to_string()))
     }
 
     /// Asserts the exit code of a command and texts in its output, which it returns.
@@ -108,9 +96,8 @@ fn check(eu: &TestCluster, us: &TestCluster, ap: &TestCluster) {
     install_crds(ap, &[]);
     install_crds(eu, &[CNPG]);
     install_crds(us, &[CNPG, POD_CHAOS]);
-    let (source, replica) = include_str!("../data/replica-cluster.yaml")
-        .split_once("---\n")
-        .unwrap();
+    let (source, replica) =
+        include_str!("../data/replica-cluster.yaml").split_once("---\n").unwrap();
     eu.apply(source);
     us.apply(replica);
     let record = json!({"id": "default/web", "selectorKey": ".", "phase": "Injected", "injectedCount": 1, "recoveredCount": 0});
@@ -138,10 +125,7 @@ fn check(eu: &TestCluster, us: &TestCluster, ap: &TestCluster) {
             let stored = us.request("GET", &path_of(&chaos), None)?;
             ensure(annotation(&stored, PAUSE) == "true", &stored)
         });
-        assert!(
-            !stop.is_finished(),
-            "the stop waited for the frozen cluster"
-        );
+        assert!(!stop.is_finished(), "the stop waited for the frozen cluster");
     });
     ap.control_plane().signal("kube-apiserver", "CONT");
     ap.wait_ready();
@@ -149,11 +133,7 @@ fn check(eu: &TestCluster, us: &TestCluster, ap: &TestCluster) {
     for cluster in [eu, us, ap] {
         assert!(cluster.request("GET", STOP_PATH, None).is_ok());
     }
-    fleet.run(
-        &format!("resume {ALL}"),
-        0,
-        &["ap  EmergencyStop stop-all released"],
-    );
+    fleet.run(&format!("resume {ALL}"), 0, &["ap  EmergencyStop stop-all released"]);
     for cluster in [eu, us, ap] {
         assert!(cluster.request("GET", STOP_PATH, None).is_err());
     }
@@ -165,11 +145,7 @@ fn check_reads(fleet: &Fleet) {
             serde_json::from_str(&fleet.run(&format!("{command} -o json {ALL}"), 2, &[])).unwrap();
         let states = [0, 1, 2].map(|index| report["clusters"][index]["state"].clone());
         assert_eq!(states, ["Unreachable", "Answered", "Answered"], "{command}");
-        assert_eq!(
-            report[list].as_array().unwrap().last().unwrap()["cluster"],
-            "us",
-            "{command}"
-        );
+        assert_eq!(report[list].as_array().unwrap().last().unwrap()["cluster"], "us", "{command}");
     };
     thread::scope(|scope| {
         for (command, list) in [
@@ -225,14 +201,6 @@ fn check_confirmation(fleet: &Fleet, us: &TestCluster) {
         0,
         &["confirmed by 1 of 3 clusters"],
     );
-    fleet.run(
-        "stop --database=default/orders-copy --contexts=us,guest",
-        2,
-        &["guest (Refused)"],
-    );
-    fleet.run(
-        &format!("stop --all {ALL}"),
-        0,
-        &["confirmed by 3 of 3 clusters"],
-    );
+    fleet.run("stop --database=default/orders-copy --contexts=us,guest", 2, &["guest (Refused)"]);
+    fleet.run(&format!("stop --all {ALL}"), 0, &["confirmed by 3 of 3 clusters"]);
 }

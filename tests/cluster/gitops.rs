@@ -14,25 +14,15 @@ use crate::support::installation;
 const ROUNDS: usize = 20;
 
 /// A named method of writing a database repeatedly.
-type WriteMethod = (
-    &'static str,
-    fn(&TestCluster, &Value, usize) -> KubectlOutput,
-);
+type WriteMethod = (&'static str, fn(&TestCluster, &Value, usize) -> KubectlOutput);
 
 const WRITE_METHODS: &[WriteMethod] = &[
-    ("client-side apply", |cluster, object, _| {
-        send(cluster, &["apply"], object)
+    ("client-side apply", |cluster, object, _| send(cluster, &["apply"], object)),
+    ("server-side apply by two managers", |cluster, object, round| {
+        let manager = ["--field-manager=flux", "--field-manager=argo"][round % 2];
+        send(cluster, &["apply", "--server-side", manager], object)
     }),
-    (
-        "server-side apply by two managers",
-        |cluster, object, round| {
-            let manager = ["--field-manager=flux", "--field-manager=argo"][round % 2];
-            send(cluster, &["apply", "--server-side", manager], object)
-        },
-    ),
-    ("replace", |cluster, object, _| {
-        send(cluster, &["replace"], object)
-    }),
+    ("replace", |cluster, object, _| send(cluster, &["replace"], object)),
     ("JSON patch", |cluster, object, _| {
         let patch = json!([{"op": "add", "path": "/spec", "value": object["spec"]}]);
         send_patch(cluster, "json", object, &patch)
@@ -52,17 +42,7 @@ fn send_patch(cluster: &TestCluster, kind: &str, object: &Value, patch: &Value) 
     let patch = patch.to_string();
     let target = resource(object);
     let name = object["metadata"]["name"].as_str().unwrap();
-    cluster
-        .kubectl(&[
-            "patch",
-            &target,
-            name,
-            &namespace_flag,
-            &kind,
-            "--patch",
-            &patch,
-        ])
-        .run()
+    cluster.kubectl(&["patch", &target, name, &namespace_flag, &kind, "--patch", &patch]).run()
 }
 
 /// Returns the object's resource as kubectl accepts it: `kind.version.group`.
@@ -78,24 +58,17 @@ const KINDS: [&str; 3] = ["PerconaXtraDBCluster", "Cluster", "MariaDB"];
 /// Gets the stored object directly from the API, because kubectl would take as long as the write
 /// itself.
 pub(crate) fn get_stored(cluster: &TestCluster, object: &Value) -> Value {
-    let [version, kind, name] = [
-        &object["apiVersion"],
-        &object["kind"],
-        &object["metadata"]["name"],
-    ]
-    .map(|it| it.as_str().unwrap());
+    let [version, kind, name] =
+        [&object["apiVersion"], &object["kind"], &object["metadata"]["name"]]
+            .map(|it| it.as_str().unwrap());
     let plural = kind.to_lowercase() + "s";
-    cluster.get(&format!(
-        "/apis/{version}/namespaces/{NAMESPACE}/{plural}/{name}"
-    ))
+    cluster.get(&format!("/apis/{version}/namespaces/{NAMESPACE}/{plural}/{name}"))
 }
 
 pub(crate) fn delete_database(cluster: &TestCluster, object: &Value) {
     let name = object["metadata"]["name"].as_str().unwrap();
     let namespace_flag = format!("--namespace={NAMESPACE}");
-    cluster
-        .kubectl(&["delete", &resource(object), name, &namespace_flag])
-        .succeeds();
+    cluster.kubectl(&["delete", &resource(object), name, &namespace_flag]).succeeds();
 }
 
 /// Asserts that an object has not changed since backups were first injected.
@@ -112,11 +85,7 @@ pub(crate) fn injected_backups_survive_every_write_method(cluster: &TestCluster)
     for object in KINDS.map(|kind| minimal_database(kind, "cluster1")) {
         for (method, write) in WRITE_METHODS {
             let case = format!("{} by {method}", object["kind"]);
-            let verb = if *method == "client-side apply" {
-                "apply"
-            } else {
-                "create"
-            };
+            let verb = if *method == "client-side apply" { "apply" } else { "create" };
             let output = match *method {
                 "server-side apply by two managers" => write(cluster, &object, 0),
                 _ => send(cluster, &[verb], &object),
@@ -127,12 +96,7 @@ pub(crate) fn injected_backups_survive_every_write_method(cluster: &TestCluster)
             assert!(annotated, "{case}: {before}");
             for round in 0..ROUNDS {
                 let output = write(cluster, &object, round);
-                assert_eq!(
-                    output.code,
-                    Some(0),
-                    "{case}, {round}: {}",
-                    output.describe()
-                );
+                assert_eq!(output.code, Some(0), "{case}, {round}: {}", output.describe());
                 assert_unchanged(&case, &before, &get_stored(cluster, &object));
             }
             println!("{case} | {ROUNDS} | {}", before["metadata"]["generation"]);
@@ -157,10 +121,7 @@ fn check_helm_upgrades(cluster: &TestCluster, object: &Value) {
     installation::run_helm(cluster, &["install", "database", path, &namespace_flag]);
     let case = format!("{} by helm upgrade", object["kind"]);
     let before = get_stored(cluster, object);
-    assert!(
-        before["metadata"]["annotations"][INJECTED_ANNOTATION].is_string(),
-        "{case}: {before}"
-    );
+    assert!(before["metadata"]["annotations"][INJECTED_ANNOTATION].is_string(), "{case}: {before}");
     for _ in 0..ROUNDS {
         installation::run_helm(cluster, &["upgrade", "database", path, &namespace_flag]);
         assert_unchanged(&case, &before, &get_stored(cluster, object));

@@ -50,40 +50,28 @@ fn create_routes(sandbox: &Sandbox<'_>, url: &str) {
         ("elsewhere", json!({"namespaces": ["default"]})),
         ("hangs", json!({"events": ["RunFinished"]})),
         ("gone", json!({"events": ["EmergencyStop"]})),
-        (
-            "unreadable",
-            json!({"events": ["EmergencyStop"], "url": {"key": "missing"}}),
-        ),
+        ("unreadable", json!({"events": ["EmergencyStop"], "url": {"key": "missing"}})),
     ] {
         data[name] = json!(format!("{url}/{name}\n"));
         let mut route = json!({"format": "Slack", "url": {"key": name}});
         json_patch::merge(&mut route, &spec);
         sandbox.create(&own_object("NotificationRoute", name, &route));
     }
-    sandbox.create(
-        &json!({"apiVersion": "v1", "kind": "Secret", "stringData": data,
-        "metadata": {"name": "firebreak-notifications", "namespace": "firebreak"}}),
-    );
+    sandbox.create(&json!({"apiVersion": "v1", "kind": "Secret", "stringData": data,
+        "metadata": {"name": "firebreak-notifications", "namespace": "firebreak"}}));
 }
 
 fn check_notify_test(cluster: &TestCluster, receiver: &Receiver) {
     for (route, code, expected) in [
         ("slack", 0, "delivered"),
         ("gone", 1, "410 Gone: channel_is_archived"),
-        (
-            "unreadable",
-            1,
-            "Secret firebreak/firebreak-notifications has no key \"missing\"",
-        ),
+        ("unreadable", 1, "Secret firebreak/firebreak-notifications has no key \"missing\""),
         ("slak", 2, "slack"),
     ] {
         let (actual, out, err) = cli(cluster, &["notify", "test", route, "--timeout=5m"]);
         let output = out + &err;
         assert_eq!(actual, Some(code), "{output}");
-        assert!(
-            output.contains(expected) && !output.contains(&receiver.url),
-            "{output}"
-        );
+        assert!(output.contains(expected) && !output.contains(&receiver.url), "{output}");
     }
     assert_eq!(receiver.requests("/slack", "firebreak: Test").len(), 1);
 }
@@ -91,10 +79,7 @@ fn check_notify_test(cluster: &TestCluster, receiver: &Receiver) {
 /// Waits until the history has this many denials of the object `many`.
 fn wait_for_repeats(cluster: &TestCluster, count: u64) -> Value {
     within(SYNC_TIMEOUT, "the denials are in the history", || {
-        let report = cli_json(
-            cluster,
-            &["denials", "--user=jane", "-n", GUARDED_NAMESPACE],
-        );
+        let report = cli_json(cluster, &["denials", "--user=jane", "-n", GUARDED_NAMESPACE]);
         let all = report["denials"].as_array().unwrap();
         let found: u64 = all.iter().filter_map(|it| it["count"].as_u64()).sum();
         ensure(found == count, &report).map(|()| all[0].clone())
@@ -116,10 +101,7 @@ fn check_flood(cluster: &TestCluster) {
     within(SYNC_TIMEOUT, "the flood is counted", || {
         let report = cli_json(cluster, &["denials"]);
         let all = report["denials"].as_array().unwrap();
-        let kept = all
-            .iter()
-            .filter(|it| text(it, "/name").starts_with("flood-"))
-            .count();
+        let kept = all.iter().filter(|it| text(it, "/name").starts_with("flood-")).count();
         let counted = kept as u64 + report["dropped"].as_u64().unwrap();
         ensure(counted == FLOOD, counted)
     });
@@ -141,20 +123,12 @@ fn wait_for(receiver: &Receiver, path: &str, text: &str, count: usize) -> Vec<Re
 
 fn assert_signed(request: &Received) {
     let header = |name: &str| request.headers[name].to_str().unwrap();
-    let message = format!(
-        "{}.{}.{}",
-        header("webhook-id"),
-        header("webhook-timestamp"),
-        request.body
-    );
+    let message =
+        format!("{}.{}.{}", header("webhook-id"), header("webhook-timestamp"), request.body);
     let signature =
         BASE64_STANDARD.decode(header("webhook-signature").strip_prefix("v1,").unwrap());
-    hmac::verify(
-        &hmac::Key::new(hmac::HMAC_SHA256, KEY),
-        message.as_bytes(),
-        &signature.unwrap(),
-    )
-    .unwrap();
+    hmac::verify(&hmac::Key::new(hmac::HMAC_SHA256, KEY), message.as_bytes(), &signature.unwrap())
+        .unwrap();
     assert!(header("content-type").starts_with("application/cloudevents+json"));
     let event = request.json();
     let required = ["/specversion", "/source", "/id"].map(|it| text(&event, it));
@@ -178,11 +152,7 @@ fn replace_leader(runs: &mut RunFixture<'_>, receiver: &Receiver) -> String {
     assert_eq!(attempts[0].body, attempts[1].body);
     assert_eq!(attempts[1].json()["data"]["target"]["name"], "ledger");
     attempts.iter().for_each(assert_signed);
-    text(&attempts[0].json(), "/subject")
-        .rsplit('/')
-        .next()
-        .unwrap()
-        .to_owned()
+    text(&attempts[0].json(), "/subject").rsplit('/').next().unwrap().to_owned()
 }
 
 fn check_finished_event(receiver: &Receiver, file: &str) {
@@ -193,12 +163,7 @@ fn check_finished_event(receiver: &Receiver, file: &str) {
     let target = json!({"kind": "StatefulSet", "namespace": GUARDED_NAMESPACE, "name": "ledger"});
     assert_eq!(
         ["target", "outcome", "recovered", "recoverySeconds"].map(|key| &data[key]),
-        [
-            &target,
-            &json!("Passed"),
-            &json!(true),
-            &report["figures"][0]["value"]
-        ]
+        [&target, &json!("Passed"), &json!(true), &report["figures"][0]["value"]]
     );
     assert!(text(&report, "/cluster").contains("127.0.0.1:"), "{report}");
 }
@@ -221,48 +186,31 @@ fn check_reports(cluster: &TestCluster, name: &str, file: &str) {
     });
     let count = || {
         let period = cli_json(cluster, &["report", "--since=1d"]);
-        period["runs"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .filter(|it| it["name"] == name)
-            .count()
+        period["runs"].as_array().unwrap().iter().filter(|it| it["name"] == name).count()
     };
     assert_eq!(count(), 1);
     cluster
-        .kubectl(&[
-            "delete",
-            "experimentrun",
-            name,
-            "--namespace",
-            GUARDED_NAMESPACE,
-        ])
+        .kubectl(&["delete", "experimentrun", name, "--namespace", GUARDED_NAMESPACE])
         .succeeds();
     assert_eq!(count(), 1);
 }
 
 fn check_metrics(runs: &RunFixture<'_>) {
-    within(
-        SYNC_TIMEOUT,
-        "only the route that hangs has failures",
-        || {
-            let metrics = runs.guarded.guards.all[0].probe("/metrics")?;
-            let is_failing = |route: &str| {
-                let prefix = format!("firebreak_notification_failures{{route=\"{route}\"}} ");
-                let value = metrics.lines().find_map(|it| it.strip_prefix(&prefix));
-                value.map(|it| it != "0")
-            };
-            let found = ["hangs", "slack"].map(is_failing);
-            ensure(found == [Some(true), Some(false)], format!("{found:?}"))
-        },
-    );
+    within(SYNC_TIMEOUT, "only the route that hangs has failures", || {
+        let metrics = runs.guarded.guards.all[0].probe("/metrics")?;
+        let is_failing = |route: &str| {
+            let prefix = format!("firebreak_notification_failures{{route=\"{route}\"}} ");
+            let value = metrics.lines().find_map(|it| it.strip_prefix(&prefix));
+            value.map(|it| it != "0")
+        };
+        let found = ["hangs", "slack"].map(is_failing);
+        ensure(found == [Some(true), Some(false)], format!("{found:?}"))
+    });
 }
 
 pub(crate) fn denials_runs_and_notifications_survive_a_change_of_leader(cluster: &TestCluster) {
     let (sandbox, receiver) = (Sandbox::new(cluster), Receiver::start(cluster, APPROVAL));
-    cluster
-        .kubectl(&["delete", "historypages", "--all"])
-        .succeeds();
+    cluster.kubectl(&["delete", "historypages", "--all"]).succeeds();
     for old in ["denials-2020-01-01", "runs-2020-01-01"] {
         sandbox.create(&own_object("HistoryPage", old, &json!({})));
     }
@@ -286,14 +234,7 @@ pub(crate) fn denials_runs_and_notifications_survive_a_change_of_leader(cluster:
     runs.create_experiment(GUARDED_NAMESPACE, "notified", &spec);
     let file = cluster.dir().join("report.json").display().to_string();
     let name = std::thread::scope(|scope| {
-        let command = [
-            "run",
-            "guarded/notified",
-            "--wait",
-            "--timeout=15m",
-            "--report",
-            &file,
-        ];
+        let command = ["run", "guarded/notified", "--wait", "--timeout=15m", "--report", &file];
         let waiting = scope.spawn(move || cli(cluster, &command));
         let name = replace_leader(&mut runs, &receiver);
         runs.approve(&name);
@@ -304,10 +245,7 @@ pub(crate) fn denials_runs_and_notifications_survive_a_change_of_leader(cluster:
     runs.guarded.wait_synced();
     deny_jane(cluster);
     let message = wait_for(&receiver, "/slack", "Run finished (Passed)", 1)[0].json();
-    assert!(
-        text(&message, "/text").contains("&lt;!channel&gt; ＠here"),
-        "{message}"
-    );
+    assert!(text(&message, "/text").contains("&lt;!channel&gt; ＠here"), "{message}");
     check_finished_event(&receiver, &file);
     check_reports(cluster, &name, &file);
     wait_for_repeats(cluster, 3);

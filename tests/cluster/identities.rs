@@ -37,12 +37,8 @@ fn users(object: &Value) -> [&str; 3] {
 
 /// Grants a user one rule in all namespaces.
 fn grant(sandbox: &Sandbox<'_>, user: &str, rule: &Value) {
-    let name = format!(
-        "{user}-{}-{}",
-        text(rule, "/verbs/0"),
-        text(rule, "/resources/0")
-    )
-    .replace(['/', '*'], "x");
+    let name = format!("{user}-{}-{}", text(rule, "/verbs/0"), text(rule, "/resources/0"))
+        .replace(['/', '*'], "x");
     let (version, mut rule) = ("rbac.authorization.k8s.io/v1", rule.clone());
     rule["apiGroups"] = json!(["*"]);
     sandbox.create(&json!({"apiVersion": version, "kind": "ClusterRole", "metadata": {"name": name}, "rules": [rule]}));
@@ -58,19 +54,13 @@ fn kubectl(
     object: &Value,
 ) -> Result<Value, String> {
     let arguments = [command, &["-f", "-", "-o", "json"]].concat();
-    let output = cluster
-        .kubectl(&arguments)
-        .impersonate(user)
-        .input(object.to_string())
-        .run_once();
+    let output = cluster.kubectl(&arguments).impersonate(user).input(object.to_string()).run_once();
     serde_json::from_str(&output.stdout).map_err(|_| output.stderr)
 }
 
 fn create(sandbox: &Sandbox<'_>, user: &str, object: &Value) -> Value {
     sandbox.delete_on_drop(object);
-    soon("the object is created", || {
-        kubectl(sandbox.cluster, user, &["create"], object)
-    })
+    soon("the object is created", || kubectl(sandbox.cluster, user, &["create"], object))
 }
 
 fn patch(
@@ -79,25 +69,16 @@ fn patch(
     object: &Value,
     patch: &Value,
 ) -> Result<Value, String> {
-    kubectl(
-        cluster,
-        user,
-        &["patch", "--type=merge", &format!("--patch={patch}")],
-        object,
-    )
+    kubectl(cluster, user, &["patch", "--type=merge", &format!("--patch={patch}")], object)
 }
 
 /// Waits until a dry run is denied with this text, or else admitted.
 fn expect(cluster: &TestCluster, user: &str, object: &Value, denial: Option<&str>) {
     soon(denial.unwrap_or("the object is admitted"), || {
-        match (
-            kubectl(cluster, user, &["create", "--dry-run=server"], object),
-            denial,
-        ) {
-            (Err(error), Some(denial)) => ensure(
-                error.contains(denial) && !error.contains("firebreak exempt"),
-                &error,
-            ),
+        match (kubectl(cluster, user, &["create", "--dry-run=server"], object), denial) {
+            (Err(error), Some(denial)) => {
+                ensure(error.contains(denial) && !error.contains("firebreak exempt"), &error)
+            }
             (result, _) => ensure(result.is_ok() && denial.is_none(), format!("{result:?}")),
         }
     });
@@ -105,10 +86,8 @@ fn expect(cluster: &TestCluster, user: &str, object: &Value, denial: Option<&str
 
 /// Runs a firebreak command as a user until its output has all of these parts.
 fn cli(cluster: &TestCluster, user: &str, command: &str, expected: &[&str]) {
-    let command = format!(
-        "{command} --read-as={user} --kubeconfig={}",
-        cluster.kubeconfig().display()
-    );
+    let command =
+        format!("{command} --read-as={user} --kubeconfig={}", cluster.kubeconfig().display());
     soon(&command, || {
         let (_, out, err) = firebreak(&command.split(' ').collect::<Vec<_>>());
         let output = out + &err;
@@ -117,22 +96,16 @@ fn cli(cluster: &TestCluster, user: &str, command: &str, expected: &[&str]) {
 }
 
 fn notified(receiver: &Receiver, path: &str, part: &str) {
-    soon(part, || {
-        ensure(
-            !receiver.requests(path, part).is_empty(),
-            "no such notification",
-        )
-    });
+    soon(part, || ensure(!receiver.requests(path, part).is_empty(), "no such notification"));
 }
 
 fn create_routes(sandbox: &Sandbox<'_>, url: &str) {
     sandbox.create(&json!({"apiVersion": "v1", "kind": "Secret",
         "stringData": {"standard": format!("{url}/standard"), "optional": format!("{url}/optional")},
         "metadata": {"name": "firebreak-notifications", "namespace": "firebreak"}}));
-    for (name, events) in [
-        ("standard", json!([])),
-        ("optional", json!(["ExemptionCreated", "StopReleased"])),
-    ] {
+    for (name, events) in
+        [("standard", json!([])), ("optional", json!(["ExemptionCreated", "StopReleased"]))]
+    {
         let spec = json!({"format": "Slack", "url": {"key": name}, "events": events});
         sandbox.create(&forged("NotificationRoute", name, &spec));
     }
@@ -145,67 +118,38 @@ fn approved_exemption(sandbox: &Sandbox<'_>) -> Value {
         "objects": {"namespaces": [OWN]}, "only": {"experiment": "kill", "targets": ["StatefulSet/guarded/ledger"]},
         "from": now, "until": now + std::time::Duration::from_hours(48)});
     let exemption = forged("Exemption", "drill", &spec);
-    assert_eq!(
-        users(&create(sandbox, "alice", &exemption)),
-        ["alice", "", ""]
-    );
+    assert_eq!(users(&create(sandbox, "alice", &exemption)), ["alice", "", ""]);
     for name in ["alice", "bob"] {
         let claim = json!({"metadata": {"annotations": {APPROVER: name}}});
-        assert_eq!(
-            users(&patch(cluster, "alice", &exemption, &claim).unwrap()),
-            ["alice", "", ""]
-        );
+        assert_eq!(users(&patch(cluster, "alice", &exemption, &claim).unwrap()), ["alice", "", ""]);
     }
-    cli(
-        cluster,
-        "alice",
-        "approve --exemption drill",
-        &["another user must approve it"],
-    );
+    cli(cluster, "alice", "approve --exemption drill", &["another user must approve it"]);
     cli(
         cluster,
         "bob",
         "approve guarded/first --dry-run",
         &["Would be denied: MinHealthyBreached", "Exemption: none"],
     );
-    cli(
-        cluster,
-        "bob",
-        "approve --exemption drill",
-        &["minHealthy", "approved by bob"],
-    );
+    cli(cluster, "bob", "approve --exemption drill", &["minHealthy", "approved by bob"]);
     exemption
 }
 
 pub(crate) fn approvals_and_exemptions_name_real_users(cluster: &TestCluster) {
     let mut runs = RunFixture::start(cluster, 1, Some(OWN));
-    let (sandbox, receiver) = (
-        Sandbox::new(cluster),
-        Receiver::start(cluster, "no such text"),
-    );
+    let (sandbox, receiver) = (Sandbox::new(cluster), Receiver::start(cluster, "no such text"));
     create_routes(&sandbox, &receiver.url);
     for user in ["alice", "bob"] {
         grant(&sandbox, user, &json!({"verbs": ["*"], "resources": ["*"]}));
     }
     require_second_person(&sandbox, &runs);
-    assert_eq!(
-        users(&create(&sandbox, "alice", &experiment(&json!({})))),
-        ["alice", "", ""]
-    );
+    assert_eq!(users(&create(&sandbox, "alice", &experiment(&json!({})))), ["alice", "", ""]);
     let run = forged("ExperimentRun", "first", &json!({"experiment": "kill"}));
     assert_eq!(users(&create(&sandbox, "alice", &run)), ["", "alice", ""]);
-    notified(
-        &receiver,
-        "/standard",
-        "Fault: PodKill on StatefulSet guarded/ledger",
-    );
+    notified(&receiver, "/standard", "Fault: PodKill on StatefulSet guarded/ledger");
 
     let exemption = approved_exemption(&sandbox);
     approve_run(cluster, &run);
-    assert_eq!(
-        runs.wait_phase("first", &["Closed"])["status"]["outcome"],
-        "Passed"
-    );
+    assert_eq!(runs.wait_phase("first", &["Closed"])["status"]["outcome"], "Passed");
     cli(
         cluster,
         "bob",
@@ -232,31 +176,16 @@ pub(crate) fn approvals_and_exemptions_name_real_users(cluster: &TestCluster) {
 
 /// Has bob approve the run, after alice has failed to.
 fn approve_run(cluster: &TestCluster, run: &Value) {
-    let request = [
-        "Requested by: alice",
-        "Primary: not hit",
-        "Exemption: drill",
-        "1 of 3",
-    ];
+    let request = ["Requested by: alice", "Primary: not hit", "Exemption: drill", "1 of 3"];
     cli(cluster, "bob", "approve guarded/first --dry-run", &request);
-    cli(
-        cluster,
-        "alice",
-        "approve guarded/first --by=bob",
-        &["requires a second person"],
-    );
+    cli(cluster, "alice", "approve guarded/first --by=bob", &["requires a second person"]);
     let claim = json!({"metadata": run["metadata"]});
     let unchanged = patch(cluster, "alice", run, &claim).unwrap();
     assert_eq!(
         (users(&unchanged), text(&unchanged, "/status/phase")),
         (["", "alice", ""], "Pending")
     );
-    cli(
-        cluster,
-        "bob",
-        "approve guarded/first --by=CTO",
-        &["approved by bob"],
-    );
+    cli(cluster, "bob", "approve guarded/first --by=CTO", &["approved by bob"]);
 }
 
 fn require_second_person(sandbox: &Sandbox<'_>, runs: &RunFixture<'_>) {
@@ -264,13 +193,8 @@ fn require_second_person(sandbox: &Sandbox<'_>, runs: &RunFixture<'_>) {
         json!({"teams": {"secondPerson": ["Runs", "Exemptions"]}, "limits": {"minHealthy": 3}});
     sandbox.create(&forged("BlastRadiusPolicy", "two", &policy));
     soon("the policy is in force", || {
-        let output = runs
-            .guarded
-            .dry_run(&crate::support::guarded::chaos("dry", 1));
-        ensure(
-            output.stderr.contains("MinHealthyBreached"),
-            output.describe(),
-        )
+        let output = runs.guarded.dry_run(&crate::support::guarded::chaos("dry", 1));
+        ensure(output.stderr.contains("MinHealthyBreached"), output.describe())
     });
 }
 
@@ -282,11 +206,7 @@ fn check_stop(sandbox: &Sandbox<'_>, receiver: &Receiver) {
     assert!(receiver.requests("/optional", "stop released").is_empty());
     sandbox.delete(&stop);
     notified(receiver, "/optional", "stop released");
-    assert!(
-        receiver
-            .requests("/standard", "Exemption created")
-            .is_empty()
-    );
+    assert!(receiver.requests("/standard", "Exemption created").is_empty());
 }
 
 /// Stopping works without firebreak, and forging does not.
@@ -298,15 +218,8 @@ fn check_while_down(cluster: &TestCluster, run: &Value) {
         stop["metadata"]["annotations"] = annotations;
         expect(cluster, "bob", &stop, None);
     }
-    for claim in [
-        json!({"metadata": run["metadata"]}),
-        json!({"spec": {"approvedBy": "me"}}),
-    ] {
-        assert!(
-            patch(cluster, "alice", run, &claim)
-                .unwrap_err()
-                .contains(unavailable)
-        );
+    for claim in [json!({"metadata": run["metadata"]}), json!({"spec": {"approvedBy": "me"}})] {
+        assert!(patch(cluster, "alice", run, &claim).unwrap_err().contains(unavailable));
     }
     patch(cluster, "alice", run, &json!({"spec": {"abort": true}})).unwrap();
 }
@@ -322,36 +235,15 @@ fn needs() -> Vec<(Value, [&'static str; 3])> {
     vec![
         (json!({}), ["delete", "pods", ""]),
         (
-            probe(
-                "http",
-                json!({"url": url, "bearerToken": {"secret": "token"}}),
-            ),
+            probe("http", json!({"url": url, "bearerToken": {"secret": "token"}})),
             ["get", "secrets", "token"],
         ),
-        (
-            probe("http", json!({"url": url, "caSecret": "ca"})),
-            ["get", "configmaps", "ca"],
-        ),
-        (
-            probe("exec", json!({"command": ["true"], "member": "Any"})),
-            ["create", "pods/exec", ""],
-        ),
-        (
-            native("partition", json!({"duration": "1m"})),
-            ["create", "networkpolicies", ""],
-        ),
-        (
-            native("scale", json!({"by": 1, "duration": "1m"})),
-            ["patch", "statefulsets/scale", ""],
-        ),
-        (
-            native("drain", json!({"duration": "1m"})),
-            ["patch", "nodes", ""],
-        ),
-        (
-            json!({"native": null, "template": template}),
-            ["create", "podchaos", ""],
-        ),
+        (probe("http", json!({"url": url, "caSecret": "ca"})), ["get", "configmaps", "ca"]),
+        (probe("exec", json!({"command": ["true"], "member": "Any"})), ["create", "pods/exec", ""]),
+        (native("partition", json!({"duration": "1m"})), ["create", "networkpolicies", ""]),
+        (native("scale", json!({"by": 1, "duration": "1m"})), ["patch", "statefulsets/scale", ""]),
+        (native("drain", json!({"duration": "1m"})), ["patch", "nodes", ""]),
+        (json!({"native": null, "template": template}), ["create", "podchaos", ""]),
     ]
 }
 
@@ -368,41 +260,15 @@ pub(crate) fn author_needs_what_the_experiment_uses(cluster: &TestCluster) {
     let sql = json!({"engine": "MySQL", "host": "127.0.0.1", "database": "app", "credentialsSecret": "login"});
     let logs_in = experiment(&json!({"safety": {"probes": [{"name": "sql", "sql": sql}]}}));
     expect(cluster, "carol", &logs_in, Some("get secrets/login"));
-    let approved = forged(
-        "ExperimentRun",
-        "own",
-        &json!({"experiment": "kill", "approvedBy": "bob"}),
-    );
-    expect(
-        cluster,
-        "carol",
-        &approved,
-        Some("allowed to patch experimentruns"),
-    );
-    grant(
-        &sandbox,
-        "carol",
-        &json!({"verbs": ["patch"], "resources": ["experimentruns"]}),
-    );
+    let approved =
+        forged("ExperimentRun", "own", &json!({"experiment": "kill", "approvedBy": "bob"}));
+    expect(cluster, "carol", &approved, Some("allowed to patch experimentruns"));
+    grant(&sandbox, "carol", &json!({"verbs": ["patch"], "resources": ["experimentruns"]}));
     expect(cluster, "carol", &approved, None);
 
-    sandbox.create(&forged(
-        "BlastRadiusPolicy",
-        "isolation",
-        &json!({"teams": {"isolate": true}}),
-    ));
-    expect(
-        cluster,
-        "carol",
-        &approved,
-        Some("allowed to approve experimentruns"),
-    );
-    expect(
-        cluster,
-        "carol",
-        &foreign,
-        Some("delete pods in namespace default"),
-    );
+    sandbox.create(&forged("BlastRadiusPolicy", "isolation", &json!({"teams": {"isolate": true}})));
+    expect(cluster, "carol", &approved, Some("allowed to approve experimentruns"));
+    expect(cluster, "carol", &foreign, Some("delete pods in namespace default"));
     check_each_need(&sandbox);
     check_review_rounds(&sandbox);
     expect(cluster, "carol", &logs_in, Some("get secrets/login"));
@@ -412,12 +278,7 @@ fn check_each_need(sandbox: &Sandbox<'_>) {
     let cluster = sandbox.cluster;
     for (overrides, [verb, resource, name]) in needs() {
         let object = experiment(&overrides);
-        expect(
-            cluster,
-            "carol",
-            &object,
-            Some(&format!("allowed to {verb} {resource}")),
-        );
+        expect(cluster, "carol", &object, Some(&format!("allowed to {verb} {resource}")));
         let names = Vec::from_iter((!name.is_empty()).then_some(name));
         grant(
             sandbox,
@@ -442,25 +303,12 @@ fn check_review_rounds(sandbox: &Sandbox<'_>) {
         &json!({"verbs": ["create"], "resources": ["sanctionedexperiments", "podchaos"]}),
     );
     let before = reviews();
-    expect(
-        cluster,
-        "dave",
-        &crate::support::guarded::chaos("dry", 1),
-        None,
-    );
+    expect(cluster, "dave", &crate::support::guarded::chaos("dry", 1), None);
     let mut approved = experiment(&json!({}));
     approved["metadata"]["annotations"]["firebreak.dev/approved"] = json!("digest");
     expect(cluster, "dave", &approved, Some("allowed to delete pods"));
     soon("both permissions are reviewed", || {
-        ensure(
-            reviews() - before == 2,
-            format!("{} reviews", reviews() - before),
-        )
+        ensure(reviews() - before == 2, format!("{} reviews", reviews() - before))
     });
-    expect(
-        cluster,
-        "carol",
-        &approved,
-        Some("allowed to approve experimentruns"),
-    );
+    expect(cluster, "carol", &approved, Some("allowed to approve experimentruns"));
 }

@@ -32,29 +32,16 @@ pub(crate) fn single_manifest_installs_and_uninstalls_everything(cluster: &TestC
     // kubectl replaces a PodDisruptionBudget's selector atomically, so it always reports
     // "configured".
     let budget = "poddisruptionbudget.policy/firebreak configured";
-    let changed: Vec<&str> = again
-        .lines()
-        .filter(|it| !it.ends_with(" unchanged") && *it != budget)
-        .collect();
+    let changed: Vec<&str> =
+        again.lines().filter(|it| !it.ends_with(" unchanged") && *it != budget).collect();
     assert!(changed.is_empty(), "{changed:?}");
-    until(
-        "the ClusterRole is aggregated and the pods are created",
-        || {
-            let role = cluster.kubectl(&["get", "clusterrole", "firebreak"]).json();
-            let pods = cluster
-                .kubectl(&["get", "pods", "--namespace=firebreak"])
-                .json();
-            let aggregated = role["rules"]
-                .as_array()
-                .is_some_and(|rules| rules.len() > 10);
-            let created = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
-            if aggregated && created {
-                Ok(())
-            } else {
-                Err(format!("{role}\n{pods}"))
-            }
-        },
-    );
+    until("the ClusterRole is aggregated and the pods are created", || {
+        let role = cluster.kubectl(&["get", "clusterrole", "firebreak"]).json();
+        let pods = cluster.kubectl(&["get", "pods", "--namespace=firebreak"]).json();
+        let aggregated = role["rules"].as_array().is_some_and(|rules| rules.len() > 10);
+        let created = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
+        if aggregated && created { Ok(()) } else { Err(format!("{role}\n{pods}")) }
+    });
     remove(cluster);
     let after = firebreak_objects(cluster);
     let leftovers: Vec<&String> = after.difference(&before).collect();
@@ -63,10 +50,7 @@ pub(crate) fn single_manifest_installs_and_uninstalls_everything(cluster: &TestC
     assert!(error.contains("NotFound"), "{error}");
 }
 
-#[expect(
-    clippy::too_many_lines,
-    reason = "one scenario, whose steps depend on each other"
-)]
+#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 pub(crate) fn cluster_works_and_restarts_while_webhook_is_down(cluster: &TestCluster) {
     cluster.ensure_nodes();
     cluster.ensure_namespace("install");
@@ -74,61 +58,29 @@ pub(crate) fn cluster_works_and_restarts_while_webhook_is_down(cluster: &TestClu
     // The API server picks up a webhook configuration shortly after it is stored.
     until("a Job labelled as chaos needs the webhook", || {
         let declared = job("declared", "{chaos-type: x}");
-        let output = cluster
-            .kubectl(&["create", "--dry-run=server", "-f", "-"])
-            .input(declared)
-            .run();
-        let rejected = output
-            .stderr
-            .contains("failed calling webhook \"declare.program.firebreak.dev\"");
-        if rejected {
-            Ok(())
-        } else {
-            Err(output.describe())
-        }
+        let output =
+            cluster.kubectl(&["create", "--dry-run=server", "-f", "-"]).input(declared).run();
+        let rejected =
+            output.stderr.contains("failed calling webhook \"declare.program.firebreak.dev\"");
+        if rejected { Ok(()) } else { Err(output.describe()) }
     });
     let policy = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {name: install}\nspec: {}\n";
-    let rejected = cluster
-        .kubectl(&["create", "-f", "-"])
-        .input(policy)
-        .fails();
-    assert!(
-        rejected.contains("write.policy.firebreak.dev"),
-        "{rejected}"
-    );
-    cluster
-        .kubectl(&["create", "-f", "-"])
-        .input(job("plain", "{app: x}"))
-        .succeeds();
-    let change = [
-        "label",
-        "job",
-        "plain",
-        "--namespace=install",
-        "chaos-type=x",
-    ];
+    let rejected = cluster.kubectl(&["create", "-f", "-"]).input(policy).fails();
+    assert!(rejected.contains("write.policy.firebreak.dev"), "{rejected}");
+    cluster.kubectl(&["create", "-f", "-"]).input(job("plain", "{app: x}")).succeeds();
+    let change = ["label", "job", "plain", "--namespace=install", "chaos-type=x"];
     cluster.kubectl(&change).succeeds();
     cluster.create_stateful_set("install", "db", 3);
     let taint = ["taint", "node", "--all", "install=x:PreferNoSchedule"];
     cluster.kubectl(&taint).succeeds();
-    cluster
-        .kubectl(&["taint", "node", "--all", "install-"])
-        .succeeds();
+    cluster.kubectl(&["taint", "node", "--all", "install-"]).succeeds();
     check_cold_start(cluster);
     // Deleting the webhook configuration disables the webhook.
-    cluster
-        .kubectl(&["delete", WEBHOOK_CONFIGURATION, "firebreak"])
-        .succeeds();
+    cluster.kubectl(&["delete", WEBHOOK_CONFIGURATION, "firebreak"]).succeeds();
     until("the webhook is no longer called", || {
-        let output = cluster
-            .kubectl(&["create", "--dry-run=server", "-f", "-"])
-            .input(policy)
-            .run();
-        if output.code == Some(0) {
-            Ok(())
-        } else {
-            Err(output.describe())
-        }
+        let output =
+            cluster.kubectl(&["create", "--dry-run=server", "-f", "-"]).input(policy).run();
+        if output.code == Some(0) { Ok(()) } else { Err(output.describe()) }
     });
     remove(cluster);
     cluster.delete_namespace("install");
@@ -150,19 +102,13 @@ fn check_cold_start(cluster: &TestCluster) {
     cluster.control_plane().launch("kube-apiserver");
     cluster.wait_ready();
     cluster.kubectl(&["delete", "nodes", "--all"]).succeeds();
-    cluster
-        .kubectl(&["delete", "pods", "--all", namespace_flag, "--force"])
-        .succeeds();
+    cluster.kubectl(&["delete", "pods", "--all", namespace_flag, "--force"]).succeeds();
     cluster.control_plane().start_workers();
     cluster.ensure_nodes();
     until("the firebreak pods are recreated", || {
         let now = pod_uids();
         let created = now.len() >= 2 && !now.iter().any(|it| before.contains(it));
-        if created {
-            Ok(())
-        } else {
-            Err(format!("{now:?}"))
-        }
+        if created { Ok(()) } else { Err(format!("{now:?}")) }
     });
     cluster.create_stateful_set("install", "later", 2);
 }
@@ -187,56 +133,31 @@ pub(crate) fn webhooks_are_deleted_with_their_owner_namespace(cluster: &TestClus
     cluster.kubectl(&patch).succeeds();
     cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     cluster.delete_namespace("firebreak");
-    until(
-        "the garbage collector deletes the webhook configuration",
-        || {
-            let output = cluster
-                .kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"])
-                .run();
-            if output.stderr.contains("NotFound") {
-                Ok(())
-            } else {
-                Err(output.describe())
-            }
-        },
-    );
+    until("the garbage collector deletes the webhook configuration", || {
+        let output = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).run();
+        if output.stderr.contains("NotFound") { Ok(()) } else { Err(output.describe()) }
+    });
     remove(cluster);
 }
 
 pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
     cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     for overlay in ["overlays/kubernetes-1.28", "overlays/guard-deletions"] {
-        cluster
-            .kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)])
-            .succeeds();
+        cluster.kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)]).succeeds();
     }
     let older = cluster.kubectl(&["kustomize", &path("overlays/kubernetes-1.28")]);
     assert!(!older.succeeds().contains("kind: ValidatingAdmissionPolicy"));
-    let text = cluster
-        .kubectl(&["kustomize", &path("overlays/cert-manager")])
-        .succeeds();
+    let text = cluster.kubectl(&["kustomize", &path("overlays/cert-manager")]).succeeds();
     let cert_manager_kinds = ["Certificate", "Issuer"];
-    let supported = ManifestReader::default()
-        .read_text("overlay", &text)
-        .manifests;
+    let supported = ManifestReader::default().read_text("overlay", &text).manifests;
     let supported = supported.iter().map(|it| it.object.value());
     let supported =
         supported.filter(|it| !cert_manager_kinds.contains(&it["kind"].as_str().unwrap()));
     let documents: Vec<String> = supported.map(Value::to_string).collect();
     let apply = ["apply", "--dry-run=server", "-f", "-"];
-    cluster
-        .kubectl(&apply)
-        .input(format!("---\n{}", documents.join("\n---\n")))
-        .succeeds();
+    cluster.kubectl(&apply).input(format!("---\n{}", documents.join("\n---\n"))).succeeds();
     let expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
-    assert_eq!(
-        objects(
-            &cluster
-                .kubectl(&["kustomize", &path("manifests")])
-                .succeeds()
-        ),
-        expected
-    );
+    assert_eq!(objects(&cluster.kubectl(&["kustomize", &path("manifests")]).succeeds()), expected);
     remove(cluster);
 }
 
@@ -251,26 +172,14 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
         &["list", "podchaos.chaos-mesh.org", everywhere],
         &["watch", "blastradiuspolicies.firebreak.dev"],
         &["create", "leases.coordination.k8s.io", own_namespace],
-        &[
-            "update",
-            "leases.coordination.k8s.io/firebreak",
-            own_namespace,
-        ],
+        &["update", "leases.coordination.k8s.io/firebreak", own_namespace],
         &["get", "secrets/firebreak-tls", own_namespace],
         &["create", "blastledgers.firebreak.dev", own_namespace],
         &["delete", "blastledgers.firebreak.dev", own_namespace],
         &["patch", "validatingwebhookconfigurations/firebreak"],
         &["patch", "mutatingwebhookconfigurations/firebreak"],
-        &[
-            "list",
-            "secrets/percona-backup-minio-credentials",
-            other_namespace,
-        ],
-        &[
-            "create",
-            "scheduledbackups.postgresql.cnpg.io",
-            other_namespace,
-        ],
+        &["list", "secrets/percona-backup-minio-credentials", other_namespace],
+        &["create", "scheduledbackups.postgresql.cnpg.io", other_namespace],
         &["list", "nodes"],
         &["patch", "schedules.chaos-mesh.org", everywhere],
         &["delete", "networkpolicies.networking.k8s.io", everywhere],
@@ -280,17 +189,9 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
         &["get", "secrets/firebreak-tls", other_namespace],
         &["list", "secrets", everywhere],
         &["update", "leases.coordination.k8s.io/other", own_namespace],
-        &[
-            "update",
-            "leases.coordination.k8s.io/firebreak",
-            other_namespace,
-        ],
+        &["update", "leases.coordination.k8s.io/firebreak", other_namespace],
         &["create", "blastledgers.firebreak.dev", other_namespace],
-        &[
-            "get",
-            "secrets/percona-backup-minio-credentials",
-            other_namespace,
-        ],
+        &["get", "secrets/percona-backup-minio-credentials", other_namespace],
         &["get", "secrets/other", other_namespace],
         &["patch", "validatingwebhookconfigurations/other"],
         &["patch", "mutatingwebhookconfigurations/other"],
@@ -306,9 +207,7 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
         &["create", "workflows.argoproj.io", everywhere],
     ];
     cluster.install_crds();
-    until("the ClusterRole is aggregated", || {
-        can_i(cluster, granted[0])
-    });
+    until("the ClusterRole is aggregated", || can_i(cluster, granted[0]));
     for permission in granted {
         until("the permission is granted", || can_i(cluster, permission));
     }
@@ -324,15 +223,9 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
 }
 
 pub(crate) fn can_i(cluster: &TestCluster, permission: &[&str]) -> Result<(), String> {
-    let output = cluster
-        .kubectl(&[&["auth", "can-i"], permission].concat())
-        .impersonate(ACCOUNT)
-        .run();
-    if output.stdout.trim() == "yes" {
-        Ok(())
-    } else {
-        Err(output.describe())
-    }
+    let output =
+        cluster.kubectl(&[&["auth", "can-i"], permission].concat()).impersonate(ACCOUNT).run();
+    if output.stdout.trim() == "yes" { Ok(()) } else { Err(output.describe()) }
 }
 
 /// Objects, by kind and name.
@@ -351,9 +244,7 @@ fn render_chart(cluster: &TestCluster, values: &[&str]) -> Objects {
 
 fn deployment(objects: &mut Objects) -> &mut Value {
     let name = ("Deployment".to_owned(), "firebreak".to_owned());
-    objects
-        .get_mut(&name)
-        .expect("the objects include the Deployment")
+    objects.get_mut(&name).expect("the objects include the Deployment")
 }
 
 /// Removes and returns the pod template annotations, which trigger a rollout when they change.
@@ -376,10 +267,7 @@ fn assert_chart_matches_manifest(cluster: &TestCluster) {
     }
     assert_eq!(without_stops, chart);
     // firebreak reads its configuration only at startup, so a change has to roll the pods.
-    let after = take_pod_annotations(&mut render_chart(
-        cluster,
-        &["--set=config.log.level=debug"],
-    ));
+    let after = take_pod_annotations(&mut render_chart(cluster, &["--set=config.log.level=debug"]));
     assert_ne!(after, before);
     // A host port can be bound once per node, so a surge pod could stay pending forever.
     let mut host_network = render_chart(cluster, &["--set=hostNetwork=true"]);
@@ -391,10 +279,7 @@ fn assert_chart_matches_manifest(cluster: &TestCluster) {
 /// Checks that the values for runs add the objects of the optional manifests, and nothing else.
 fn assert_run_values_match_manifests(cluster: &TestCluster) {
     let default = render_chart(cluster, &[]);
-    let mut added = render_chart(
-        cluster,
-        &["--set=runs.enabled=true,runs.probeNamespaces={shop}"],
-    );
+    let mut added = render_chart(cluster, &["--set=runs.enabled=true,runs.probeNamespaces={shop}"]);
     added.retain(|name, object| default.get(name) != Some(object));
     let read = |file| objects(&std::fs::read_to_string(path(file)).unwrap());
     let mut expected = read("manifests/probes.yaml");
@@ -424,10 +309,7 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
         assert_eq!(condition, expected.as_deref(), "{flag}");
     }
     let chart = render_chart(cluster, &["--set=rbac.aggregateToDefaultRoles=true"]);
-    for (role, built_in) in [
-        ("firebreak-team-viewer", "view"),
-        ("firebreak-author", "edit"),
-    ] {
+    for (role, built_in) in [("firebreak-team-viewer", "view"), ("firebreak-author", "edit")] {
         let role = &chart[&("ClusterRole".to_owned(), role.to_owned())];
         let label = format!("rbac.authorization.k8s.io/aggregate-to-{built_in}");
         assert_eq!(role["metadata"]["labels"][label], "true");
@@ -440,14 +322,7 @@ fn check_optional_values(cluster: &TestCluster, chart: &str) {
                   runs.probeSecrets={app},record.enabled=true,monitoring.dashboard=true";
     run_helm(
         cluster,
-        &[
-            "upgrade",
-            "firebreak",
-            chart,
-            "--namespace=firebreak",
-            "--reuse-values",
-            values,
-        ],
+        &["upgrade", "firebreak", chart, "--namespace=firebreak", "--reuse-values", values],
     );
     let (inside, outside) = ("--namespace=default", "--namespace=kube-system");
     for granted in [["delete", "pods", inside], ["get", "secrets/app", inside]] {
@@ -485,20 +360,10 @@ pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluste
     let guarded = "--set=webhooks.guardDeletions=true";
     run_helm(
         cluster,
-        &[
-            "install",
-            "firebreak",
-            &chart,
-            namespace_flag,
-            "--create-namespace",
-            guarded,
-        ],
+        &["install", "firebreak", &chart, namespace_flag, "--create-namespace", guarded],
     );
     let old = "--set=webhooks.matchConditions=false";
-    run_helm(
-        cluster,
-        &["upgrade", "firebreak", &chart, namespace_flag, guarded, old],
-    );
+    run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, guarded, old]);
     run_helm(
         cluster,
         &[
@@ -509,28 +374,14 @@ pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluste
             "--set=accounts.tools={system:serviceaccount:a:b}",
         ],
     );
-    let configuration = cluster
-        .kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"])
-        .json();
-    assert_eq!(
-        configuration["metadata"]["ownerReferences"][0]["name"],
-        "firebreak"
-    );
-    assert!(
-        configuration
-            .to_string()
-            .contains("not-the-books-of-a-tool-of-yours")
-    );
-    let error = cluster
-        .kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"])
-        .fails();
+    let configuration = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).json();
+    assert_eq!(configuration["metadata"]["ownerReferences"][0]["name"], "firebreak");
+    assert!(configuration.to_string().contains("not-the-books-of-a-tool-of-yours"));
+    let error = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"]).fails();
     assert!(error.contains("NotFound"), "{error}");
     check_optional_values(cluster, &chart);
     wait_crds_listable(cluster);
-    run_helm(
-        cluster,
-        &["uninstall", "firebreak", namespace_flag, "--wait"],
-    );
+    run_helm(cluster, &["uninstall", "firebreak", namespace_flag, "--wait"]);
     cluster.delete_namespace("firebreak");
     assert_eq!(all_objects(cluster), before);
 }

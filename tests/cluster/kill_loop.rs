@@ -80,19 +80,10 @@ impl Controller {
             return Ok(());
         }
         let pods = self.pods.list(&kube::api::ListParams::default()).await?;
-        let alive = pods
-            .items
-            .into_iter()
-            .filter(|pod| pod.metadata.deletion_timestamp.is_none());
-        let fresh = |pod: &Pod| {
-            !activity
-                .killed
-                .contains(pod.metadata.uid.as_deref().unwrap_or_default())
-        };
-        let victim = alive
-            .into_iter()
-            .find(fresh)
-            .expect("a pod is left to kill");
+        let alive = pods.items.into_iter().filter(|pod| pod.metadata.deletion_timestamp.is_none());
+        let fresh =
+            |pod: &Pod| !activity.killed.contains(pod.metadata.uid.as_deref().unwrap_or_default());
+        let victim = alive.into_iter().find(fresh).expect("a pod is left to kill");
         let pod = victim.metadata.name.unwrap_or_default();
         self.pods.delete(&pod, &DeleteParams::default()).await?;
         activity.killed.extend(victim.metadata.uid);
@@ -115,10 +106,7 @@ impl Controller {
     ) -> kube::Result<DynamicObject> {
         let name = object.metadata.name.clone().unwrap_or_default();
         let started = Instant::now();
-        let saved = self
-            .chaos
-            .replace(&name, &PostParams::default(), &object)
-            .await;
+        let saved = self.chaos.replace(&name, &PostParams::default(), &object).await;
         activity.slowest = activity.slowest.max(started.elapsed());
         saved
     }
@@ -153,15 +141,9 @@ fn set_up(cluster: &TestCluster, name: &str) {
 }
 
 fn create(cluster: &TestCluster, object: &Value) -> Result<(), String> {
-    let create = cluster
-        .kubectl(&["create", "-f", "-"])
-        .impersonate("engineer");
+    let create = cluster.kubectl(&["create", "-f", "-"]).impersonate("engineer");
     let output = create.input(object.to_string()).run_once();
-    if output.code == Some(0) {
-        Ok(())
-    } else {
-        Err(output.stderr)
-    }
+    if output.code == Some(0) { Ok(()) } else { Err(output.stderr) }
 }
 
 /// Checks that, with the load balancer in `mode`, the controller kills once and saves every update,
@@ -182,48 +164,26 @@ fn check_controller_is_not_blocked(cluster: &TestCluster, mode: Mode) {
 
     let activity = cluster.block_on(controller.run("kill"));
     assert!(activity.errors.is_empty(), "{:?}", activity.errors);
-    assert_eq!(
-        activity.killed.len(),
-        1,
-        "the controller must kill exactly one pod"
-    );
-    assert!(
-        activity.slowest < BLOCKED_THRESHOLD,
-        "an update took {:?}",
-        activity.slowest
-    );
+    assert_eq!(activity.killed.len(), 1, "the controller must kill exactly one pod");
+    assert!(activity.slowest < BLOCKED_THRESHOLD, "an update took {:?}", activity.slowest);
 
     let error = create(cluster, &pod_kill("another"))
         .expect_err("creation must fail while the webhook is down");
     assert!(error.contains("failed calling webhook"), "{error}");
 
     let namespace_flag = format!("--namespace={NAMESPACE}");
-    let delete = [
-        "delete",
-        "podchaos",
-        "kill",
-        &namespace_flag,
-        "--wait=false",
-    ];
+    let delete = ["delete", "podchaos", "kill", &namespace_flag, "--wait=false"];
     cluster.kubectl(&delete).impersonate("engineer").succeeds();
     let mut activity = Activity::default();
-    cluster
-        .block_on(controller.release("kill", &mut activity))
-        .expect("the finalizer is removed");
+    cluster.block_on(controller.release("kill", &mut activity)).expect("the finalizer is removed");
     assert!(
         activity.slowest < BLOCKED_THRESHOLD,
         "removing the finalizer took {:?}",
         activity.slowest
     );
     until("the experiment is gone", || {
-        let get = cluster
-            .kubectl(&["get", "podchaos", "kill", &namespace_flag])
-            .run();
-        if get.stderr.contains("NotFound") {
-            Ok(())
-        } else {
-            Err(get.describe())
-        }
+        let get = cluster.kubectl(&["get", "podchaos", "kill", &namespace_flag]).run();
+        if get.stderr.contains("NotFound") { Ok(()) } else { Err(get.describe()) }
     });
     cluster.delete_namespace(NAMESPACE);
 }
@@ -254,15 +214,11 @@ pub(crate) fn failing_closed_on_updates_causes_repeated_kills(cluster: &TestClus
     // saves the records.
     let mut object = cluster.block_on(controller.chaos.get("kill")).unwrap();
     object.metadata.finalizers = Some(vec!["chaos-mesh/records".to_owned()]);
-    cluster
-        .block_on(controller.save(object, &mut Activity::default()))
-        .unwrap();
+    cluster.block_on(controller.save(object, &mut Activity::default())).unwrap();
     guard.balancer.set_mode(Mode::Refuse);
     let activity = cluster.block_on(controller.run("kill"));
     assert!(activity.killed.len() > 1, "{:?}", activity.errors);
     drop(registered);
-    cluster
-        .block_on(controller.release("kill", &mut Activity::default()))
-        .unwrap();
+    cluster.block_on(controller.release("kill", &mut Activity::default())).unwrap();
     cluster.delete_namespace(NAMESPACE);
 }

@@ -115,10 +115,7 @@ pub(crate) fn run(cluster: &TestCluster) {
     // firebreak backs off from restoring a CA bundle that keeps being removed, so each registration
     // includes it.
     let server_ca = TestCa::new("firebreak test: webhook CA");
-    let settings = ReplicaSettings {
-        server_ca: Some(&server_ca),
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { server_ca: Some(&server_ca), ..ReplicaSettings::default() };
     let guards = cluster.serve_behind(Balancer::new(Vec::new()), 2, &settings);
     let endpoint = (guards.balancer.port(), server_ca.pem());
     println!("clients | arm | median | p99 | per second | median vs. no admission | denied");
@@ -162,9 +159,8 @@ fn compare(cluster: &TestCluster, endpoint: &Endpoint, clients: usize) {
     let mut measured = ARMS.map(|_| Measurements::default());
     for round in 0..ROUNDS {
         for ((_, chain, stored), measured) in ARMS.iter().zip(&mut measured) {
-            let result = chain.during(cluster, endpoint, || {
-                measure_creations(cluster, clients, *stored, round)
-            });
+            let result = chain
+                .during(cluster, endpoint, || measure_creations(cluster, clients, *stored, round));
             measured.latencies.extend(result.latencies);
             measured.denied += result.denied;
             measured.total += result.total;
@@ -197,9 +193,7 @@ fn measure_few(cluster: &TestCluster, round: usize) -> Vec<Duration> {
         let path = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
         within(SYNC_TIMEOUT, condition, || {
             let ledgers = cluster.list(path);
-            let all = ledgers
-                .iter()
-                .filter_map(|it| it["spec"]["reservations"].as_array());
+            let all = ledgers.iter().filter_map(|it| it["spec"]["reservations"].as_array());
             ensure(!all.flatten().any(matches), json!(ledgers))
         });
     };
@@ -212,16 +206,12 @@ fn measure_few(cluster: &TestCluster, round: usize) -> Vec<Duration> {
         let created = cluster.block_on(apis[0].create(&PostParams::default(), &object));
         let latency = started.elapsed();
         created.expect("the object is admitted");
-        wait_for_none("all reservations are confirmed", &|it| {
-            it["state"] != "Confirmed"
-        });
+        wait_for_none("all reservations are confirmed", &|it| it["state"] != "Confirmed");
         if let Some(previous) = number.checked_sub(1).map(name) {
             latencies.push(latency);
             let deleted = cluster.block_on(apis[0].delete(&previous, &DeleteParams::default()));
             deleted.expect("the object is deleted");
-            wait_for_none("the reservation is released", &|it| {
-                it["holder"]["name"] == previous
-            });
+            wait_for_none("the reservation is released", &|it| it["holder"]["name"] == previous);
         }
     }
     clean_up(cluster, &apis);
@@ -262,10 +252,7 @@ impl Chain {
         }
         within(SYNC_TIMEOUT, "the admission chain is in effect", || {
             let create = ["create", "--dry-run=server", "-f", "-"];
-            let output = cluster
-                .kubectl(&create)
-                .input(chaos("long", 0, "2h").to_string())
-                .run();
+            let output = cluster.kubectl(&create).input(chaos("long", 0, "2h").to_string()).run();
             // The previous chain may stay in effect briefly.
             let denied = [ADMISSION_POLICY_DENIAL, FIREBREAK_DENIAL]
                 .map(|marker| output.stderr.contains(marker));
@@ -279,10 +266,7 @@ impl Chain {
         let work = work();
         drop(registered);
         if self == Self::Policy {
-            cluster
-                .kubectl(&["delete", "-f", "-"])
-                .input(ADMISSION_POLICY)
-                .succeeds();
+            cluster.kubectl(&["delete", "-f", "-"]).input(ADMISSION_POLICY).succeeds();
         }
         work
     }
@@ -305,11 +289,7 @@ fn measure_creations(
     round: usize,
 ) -> Measurements {
     let apis = apis(cluster, clients);
-    let count = if clients == 1 {
-        OBJECTS_SINGLE_CLIENT
-    } else {
-        OBJECTS_PER_CLIENT
-    };
+    let count = if clients == 1 { OBJECTS_SINGLE_CLIENT } else { OBJECTS_PER_CLIENT };
     let started = Instant::now();
     let start_client = |(client, api)| run_client(api, client, count, stored, round);
     let latencies = cluster.block_on(join_all(apis.iter().enumerate().map(start_client)));
@@ -319,11 +299,7 @@ fn measure_creations(
     }
     let denied = latencies.iter().map(|it| it.1).sum();
     let latencies: Vec<Vec<Duration>> = latencies.into_iter().map(|it| it.0).collect();
-    Measurements {
-        latencies: latencies.concat(),
-        denied,
-        total,
-    }
+    Measurements { latencies: latencies.concat(), denied, total }
 }
 
 async fn run_client(
@@ -333,10 +309,7 @@ async fn run_client(
     stored: bool,
     round: usize,
 ) -> (Vec<Duration>, usize) {
-    let params = PostParams {
-        dry_run: !stored,
-        ..PostParams::default()
-    };
+    let params = PostParams { dry_run: !stored, ..PostParams::default() };
     let mut latencies = Vec::with_capacity(count);
     let mut denied = 0;
     for number in 0..count {
@@ -378,25 +351,19 @@ fn clean_up(cluster: &TestCluster, apis: &[Api<DynamicObject>]) {
         let all = ledger["spec"]["reservations"].as_array();
         all.is_some_and(|all| all.iter().any(|it| it["state"] != "Confirmed"))
     };
-    within(
-        SYNC_TIMEOUT,
-        "all reservations are confirmed",
-        || match ledgers().iter().filter(|it| has_pending(it)).count() {
+    within(SYNC_TIMEOUT, "all reservations are confirmed", || {
+        match ledgers().iter().filter(|it| has_pending(it)).count() {
             0 => Ok(()),
             waiting => Err(waiting),
-        },
-    );
+        }
+    });
     cluster.block_on(join_all(apis.iter().map(|api| async {
         let (all, list_params) = (DeleteParams::default(), ListParams::default());
         let deleted = api.delete_collection(&all, &list_params).await;
         deleted.expect("the objects are deleted");
     })));
-    within(
-        SYNC_TIMEOUT,
-        "all reservations are released",
-        || match ledgers().len() {
-            0 => Ok(()),
-            remaining => Err(remaining),
-        },
-    );
+    within(SYNC_TIMEOUT, "all reservations are released", || match ledgers().len() {
+        0 => Ok(()),
+        remaining => Err(remaining),
+    });
 }

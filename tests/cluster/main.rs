@@ -38,11 +38,7 @@ mod audits;
 mod backups;
 mod backup_dependencies;
 mod basics;
-#[allow(
-    dead_code,
-    unused_imports,
-    reason = "the harness has helpers that no test uses yet"
-)]
+#[allow(dead_code, unused_imports, reason = "the harness has helpers that no test uses yet")]
 mod harness;
 mod breaches;
 mod bypasses;
@@ -284,13 +280,10 @@ fn main() -> ExitCode {
     }
     let mut arguments = Arguments::from_args();
     arguments.skip.extend(other_tier().map(str::to_owned));
-    let selected_concurrent = CONCURRENT_TESTS
-        .iter()
-        .filter(|(name, _)| is_selected(&arguments, name));
+    let selected_concurrent =
+        CONCURRENT_TESTS.iter().filter(|(name, _)| is_selected(&arguments, name));
     let concurrent = ConcurrentTests::new(selected_concurrent.copied().collect());
-    let exclusive = TESTS
-        .iter()
-        .filter(|(name, _)| is_selected(&arguments, name));
+    let exclusive = TESTS.iter().filter(|(name, _)| is_selected(&arguments, name));
     let selected = exclusive.count() + usize::from(!concurrent.is_empty());
     let binaries = if arguments.list || selected == 0 {
         Err("no tests to run".to_owned())
@@ -313,9 +306,7 @@ fn main() -> ExitCode {
             concurrent.wait(name, cluster);
         })
     });
-    let trials = TESTS
-        .iter()
-        .map(|(name, test)| trial(name, missing.clone(), *test));
+    let trials = TESTS.iter().map(|(name, test)| trial(name, missing.clone(), *test));
     let conclusion = libtest_mimic::run(&arguments, trials.chain(shared).collect());
     support::pool::shutdown(conclusion.has_failed());
     print_durations();
@@ -331,11 +322,9 @@ fn other_tier() -> impl Iterator<Item = &'static str> {
         Ok(other) => panic!("FIREBREAK_TIER is {other:?}, expected short or long"),
     };
     let exclusive = TESTS.iter().map(|(name, _)| *name);
-    exclusive
-        .chain(CONCURRENT_TESTS.iter().map(|(name, _)| *name))
-        .filter(move |name| {
-            skips_long == Some(LONG_TESTS.iter().any(|prefix| name.starts_with(prefix)))
-        })
+    exclusive.chain(CONCURRENT_TESTS.iter().map(|(name, _)| *name)).filter(move |name| {
+        skips_long == Some(LONG_TESTS.iter().any(|prefix| name.starts_with(prefix)))
+    })
 }
 
 fn print_durations() {
@@ -394,11 +383,7 @@ fn is_ignored_for_upstream(name: &str) -> bool {
 /// Whether a test matches the filters on the command line.
 fn is_selected(arguments: &Arguments, name: &str) -> bool {
     let matches = |filter: &String| {
-        if arguments.exact {
-            name == filter
-        } else {
-            name.contains(filter.as_str())
-        }
+        if arguments.exact { name == filter } else { name.contains(filter.as_str()) }
     };
     arguments.filter.as_ref().is_none_or(matches) && !arguments.skip.iter().any(matches)
 }

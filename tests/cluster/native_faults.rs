@@ -27,9 +27,7 @@ fn scale_down_spec(duration: &str) -> Value {
 /// Returns a workload's `spec.replicas` and the UID of the run that changed it.
 fn scale_state(cluster: &TestCluster, plural: &str, name: &str) -> (Value, Value) {
     let path = format!("/apis/apps/v1/namespaces/{GUARDED_NAMESPACE}/{plural}/{name}");
-    let mut it = cluster
-        .request("GET", &path, None)
-        .expect("the workload exists");
+    let mut it = cluster.request("GET", &path, None).expect("the workload exists");
     let changed_by = it["metadata"]["labels"][CHANGED_BY].take();
     (it["spec"]["replicas"].take(), changed_by)
 }
@@ -38,35 +36,20 @@ fn scale_state(cluster: &TestCluster, plural: &str, name: &str) -> (Value, Value
 fn check_scale_down(runs: &RunFixture<'_>, plural: &str, name: &str, expected: (&str, &str)) {
     let run = runs.wait_phase(name, &["Active"]);
     let uid = &run["metadata"]["uid"];
-    assert_eq!(
-        scale_state(runs.cluster(), plural, name),
-        (json!(PODS - 1), uid.clone()),
-        "{name}"
-    );
+    assert_eq!(scale_state(runs.cluster(), plural, name), (json!(PODS - 1), uid.clone()), "{name}");
     let remaining = runs.pods(name);
-    let before = run["status"]["before"]
-        .as_array()
-        .expect("status.before lists the members");
+    let before = run["status"]["before"].as_array().expect("status.before lists the members");
     let is_gone = |it: &&Value| remaining.iter().all(|(_, uid)| uid != text(it, "/uid"));
-    let gone: Vec<&Value> = before
-        .iter()
-        .filter(is_gone)
-        .map(|it| &it["name"])
-        .collect();
+    let gone: Vec<&Value> = before.iter().filter(is_gone).map(|it| &it["name"]).collect();
     assert_eq!(gone, [&run["status"]["pinned"][0]["name"]]);
     if expected == ABORTED {
         runs.abort(name);
     }
     let (outcome, reason) = expected;
     runs.assert_outcome(name, outcome, reason);
-    assert_eq!(
-        scale_state(runs.cluster(), plural, name),
-        (json!(PODS), Value::Null),
-        "{name}"
-    );
+    assert_eq!(scale_state(runs.cluster(), plural, name), (json!(PODS), Value::Null), "{name}");
     runs.wait_cleaned_up(name);
-    runs.cluster()
-        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+    runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
 }
 
 pub(crate) fn scale_fault_removes_pinned_pods_and_restores_them(runs: &RunFixture<'_>) {
@@ -79,26 +62,16 @@ pub(crate) fn scale_fault_removes_pinned_pods_and_restores_them(runs: &RunFixtur
         let mut it = stateful_set(GUARDED_NAMESPACE, name, PODS);
         it["kind"] = json!("Deployment");
         for field in ["podManagementPolicy", "serviceName"] {
-            it["spec"]
-                .as_object_mut()
-                .expect("the spec is an object")
-                .remove(field);
+            it["spec"].as_object_mut().expect("the spec is an object").remove(field);
         }
         runs.cluster().apply(it.to_string());
         let mut spec = scale_down_spec(FAULT_DURATION);
         spec["workload"] = json!({"kind": "Deployment", "name": name});
         runs.create_experiment(GUARDED_NAMESPACE, name, &spec);
-        runs.cluster()
-            .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+        runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
         runs.create_run(GUARDED_NAMESPACE, name, name);
         check_scale_down(runs, "deployments", name, PASSED);
-        let delete = [
-            "delete",
-            "deployment",
-            name,
-            "--namespace",
-            GUARDED_NAMESPACE,
-        ];
+        let delete = ["delete", "deployment", name, "--namespace", GUARDED_NAMESPACE];
         runs.cluster().kubectl(&delete).succeeds();
     };
     thread::scope(|scope| {
@@ -116,12 +89,8 @@ pub(crate) fn change_left_by_a_deleted_run_is_reverted(runs: &RunFixture<'_>) {
     let change = json!({"from": PODS, "to": PODS - 1}).to_string();
     set["metadata"]["annotations"] = json!({"firebreak.dev/change": change});
     runs.cluster().apply(set.to_string());
-    runs.cluster()
-        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
-    assert_eq!(
-        scale_state(runs.cluster(), "statefulsets", name),
-        (json!(PODS), Value::Null)
-    );
+    runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+    assert_eq!(scale_state(runs.cluster(), "statefulsets", name), (json!(PODS), Value::Null));
 }
 
 /// Simulates the kubelet for the pods that KWOK ignores, until the result is dropped.
@@ -153,31 +122,20 @@ pub(crate) fn stress_pod_runs_on_the_pinned_node_and_is_removed(cluster: &TestCl
     let list = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods?labelSelector={label}");
     let stress_pod = || cluster.list(&list).pop().ok_or("no stress pod exists");
     let pending = until("the stress pod is pending", stress_pod);
-    let path = format!(
-        "/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{}",
-        text(&pending, "/metadata/name")
-    );
+    let path =
+        format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{}", text(&pending, "/metadata/name"));
     let slow = json!({"metadata": {"annotations": {IGNORED_BY_KWOK: "true"}}});
-    cluster
-        .request("PATCH", &path, Some(&slow))
-        .expect("the stress pod is patched");
+    cluster.request("PATCH", &path, Some(&slow)).expect("the stress pod is patched");
     let _nodes = simulate_slow_nodes(cluster);
     assert_stays(Duration::from_secs(5), || {
         let phase = runs.until(name, "is observed", |_| true).phases.pop();
-        if phase.as_deref() == Some("Injecting") {
-            Ok(())
-        } else {
-            Err(format!("{phase:?}"))
-        }
+        if phase.as_deref() == Some("Injecting") { Ok(()) } else { Err(format!("{phase:?}")) }
     });
     cluster.control_plane().launch("kube-scheduler");
     let run = runs.wait_phase(name, &["Active"]);
     let spec = stress_pod().expect("the stress pod exists")["spec"].take();
     assert_eq!(spec["nodeName"], run["status"]["pinned"][0]["node"]);
-    assert_eq!(
-        spec["containers"][0]["resources"]["limits"],
-        stress["limits"]
-    );
+    assert_eq!(spec["containers"][0]["resources"]["limits"], stress["limits"]);
     runs.abort(name);
     runs.assert_outcome(name, "Aborted", "UserAbort");
     runs.wait_cleaned_up(name);

@@ -42,10 +42,7 @@ pub(crate) fn run(cluster: &TestCluster) {
     cluster.wait_pods_ready(NAMESPACE, "ledger", 5);
     cluster.apply(POLICY);
     let ca = TestCa::new("firebreak test: webhook CA");
-    let settings = ReplicaSettings {
-        server_ca: Some(&ca),
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { server_ca: Some(&ca), ..ReplicaSettings::default() };
     let replicas = cluster.serve(1, &settings);
     let (opa, opa_url) = start_opa(cluster, &ca);
     let replica = &replicas.all[0];
@@ -53,9 +50,7 @@ pub(crate) fn run(cluster: &TestCluster) {
     let servers = [(&replica.process, own_url), (&opa, opa_url)];
     let clients = [(); CONNECTIONS].map(|()| Client::new(&ca.pem()).expect("the CA is valid"));
     for (_, url) in &servers {
-        until("the server gives the right verdicts", || {
-            check_verdicts(cluster, &clients[0], url)
-        });
+        until("the server gives the right verdicts", || check_verdicts(cluster, &clients[0], url));
         cluster.block_on(send_batch(&clients, url));
     }
 
@@ -88,10 +83,7 @@ fn start_opa(cluster: &TestCluster, ca: &TestCa) -> (Process, String) {
     }
     let cert = ca.issue_server(&["127.0.0.1"]);
     let [data, certificate, key] = [
-        (
-            "pods.json",
-            json!({"kubernetes": {"pods": pods}}).to_string(),
-        ),
+        ("pods.json", json!({"kubernetes": {"pods": pods}}).to_string()),
         ("opa.crt", cert.certificate),
         ("opa.key", cert.key),
     ]

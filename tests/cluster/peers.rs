@@ -45,11 +45,7 @@ fn wait_for_verdict(cluster: &TestCluster, object: &Value, denied: Option<&str>)
             None => output.code == Some(0),
             Some(message) => output.code != Some(0) && output.stderr.contains(message),
         };
-        if as_expected {
-            Ok(())
-        } else {
-            Err(output.describe())
-        }
+        if as_expected { Ok(()) } else { Err(output.describe()) }
     });
 }
 
@@ -106,14 +102,8 @@ fn default_cases() -> Cases {
             with_field(chaos("peer", 1), "/spec/selector/namespaces", system),
             Some("a namespace that is protected"),
         ),
-        (
-            of_kind("NetworkChaos", &cut_off),
-            Some("a partition for longer than ten minutes"),
-        ),
-        (
-            of_kind("StressChaos", &load),
-            Some("more than 95 % of the processor"),
-        ),
+        (of_kind("NetworkChaos", &cut_off), Some("a partition for longer than ten minutes")),
+        (of_kind("StressChaos", &load), Some("more than 95 % of the processor")),
     ]
 }
 
@@ -131,17 +121,10 @@ fn strict_cases() -> Cases {
     vec![
         (chaos("plain", 1), Some("does not ask for the label")),
         (
-            labelled(with_field(
-                chaos("peer", 1),
-                "/spec/selector/namespaces",
-                namespaces,
-            )),
+            labelled(with_field(chaos("peer", 1), "/spec/selector/namespaces", namespaces)),
             Some("not exactly one namespace"),
         ),
-        (
-            labelled(of_kind("IOChaos", &mistake)),
-            Some("a fault that may damage data"),
-        ),
+        (labelled(of_kind("IOChaos", &mistake)), Some("a fault that may damage data")),
         (labelled(overnight), Some("not between 09:00 and 16:00")),
     ]
 }
@@ -160,10 +143,7 @@ fn rules_cases() -> Cases {
         (chaos("plain", 1), Some("names no change")),
         (with_change_ticket(anywhere), Some("it names no namespaces")),
         (with_change_ticket(kill), Some("without a grace period")),
-        (
-            with_change_ticket(engine),
-            Some("the engine runs as another account"),
-        ),
+        (with_change_ticket(engine), Some("the engine runs as another account")),
         (with_change_ticket(chaos("peer", 1)), None),
     ]
 }
@@ -171,11 +151,8 @@ fn rules_cases() -> Cases {
 pub(crate) fn validating_admission_policies_deny_what_they_can_express(cluster: &TestCluster) {
     cluster.install_crds();
     cluster.ensure_namespace(GUARDED_NAMESPACE);
-    let policies = [
-        ("default", default_cases()),
-        ("strict", strict_cases()),
-        ("rules", rules_cases()),
-    ];
+    let policies =
+        [("default", default_cases()), ("strict", strict_cases()), ("rules", rules_cases())];
     for (name, cases) in policies {
         let _peer = Applied::peer(cluster, name);
         for (object, denied) in cases {

@@ -29,10 +29,7 @@ fn wait_for_status(cluster: &TestCluster, kind: &str, text: &str) {
 
 pub(crate) fn short_forms_are_stored_and_mistakes_get_warnings(cluster: &TestCluster) {
     let server_ca = TestCa::new("firebreak test: webhook CA");
-    let settings = ReplicaSettings {
-        server_ca: Some(&server_ca),
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { server_ca: Some(&server_ca), ..ReplicaSettings::default() };
     let guarded = GuardedCluster::start(cluster, 1, &settings);
     guarded.wait_synced();
     let apply = |flag: &str, text: String| cluster.kubectl(&["apply", flag, "-f", "-"]).input(text);
@@ -52,10 +49,7 @@ pub(crate) fn short_forms_are_stored_and_mistakes_get_warnings(cluster: &TestClu
     }
     let strict = "--validate=strict";
     for (invalid, message) in [
-        (
-            json!({"matchLabel": {"a": "b"}}),
-            "did you mean `matchLabels`?",
-        ),
+        (json!({"matchLabel": {"a": "b"}}), "did you mean `matchLabels`?"),
         (json!(GUARDED_NAMESPACE), "a list of namespace names"),
         (json!({"matchLabels": 1}), "must be of type object"),
         (json!([1]), "must be of type string"),
@@ -68,18 +62,10 @@ pub(crate) fn short_forms_are_stored_and_mistakes_get_warnings(cluster: &TestClu
         "from": "2026-01-01T00:00:00Z", "until": "2026-01-02T00:00:00Z"});
     for (kind, text, warning) in [
         ("brp", policy(&json!(["gaurded"])), "selects no namespace"),
-        (
-            "exemption",
-            resource("Exemption", &exemption),
-            "names the unknown policy",
-        ),
+        ("exemption", resource("Exemption", &exemption), "names the unknown policy"),
     ] {
         let output = apply(strict, text).run();
-        assert!(
-            output.code == Some(0) && output.stderr.contains(warning),
-            "{}",
-            output.describe()
-        );
+        assert!(output.code == Some(0) && output.stderr.contains(warning), "{}", output.describe());
         wait_for_status(cluster, kind, warning);
         cluster.kubectl(&["delete", kind, "forms"]).succeeds();
     }

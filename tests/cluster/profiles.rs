@@ -61,14 +61,10 @@ fn wait_for_leaders(guarded: &GuardedCluster<'_>, expected: [bool; 2]) {
             chaos["spec"]["selector"] = json!({"pods": {"guarded": [pod]}});
             guarded.dry_run(&chaos)
         });
-        let denied = outputs
-            .each_ref()
-            .map(|it| it.stderr.contains("PrimaryAtRisk"));
+        let denied = outputs.each_ref().map(|it| it.stderr.contains("PrimaryAtRisk"));
         let allowed = outputs.each_ref().map(|it| it.code == Some(0));
         let is_right = denied == expected && allowed == expected.map(|it| !it);
-        is_right
-            .then_some(())
-            .ok_or(outputs.map(|it| it.describe()).join("\n"))
+        is_right.then_some(()).ok_or(outputs.map(|it| it.describe()).join("\n"))
     });
 }
 
@@ -76,27 +72,17 @@ pub(crate) fn profile_follows_its_custom_resource_and_reports_what_is_missing(
     cluster: &TestCluster,
 ) {
     let server_ca = TestCa::new("firebreak test: webhook CA");
-    let settings = ReplicaSettings {
-        server_ca: Some(&server_ca),
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { server_ca: Some(&server_ca), ..ReplicaSettings::default() };
     let guarded = GuardedCluster::start(cluster, 1, &settings);
     guarded.wait_synced();
     let apply = |text: String| cluster.kubectl(&["apply", "-f", "-"]).input(text);
     let error = apply(PROFILE.replace("pod.name", "pod.nmae")).fails();
     assert!(error.contains("spec.leader.expression"), "{error}");
     let output = apply(PROFILE.replace("app: ledger", "app: ledgr")).run();
-    assert!(
-        output.stderr.contains("selects no pods"),
-        "{}",
-        output.describe()
-    );
+    assert!(output.stderr.contains("selects no pods"), "{}", output.describe());
     assert_eq!(wait_for_status(cluster, "NoMatch")["databases"], 0);
     cluster.apply(format!("{PROFILE}---{POLICY}"));
-    assert_eq!(
-        wait_for_status(cluster, "resource was not found")["databases"],
-        1
-    );
+    assert_eq!(wait_for_status(cluster, "resource was not found")["databases"], 1);
     wait_for_leaders(&guarded, [true, true]);
     cluster.apply(CRD);
     wait_for_status(cluster, "resources: [tallysets], verbs: [list, watch]");
@@ -106,20 +92,15 @@ pub(crate) fn profile_follows_its_custom_resource_and_reports_what_is_missing(
     assert_eq!(guarded.dry_run(&elsewhere).code, Some(0));
     cluster.apply(ROLE);
     for (leader, expected) in [("ledger-0", [true, false]), ("ledger-1", [false, true])] {
-        cluster.apply_all([
-            json!({"apiVersion": "tally.example.com/v1", "kind": "Tally",
-            "metadata": {"name": "ledger", "namespace": "guarded"}, "leader": leader}),
-        ]);
+        cluster.apply_all([json!({"apiVersion": "tally.example.com/v1", "kind": "Tally",
+            "metadata": {"name": "ledger", "namespace": "guarded"}, "leader": leader})]);
         wait_for_leaders(&guarded, expected);
     }
     wait_for_status(cluster, "Matched");
     assert_cli_and_snapshot_agree(cluster);
     assert_generated_objects_take_effect(&guarded);
     let all = [PROFILE, POLICY, CRD, ROLE].join("---");
-    cluster
-        .kubectl(&["delete", "-f", "-"])
-        .input(all)
-        .succeeds();
+    cluster.kubectl(&["delete", "-f", "-"]).input(all).succeeds();
     wait_for_leaders(&guarded, [false, false]);
 }
 
@@ -145,11 +126,7 @@ fn assert_generated_objects_take_effect(guarded: &GuardedCluster<'_>) {
     };
     let apply = |text: &str| {
         let output = cluster.kubectl(&["apply", "-f", "-"]).input(text).run();
-        assert_eq!(
-            (output.code, output.stderr.as_str()),
-            (Some(0), ""),
-            "{text}"
-        );
+        assert_eq!((output.code, output.stderr.as_str()), (Some(0), ""), "{text}");
     };
     let too_long = |name: &str| {
         let mut chaos = chaos(name, 1);
@@ -171,12 +148,7 @@ fn assert_generated_objects_take_effect(guarded: &GuardedCluster<'_>) {
     wait_for_denial("exempted", true);
     let file = cluster.dir().join("exempted.json");
     std::fs::write(&file, too_long("exempted").to_string()).unwrap();
-    let exemption = run(&[
-        "exempt",
-        file.to_str().unwrap(),
-        "--for=2h",
-        "--reason=drill",
-    ]);
+    let exemption = run(&["exempt", file.to_str().unwrap(), "--for=2h", "--reason=drill"]);
     apply(&exemption.replace("not yet approved", "the database owner"));
     wait_for_denial("exempted", false);
     wait_for_denial("other", true);
@@ -185,8 +157,5 @@ fn assert_generated_objects_take_effect(guarded: &GuardedCluster<'_>) {
     apply(&policies);
     wait_for_denial("other", false);
     let all = [policies, exemption, experiments].concat();
-    cluster
-        .kubectl(&["delete", "-f", "-"])
-        .input(all)
-        .succeeds();
+    cluster.kubectl(&["delete", "-f", "-"]).input(all).succeeds();
 }

@@ -41,15 +41,8 @@ async fn serve_proxy(listener: TcpListener, port: u16) {
             head.push(client.read_u8().await.unwrap().into());
         }
         let is_allowed = head.starts_with(&format!("CONNECT {HOST}:{port} "))
-            && head.contains(&format!(
-                "Basic {}",
-                BASE64_STANDARD.encode("firebreak:pass.word")
-            ));
-        let status = if is_allowed {
-            "200 OK"
-        } else {
-            "403 Forbidden"
-        };
+            && head.contains(&format!("Basic {}", BASE64_STANDARD.encode("firebreak:pass.word")));
+        let status = if is_allowed { "200 OK" } else { "403 Forbidden" };
         let response = format!("HTTP/1.1 {status}\r\n\r\n");
         client.write_all(response.as_bytes()).await.unwrap();
         if is_allowed {
@@ -72,63 +65,38 @@ fn tls_config(ca: &TestCa) -> ServerConfig {
 }
 
 pub(crate) fn notifications_go_through_https_proxy(cluster: &TestCluster) {
-    let (ca, receiver) = (
-        TestCa::new("receiver"),
-        Receiver::start(cluster, "never busy"),
-    );
+    let (ca, receiver) = (TestCa::new("receiver"), Receiver::start(cluster, "never busy"));
     let [tls, proxy] =
         [(); 2].map(|()| cluster.block_on(TcpListener::bind("127.0.0.1:0")).unwrap());
-    let (port, address) = (
-        tls.local_addr().unwrap().port(),
-        proxy.local_addr().unwrap(),
-    );
+    let (port, address) = (tls.local_addr().unwrap().port(), proxy.local_addr().unwrap());
     let _tasks = [
-        cluster.spawn(serve_tls(
-            tls,
-            tls_config(&ca),
-            receiver.url.replace("http://", ""),
-        )),
+        cluster.spawn(serve_tls(tls, tls_config(&ca), receiver.url.replace("http://", ""))),
         cluster.spawn(serve_proxy(proxy, port)),
     ];
     let script = format!(
         "HTTPS_PROXY=http://firebreak:pass%2Eword@{address} NO_PROXY=other.test exec \"$@\""
     );
-    let settings = ReplicaSettings {
-        script: Some(&script),
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { script: Some(&script), ..ReplicaSettings::default() };
     let guarded = GuardedCluster::start(cluster, 1, &settings);
     guarded.wait_synced();
     let sandbox = Sandbox::new(cluster);
     let data = json!({"ca": ca.pem(), "proxied": format!("https://{HOST}:{port}/proxied"),
         "refused": format!("https://{HOST}:1/secret-path"), "plain": format!("{}/plain", receiver.url)});
-    sandbox.create(
-        &json!({"apiVersion": "v1", "kind": "Secret", "stringData": data,
-        "metadata": {"name": "firebreak-notifications", "namespace": "firebreak"}}),
-    );
+    sandbox.create(&json!({"apiVersion": "v1", "kind": "Secret", "stringData": data,
+        "metadata": {"name": "firebreak-notifications", "namespace": "firebreak"}}));
     let live = format!("--kubeconfig={}", cluster.kubeconfig().display());
     for (route, code, expected) in [
         ("proxied", 0, "delivered"),
         ("plain", 0, "delivered"),
-        (
-            "refused",
-            1,
-            "failed to reach the receiver through HTTPS_PROXY",
-        ),
+        ("refused", 1, "failed to reach the receiver through HTTPS_PROXY"),
     ] {
         sandbox.create(&json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute",
             "metadata": {"name": route},
             "spec": {"format": "Slack", "url": {"key": route}, "ca": {"key": "ca"}, "events": ["Test"]}}));
         let (actual, out, err) = firebreak(&["notify", "test", route, "--timeout=5m", &live]);
         let output = out + &err;
-        assert!(
-            actual == Some(code) && output.contains(expected),
-            "{route}: {output}"
-        );
-        assert!(
-            !output.contains("word") && !output.contains("secret-path"),
-            "{output}"
-        );
+        assert!(actual == Some(code) && output.contains(expected), "{route}: {output}");
+        assert!(!output.contains("word") && !output.contains("secret-path"), "{output}");
         let received = receiver.requests(&format!("/{route}"), "firebreak: Test");
         assert_eq!(received.len(), usize::from(code == 0), "{route}");
     }

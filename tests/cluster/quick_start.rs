@@ -10,10 +10,8 @@ use crate::support::installation::path;
 use crate::support::runbook::{commands, run_shell};
 
 /// Sections to run, in order: the page, and the heading above the commands.
-const SECTIONS: [(&str, &str); 2] = [
-    ("migration", "Chaos Mesh namespace filtering"),
-    ("operations", "Health checks"),
-];
+const SECTIONS: [(&str, &str); 2] =
+    [("migration", "Chaos Mesh namespace filtering"), ("operations", "Health checks")];
 
 pub(crate) fn getting_started_commands_work_as_documented(cluster: &TestCluster) {
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());

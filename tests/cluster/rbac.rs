@@ -67,10 +67,7 @@ fn granted_permissions(roles: &[&str]) -> BTreeSet<Permission> {
 
 /// Returns the permissions of these roles that the ServiceAccount has not used so far.
 pub(crate) fn unused_permissions(cluster: &TestCluster, roles: &[&str]) -> BTreeSet<Permission> {
-    let requests = cluster
-        .audit_events()
-        .into_iter()
-        .filter(|it| it.user == ACCOUNT);
+    let requests = cluster.audit_events().into_iter().filter(|it| it.user == ACCOUNT);
     let granted = granted_permissions(roles);
     let mut unused = granted.clone();
     for it in requests {
@@ -109,11 +106,7 @@ fn stub_crd(row: &Resource) -> Value {
         ANY => ("Anything", "anythings"),
         plural => (row.kind, plural),
     };
-    let scope = if matches!(row.scope, Scope::Cluster) {
-        "Cluster"
-    } else {
-        "Namespaced"
-    };
+    let scope = if matches!(row.scope, Scope::Cluster) { "Cluster" } else { "Namespaced" };
     let schema = json!({"type": "object", "x-kubernetes-preserve-unknown-fields": true});
     json!({
         "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
@@ -131,48 +124,28 @@ fn stub_crd(row: &Resource) -> Value {
 /// Makes firebreak create, patch and delete backup objects.
 fn exercise_backup_objects(cluster: &TestCluster) {
     let wait_until_used = |verb: &str| {
-        within(
-            SYNC_TIMEOUT,
-            &format!("{verb} is used on backup objects"),
-            || {
-                let mut remaining = unused_permissions(cluster, &ROLES);
-                let kinds = ["physicalbackups", "scheduledbackups"];
-                remaining
-                    .retain(|(_, resource, it)| kinds.contains(&resource.as_str()) && it == verb);
-                if remaining.is_empty() {
-                    Ok(())
-                } else {
-                    Err(format!("{remaining:?}"))
-                }
-            },
-        );
+        within(SYNC_TIMEOUT, &format!("{verb} is used on backup objects"), || {
+            let mut remaining = unused_permissions(cluster, &ROLES);
+            let kinds = ["physicalbackups", "scheduledbackups"];
+            remaining.retain(|(_, resource, it)| kinds.contains(&resource.as_str()) && it == verb);
+            if remaining.is_empty() { Ok(()) } else { Err(format!("{remaining:?}")) }
+        });
     };
     for kind in ["MariaDB", "Cluster"] {
         let create = cluster.kubectl(&["create", "-f", "-"]);
-        create
-            .input(minimal_database(kind, "rbac-test").to_string())
-            .succeeds();
+        create.input(minimal_database(kind, "rbac-test").to_string()).succeeds();
     }
     wait_until_used("create");
     // A new schedule recreates a PhysicalBackup; a new retention count patches it.
     let change = r#"[{"op": "replace", "path": "/spec/schedules/0/schedule", "value": "0 4 * * *"},
         {"op": "replace", "path": "/spec/schedules/1/keep", "value": 9}]"#;
     let patch = ["patch", "backupdefaults", "every", "--type=json", "--patch"];
-    cluster
-        .kubectl(&[&patch[..], &[change]].concat())
-        .succeeds();
+    cluster.kubectl(&[&patch[..], &[change]].concat()).succeeds();
     wait_until_used("patch");
-    let (ignore, namespace_flag) = (
-        "firebreak.dev/backup-defaults=ignore",
-        format!("--namespace={NAMESPACE}"),
-    );
-    for it in [
-        "mariadbs.k8s.mariadb.com/rbac-test",
-        "clusters.postgresql.cnpg.io/rbac-test",
-    ] {
-        cluster
-            .kubectl(&["annotate", it, ignore, &namespace_flag])
-            .succeeds();
+    let (ignore, namespace_flag) =
+        ("firebreak.dev/backup-defaults=ignore", format!("--namespace={NAMESPACE}"));
+    for it in ["mariadbs.k8s.mariadb.com/rbac-test", "clusters.postgresql.cnpg.io/rbac-test"] {
+        cluster.kubectl(&["annotate", it, ignore, &namespace_flag]).succeeds();
     }
     wait_until_used("delete");
 }
@@ -222,23 +195,15 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
     let before = cluster.audit_events().len();
     cluster.install_crds();
     let crds = missing_crds(cluster);
-    let names: Vec<String> = crds
-        .iter()
-        .map(|it| it["metadata"]["name"].as_str().unwrap().to_owned())
-        .collect();
+    let names: Vec<String> =
+        crds.iter().map(|it| it["metadata"]["name"].as_str().unwrap().to_owned()).collect();
     cluster.apply_all(crds);
     cluster.apply(EXEMPTION);
     cluster.apply(PROFILE);
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
     guarded.wait_synced();
     // Removing the CA key makes firebreak generate a new CA.
-    let patch = [
-        "patch",
-        "secret",
-        "firebreak-tls",
-        "--namespace=firebreak",
-        "--type=merge",
-    ];
+    let patch = ["patch", "secret", "firebreak-tls", "--namespace=firebreak", "--type=merge"];
     let patch = [&patch[..], &["-p", r#"{"data": {"ca.key": null}}"#]].concat();
     cluster.kubectl(&patch).succeeds();
     guarded.create("first", 1).unwrap();
@@ -255,11 +220,7 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
     exercise_backup_objects(cluster);
     within(SYNC_TIMEOUT, "every permission is used", || {
         let remaining = unused_permissions(cluster, &ROLES);
-        if remaining.is_empty() {
-            Ok(())
-        } else {
-            Err(format!("{remaining:#?}"))
-        }
+        if remaining.is_empty() { Ok(()) } else { Err(format!("{remaining:#?}")) }
     });
     let forbidden: Vec<String> = cluster
         .audit_events()
@@ -271,12 +232,8 @@ pub(crate) fn every_permission_is_used_and_none_is_missing(cluster: &TestCluster
     assert!(forbidden.is_empty(), "{forbidden:#?}");
     drop(mutating_webhook);
     drop(guarded);
-    cluster
-        .kubectl(&["delete", "exemption,databaseprofile", "rbac-test"])
-        .succeeds();
-    cluster
-        .kubectl(&["delete", "backupdefaults", "every"])
-        .succeeds();
+    cluster.kubectl(&["delete", "exemption,databaseprofile", "rbac-test"]).succeeds();
+    cluster.kubectl(&["delete", "backupdefaults", "every"]).succeeds();
     cluster.delete_namespace(NAMESPACE);
     let mut delete = vec!["delete", "crd", "--wait=false"];
     delete.extend(names.iter().map(String::as_str));
@@ -298,9 +255,7 @@ fn delete_chaos_and_cause_a_ledger_read(guarded: &GuardedCluster<'_>) {
     }
     guarded.cluster.apply(ledger.to_string());
     within(SYNC_TIMEOUT, "the reservation denies other chaos", || {
-        let output = guarded
-            .dry_run(&crate::support::guarded::chaos("second", 1))
-            .describe();
+        let output = guarded.dry_run(&crate::support::guarded::chaos("second", 1)).describe();
         crate::support::sandbox::ensure(output.contains("has not been observed yet"), &output)
     });
 }
@@ -326,9 +281,7 @@ fn stays_idle_with_a_hundred_databases(cluster: &TestCluster) {
         let requests = requests.filter(|it| it.user == ACCOUNT);
         let requests =
             requests.filter(|it| it.verb == "list" || it.is_write() && it.resource != "leases");
-        requests
-            .map(|it| format!("{} {} {}", it.verb, it.resource, it.name))
-            .collect::<Vec<_>>()
+        requests.map(|it| format!("{} {} {}", it.verb, it.resource, it.name)).collect::<Vec<_>>()
     };
     let mut last = (activity().len(), Instant::now());
     within(SYNC_TIMEOUT, "lists and writes have stopped", || {

@@ -65,10 +65,7 @@ pub(crate) fn run(cluster: &TestCluster) {
     print_aborts(&sandbox, "promoted", |it| sandbox.promote(it, TARGET));
     let drifts = (0..SAMPLES).map(|it| measure_drift(&sandbox, &watcher, &format!("drift-{it}")));
     let (times, reasons): (Vec<_>, BTreeSet<_>) = drifts.unzip();
-    print_row(
-        &format!("role move to the end of a run, as {reasons:?}"),
-        &times,
-    );
+    print_row(&format!("role move to the end of a run, as {reasons:?}"), &times);
 }
 
 fn print_idle_requests(cluster: &TestCluster) {
@@ -80,11 +77,7 @@ fn print_idle_requests(cluster: &TestCluster) {
     for it in events.filter(|it| it.user == ACCOUNT) {
         let resource = Some(it.resource).filter(|it| !it.is_empty());
         let resource = resource.unwrap_or_else(|| "discovery".to_owned());
-        *counts
-            .entry(it.verb)
-            .or_default()
-            .entry(resource)
-            .or_default() += 1;
+        *counts.entry(it.verb).or_default().entry(resource).or_default() += 1;
     }
     // The audit log has one event for the start of a watch and one for its end.
     println!("verb | audit events per idle minute | events in {IDLE_TIME:?}");
@@ -120,10 +113,8 @@ fn create_experiment(sandbox: &Sandbox<'_>, namespace: &str, name: &str, mut spe
     spec["hypothesis"] = json!("the database recovers");
     spec["preflight"] = json!({"stableFor": "0s"});
     spec["recovery"] = json!({"deadline": "2m", "stableFor": "2s"});
-    sandbox.create(
-        &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
-        "metadata": {"name": name, "namespace": namespace}, "spec": spec}),
-    );
+    sandbox.create(&json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
+        "metadata": {"name": name, "namespace": namespace}, "spec": spec}));
     sleep(SETTLE_TIME);
 }
 
@@ -164,16 +155,11 @@ fn measure_run(sandbox: &Sandbox<'_>, watcher: &RunWatcher, name: &str) -> (Samp
     }
     let width = |unit: &str| {
         let bounds = &status["recovery"][unit];
-        bounds["high"]
-            .as_u64()?
-            .checked_sub(bounds["low"].as_u64()?)
+        bounds["high"].as_u64()?.checked_sub(bounds["low"].as_u64()?)
     };
     // Earlier releases report whole seconds only.
     let seconds = width("seconds").map(Duration::from_secs);
-    (
-        injection,
-        width("milliseconds").map(Duration::from_millis).or(seconds),
-    )
+    (injection, width("milliseconds").map(Duration::from_millis).or(seconds))
 }
 
 /// Prints the time from a change in a namespace until the live chaos there is paused.
@@ -220,14 +206,8 @@ fn measure_drift(sandbox: &Sandbox<'_>, watcher: &RunWatcher, name: &str) -> (Sa
     create_experiment(sandbox, name, name, spec);
     let run = start_run(sandbox.cluster, name, name);
     let has_started = |it: &RunHistory| it.has_been("Active") || it.has_been("Closed");
-    let active = watcher
-        .until(&run, "is active", RUN_TIMEOUT, has_started)
-        .run;
-    assert_eq!(
-        active["status"]["phase"], "Active",
-        "{:#}",
-        active["status"]
-    );
+    let active = watcher.until(&run, "is active", RUN_TIMEOUT, has_started).run;
+    assert_eq!(active["status"]["phase"], "Active", "{:#}", active["status"]);
     sleep(SETTLE_TIME);
     let started = Instant::now();
     sandbox.promote(name, text(&active, "/status/pinned/0/name"));

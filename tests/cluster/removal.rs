@@ -11,13 +11,8 @@ const PAGE: &str = include_str!("../../docs/install.md");
 
 /// Returns the arguments of each `kubectl` command in the uninstall instructions.
 fn uninstall_commands() -> Vec<Vec<&'static str>> {
-    let (_, section) = PAGE
-        .split_once("## Uninstall")
-        .expect("the page has an Uninstall section");
-    let block = section
-        .split("```")
-        .nth(1)
-        .expect("the section has a code block");
+    let (_, section) = PAGE.split_once("## Uninstall").expect("the page has an Uninstall section");
+    let block = section.split("```").nth(1).expect("the section has a code block");
     let lines = block.lines().filter_map(|it| it.strip_prefix("kubectl "));
     let lines = lines.map(|it| it.split('#').next().unwrap_or_default());
     lines.map(|it| it.split_whitespace().collect()).collect()
@@ -26,10 +21,7 @@ fn uninstall_commands() -> Vec<Vec<&'static str>> {
 pub(crate) fn uninstall_ends_active_runs_first(cluster: &TestCluster) {
     let runs = RunFixture::start(cluster, 1, None);
     let name = "removed";
-    runs.launch(
-        name,
-        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
-    );
+    runs.launch(name, &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)));
     runs.wait_phase(name, &["Active"]);
     for mut args in uninstall_commands() {
         // Apart from the running binary, only part of an installation exists here.

@@ -40,11 +40,8 @@ const ROUNDS: usize = 50;
 
 /// Substrings of timeout errors: of the API server calling the webhook, of the webhook updating the
 /// ledger, and of etcd.
-const TIMEOUT_ERRORS: [&str; 3] = [
-    "failed calling webhook",
-    "timed out reserving targets in the ledger",
-    "etcdserver: ",
-];
+const TIMEOUT_ERRORS: [&str; 3] =
+    ["failed calling webhook", "timed out reserving targets in the ledger", "etcdserver: "];
 /// Maximum number of retries after a timeout.
 const MAX_RETRIES: usize = 20;
 /// Time after a timeout during which the abandoned request may still write.
@@ -171,16 +168,12 @@ impl<'a> Replicas<'a> {
 
     /// Creates a single object, with retries.
     fn create_one(&self, name: &str, dry_run: bool) -> Result<(), String> {
-        self.cluster
-            .block_on(self.create_with_retries(&chaos(Some(name)), dry_run, MAX_RETRIES))
+        self.cluster.block_on(self.create_with_retries(&chaos(Some(name)), dry_run, MAX_RETRIES))
     }
 
     /// Creates an object without retries. Returns the denial as the error.
     async fn create(&self, object: &DynamicObject, dry_run: bool) -> Result<(), String> {
-        let params = PostParams {
-            dry_run,
-            ..PostParams::default()
-        };
+        let params = PostParams { dry_run, ..PostParams::default() };
         let created = self.chaos.create(&params, object).await;
         created.map(drop).map_err(|error| error.to_string())
     }
@@ -189,8 +182,7 @@ impl<'a> Replicas<'a> {
     /// the number admitted, and the denials.
     fn create_all(&self, names: &[Option<String>], max_retries: usize) -> (usize, Vec<String>) {
         let creations = names.iter().map(|name| async move {
-            self.create_with_retries(&chaos(name.as_deref()), false, max_retries)
-                .await
+            self.create_with_retries(&chaos(name.as_deref()), false, max_retries).await
         });
         let concurrent = stream::iter(creations).buffer_unordered(names.len());
         let results: Vec<_> = self.cluster.block_on(concurrent.collect::<Vec<_>>());
@@ -216,10 +208,7 @@ impl<'a> Replicas<'a> {
         let (params, all) = (DeleteParams::default(), ListParams::default());
         self.cluster.block_on(async {
             self.chaos.delete_collection(&params, &all).await?;
-            self.ledgers
-                .delete_collection(&params, &all)
-                .await
-                .map(drop)
+            self.ledgers.delete_collection(&params, &all).await.map(drop)
         })
     }
 }
@@ -248,9 +237,7 @@ pub(crate) fn concurrent_creations_are_admitted_exactly_up_to_the_limit(cluster:
         if let Some(last) = replicas.last_timeout.take() {
             sleep(LATE_WRITE_WINDOW.saturating_sub(last.elapsed()));
         }
-        harness::until("the objects and ledgers are deleted", || {
-            replicas.clean_up()
-        });
+        harness::until("the objects and ledgers are deleted", || replicas.clean_up());
     }
 }
 
@@ -266,15 +253,9 @@ pub(crate) fn dry_runs_reserve_nothing_and_generated_names_are_reserved(cluster:
     assert_eq!(admitted, LIMIT - 1, "{denied:#?}");
     let names: Vec<String> = replicas.holders().into_iter().map(|it| it.0).collect();
     let generated = names.iter().filter(|it| it.len() > "drawn-".len());
-    assert_eq!(
-        generated.filter(|it| it.starts_with("drawn-")).count(),
-        LIMIT - 1,
-        "{names:?}"
-    );
+    assert_eq!(generated.filter(|it| it.starts_with("drawn-")).count(), LIMIT - 1, "{names:?}");
     assert!(replicas.create_one("dry", true).is_err());
-    harness::until("the objects and ledgers are deleted", || {
-        replicas.clean_up()
-    });
+    harness::until("the objects and ledgers are deleted", || replicas.clean_up());
 }
 
 /// A store whose writes succeed but never return, as if the replica died before responding.
@@ -320,14 +301,9 @@ pub(crate) fn orphaned_reservation_does_not_block_its_own_retry(cluster: &TestCl
     let replicas = Replicas::start(cluster, |store| store);
     let orphans = replicas.holders().len();
     let (admitted, denied) = replicas.create_all(&names, MAX_RETRIES);
-    assert_eq!(
-        admitted, LIMIT,
-        "with {orphans} orphaned reservations: {denied:#?}"
-    );
+    assert_eq!(admitted, LIMIT, "with {orphans} orphaned reservations: {denied:#?}");
     assert!(replicas.create_one("another", false).is_err());
-    harness::until("the objects and ledgers are deleted", || {
-        replicas.clean_up()
-    });
+    harness::until("the objects and ledgers are deleted", || replicas.clean_up());
 }
 
 /// Registers a second webhook that denies every chaos object.
@@ -402,10 +378,7 @@ fn run_until_released(cluster: &TestCluster) -> Duration {
     let runtime = builder.enable_time().start_paused(true).build().unwrap();
     runtime.block_on(async {
         let (started, real_start) = (tokio::time::Instant::now(), Instant::now());
-        tokio::spawn(firebreak::controller::ledger::run(
-            Arc::new(store.clone()),
-            Arc::new(view()),
-        ));
+        tokio::spawn(firebreak::controller::ledger::run(Arc::new(store.clone()), Arc::new(view())));
         // A failed list does not show that the ledgers are empty.
         while store.all().await.map_or(true, |it| !it.is_empty()) {
             let is_long = started.elapsed() > Duration::from_hours(1);
@@ -450,7 +423,5 @@ pub(crate) fn object_denied_by_another_webhook_is_reserved_until_expiry(cluster:
     replicas.create_one("unstored", true).unwrap();
     let held_for = run_until_released(cluster);
     assert!(held_for >= TENTATIVE_TIMEOUT, "{held_for:?}");
-    harness::until("the objects and ledgers are deleted", || {
-        replicas.clean_up()
-    });
+    harness::until("the objects and ledgers are deleted", || replicas.clean_up());
 }

@@ -21,11 +21,7 @@ const TRUSTED_SINCE: &str = "firebreak.dev/next-authority-trusted-since";
 /// Returns settings with a drain delay, as in the Deployment: replicas keep accepting connections
 /// for a while after they are signalled to stop.
 fn settings(server_ca: Option<&TestCa>) -> ReplicaSettings<'_> {
-    ReplicaSettings {
-        server_ca,
-        drain_delay: Some("1s"),
-        ..ReplicaSettings::default()
-    }
+    ReplicaSettings { server_ca, drain_delay: Some("1s"), ..ReplicaSettings::default() }
 }
 
 /// Returns the minimum number of reviews for each of the two tests.
@@ -41,30 +37,19 @@ const MAX_MEMORY_KIB: u64 = 256 << 10;
 /// Counts how often each replica has loaded a serving certificate.
 pub(crate) fn certificate_loads(guarded: &GuardedCluster) -> Vec<usize> {
     let replicas = guarded.guards.all.iter();
-    replicas
-        .map(|it| {
-            it.process
-                .log()
-                .matches("loaded serving certificate")
-                .count()
-        })
-        .collect()
+    replicas.map(|it| it.process.log().matches("loaded serving certificate").count()).collect()
 }
 
 /// Waits until each replica has loaded a certificate more often than in `before`.
 pub(crate) fn wait_for_certificate_reload(guarded: &GuardedCluster, before: &[usize]) {
-    within(
-        SYNC_TIMEOUT,
-        "each replica loads the new certificate",
-        || {
-            let now = certificate_loads(guarded);
-            if now.iter().zip(before).all(|(now, before)| now > before) {
-                Ok(())
-            } else {
-                Err(format!("load counts are {now:?}, were {before:?}"))
-            }
-        },
-    );
+    within(SYNC_TIMEOUT, "each replica loads the new certificate", || {
+        let now = certificate_loads(guarded);
+        if now.iter().zip(before).all(|(now, before)| now > before) {
+            Ok(())
+        } else {
+            Err(format!("load counts are {now:?}, were {before:?}"))
+        }
+    });
 }
 
 pub(crate) fn no_review_is_lost_while_replicas_and_certs_are_replaced(cluster: &TestCluster) {
@@ -92,18 +77,13 @@ pub(crate) fn no_review_is_lost_while_replicas_and_certs_are_replaced(cluster: &
         .into_iter()
         .skip(requests_before)
         .filter(|it| it.user == ACCOUNT && it.is_write());
-    let writes: Vec<String> = writes
-        .map(|it| it.resource)
-        .filter(|it| it != "leases")
-        .collect();
+    let writes: Vec<String> = writes.map(|it| it.resource).filter(|it| it != "leases").collect();
     assert!(writes.len() < 5, "{writes:?}");
 }
 
 /// Gets the Secret with firebreak's own CA and serving certificate.
 fn get_secret(cluster: &TestCluster) -> Value {
-    cluster
-        .kubectl(&["get", "secret", SECRET, NAMESPACE_FLAG])
-        .json()
+    cluster.kubectl(&["get", "secret", SECRET, NAMESPACE_FLAG]).json()
 }
 
 fn decode_base64(value: &Value) -> String {
@@ -119,23 +99,11 @@ fn ca_bundle(cluster: &TestCluster) -> String {
     let webhooks = configuration["webhooks"].as_array().unwrap();
     let bundles = webhooks.iter().map(|it| &it["clientConfig"]["caBundle"]);
     let first = &webhooks[0]["clientConfig"]["caBundle"];
-    if bundles.clone().all(|it| it == first) {
-        decode_base64(first)
-    } else {
-        String::new()
-    }
+    if bundles.clone().all(|it| it == first) { decode_base64(first) } else { String::new() }
 }
 
 fn patch_secret(cluster: &TestCluster, change: &str) {
-    let patch = [
-        "patch",
-        "secret",
-        SECRET,
-        NAMESPACE_FLAG,
-        "--type=merge",
-        "-p",
-        change,
-    ];
+    let patch = ["patch", "secret", SECRET, NAMESPACE_FLAG, "--type=merge", "-p", change];
     cluster.kubectl(&patch).succeeds();
 }
 
@@ -144,11 +112,7 @@ fn wait_for_secret(cluster: &TestCluster, description: &str, predicate: impl Fn(
     within(SYNC_TIMEOUT, description, || {
         let secret = get_secret(cluster);
         let keys: Vec<&String> = secret["data"].as_object().unwrap().keys().collect();
-        if predicate(&secret) {
-            Ok(())
-        } else {
-            Err(format!("{keys:?}"))
-        }
+        if predicate(&secret) { Ok(()) } else { Err(format!("{keys:?}")) }
     });
 }
 
@@ -156,19 +120,14 @@ pub(crate) fn no_review_is_lost_during_ca_rotation(cluster: &TestCluster) {
     let mut guarded = GuardedCluster::start(cluster, 2, &settings(None));
     guarded.wait_synced();
     let first = ca_bundle(cluster);
-    assert_eq!(
-        decode_base64(&get_secret(cluster)["data"]["ca.crt"]).trim(),
-        first.trim()
-    );
+    assert_eq!(decode_base64(&get_secret(cluster)["data"]["ca.crt"]).trim(), first.trim());
     let load = cluster.start_load(guarded.guards.balancer.port(), review_cases(), &first);
 
     // A CA without its key cannot renew a certificate, so the leader introduces a new CA.
     patch_secret(cluster, r#"{"data": {"ca.key": null}}"#);
     guarded.guards.all[0].restart();
     let next = "/data/next-ca.crt";
-    wait_for_secret(cluster, "the Secret has the next CA", |it| {
-        it.pointer(next).is_some()
-    });
+    wait_for_secret(cluster, "the Secret has the next CA", |it| it.pointer(next).is_some());
     let second = decode_base64(&get_secret(cluster)["data"]["next-ca.crt"]);
     until("both CAs are trusted", || {
         let both = ca_bundle(cluster);

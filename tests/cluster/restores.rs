@@ -28,15 +28,12 @@ impl Drills<'_> {
         let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
             "metadata": {"name": name}, "spec": {"experiment": name}});
         for object in [experiment(name, database, restore), run] {
-            self.kubectl(&["create", "-f", "-"])
-                .input(object.to_string())
-                .succeeds();
+            self.kubectl(&["create", "-f", "-"]).input(object.to_string()).succeeds();
         }
     }
 
     fn run(&self, name: &str) -> Value {
-        self.0
-            .get(&format!("{RUNS}/{NAMESPACE}/experimentruns/{name}"))
+        self.0.get(&format!("{RUNS}/{NAMESPACE}/experimentruns/{name}"))
     }
 
     fn scratch(&self, name: &str) -> Vec<Value> {
@@ -59,11 +56,7 @@ impl Drills<'_> {
     fn ends(&self, name: &str, reason: &str) -> String {
         let status = within(SYNC_TIMEOUT, "the run is closed", || {
             let status = self.run(name)["status"].clone();
-            if status["phase"] == "Closed" {
-                Ok(status)
-            } else {
-                Err(status.to_string())
-            }
+            if status["phase"] == "Closed" { Ok(status) } else { Err(status.to_string()) }
         });
         assert_eq!(status["reason"], reason, "{status:#}");
         assert_eq!(self.scratch(name), Vec::<Value>::new());
@@ -71,26 +64,18 @@ impl Drills<'_> {
     }
 
     fn patch(&self, object: &str, patch: &Value, subresource: &str) {
-        let (patch, subresource) = (
-            format!("--patch={patch}"),
-            format!("--subresource={subresource}"),
-        );
-        self.kubectl(&["patch", object, "--type=merge", &patch, &subresource])
-            .succeeds();
+        let (patch, subresource) =
+            (format!("--patch={patch}"), format!("--subresource={subresource}"));
+        self.kubectl(&["patch", object, "--type=merge", &patch, &subresource]).succeeds();
     }
 
     /// Creates the sources, with backups that completed after their creation.
     fn create_sources(&self) {
         let sources = SOURCES.replace("namespace: db", &format!("namespace: {NAMESPACE}"));
-        for manifest in ManifestReader::default()
-            .read_text("sources", &sources)
-            .manifests
-        {
+        for manifest in ManifestReader::default().read_text("sources", &sources).manifests {
             let (it, mut object) = (manifest.object.reference(), manifest.object.value().clone());
             let status = object.as_object_mut().unwrap().remove("status");
-            self.kubectl(&["create", "-f", "-"])
-                .input(object.to_string())
-                .succeeds();
+            self.kubectl(&["create", "-f", "-"]).input(object.to_string()).succeeds();
             if let Some(status) = status {
                 let now = format!("{:.0}", jiff::Timestamp::now());
                 let status = status.to_string().replace("2026-10-01T02:00:00Z", &now);
@@ -139,11 +124,7 @@ impl Drills<'_> {
         self.patch(&galera, &json!({"status": {"state": "ready"}}), "status");
         self.wait_for_objects("galera", 2);
         for name in names {
-            self.patch(
-                &format!("experimentrun/{name}"),
-                &json!({"spec": {"abort": true}}),
-                "",
-            );
+            self.patch(&format!("experimentrun/{name}"), &json!({"spec": {"abort": true}}), "");
         }
         self.kubectl(&[
             "wait",
@@ -162,8 +143,7 @@ impl Drills<'_> {
     fn authors(&self) {
         let grant = |name: &str, verb: &str, resource: &str| {
             let (verb, resource) = (format!("--verb={verb}"), format!("--resource={resource}"));
-            self.kubectl(&["create", "role", name, &verb, &resource])
-                .succeeds();
+            self.kubectl(&["create", "role", name, &verb, &resource]).succeeds();
             self.kubectl(&[
                 "create",
                 "rolebinding",
@@ -181,22 +161,14 @@ impl Drills<'_> {
                 .run()
         };
         for (verb, resource, expected) in [
-            (
-                "create",
-                "sanctionedexperiments",
-                "must be allowed to create pods",
-            ),
+            ("create", "sanctionedexperiments", "must be allowed to create pods"),
             ("create", "pods", "must be allowed to get secrets"),
             ("get", "secrets", "created"),
         ] {
             grant(resource, verb, resource);
             within(SYNC_TIMEOUT, expected, || {
                 let output = create().describe();
-                if output.contains(expected) {
-                    Ok(())
-                } else {
-                    Err(output)
-                }
+                if output.contains(expected) { Ok(()) } else { Err(output) }
             });
         }
     }
@@ -221,11 +193,7 @@ pub(crate) fn drills_respect_crds_rbac_and_quotas_and_leave_nothing(cluster: &Te
     let (drills, ledger) = (Drills(cluster), "StatefulSet/ledger");
     drills.create_sources();
     drills.start("unbound", ledger, &job(&json!({})));
-    assert!(
-        drills
-            .ends("unbound", "Denied")
-            .contains("bind the ClusterRole firebreak-restores")
-    );
+    assert!(drills.ends("unbound", "Denied").contains("bind the ClusterRole firebreak-restores"));
     let bind = [
         "create",
         "rolebinding",
@@ -253,12 +221,7 @@ pub(crate) fn drills_respect_crds_rbac_and_quotas_and_leave_nothing(cluster: &Te
     }
     drills.ends("no-node", "Unschedulable");
 
-    let quota = [
-        "create",
-        "quota",
-        "small",
-        "--hard=pods=0,requests.storage=1Gi",
-    ];
+    let quota = ["create", "quota", "small", "--hard=pods=0,requests.storage=1Gi"];
     drills.kubectl(&quota).succeeds();
     let is_counted = "--for=jsonpath={.status.used.pods}";
     let wait = ["wait", "quota/small", is_counted, "--timeout=120s"];
@@ -275,8 +238,6 @@ pub(crate) fn drills_respect_crds_rbac_and_quotas_and_leave_nothing(cluster: &Te
     drills.kubectl(&["delete", "quota", "small"]).succeeds();
     drills.start("deleted", "Cluster/orders", &json!({}));
     drills.wait_for_objects("deleted", 1);
-    drills
-        .kubectl(&["delete", "rolebinding", "restores"])
-        .succeeds();
+    drills.kubectl(&["delete", "rolebinding", "restores"]).succeeds();
     cluster.delete_namespace(NAMESPACE);
 }

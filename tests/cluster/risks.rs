@@ -15,11 +15,8 @@ use crate::support::sandbox::{Sandbox, ensure, soon};
 
 const NAMESPACE: &str = "risks";
 /// Name, engine, size and quorum.
-const DATABASES: [(&str, &str, usize, usize); 3] = [
-    ("pg", "postgresql", 3, 2),
-    ("small", "etcd", 3, 2),
-    ("large", "etcd", 5, 3),
-];
+const DATABASES: [(&str, &str, usize, usize); 3] =
+    [("pg", "postgresql", 3, 2), ("small", "etcd", 3, 2), ("large", "etcd", 5, 3)];
 
 fn risks(cluster: &TestCluster, flag: &str) -> Value {
     let live = format!("--kubeconfig={}", cluster.kubeconfig().display());
@@ -71,27 +68,19 @@ pub(crate) fn nodes_are_drained_in_waves_without_losing_quorum(cluster: &TestClu
     let order = risks(cluster, "--drain-order");
     assert!(items(&order["waves"]).len() < 9, "{order}");
     let original = cluster.ready_pods(NAMESPACE, "app");
-    cluster
-        .kubectl(&["cordon", "--selector=kubernetes.io/hostname"])
-        .succeeds();
+    cluster.kubectl(&["cordon", "--selector=kubernetes.io/hostname"]).succeeds();
     for wave in items(&order["waves"]) {
         for switchover in items(&wave["switchovers"]) {
             assert_eq!(switchover["from"], primary);
             primary = text(switchover, "/to");
             settle(&sandbox, primary);
         }
-        let nodes: Vec<&str> = items(&wave["nodes"])
-            .iter()
-            .filter_map(Value::as_str)
-            .collect();
+        let nodes: Vec<&str> = items(&wave["nodes"]).iter().filter_map(Value::as_str).collect();
         let before = cluster.ready_pods(NAMESPACE, "app");
         cluster
             .kubectl(
-                &[
-                    &["drain", "--ignore-daemonsets", "--force", "--timeout=5m"],
-                    &nodes[..],
-                ]
-                .concat(),
+                &[&["drain", "--ignore-daemonsets", "--force", "--timeout=5m"], &nodes[..]]
+                    .concat(),
             )
             .succeeds();
         // A replacement has another UID, so these members were up throughout the wave.
@@ -100,25 +89,14 @@ pub(crate) fn nodes_are_drained_in_waves_without_losing_quorum(cluster: &TestClu
         assert!(untouched.iter().any(|(pod, _)| pod == primary), "{wave}");
         for (name, _, _, quorum) in DATABASES {
             assert!(
-                untouched
-                    .iter()
-                    .filter(|(pod, _)| pod.starts_with(name))
-                    .count()
-                    >= quorum,
+                untouched.iter().filter(|(pod, _)| pod.starts_with(name)).count() >= quorum,
                 "{name}: {wave}"
             );
         }
-        cluster
-            .kubectl(&[&["uncordon"], &nodes[..]].concat())
-            .succeeds();
+        cluster.kubectl(&[&["uncordon"], &nodes[..]].concat()).succeeds();
         settle(&sandbox, primary);
     }
-    assert!(
-        cluster
-            .ready_pods(NAMESPACE, "app")
-            .iter()
-            .all(|pod| !original.contains(pod))
-    );
+    assert!(cluster.ready_pods(NAMESPACE, "app").iter().all(|pod| !original.contains(pod)));
 }
 
 pub(crate) fn server_exports_and_notifies_findings(cluster: &TestCluster) {
@@ -134,24 +112,15 @@ pub(crate) fn server_exports_and_notifies_findings(cluster: &TestCluster) {
         "metadata": {"name": "firebreak-notifications", "namespace": "firebreak"}}));
     sandbox.create(&own("NotificationRoute", json!({"format": "Slack", "url": {"key": "url"}, "events": ["RiskFound"], "namespaces": [namespace]})));
     let sent = |reason: &str| receiver.requests("/risks", reason).len();
-    soon("an existing finding is sent", || {
-        ensure(sent("FaultFailed") > 0, sent(""))
-    });
+    soon("an existing finding is sent", || ensure(sent("FaultFailed") > 0, sent("")));
     sandbox.create(&json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "pg", "namespace": namespace},
         "spec": {"maxUnavailable": 0, "selector": {"matchLabels": {"app": "pg"}}}}));
-    soon("the new finding is sent", || {
-        ensure(sent("BudgetBlocksDrains") > 0, sent(""))
-    });
-    assert_eq!(
-        ["FaultFailed", "BudgetBlocksDrains", "FaultNeverPassed"].map(sent),
-        [1, 1, 0]
-    );
+    soon("the new finding is sent", || ensure(sent("BudgetBlocksDrains") > 0, sent("")));
+    assert_eq!(["FaultFailed", "BudgetBlocksDrains", "FaultNeverPassed"].map(sent), [1, 1, 0]);
 
     let report = risks(cluster, &format!("--namespace={namespace}"));
-    let listed: BTreeSet<&str> = items(&report["findings"])
-        .iter()
-        .map(|finding| text(finding, "/reason"))
-        .collect();
+    let listed: BTreeSet<&str> =
+        items(&report["findings"]).iter().map(|finding| text(finding, "/reason")).collect();
     let metrics = guarded.guards.all[0].probe("/metrics").unwrap();
     let exported: BTreeSet<&str> = metrics
         .lines()

@@ -59,10 +59,7 @@ fn manifest(kind: &str, namespace: &str) -> Value {
             "startingDeadline": "30m", "safety": {"minHealthy": 1}}),
         ),
         "ExperimentRun" => (kind, json!({"experiment": namespace})),
-        "ApprovedRun" => (
-            "ExperimentRun",
-            json!({"experiment": namespace, "approvedBy": "me"}),
-        ),
+        "ApprovedRun" => ("ExperimentRun", json!({"experiment": namespace, "approvedBy": "me"})),
         _ => (kind, json!({})),
     };
     own_object(kind, "new", &spec)
@@ -87,20 +84,12 @@ impl<'a> Teams<'a> {
         let policy = json!({"teams": {"isolate": true}, "limits": {"minHealthy": 2}});
         cluster.apply(own_object("BlastRadiusPolicy", "teams", &policy).to_string());
         for role in ROLES {
-            let kind = if role == "on-call" {
-                "clusterrolebinding"
-            } else {
-                "rolebinding"
-            };
-            teams.create(&format!(
-                "{kind} {role} --clusterrole=firebreak-{role} --user={role}"
-            ));
+            let kind = if role == "on-call" { "clusterrolebinding" } else { "rolebinding" };
+            teams.create(&format!("{kind} {role} --clusterrole=firebreak-{role} --user={role}"));
         }
         for namespace in [OWN, OTHER] {
             let experiment = manifest("SanctionedExperiment", namespace);
-            teams
-                .0
-                .create_experiment(namespace, namespace, &experiment["spec"]);
+            teams.0.create_experiment(namespace, namespace, &experiment["spec"]);
             teams.0.create_run(namespace, namespace, namespace);
         }
         teams
@@ -117,33 +106,18 @@ impl<'a> Teams<'a> {
     /// Whether a row of `TABLE` is allowed. Writes are dry runs.
     fn is_allowed(&self, user: &str, action: &str, namespace: &str) -> bool {
         let (command, input) = match action.strip_prefix("create ") {
-            Some(kind) => (
-                "create --validate=false -f -".to_owned(),
-                manifest(kind, namespace).to_string(),
-            ),
+            Some(kind) => {
+                ("create --validate=false -f -".to_owned(), manifest(kind, namespace).to_string())
+            }
             None => (action.replace("NAME", namespace), String::new()),
         };
-        let dry_run = if action.starts_with("get") {
-            ""
-        } else {
-            " --dry-run=server"
-        };
+        let dry_run = if action.starts_with("get") { "" } else { " --dry-run=server" };
         let command = format!("{command} --namespace={namespace}{dry_run}");
-        let output = self
-            .0
-            .cluster()
-            .kubectl(&words(&command))
-            .impersonate(user)
-            .input(input)
-            .run();
-        let is_refused = ["forbidden", "denied the request"]
-            .iter()
-            .any(|text| output.stderr.contains(text));
-        assert!(
-            output.code == Some(0) || is_refused,
-            "{user}: {}",
-            output.describe()
-        );
+        let output =
+            self.0.cluster().kubectl(&words(&command)).impersonate(user).input(input).run();
+        let is_refused =
+            ["forbidden", "denied the request"].iter().any(|text| output.stderr.contains(text));
+        assert!(output.code == Some(0) || is_refused, "{user}: {}", output.describe());
         output.code == Some(0)
     }
 
@@ -155,10 +129,7 @@ impl<'a> Teams<'a> {
         config["contexts"][0]["context"]["namespace"] = json!(OWN);
         let path = cluster.dir().join("team.kubeconfig");
         std::fs::write(&path, config.to_string()).unwrap();
-        [
-            format!("--kubeconfig={}", path.display()),
-            format!("--read-as={user}"),
-        ]
+        [format!("--kubeconfig={}", path.display()), format!("--read-as={user}")]
     }
 
     /// Runs a firebreak command until it prints `expected`. Asserts its exit code, and returns its output.
@@ -199,11 +170,7 @@ impl Drop for Teams<'_> {
 }
 
 fn containing(text: String, expected: &str) -> Result<String, String> {
-    if text.contains(expected) {
-        Ok(text)
-    } else {
-        Err(format!("no {expected:?} in {text}"))
-    }
+    if text.contains(expected) { Ok(text) } else { Err(format!("no {expected:?} in {text}")) }
 }
 
 /// Returns a page of a console once it has loaded and contains `expected`.
@@ -213,11 +180,8 @@ fn page(console: &Process, path: &str, expected: &str) -> String {
     let (host, token) = (link[0], link[1]);
     until(path, || {
         let (mut stream, mut response) = (TcpStream::connect(host).unwrap(), String::new());
-        write!(
-            stream,
-            "GET /{token}/{path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
-        )
-        .unwrap();
+        write!(stream, "GET /{token}/{path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n")
+            .unwrap();
         stream.read_to_string(&mut response).unwrap();
         assert!(
             !response.starts_with("HTTP/1.1 500") && !response.contains("Not allowed to read"),
@@ -254,10 +218,7 @@ pub(crate) fn each_role_can_do_its_job_and_nothing_else(cluster: &TestCluster) {
             };
         (action, ROLES.map(cell).concat())
     });
-    assert_eq!(
-        actual,
-        TABLE.map(|(action, cells)| (action, cells.to_owned()))
-    );
+    assert_eq!(actual, TABLE.map(|(action, cells)| (action, cells.to_owned())));
     for (role, command, expected) in [
         ("author", "run guarded --dry-run", "created"),
         ("approver", "approve guarded", "approved"),
@@ -297,12 +258,7 @@ fn check_commands(teams: &Teams<'_>) {
     for (command, code, expected, caveat) in [
         ("databases", 0, "guarded-db", partial),
         ("backups", 1, "guarded-db", partial),
-        (
-            "status",
-            2,
-            "guarded/guarded-live",
-            "active stops cannot be shown",
-        ),
+        ("status", 2, "guarded/guarded-live", "active stops cannot be shown"),
         ("status -o json", 2, "\"breaches\": null", partial),
         (
             "denials --reason MinHealthyBreached --policy teams",
@@ -311,34 +267,16 @@ fn check_commands(teams: &Teams<'_>) {
             "from Events",
         ),
         ("denials -o json", 2, "\"count\": 2", "from Events"),
-        (
-            "report --since 1d -o json",
-            2,
-            "MinHealthyBreached",
-            partial,
-        ),
+        ("report --since 1d -o json", 2, "MinHealthyBreached", partial),
     ] {
         for flag in ["", " -n guarded"] {
             let output = teams.run("team-viewer", &format!("{command}{flag}"), code, expected);
-            assert!(
-                output.contains(caveat) && !output.contains(OTHER),
-                "{command}: {output}"
-            );
+            assert!(output.contains(caveat) && !output.contains(OTHER), "{command}: {output}");
         }
-        let output = teams.run(
-            "team-viewer",
-            &format!("{command} -n {OTHER}"),
-            2,
-            "forbidden",
-        );
+        let output = teams.run("team-viewer", &format!("{command} -n {OTHER}"), 2, "forbidden");
         assert!(!output.contains("rival-"), "{command}: {output}");
     }
-    teams.run(
-        "team-viewer",
-        "report guarded -o markdown",
-        0,
-        "it recovers",
-    );
+    teams.run("team-viewer", "report guarded -o markdown", 0, "it recovers");
 }
 
 fn check_pages(teams: &Teams<'_>) {

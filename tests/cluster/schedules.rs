@@ -39,10 +39,7 @@ const EXPERIMENTS: [(&str, Option<(Template, ToolBehaviour)>); 6] = [
 /// Reads a number from an environment variable, or returns `default` if it is unset.
 pub(crate) fn env_number(name: &str, default: u64) -> u64 {
     let set = env::var(name).ok();
-    set.map_or(default, |it| {
-        it.parse()
-            .unwrap_or_else(|_| panic!("{name} must be a number"))
-    })
+    set.map_or(default, |it| it.parse().unwrap_or_else(|_| panic!("{name} must be a number")))
 }
 
 /// Set of ticks, each identified by experiment and minute.
@@ -80,9 +77,8 @@ fn create_scheduled_experiment(
     template: Option<(Template, ToolBehaviour)>,
 ) {
     let delete = json!({"native": {"podDelete": {"count": 1}}});
-    let mut experiment_spec = template.map_or(delete, |(template, behaviour)| {
-        template_spec(template, name, behaviour)
-    });
+    let mut experiment_spec =
+        template.map_or(delete, |(template, behaviour)| template_spec(template, name, behaviour));
     let extra = json!({
         "workload": {"kind": "StatefulSet", "name": name},
         "schedules": [{"schedule": "* * * * *"}],
@@ -93,15 +89,8 @@ fn create_scheduled_experiment(
     experiment_spec
         .as_object_mut()
         .expect("the spec is an object")
-        .extend(
-            extra
-                .as_object()
-                .expect("the extra fields are an object")
-                .clone(),
-        );
-    let set = runs
-        .cluster()
-        .create(&stateful_set(GUARDED_NAMESPACE, name, PODS), "statefulsets");
+        .extend(extra.as_object().expect("the extra fields are an object").clone());
+    let set = runs.cluster().create(&stateful_set(GUARDED_NAMESPACE, name, PODS), "statefulsets");
     set.unwrap_or_else(|error| panic!("{name}: {error}"));
     runs.create_experiment(GUARDED_NAMESPACE, name, &experiment_spec);
 }
@@ -121,11 +110,8 @@ fn suspend(runs: &RunFixture<'_>, name: &str) {
 
 /// Kills each leader 20 to 40 seconds after its election, until `duration` has elapsed.
 fn kill_leaders(runs: &mut RunFixture<'_>, duration: Duration, seed: u64) -> Observations {
-    let (started, mut random, mut observed) = (
-        Instant::now(),
-        fastrand::Rng::with_seed(seed),
-        Observations::default(),
-    );
+    let (started, mut random, mut observed) =
+        (Instant::now(), fastrand::Rng::with_seed(seed), Observations::default());
     while started.elapsed() < duration {
         let leader = runs.guarded.guards.leader();
         let next = Instant::now() + Duration::from_millis(random.u64(20_000..40_000));
@@ -143,9 +129,7 @@ fn kill_leaders(runs: &mut RunFixture<'_>, duration: Duration, seed: u64) -> Obs
 
 fn record_skips(runs: &RunFixture<'_>, observed: &mut Observations) {
     for (name, _) in EXPERIMENTS {
-        let object = runs
-            .cluster()
-            .get(&format!("/apis/{}", experiment_path(name)));
+        let object = runs.cluster().get(&format!("/apis/{}", experiment_path(name)));
         observed.record_skip(name, &object);
     }
 }
@@ -176,11 +160,7 @@ fn wait_until_closed(runs: &RunFixture<'_>, observed: &mut Observations) -> Vec<
         let all: Vec<RunHistory> = runs.watcher.all().into_values().collect();
         let open = all.iter().filter(|it| !it.has_been("Closed"));
         let open: Vec<&str> = open.map(|it| text(&it.run, "/metadata/name")).collect();
-        if open.is_empty() {
-            Ok(all)
-        } else {
-            Err(open.join(", "))
-        }
+        if open.is_empty() { Ok(all) } else { Err(open.join(", ")) }
     })
 }
 
@@ -192,21 +172,12 @@ fn report(
 ) -> Vec<String> {
     let mut failures = check_ticks(runs, observed, histories);
     let outcomes = histories.iter().map(|it| {
-        format!(
-            "{} {}",
-            text(&it.run, "/status/outcome"),
-            text(&it.run, "/status/reason")
-        )
+        format!("{} {}", text(&it.run, "/status/outcome"), text(&it.run, "/status/reason"))
     });
-    println!(
-        "runs: {}, by outcome: {}",
-        histories.len(),
-        format_counts(outcomes)
-    );
+    println!("runs: {}, by outcome: {}", histories.len(), format_counts(outcomes));
     failures.extend(injected_twice(runs.cluster(), histories));
-    let recovered = histories
-        .iter()
-        .filter_map(|it| it.run.pointer("/status/recovery/seconds/high"));
+    let recovered =
+        histories.iter().filter_map(|it| it.run.pointer("/status/recovery/seconds/high"));
     let recovered = recovered.filter_map(Value::as_u64).collect();
     println!("seconds to recover: {}", format_median_and_max(recovered));
     let leaderless = observed.leaderless.iter().map(Duration::as_secs).collect();
@@ -236,9 +207,7 @@ fn check_ticks(
         })
         .collect();
     for (name, _) in EXPERIMENTS {
-        let object = runs
-            .cluster()
-            .get(&format!("/apis/{}", experiment_path(name)));
+        let object = runs.cluster().get(&format!("/apis/{}", experiment_path(name)));
         observed.record_skip(name, &object);
         let reported = object["status"]["missedTicks"].as_u64().unwrap_or_default();
         let created = epoch_minute(text(&object, "/metadata/creationTimestamp"))
@@ -257,10 +226,8 @@ fn check_ticks(
             ));
         }
     }
-    let skipped = observed
-        .skipped
-        .iter()
-        .map(|(reason, ticks)| format!("{} {reason}", ticks.len()));
+    let skipped =
+        observed.skipped.iter().map(|(reason, ticks)| format!("{} {reason}", ticks.len()));
     let skipped: Vec<String> = skipped.collect();
     println!(
         "ticks: {all}, of which {} started a run, {missed} were missed, skipped: [{}]",
@@ -277,9 +244,7 @@ fn injected_twice(cluster: &TestCluster, histories: &[RunHistory]) -> Vec<String
         .iter()
         .filter(|it| it.user == ACCOUNT && !it.dry_run && [200, 201].contains(&it.code));
     let succeeded: Vec<_> = succeeded.collect();
-    let removed = succeeded
-        .iter()
-        .filter(|it| it.verb == "delete" && it.resource == "pods");
+    let removed = succeeded.iter().filter(|it| it.verb == "delete" && it.resource == "pods");
     println!("pods deleted by firebreak: {}", removed.clone().count());
     let injections = |run: &Value| {
         let pinned = run["status"]["pinned"].as_array().into_iter().flatten();
@@ -290,24 +255,16 @@ fn injected_twice(cluster: &TestCluster, histories: &[RunHistory]) -> Vec<String
             .iter()
             .filter(|it| it.verb == "create" && chaos.contains(&it.resource.as_str()));
         let created = created.filter(|it| it.name == name).count();
-        created
-            + removed
-                .clone()
-                .filter(|it| uids.contains(&it.uid.as_str()))
-                .count()
+        created + removed.clone().filter(|it| uids.contains(&it.uid.as_str())).count()
     };
-    let each: Vec<(&str, usize)> = histories
-        .iter()
-        .map(|it| (text(&it.run, "/metadata/name"), injections(&it.run)))
-        .collect();
+    let each: Vec<(&str, usize)> =
+        histories.iter().map(|it| (text(&it.run, "/metadata/name"), injections(&it.run))).collect();
     println!(
         "injections per run: {}",
         format_median_and_max(each.iter().map(|it| it.1 as u64).collect())
     );
     let twice = each.into_iter().filter(|it| it.1 > 1);
-    twice
-        .map(|(name, times)| format!("{name} injected {times} times"))
-        .collect()
+    twice.map(|(name, times)| format!("{name} injected {times} times")).collect()
 }
 
 /// Describes the objects and reservations that remain after all runs have closed.
@@ -316,11 +273,7 @@ fn leftovers(runs: &RunFixture<'_>) -> Option<String> {
         let created = runs.labelled(RUN_UID);
         let ledgers = runs.guarded.ledgers();
         let reserved = ledgers.as_array().is_some_and(|it| !it.is_empty());
-        if created.is_empty() && !reserved {
-            Ok(())
-        } else {
-            Err(format!("{created:?} {ledgers}"))
-        }
+        if created.is_empty() && !reserved { Ok(()) } else { Err(format!("{created:?} {ledgers}")) }
     };
     // Reservations are released only when all targets are healthy again.
     let started = Instant::now();
@@ -338,9 +291,7 @@ fn format_counts(all: impl Iterator<Item = String>) -> String {
     for it in all {
         *counts.entry(it).or_default() += 1;
     }
-    let counts = counts
-        .into_iter()
-        .map(|(value, count)| format!("{count} {value}"));
+    let counts = counts.into_iter().map(|(value, count)| format!("{count} {value}"));
     counts.collect::<Vec<_>>().join(", ")
 }
 
@@ -348,8 +299,5 @@ fn format_counts(all: impl Iterator<Item = String>) -> String {
 fn format_median_and_max(mut all: Vec<u64>) -> String {
     all.sort_unstable();
     let median = all.get(all.len() / 2).copied().unwrap_or_default();
-    format!(
-        "median {median}, max {}",
-        all.last().copied().unwrap_or_default()
-    )
+    format!("median {median}, max {}", all.last().copied().unwrap_or_default())
 }

@@ -38,20 +38,12 @@ pub(crate) fn deleted_pod_recovers_and_recovery_is_measured(runs: &RunFixture<'_
         "{run:#}"
     );
     assert_eq!(run["status"]["pinned"].as_array().map(Vec::len), Some(1));
-    runs.cluster()
-        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+    runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
     let after = runs.pods(name);
-    for member in run["status"]["before"]
-        .as_array()
-        .expect("status.before lists the members")
-    {
+    for member in run["status"]["before"].as_array().expect("status.before lists the members") {
         let (pod, uid) = (text(member, "/name"), text(member, "/uid"));
         let survived = after.iter().any(|it| it.0 == pod && it.1 == uid);
-        assert_eq!(
-            survived,
-            text(&run, "/status/pinned/0/name") != pod,
-            "{pod}"
-        );
+        assert_eq!(survived, text(&run, "/status/pinned/0/name") != pod, "{pod}");
     }
     runs.wait_cleaned_up(name);
 }
@@ -62,21 +54,13 @@ pub(crate) fn chaos_with_forged_run_labels_is_denied(runs: &RunFixture<'_>) {
     let mut assert_denied = |labels: Value, fence: &str| {
         forged["metadata"] = json!({"name": "forged", "namespace": GUARDED_NAMESPACE, "labels": labels,
             "annotations": {FENCE: fence}});
-        let error = runs
-            .cluster()
-            .create(&forged, "podchaos")
-            .expect_err("a forged object must be denied");
+        let error =
+            runs.cluster().create(&forged, "podchaos").expect_err("a forged object must be denied");
         assert!(error.contains("NotOfItsRun"), "{error}");
     };
-    assert_denied(
-        json!({RUN: "no-such-run", RUN_UID: "no-such-run"}),
-        "made-up",
-    );
+    assert_denied(json!({RUN: "no-such-run", RUN_UID: "no-such-run"}), "made-up");
     // It is also denied while the run exists, even with the run's own UID and fence.
-    runs.launch(
-        name,
-        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
-    );
+    runs.launch(name, &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)));
     let run = runs.wait_phase(name, &["Injecting"]);
     let run_labels = json!({RUN: name, RUN_UID: run["metadata"]["uid"]});
     for fence in ["made-up", text(&run, "/status/fence")] {
@@ -88,27 +72,16 @@ pub(crate) fn chaos_with_forged_run_labels_is_denied(runs: &RunFixture<'_>) {
 
 pub(crate) fn deleted_run_is_aborted_and_cleaned_up(runs: &RunFixture<'_>) {
     let name = "deleted";
-    runs.launch(
-        name,
-        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
-    );
+    runs.launch(name, &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)));
     runs.wait_phase(name, &["Active"]);
     let path = format!(
         "/apis/firebreak.dev/v1alpha1/namespaces/{GUARDED_NAMESPACE}/experimentruns/{name}"
     );
-    runs.cluster()
-        .request("DELETE", &path, None)
-        .expect("the run is deleted");
+    runs.cluster().request("DELETE", &path, None).expect("the run is deleted");
     let history = runs.until(name, "is gone", |it| it.deleted);
-    assert_eq!(
-        text(&history.run, "/status/reason"),
-        "UserAbort",
-        "{:#}",
-        history.run
-    );
+    assert_eq!(text(&history.run, "/status/reason"), "UserAbort", "{:#}", history.run);
     runs.wait_cleaned_up(name);
-    runs.cluster()
-        .wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+    runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
 }
 
 pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>) {
@@ -126,10 +99,7 @@ pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>)
     let before = pods();
     let run = runs.assert_outcome(name, "Skipped", "Denied");
     let message = text(&run, "/status/message");
-    assert!(
-        message.contains("may not delete pods in namespace elsewhere"),
-        "{message}"
-    );
+    assert!(message.contains("may not delete pods in namespace elsewhere"), "{message}");
     for (fault, missing) in [
         ("partition", "create networkpolicies in namespace elsewhere"),
         ("scale", "patch statefulsets in namespace elsewhere"),
@@ -145,16 +115,10 @@ pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>)
         assert!(text(&run, "/status/message").contains(missing), "{run}");
     }
     assert_stays(Duration::from_secs(3), || {
-        if pods() == before {
-            Ok(())
-        } else {
-            Err("a pod was hit".to_owned())
-        }
+        if pods() == before { Ok(()) } else { Err("a pod was hit".to_owned()) }
     });
     let (_, grant) = message.split_once("kubectl ").unwrap();
-    cluster
-        .kubectl(&grant.split(' ').collect::<Vec<_>>())
-        .succeeds();
+    cluster.kubectl(&grant.split(' ').collect::<Vec<_>>()).succeeds();
     launch("granted", pod_delete_spec());
     let path = "/apis/firebreak.dev/v1alpha1/namespaces/elsewhere/experimentruns/granted";
     let run = within(SYNC_TIMEOUT, "the run is checked", || {
@@ -177,19 +141,13 @@ pub(crate) fn namespace_with_an_active_run_can_be_deleted(runs: &RunFixture<'_>)
     );
     runs.wait_phase(name, &["Active"]);
     cluster.delete_namespace(namespace);
-    assert!(
-        runs.until(name, "is gone", |it| it.deleted)
-            .has_been("Reverting")
-    );
+    assert!(runs.until(name, "is gone", |it| it.deleted).has_been("Reverting"));
 }
 
 pub(crate) fn emergency_stop_aborts_active_runs_and_skips_new_ones(cluster: &TestCluster) {
     let runs = RunFixture::start(cluster, 1, None);
     let name = "drill";
-    runs.launch(
-        name,
-        &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)),
-    );
+    runs.launch(name, &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)));
     runs.wait_phase(name, &["Active"]);
     // Make the webhook unreachable: an emergency stop must not depend on it.
     runs.guarded.guards.balancer.set_mode(Mode::Refuse);
@@ -253,9 +211,7 @@ fn run_while_killing_leaders(runs: &mut RunFixture<'_>, name: &str) -> Vec<Strin
     let mut killed: Vec<String> = Vec::new();
     loop {
         let leader = runs.guarded.guards.leader();
-        let history = runs.until(name, "changes phase", |it| {
-            it.phases.last() != killed.last()
-        });
+        let history = runs.until(name, "changes phase", |it| it.phases.last() != killed.last());
         let phase = history.phases.last().expect("the run has a phase").clone();
         if phase == "Closed" {
             break;
@@ -275,10 +231,7 @@ fn run_while_killing_leaders(runs: &mut RunFixture<'_>, name: &str) -> Vec<Strin
     runs.assert_outcome(name, "Passed", "Recovered");
     runs.wait_cleaned_up(name);
     let requests = cluster.audit_events();
-    let own_requests = requests
-        .iter()
-        .skip(before)
-        .filter(|it| it.user == ACCOUNT && !it.dry_run);
+    let own_requests = requests.iter().skip(before).filter(|it| it.user == ACCOUNT && !it.dry_run);
     for resource in ["podchaos", "perconaxtradbclusterbackups"] {
         let created = own_requests
             .clone()

@@ -10,10 +10,8 @@ use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT, chaos};
 
 pub(crate) fn stale_cache_fails_closed(cluster: &TestCluster) {
     let server_ca = TestCa::new("firebreak test: webhook CA");
-    let api = Balancer::new(vec![Backend {
-        address: cluster.control_plane().address(),
-        probe: None,
-    }]);
+    let api =
+        Balancer::new(vec![Backend { address: cluster.control_plane().address(), probe: None }]);
     let settings = ReplicaSettings {
         server_ca: Some(&server_ca),
         proxy_port: Some(api.port()),
@@ -32,23 +30,11 @@ pub(crate) fn stale_cache_fails_closed(cluster: &TestCluster) {
     let before = start_count(&guarded);
     // The watches stay open but deliver nothing.
     api.set_mode(Mode::Mute);
-    within(
-        SYNC_TIMEOUT,
-        "chaos is denied because the cache is stale",
-        || {
-            let output = guarded.dry_run(&chaos("dry", 1)).describe();
-            let expected = [
-                "InventoryUnavailable",
-                "is stale: last synced",
-                "limit is 10s",
-            ];
-            if expected.iter().all(|part| output.contains(part)) {
-                Ok(())
-            } else {
-                Err(output)
-            }
-        },
-    );
+    within(SYNC_TIMEOUT, "chaos is denied because the cache is stale", || {
+        let output = guarded.dry_run(&chaos("dry", 1)).describe();
+        let expected = ["InventoryUnavailable", "is stale: last synced", "limit is 10s"];
+        if expected.iter().all(|part| output.contains(part)) { Ok(()) } else { Err(output) }
+    });
     // The health endpoints still succeed, because a restart would not help.
     for path in ["/healthz", "/readyz"] {
         guarded.guards.all[0].wait_probe_ok(path);
@@ -81,27 +67,18 @@ fn get_crd(cluster: &TestCluster) -> Value {
 
 pub(crate) fn watches_follow_crd_removal_and_reinstall(cluster: &TestCluster) {
     let server_ca = TestCa::new("firebreak test: webhook CA");
-    let settings = ReplicaSettings {
-        server_ca: Some(&server_ca),
-        ..ReplicaSettings::default()
-    };
+    let settings = ReplicaSettings { server_ca: Some(&server_ca), ..ReplicaSettings::default() };
     let guarded = GuardedCluster::start(cluster, 1, &settings);
     guarded.wait_synced();
     let crd = get_crd(cluster);
-    cluster
-        .kubectl(&["delete", "crd", CRD_NAME, "--timeout=5m"])
-        .succeeds();
+    cluster.kubectl(&["delete", "crd", CRD_NAME, "--timeout=5m"]).succeeds();
     let log = || guarded.guards.all[0].process.log();
     until("the kind is no longer watched", || {
         let log = log();
         let actual = log
             .lines()
             .any(|line| line.contains("resource is no longer served") && line.contains(CRD_NAME));
-        if actual {
-            Ok(())
-        } else {
-            Err("the watch has not stopped")
-        }
+        if actual { Ok(()) } else { Err("the watch has not stopped") }
     });
     // The remaining kinds are still judged.
     let actual = guarded.dry_run(&schedule(2)).describe();
@@ -113,9 +90,7 @@ pub(crate) fn watches_follow_crd_removal_and_reinstall(cluster: &TestCluster) {
     guarded.wait_confirmed();
     // Delete the ledgers to show that the first object counts because it is in the cache, not
     // because of its reservation.
-    cluster
-        .kubectl(&["delete", "blastledgers", "--all", "--namespace=firebreak"])
-        .succeeds();
+    cluster.kubectl(&["delete", "blastledgers", "--all", "--namespace=firebreak"]).succeeds();
     let denied = guarded.create("second", 1).unwrap_err();
     assert!(denied.contains("MinHealthyBreached"), "{denied}");
     guarded.delete_chaos();

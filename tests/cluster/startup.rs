@@ -29,9 +29,7 @@ pub(crate) fn run(test_cluster: &TestCluster) {
     println!("pods | time to ready | CPU time | peak memory");
     for _ in 0..STARTS {
         guard.process.signal("KILL");
-        until("the process has exited", || {
-            guard.process.exit_status().ok_or("still running")
-        });
+        until("the process has exited", || guard.process.exit_status().ok_or("still running"));
         let started = Instant::now();
         guard.start_again();
         let ready = started.elapsed().as_secs_f64();
@@ -57,9 +55,7 @@ pub(crate) fn create_pods(test_cluster: &TestCluster) -> usize {
 /// Removes the owner and the server-set metadata so that a user can create the object. Pods get a
 /// nonexistent scheduler, so they never run.
 fn unowned(mut object: Value) -> Value {
-    let metadata = object["metadata"]
-        .as_object_mut()
-        .expect("metadata is an object");
+    let metadata = object["metadata"].as_object_mut().expect("metadata is an object");
     for field in ["ownerReferences", "resourceVersion", "uid"] {
         metadata.remove(field);
     }
@@ -81,18 +77,10 @@ fn create(test_cluster: &TestCluster, kind: &str, mut objects: impl Iterator<Ite
             Some(namespace) => Api::namespaced_with(client.clone(), namespace, &kind),
             None => Api::<DynamicObject>::all_with(client.clone(), &kind),
         };
-        async move {
-            api.create(&PostParams::default(), &object)
-                .await
-                .expect("the object is created")
-        }
+        async move { api.create(&PostParams::default(), &object).await.expect("the object is created") }
     };
     loop {
-        let batch: Vec<_> = objects
-            .by_ref()
-            .take(CREATE_BATCH_SIZE)
-            .map(create_one)
-            .collect();
+        let batch: Vec<_> = objects.by_ref().take(CREATE_BATCH_SIZE).map(create_one).collect();
         if batch.is_empty() {
             break;
         }

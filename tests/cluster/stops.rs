@@ -50,14 +50,8 @@ const SWITCHES: [(&str, &str, &str); 13] = [
 const FINALIZED: [&str; 2] = ["pending-kill", "stops-blade"];
 
 /// Objects that are stopped without a write by the test.
-const SELF_CONFIRMING: [&str; 6] = [
-    "mesh-schedule",
-    "litmus-schedule",
-    "argo-cron",
-    "chaos-job",
-    "chaos-cron",
-    "chaos-isolation",
-];
+const SELF_CONFIRMING: [&str; 6] =
+    ["mesh-schedule", "litmus-schedule", "argo-cron", "chaos-job", "chaos-cron", "chaos-isolation"];
 
 /// The state of each object of a stop, by name.
 type States = BTreeMap<String, String>;
@@ -68,9 +62,7 @@ pub(crate) fn emergency_stop_ends_the_chaos_of_every_tool_until_resumed(cluster:
     foreign.sandbox.create(&policy(NAMESPACE, &limits));
     let exemption = foreign.sandbox.create(&exemption());
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
-    soon("the Exemption admits long chaos", || {
-        try_long_chaos(cluster)
-    });
+    soon("the Exemption admits long chaos", || try_long_chaos(cluster));
     check_status_command(&foreign);
     check_missing_binding(&foreign);
     let before = cluster.audit_events().len();
@@ -118,18 +110,11 @@ pub(crate) fn stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down(clus
                 "{name} is not {state}:\n{output}"
             );
         }
-        assert!(
-            !waiting.is_finished(),
-            "stop --all did not wait for the tools"
-        );
+        assert!(!waiting.is_finished(), "stop --all did not wait for the tools");
         foreign.confirm_recovery();
         waiting.join().unwrap()
     });
-    assert_eq!(
-        printed_states(&output),
-        expected_states(&foreign, true),
-        "{output}"
-    );
+    assert_eq!(printed_states(&output), expected_states(&foreign, true), "{output}");
     assert!(output.contains(SCALE_COMMAND), "{output}");
     assert_eq!(code, Some(1), "chaoskube is still live:\n{output}");
     check_order(cluster, before, "admin");
@@ -141,10 +126,7 @@ pub(crate) fn stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down(clus
     assert!(output.contains("all chaos has stopped"), "{output}");
     let (code, output) = cli(cluster, &["resume"]);
     assert_eq!(code, Some(0), "{output}");
-    assert!(
-        output.contains("EmergencyStop stop-all released"),
-        "{output}"
-    );
+    assert!(output.contains("EmergencyStop stop-all released"), "{output}");
     assert_eq!(not_stopped(&foreign), [""; 0], "{output}");
 }
 
@@ -187,13 +169,10 @@ fn try_long_chaos(cluster: &TestCluster) -> Result<Value, String> {
 
 /// Waits until a request is denied with a message that contains `expected`.
 fn wait_denied(request: &str, expected: &str, send: impl Fn() -> Result<Value, String>) {
-    soon(
-        &format!("{request} is denied with {expected}"),
-        || match send() {
-            Ok(_) => Err("admitted".to_owned()),
-            Err(error) => ensure(error.contains(expected), error),
-        },
-    );
+    soon(&format!("{request} is denied with {expected}"), || match send() {
+        Ok(_) => Err("admitted".to_owned()),
+        Err(error) => ensure(error.contains(expected), error),
+    });
 }
 
 fn scale_chaoskube(cluster: &TestCluster) {
@@ -218,9 +197,7 @@ pub(crate) fn wait_status(
 fn wait_states(foreign: &ForeignChaos<'_>, stop: &Value, is_confirmed: bool) -> Value {
     let expected = expected_states(foreign, is_confirmed);
     let condition = format!("reports {expected:?}");
-    wait_status(foreign.sandbox.cluster, stop, &condition, |it| {
-        reported_states(it) == expected
-    })
+    wait_status(foreign.sandbox.cluster, stop, &condition, |it| reported_states(it) == expected)
 }
 
 /// Returns the states before or after the tools have confirmed their recovery.
@@ -231,9 +208,7 @@ fn expected_states(foreign: &ForeignChaos<'_>, is_confirmed: bool) -> States {
         _ => "Stopping",
     };
     let names = foreign.names();
-    names
-        .map(|it| (it.to_owned(), state(it).to_owned()))
-        .collect()
+    names.map(|it| (it.to_owned(), state(it).to_owned())).collect()
 }
 
 pub(crate) fn reported_states(status: &Value) -> States {
@@ -272,10 +247,7 @@ fn wait_requested(foreign: &ForeignChaos<'_>, by: &str) {
             object["metadata"]["deletionTimestamp"].is_null()
         }));
         remaining.extend(foreign.get("chaos-isolation").map(|_| "chaos-isolation"));
-        ensure(
-            remaining.is_empty(),
-            format_args!("not stopped: {remaining:?}"),
-        )
+        ensure(remaining.is_empty(), format_args!("not stopped: {remaining:?}"))
     });
     for name in SWITCHES.map(|it| it.0).into_iter().chain(FINALIZED) {
         let object = foreign.get(name).unwrap();
@@ -298,10 +270,7 @@ fn check_status_command(foreign: &ForeignChaos<'_>) {
     let failure = rows["failure"];
     assert_eq!(failure["targets"], json!(["stops/web-0"]), "{failure:#}");
     assert_eq!(failure["state"], "Live", "{failure:#}");
-    assert!(
-        failure["tool"].is_string() && failure["expectedEnd"].is_string(),
-        "{failure:#}"
-    );
+    assert!(failure["tool"].is_string() && failure["expectedEnd"].is_string(), "{failure:#}");
     assert_eq!(rows["mesh-schedule"]["state"], "Scheduled");
     assert_eq!(rows["schedule-child"]["parent"], "Schedule/mesh-schedule");
     let (_, table) = cli(cluster, &["status"]);
@@ -321,23 +290,14 @@ fn check_missing_binding(foreign: &ForeignChaos<'_>) {
         ensure(can_i(cluster, &permission).is_err(), "still granted")
     });
     let stop = apply_stop(foreign, "unauthorized", &json!({}));
-    let status = wait_status(cluster, &stop, "lists objects", |it| {
-        it["objects"].is_array()
-    });
+    let status = wait_status(cluster, &stop, "lists objects", |it| it["objects"].is_array());
     assert_eq!(status["complete"], false, "{status:#}");
-    assert!(
-        reported_states(&status).contains_key("failure"),
-        "{status:#}"
-    );
+    assert!(reported_states(&status).contains_key("failure"), "{status:#}");
     for it in status["objects"].as_array().unwrap() {
         assert_eq!(it["state"], "NotStoppable", "{it:#}");
         // Its Schedule would undo any command.
         let has_command = it["name"] != "schedule-child";
-        assert_eq!(
-            text(it, "/command").starts_with("kubectl "),
-            has_command,
-            "{it:#}"
-        );
+        assert_eq!(text(it, "/command").starts_with("kubectl "), has_command, "{it:#}");
     }
     assert!(status["unlisted"].is_null(), "{status:#}");
     sandbox.delete(&stop);
@@ -351,9 +311,7 @@ fn check_scoped_stop(foreign: &ForeignChaos<'_>) {
     let (sandbox, cluster) = (&foreign.sandbox, foreign.sandbox.cluster);
     let workload = json!({"kind": "StatefulSet", "namespace": NAMESPACE, "name": "cache"});
     let stop = apply_stop(foreign, "cache", &json!({"scope": {"database": workload}}));
-    let status = wait_status(cluster, &stop, "lists objects", |it| {
-        it["objects"].is_array()
-    });
+    let status = wait_status(cluster, &stop, "lists objects", |it| it["objects"].is_array());
     let expected = States::from([("cache-failure".to_owned(), "Stopping".to_owned())]);
     assert_eq!(reported_states(&status), expected, "{status:#}");
     let others = SWITCHES.map(|it| it.0).into_iter();
@@ -379,20 +337,14 @@ fn check_denials(foreign: &ForeignChaos<'_>) {
         ("long-failure", unpause()),
         ("mesh-schedule", unpause()),
         ("engine", json!({"spec": {"engineState": "active"}})),
-        (
-            "litmus-schedule",
-            json!({"spec": {"scheduleState": "active"}}),
-        ),
+        ("litmus-schedule", json!({"spec": {"scheduleState": "active"}})),
         ("argo-cron", unsuspend.clone()),
         ("chaos-job", unsuspend.clone()),
         ("chaos-cron", unsuspend),
     ];
     for (name, patch) in patches {
         // The ValidatingAdmissionPolicy admits this field manager, so the denial is the webhook's.
-        let path = format!(
-            "{}?dryRun=All&fieldManager=firebreak-resume",
-            foreign.path(name)
-        );
+        let path = format!("{}?dryRun=All&fieldManager=firebreak-resume", foreign.path(name));
         wait_denied(&format!("resuming {name}"), denial, || {
             cluster.request("PATCH", &path, Some(&patch))
         });
@@ -408,14 +360,9 @@ fn check_order(cluster: &TestCluster, skip: usize, user: &str) {
         let found = names.iter().position(|it| it == name);
         found.unwrap_or_else(|| panic!("{user} did not patch {name}: {names:?}"))
     };
-    for (parent, child) in [
-        ("mesh-schedule", "schedule-child"),
-        ("mesh-workflow", "workflow-step"),
-    ] {
-        assert!(
-            position(parent) < position(child),
-            "{child} came first: {names:?}"
-        );
+    for (parent, child) in [("mesh-schedule", "schedule-child"), ("mesh-workflow", "workflow-step")]
+    {
+        assert!(position(parent) < position(child), "{child} came first: {names:?}");
     }
 }
 
@@ -434,9 +381,8 @@ fn check_ordinary_objects(foreign: &ForeignChaos<'_>) {
 fn check_permissions(cluster: &TestCluster, skip: usize) {
     let events = cluster.audit_events().into_iter().skip(skip);
     let forbidden = events.filter(|it| it.user == ACCOUNT && it.forbidden);
-    let forbidden: Vec<String> = forbidden
-        .map(|it| format!("{} {}", it.verb, it.resource))
-        .collect();
+    let forbidden: Vec<String> =
+        forbidden.map(|it| format!("{} {}", it.verb, it.resource)).collect();
     assert!(forbidden.is_empty(), "{forbidden:?}");
     let mut unused = unused_permissions(cluster, &[ROLE]);
     unused.retain(|(_, resource, _)| resource == "podchaos" || !resource.ends_with("chaos"));
@@ -449,10 +395,7 @@ fn check_resume(foreign: &ForeignChaos<'_>, guarded: &GuardedCluster<'_>) {
     let cluster = guarded.cluster;
     let (code, output) = cli(cluster, &["resume", "--stop=incident"]);
     assert_eq!(code, Some(0), "{output}");
-    assert!(
-        output.contains("PodChaos stops/failure stays paused"),
-        "{output}"
-    );
+    assert!(output.contains("PodChaos stops/failure stays paused"), "{output}");
     assert_eq!(not_stopped(foreign), [""; 0], "{output}");
 
     let resume = || cli(cluster, &["resume", "--stop=incident", "--unpause"]);
@@ -460,11 +403,7 @@ fn check_resume(foreign: &ForeignChaos<'_>, guarded: &GuardedCluster<'_>) {
     let (code, output) = resume();
     assert_eq!(code, Some(1), "{output}");
     assert!(output.contains("cannot be judged now"), "{output}");
-    assert_eq!(
-        not_stopped(foreign),
-        [""; 0],
-        "resumed while the webhook is down:\n{output}"
-    );
+    assert_eq!(not_stopped(foreign), [""; 0], "resumed while the webhook is down:\n{output}");
 
     guarded.guards.balancer.set_mode(Mode::Pass);
     wait_denied("long chaos", "DurationExceeded", || try_long_chaos(cluster));
@@ -475,10 +414,6 @@ fn check_resume(foreign: &ForeignChaos<'_>, guarded: &GuardedCluster<'_>) {
     assert!(!resumed.contains(&"long-failure"), "{output}");
     for name in ["failure", "mesh-schedule", "argo-cron", "chaos-cron"] {
         assert!(resumed.contains(&name), "{name} was not resumed:\n{output}");
-        assert_eq!(
-            annotation(&foreign.get(name).unwrap(), STOPPED_BY),
-            "",
-            "{name}"
-        );
+        assert_eq!(annotation(&foreign.get(name).unwrap(), STOPPED_BY), "", "{name}");
     }
 }

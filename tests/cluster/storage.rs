@@ -32,9 +32,7 @@ fn wait_for_condition(cluster: &TestCluster, status: &str, reason: &str) {
 
 pub(crate) fn storage_is_probed_when_annotated(cluster: &TestCluster) {
     let fixture = BackupFixture::start(cluster);
-    let store = fixture
-        .cluster
-        .block_on(async { S3Server::start("cluster", None) });
+    let store = fixture.cluster.block_on(async { S3Server::start("cluster", None) });
     let mut defaults = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
         "metadata": {"name": "tried", "annotations": {"firebreak.dev/verify-storage": "true"}},
         "spec": {
@@ -55,19 +53,9 @@ pub(crate) fn storage_is_probed_when_annotated(cluster: &TestCluster) {
     cluster.apply(defaults.to_string());
     wait_for_condition(cluster, "True", "WrittenAndDeleted");
     assert!(!store.has_objects());
-    let log: String = fixture
-        .guards
-        .all
-        .iter()
-        .map(|it| it.process.log())
-        .collect();
+    let log: String = fixture.guards.all.iter().map(|it| it.process.log()).collect();
     assert!(!log.contains(SECRET));
-    cluster
-        .kubectl(&["delete", "backupdefaults", "tried"])
-        .succeeds();
+    cluster.kubectl(&["delete", "backupdefaults", "tried"]).succeeds();
     let delete = ["delete", "-f", "-"];
-    cluster
-        .kubectl(&delete)
-        .input(secret.to_string())
-        .succeeds();
+    cluster.kubectl(&delete).input(secret.to_string()).succeeds();
 }

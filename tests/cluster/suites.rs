@@ -21,9 +21,7 @@ const SUITE: &str = "/apis/firebreak.dev/v1alpha1/experimentsuites/estate";
 const MAX_OPEN_RUNS: usize = 5;
 
 fn kubectl(cluster: &TestCluster, command: &str) -> String {
-    cluster
-        .kubectl(&command.split(' ').collect::<Vec<_>>())
-        .succeeds()
+    cluster.kubectl(&command.split(' ').collect::<Vec<_>>()).succeeds()
 }
 
 fn allow_suites(cluster: &TestCluster) {
@@ -34,9 +32,7 @@ fn allow_suites(cluster: &TestCluster) {
 }
 
 fn create(cluster: &TestCluster, object: &Value) {
-    soon("the object is created", || {
-        cluster.request("POST", &collection_of(object), Some(object))
-    });
+    soon("the object is created", || cluster.request("POST", &collection_of(object), Some(object)));
 }
 
 fn patch(cluster: &TestCluster, path: &str, patch: &Value) {
@@ -81,11 +77,8 @@ fn wait_for(cluster: &TestCluster, expected: &Value) -> Value {
         sleep(Duration::from_millis(300));
         let mut status = cluster.get(SUITE)["status"].take();
         status["state"] = status["conditions"][0]["reason"].clone();
-        let matches = expected
-            .as_object()
-            .unwrap()
-            .iter()
-            .all(|(field, value)| status[field] == *value);
+        let matches =
+            expected.as_object().unwrap().iter().all(|(field, value)| status[field] == *value);
         ensure(matches, &status).map(|()| status)
     })
 }
@@ -100,12 +93,7 @@ fn wait_for_count(cluster: &TestCluster, plural: &str, count: usize) -> Vec<Valu
 
 fn archived_runs(cluster: &TestCluster) -> Vec<Value> {
     let pages = cluster.list(&format!("{GROUP}/historypages"));
-    pages
-        .iter()
-        .filter_map(|page| page["spec"]["runs"].as_array())
-        .flatten()
-        .cloned()
-        .collect()
+    pages.iter().filter_map(|page| page["spec"]["runs"].as_array()).flatten().cloned().collect()
 }
 
 /// Returns firebreak's lists and writes during more than one resync, except those of its Lease.
@@ -165,28 +153,17 @@ fn assert_orderly(runs: &[Value], opens: Timestamp) {
     let mut databases = BTreeMap::<&str, Vec<&Value>>::new();
     for run in runs {
         let start = span(run).start;
+        assert!(run["metadata"]["namespace"] == "open" || start >= opens.as_second(), "{run}");
         assert!(
-            run["metadata"]["namespace"] == "open" || start >= opens.as_second(),
-            "{run}"
-        );
-        assert!(
-            runs.iter()
-                .filter(|other| span(other).contains(&start))
-                .count()
-                <= MAX_OPEN_RUNS,
+            runs.iter().filter(|other| span(other).contains(&start)).count() <= MAX_OPEN_RUNS,
             "{run}"
         );
         assert_eq!(
-            runs.iter()
-                .filter(|other| other["spec"]["tick"] == run["spec"]["tick"])
-                .count(),
+            runs.iter().filter(|other| other["spec"]["tick"] == run["spec"]["tick"]).count(),
             1,
             "{run}"
         );
-        databases
-            .entry(text(run, "/spec/frozen/database/name"))
-            .or_default()
-            .push(run);
+        databases.entry(text(run, "/spec/frozen/database/name")).or_default().push(run);
     }
     assert_eq!(databases.len(), 30);
     for runs in databases.values_mut() {
@@ -259,23 +236,12 @@ fn create_as_jane(cluster: &TestCluster, suite: &Value) {
             ensure(output.contains(expected), &output)
         });
     };
-    kubectl(
-        cluster,
-        "create clusterrole jane --verb=* --resource=experimentsuites",
-    );
-    kubectl(
-        cluster,
-        "create clusterrolebinding jane --clusterrole=jane --user=jane",
-    );
-    for (verb, resource) in [
-        ("create", "sanctionedexperiments"),
-        ("create", "networkpolicies"),
-        ("get", "secrets"),
-    ] {
-        expect(
-            suite,
-            &format!("must be allowed to {verb} {resource} in namespace shop"),
-        );
+    kubectl(cluster, "create clusterrole jane --verb=* --resource=experimentsuites");
+    kubectl(cluster, "create clusterrolebinding jane --clusterrole=jane --user=jane");
+    for (verb, resource) in
+        [("create", "sanctionedexperiments"), ("create", "networkpolicies"), ("get", "secrets")]
+    {
+        expect(suite, &format!("must be allowed to {verb} {resource} in namespace shop"));
         kubectl(
             cluster,
             &format!("create role {resource} -n shop --verb={verb} --resource={resource}"),
@@ -285,11 +251,9 @@ fn create_as_jane(cluster: &TestCluster, suite: &Value) {
             &format!("create rolebinding {resource} -n shop --role={resource} --user=jane"),
         );
     }
-    for namespaces in [
-        json!(["shop", "bank"]),
-        json!({"matchLabels": {"team": "shop"}}),
-        Value::Null,
-    ] {
+    for namespaces in
+        [json!(["shop", "bank"]), json!({"matchLabels": {"team": "shop"}}), Value::Null]
+    {
         let mut wider = suite.clone();
         wider["spec"]["selector"]["namespaces"] = namespaces;
         expect(&wider, "must be allowed to create sanctionedexperiments");
@@ -355,16 +319,10 @@ fn create_cnpg(cluster: &TestCluster, number: u64) {
     create(cluster, &database);
     let primary = format!("{name}-1");
     let status = json!({"phase": "Cluster in healthy state", "instances": 3, "readyInstances": 3, "currentPrimary": primary, "targetPrimary": primary});
-    patch(
-        cluster,
-        &format!("{}/status", path_of(&database)),
-        &json!({"status": status}),
-    );
-    for (index, role, node) in [
-        (1, "primary", "worker-1a"),
-        (2, "replica", "worker-1c"),
-        (3, "replica", "worker-1d"),
-    ] {
+    patch(cluster, &format!("{}/status", path_of(&database)), &json!({"status": status}));
+    for (index, role, node) in
+        [(1, "primary", "worker-1a"), (2, "replica", "worker-1c"), (3, "replica", "worker-1d")]
+    {
         let pod = format!("{name}-{index}");
         let labels = json!({"cnpg.io/cluster": name, "cnpg.io/podRole": "instance", "cnpg.io/instanceRole": role, "cnpg.io/instanceName": pod});
         create(
@@ -378,10 +336,8 @@ fn create_cnpg(cluster: &TestCluster, number: u64) {
 /// Measures a suite of four steps over `FIREBREAK_DATABASES` databases. It is suspended, so it plans
 /// everything and then has nothing to do.
 pub(crate) fn benchmark(cluster: &TestCluster) {
-    let (fixture, databases) = (
-        RunFixture::start(cluster, 1, None),
-        env_number("FIREBREAK_DATABASES", 500),
-    );
+    let (fixture, databases) =
+        (RunFixture::start(cluster, 1, None), env_number("FIREBREAK_DATABASES", 500));
     allow_suites(cluster);
     for number in 0..databases {
         create_cnpg(cluster, number);
@@ -389,14 +345,10 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
     let steps =
         ["replica-loss", "restore", "failover", "partition"].map(|name| json!({"name": name}));
     let started = Instant::now();
-    create(
-        cluster,
-        &suite(&json!({"steps": steps, "suspend": true}), &json!({})),
-    );
-    for (stage, resource) in [
-        ("exist", "sanctionedexperiments"),
-        ("have a status", "sanctionedexperiments/status"),
-    ] {
+    create(cluster, &suite(&json!({"steps": steps, "suspend": true}), &json!({})));
+    for (stage, resource) in
+        [("exist", "sanctionedexperiments"), ("have a status", "sanctionedexperiments/status")]
+    {
         until(stage, || {
             sleep(Duration::from_millis(500));
             let written: BTreeSet<String> = (cluster.audit_events().into_iter())
@@ -407,11 +359,7 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
                 .collect();
             ensure(written.len() as u64 >= 4 * databases, written.len())
         });
-        println!(
-            "{} experiments {stage} after {:.1?}",
-            4 * databases,
-            started.elapsed()
-        );
+        println!("{} experiments {stage} after {:.1?}", 4 * databases, started.elapsed());
     }
     let process = &fixture.guarded.guards.all[0].process;
     let (cpu, started) = (process.cpu_time().unwrap_or_default(), Instant::now());
@@ -421,9 +369,6 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
         process.cpu_time().unwrap_or_default().saturating_sub(cpu),
         started.elapsed()
     );
-    println!(
-        "peak memory: {} MB",
-        process.peak_memory().unwrap_or_default() * 1024 / 1_000_000
-    );
+    println!("peak memory: {} MB", process.peak_memory().unwrap_or_default() * 1024 / 1_000_000);
     println!("{}", kubectl(cluster, "get suites"));
 }

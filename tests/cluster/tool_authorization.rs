@@ -30,28 +30,21 @@ pub(crate) fn stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule(
 
     let before = cluster.audit_events().len();
     let stop = apply_stop(&foreign, "incident", &json!({}));
-    wait_status(
-        cluster,
-        &stop,
-        "has deleted the experiment, and reports the Schedule",
-        |status| {
-            let states = reported_states(status);
-            let has =
-                |name: &str, state: &str| states.get(name).is_some_and(|found| found == state);
-            has("failure", "Stopped")
-                && has("mesh-schedule", "NotStoppable")
-                && has("schedule-child", "NotStoppable")
-        },
-    );
+    wait_status(cluster, &stop, "has deleted the experiment, and reports the Schedule", |status| {
+        let states = reported_states(status);
+        let has = |name: &str, state: &str| states.get(name).is_some_and(|found| found == state);
+        has("failure", "Stopped")
+            && has("mesh-schedule", "NotStoppable")
+            && has("schedule-child", "NotStoppable")
+    });
     assert!(foreign.get("failure").is_err());
     let mut requests = cluster.audit_events().into_iter().skip(before);
     assert!(!requests.any(|request| request.user == ACCOUNT && request.name == "schedule-child"));
 
     set_rules(&foreign, &shipped, true);
-    for (name, key) in [
-        ("mesh-schedule", PAUSE),
-        ("mesh-workflow", "workflow.chaos-mesh.org/abort"),
-    ] {
+    for (name, key) in
+        [("mesh-schedule", PAUSE), ("mesh-workflow", "workflow.chaos-mesh.org/abort")]
+    {
         soon(&format!("{name} is stopped"), || {
             ensure(annotation(&foreign.get(name)?, key) == "true", "it is not")
         });
@@ -61,13 +54,7 @@ pub(crate) fn stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule(
     for name in ["schedule-child", "workflow-step"] {
         foreign.get(name).unwrap();
     }
-    assert!(
-        can_i(
-            cluster,
-            &["create", "schedules.chaos-mesh.org", "--all-namespaces"]
-        )
-        .is_err()
-    );
+    assert!(can_i(cluster, &["create", "schedules.chaos-mesh.org", "--all-namespaces"]).is_err());
 }
 
 /// Makes a WorkflowNode the owner of the step, as Chaos Mesh does. An orphan is stopped by itself.
@@ -79,10 +66,9 @@ fn own_step(foreign: &ForeignChaos<'_>) {
             "startTime": "2026-01-01T00:00:00Z"}}));
     let owner = json!({"apiVersion": api_version, "kind": "WorkflowNode", "name": "fail",
         "uid": node["metadata"]["uid"], "controller": true});
-    foreign.sandbox.patch(
-        &foreign.path("workflow-step"),
-        &json!({"metadata": {"ownerReferences": [owner]}}),
-    );
+    foreign
+        .sandbox
+        .patch(&foreign.path("workflow-step"), &json!({"metadata": {"ownerReferences": [owner]}}));
 }
 
 /// Replaces the rules of firebreak's role, and waits until they are in effect.
@@ -93,10 +79,7 @@ fn set_rules(foreign: &ForeignChaos<'_>, rules: &Value, may_pause: bool) {
         "spec": {"user": ACCOUNT, "resourceAttributes": attributes}});
     let path = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
     soon("the rules are in effect", || {
-        let answer = foreign
-            .sandbox
-            .cluster
-            .request("POST", path, Some(&review))?;
+        let answer = foreign.sandbox.cluster.request("POST", path, Some(&review))?;
         ensure(answer["status"]["allowed"] == may_pause, &answer["status"])
     });
 }

@@ -27,11 +27,7 @@ pub(crate) fn pod_kill(app: &str) -> Value {
 }
 
 pub(crate) fn engine(app: &str) -> Value {
-    let env = [
-        ("TOTAL_CHAOS_DURATION", "8"),
-        ("CHAOS_INTERVAL", "8"),
-        ("FORCE", "false"),
-    ];
+    let env = [("TOTAL_CHAOS_DURATION", "8"), ("CHAOS_INTERVAL", "8"), ("FORCE", "false")];
     let env = env.map(|(name, value)| json!({"name": name, "value": value}));
     json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine", "spec": {
         "engineState": "active", "annotationCheck": "false", "chaosServiceAccount": RUNNER,
@@ -100,10 +96,7 @@ const STUCK_CASES: [(&str, Template, Resolution); 3] = [
 
 pub(crate) fn stuck_revert_is_reported_and_stays_reserved(runs: &RunFixture<'_>) {
     for (name, template, _) in STUCK_CASES {
-        runs.launch(
-            name,
-            &long_running(template_spec(template, name, ToolBehaviour::Stuck)),
-        );
+        runs.launch(name, &long_running(template_spec(template, name, ToolBehaviour::Stuck)));
     }
     for (name, _, resolution) in STUCK_CASES {
         // The run of a kill is only active for a moment, and then waits for its engine.
@@ -124,9 +117,7 @@ pub(crate) fn stuck_revert_is_reported_and_stays_reserved(runs: &RunFixture<'_>)
                 assert_still_reserved(runs, &run);
                 let pod = text(&run, "/status/pinned/0/name");
                 let path = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{pod}");
-                runs.cluster()
-                    .request("DELETE", &path, None)
-                    .expect("the pod is deleted");
+                runs.cluster().request("DELETE", &path, None).expect("the pod is deleted");
             }
         }
     }
@@ -153,25 +144,16 @@ pub(crate) fn long_running(mut spec: Value) -> Value {
 /// object, which is needed to revert it, still exists.
 fn assert_still_reserved(runs: &RunFixture<'_>, run: &Value) {
     let (name, uid) = (text(run, "/metadata/name"), text(run, "/metadata/uid"));
-    assert!(
-        !runs.reservations(name).is_empty(),
-        "{name} has no reservation"
-    );
+    assert!(!runs.reservations(name).is_empty(), "{name} has no reservation");
     let created = runs.created_objects(uid);
     assert_eq!(created.len(), 1, "{created:?}");
-    assert!(
-        created[0]["metadata"]["deletionTimestamp"].is_string(),
-        "{created:?}"
-    );
+    assert!(created[0]["metadata"]["deletionTimestamp"].is_string(), "{created:?}");
 }
 
 /// Makes the fake controller of a PodChaos respond promptly again.
 fn unstick_tool(runs: &RunFixture<'_>, name: &str) {
     let path = format!("chaos-mesh.org/v1alpha1/namespaces/{GUARDED_NAMESPACE}/podchaos/{name}");
-    runs.patch(
-        &path,
-        &json!({"metadata": ToolBehaviour::Prompt.metadata()}),
-    );
+    runs.patch(&path, &json!({"metadata": ToolBehaviour::Prompt.metadata()}));
 }
 
 /// Asserts that one `CleanupStuck` Event was emitted for the run.

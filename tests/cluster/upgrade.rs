@@ -48,10 +48,7 @@ fn stored_specs(cluster: &TestCluster, objects: &[Value]) -> Vec<Value> {
     let specs = objects.iter().map(|object| {
         let kind = object["kind"].as_str().expect("the object has a kind");
         let namespace_flag = format!("--namespace={GUARDED_NAMESPACE}");
-        cluster
-            .kubectl(&["get", kind, "pre-upgrade", &namespace_flag])
-            .json()["spec"]
-            .clone()
+        cluster.kubectl(&["get", kind, "pre-upgrade", &namespace_flag]).json()["spec"].clone()
     });
     specs.collect()
 }
@@ -59,9 +56,7 @@ fn stored_specs(cluster: &TestCluster, objects: &[Value]) -> Vec<Value> {
 /// Applies the CRDs in the install manifest of a release.
 fn apply_released_crds(cluster: &TestCluster, manifest: &str) {
     let text = std::fs::read_to_string(path(manifest)).expect("the released manifest is readable");
-    let all = ManifestReader::default()
-        .read_text(manifest, &text)
-        .manifests;
+    let all = ManifestReader::default().read_text(manifest, &text).manifests;
     let all = all.iter().map(|it| it.object.value());
     let crds = all.filter(|it| it["kind"] == "CustomResourceDefinition");
     let crds: Vec<String> = crds.map(Value::to_string).collect();
@@ -78,9 +73,7 @@ fn install_release(cluster: &TestCluster, manifest: &str, objects: &[Value]) {
     apply_released_crds(cluster, manifest);
     cluster.ensure_namespace(GUARDED_NAMESPACE);
     cluster.apply_all(objects.iter().cloned());
-    cluster
-        .kubectl(&["apply", "-f", &path(manifest)])
-        .succeeds();
+    cluster.kubectl(&["apply", "-f", &path(manifest)]).succeeds();
 }
 
 /// Backs up the objects as `docs/operations.md` describes, deletes them, and restores them.
@@ -97,30 +90,18 @@ fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
     // Every CRD but those of runs and ledgers.
     let crds = std::fs::read_dir(path("manifests/crds")).unwrap().count();
     assert_eq!(kinds.split(',').count(), crds - 2, "{kinds}");
-    cluster
-        .kubectl(&["delete", kinds, "--all", "--all-namespaces"])
-        .succeeds();
+    cluster.kubectl(&["delete", kinds, "--all", "--all-namespaces"]).succeeds();
     let copy = std::fs::read_to_string(cluster.dir().join("firebreak-copy.yaml")).unwrap();
     let restored = cluster.kubectl(&["create", "-f", "-"]).input(copy).run();
     // The server may have written a new HistoryPage in the meantime.
-    let mut errors = restored
-        .stderr
-        .lines()
-        .filter(|line| !line.starts_with("Warning"));
-    assert!(
-        errors.all(|line| line.contains("AlreadyExists")),
-        "{}",
-        restored.describe()
-    );
+    let mut errors = restored.stderr.lines().filter(|line| !line.starts_with("Warning"));
+    assert!(errors.all(|line| line.contains("AlreadyExists")), "{}", restored.describe());
     assert_eq!(stored_specs(cluster, objects), before);
 }
 
 pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
     for release in ["6695b20", "f56bf154"] {
-        upgrade_from(
-            cluster,
-            &format!("tests/data/released/{release}/install.yaml"),
-        );
+        upgrade_from(cluster, &format!("tests/data/released/{release}/install.yaml"));
     }
 }
 
@@ -134,12 +115,8 @@ fn upgrade_from(cluster: &TestCluster, manifest: &str) {
     assert_eq!(stored_specs(cluster, &objects), before);
     // Local processes replace firebreak's pods, which the nodes only simulate.
     let configurations = "validatingwebhookconfiguration,mutatingwebhookconfiguration";
-    cluster
-        .kubectl(&["delete", configurations, "firebreak"])
-        .succeeds();
-    cluster
-        .kubectl(&["delete", "service", "firebreak", "--namespace=firebreak"])
-        .succeeds();
+    cluster.kubectl(&["delete", configurations, "firebreak"]).succeeds();
+    cluster.kubectl(&["delete", "service", "firebreak", "--namespace=firebreak"]).succeeds();
     let runs = RunFixture::start(cluster, 1, None);
     cluster.apply_all(objects.iter().cloned());
     assert_eq!(stored_specs(cluster, &objects), before);

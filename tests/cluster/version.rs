@@ -12,11 +12,11 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// Waits until `version` succeeds and prints `expected`.
 fn expect(cluster: &TestCluster, flags: &[&str], expected: &str) -> String {
     let kubeconfig = cluster.kubeconfig().to_str().unwrap();
-    until(&format!("version prints {expected:?}"), || match firebreak(
-        &[&["--kubeconfig", kubeconfig, "version"], flags].concat(),
-    ) {
-        (Some(0), out, _) if out.contains(expected) => Ok(out),
-        (_, out, err) => Err(out + &err),
+    until(&format!("version prints {expected:?}"), || {
+        match firebreak(&[&["--kubeconfig", kubeconfig, "version"], flags].concat()) {
+            (Some(0), out, _) if out.contains(expected) => Ok(out),
+            (_, out, err) => Err(out + &err),
+        }
     })
 }
 

@@ -88,11 +88,7 @@ fn write_names(page: &mut String, path: &str, object: &Value) {
             names.push(format!("`{name}`"));
         }
     }
-    let label = if path.is_empty() {
-        String::new()
-    } else {
-        format!("`{path}`: ")
-    };
+    let label = if path.is_empty() { String::new() } else { format!("`{path}`: ") };
     if !names.is_empty() {
         writeln!(page, "- {label}{}", names.join(", ")).unwrap();
     }
@@ -116,10 +112,7 @@ struct Reference {
 impl Reference {
     /// Writes the section of a kind: a table for `spec`, and a list for `status`.
     fn write_kind(&mut self, kind: &str, schema: &Value) {
-        let (spec, status) = (
-            &schema["properties"]["spec"],
-            &schema["properties"]["status"],
-        );
+        let (spec, status) = (&schema["properties"]["spec"], &schema["properties"]["status"]);
         write!(self.page, "\n## {kind}\n\n{}\n", description(spec)).unwrap();
         self.write_table(kind, "spec", spec);
         if status.is_null() {
@@ -206,10 +199,7 @@ fn field_reference_is_up_to_date() {
     if std::env::var_os("UPDATE").is_some() {
         fs::write(root().join(PAGE), &generated).unwrap();
     }
-    assert!(
-        source(PAGE).text == generated,
-        "{PAGE} is out of date; run `make generate`"
-    );
+    assert!(source(PAGE).text == generated, "{PAGE} is out of date; run `make generate`");
 }
 
 /// Error messages refer to this list.

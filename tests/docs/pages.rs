@@ -29,9 +29,7 @@ fn quoted(line: &str) -> impl Iterator<Item = &str> {
 fn table(page: &str, mark: &str) -> Vec<[String; 3]> {
     let page = source(page).text;
     let (_, table) = page.split_once(mark).expect("page has the start marker");
-    let (table, _) = table
-        .split_once("<!-- end -->")
-        .expect("page has the end marker");
+    let (table, _) = table.split_once("<!-- end -->").expect("page has the end marker");
     let mut rows: Vec<[String; 3]> = Vec::new();
     for line in table.trim().lines().skip(2) {
         let mut cells = line.split('|').skip(1).map(|it| it.trim().to_owned());
@@ -125,14 +123,9 @@ fn runbook_jsonpath_fields_exist_in_the_crds() {
     for page in root().join("docs/runbook").read_dir().unwrap() {
         let page = std::fs::read_to_string(page.unwrap().path()).unwrap();
         for line in page.lines().filter(|it| it.contains("jsonpath")) {
-            let (_, plural) = RUNBOOK_RESOURCES
-                .iter()
-                .find(|it| line.contains(it.0))
-                .expect(line);
+            let (_, plural) = RUNBOOK_RESOURCES.iter().find(|it| line.contains(it.0)).expect(line);
             let crd = source(&format!("manifests/crds/{plural}.yaml")).text;
-            let crd = yaml::read(&crd, yaml::MAX_DOCUMENT_BYTES)
-                .remove(0)
-                .unwrap();
+            let crd = yaml::read(&crd, yaml::MAX_DOCUMENT_BYTES).remove(0).unwrap();
             let schema = &crd.value["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
             for found in field.find_iter(line) {
                 let names = found.as_str().replace("[*]", "");
@@ -150,12 +143,8 @@ fn runbook_jsonpath_fields_exist_in_the_crds() {
 }
 
 /// Roles that have a rule for every watched kind.
-const WATCH_ROLES: [&str; 4] = [
-    "firebreak-watch",
-    "firebreak-team-viewer",
-    "firebreak-viewer",
-    "firebreak-console",
-];
+const WATCH_ROLES: [&str; 4] =
+    ["firebreak-watch", "firebreak-team-viewer", "firebreak-viewer", "firebreak-console"];
 
 /// Formats a role and its scope as the page does.
 fn role_label(role: &Value, all: &[Value]) -> String {
@@ -178,18 +167,13 @@ fn inherited_label(rule: &Value, role: &Value, all: &[Value]) -> Option<String> 
         _ => return None,
     };
     let base = all.iter().find(|base| base["metadata"]["name"] == name)?;
-    base["rules"]
-        .as_array()?
-        .contains(rule)
-        .then(|| format!("those of `{name}`"))
+    base["rules"].as_array()?.contains(rule).then(|| format!("those of `{name}`"))
 }
 
 /// Formats an RBAC rule as the page does.
 fn rule_label(rule: &Value, role: &Value) -> String {
-    let (verbs, resources) = (
-        string_list(&rule["verbs"]).join(", "),
-        string_list(&rule["resources"]),
-    );
+    let (verbs, resources) =
+        (string_list(&rule["verbs"]).join(", "), string_list(&rule["resources"]));
     let watching = WATCH_ROLES.contains(&as_string(&role["metadata"]["name"]));
     let is_extra = resources == ["customresourcedefinitions"]
         || resources == ["events"]
@@ -241,13 +225,7 @@ fn removable_rbac_rule_is_first_in_its_role() {
         roles.find(|it| it["metadata"]["name"] == "firebreak-webhooks" && it["rules"].is_array());
     let resources =
         string_list(&role.expect("ClusterRole firebreak-webhooks exists")["rules"][0]["resources"]);
-    assert_eq!(
-        resources,
-        [
-            "mutatingwebhookconfigurations",
-            "validatingwebhookconfigurations"
-        ]
-    );
+    assert_eq!(resources, ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"]);
 }
 
 /// Returns the inline code spans of a page and the lines of its `sh` blocks.
@@ -282,18 +260,13 @@ fn kubectl_logs_with_a_selector_sets_tail() {
 #[test]
 fn documented_commands_parse_and_their_files_exist() {
     let pages = pages();
-    let code: BTreeSet<&str> = pages
-        .iter()
-        .flat_map(|page| code_snippets(&page.text))
-        .collect();
+    let code: BTreeSet<&str> = pages.iter().flat_map(|page| code_snippets(&page.text)).collect();
     let (mut commands, mut files) = (0, 0);
     // A snippet that contains `…` is a message, not a command.
     for command in code.into_iter().filter(|it| !it.contains('…')) {
         if let Some(arguments) = command.strip_prefix("firebreak ") {
             // Strip pipes and redirections.
-            let ends = [" | ", " > "]
-                .into_iter()
-                .filter_map(|it| arguments.find(it));
+            let ends = [" | ", " > "].into_iter().filter_map(|it| arguments.find(it));
             let end = ends.min().unwrap_or(arguments.len());
             let arguments = words(&arguments[..end]);
             let mut call = firebreak_command(&[]);
@@ -308,10 +281,7 @@ fn documented_commands_parse_and_their_files_exist() {
             files += 1;
         }
     }
-    assert!(
-        commands > 50 && files > 10,
-        "{commands} commands, {files} files"
-    );
+    assert!(commands > 50 && files > 10, "{commands} commands, {files} files");
 }
 
 #[test]

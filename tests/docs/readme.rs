@@ -107,12 +107,7 @@ fn output_matches_only_if_every_shown_line_is_printed() {
 
 #[test]
 fn uncheckable_command_is_an_error() {
-    let check = |command: &str| {
-        check(&Example {
-            command: command.to_owned(),
-            output: None,
-        })
-    };
+    let check = |command: &str| check(&Example { command: command.to_owned(), output: None });
     assert!(check("curl https://example.org").is_err());
     assert!(check("make no-such-target").is_err());
     assert!(check("export A=b && make no-such-target").is_err());
@@ -130,10 +125,7 @@ fn examples(markdown: &str) -> Vec<Example> {
             "sh" => found.extend(commands(&block.text)),
             "console" => found.extend(console(&block.text)),
             "text" if after_commands && block.is_adjacent => {
-                found
-                    .last_mut()
-                    .expect("output block follows a command")
-                    .output = Some(block.text);
+                found.last_mut().expect("output block follows a command").output = Some(block.text);
             }
             _ => {}
         }
@@ -205,14 +197,8 @@ fn console(text: &str) -> Vec<Example> {
 fn check(example: &Example) -> Result<(), String> {
     let command = example.command.as_str();
     if let Some((first, rest)) = command.split_once(" && ") {
-        check(&Example {
-            command: first.to_owned(),
-            output: None,
-        })?;
-        return check(&Example {
-            command: rest.to_owned(),
-            output: example.output.clone(),
-        });
+        check(&Example { command: first.to_owned(), output: None })?;
+        return check(&Example { command: rest.to_owned(), output: example.output.clone() });
     }
     let first = command.split(" | ").next().unwrap_or(command);
     let arguments = ["cargo run --release -- ", "cargo run -- ", "firebreak"]
@@ -224,12 +210,10 @@ fn check(example: &Example) -> Result<(), String> {
     }
     let words: Vec<&str> = command.split_whitespace().collect();
     match words.as_slice() {
-        ["make", targets @ ..] => targets
-            .iter()
-            .try_for_each(|target| check_make_target(target)),
-        ["kubectl" | "helm", arguments @ ..] => arguments
-            .iter()
-            .try_for_each(|word| check_file_exists(word)),
+        ["make", targets @ ..] => targets.iter().try_for_each(|target| check_make_target(target)),
+        ["kubectl" | "helm", arguments @ ..] => {
+            arguments.iter().try_for_each(|word| check_file_exists(word))
+        }
         ["export" | "install" | "sed" | "skopeo", ..]
         | ["git", "clone", ..]
         | ["cd", _]
@@ -245,13 +229,9 @@ fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String
     let arguments = arguments.split(" > ").next().unwrap_or_default().trim();
     let mut words = words(arguments);
     // The console serves until it is interrupted, and the other commands read a cluster.
-    let live = words
-        .iter()
-        .any(|word| word == "--ui" || word == "--context")
+    let live = words.iter().any(|word| word == "--ui" || word == "--context")
         || arguments == "risks"
-        || words
-            .first()
-            .is_some_and(|it| CLUSTER_COMMANDS.contains(&it.as_str()));
+        || words.first().is_some_and(|it| CLUSTER_COMMANDS.contains(&it.as_str()));
     let shown = shown.filter(|_| !live);
     words.extend(live.then(|| "--help".to_owned()));
     let output = Command::new(env!("CARGO_BIN_EXE_firebreak"))
@@ -266,9 +246,7 @@ fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String
     match (output.status.code(), shown) {
         (Some(0..=2), Some(shown)) if matches(shown, &printed) => Ok(()),
         (Some(0), None) => Ok(()),
-        (code, _) => Err(format!(
-            "`{command}` exited with {code:?} and printed\n{printed}"
-        )),
+        (code, _) => Err(format!("`{command}` exited with {code:?} and printed\n{printed}")),
     }
 }
 
@@ -292,9 +270,7 @@ fn check_make_target(target: &str) -> Result<(), String> {
     let rule = format!("{target}:");
     let makefile = source("Makefile").text;
     let found = target.contains('=') || makefile.lines().any(|line| line.starts_with(&rule));
-    found
-        .then_some(())
-        .ok_or_else(|| format!("`make {target}`: the Makefile has no such target"))
+    found.then_some(()).ok_or_else(|| format!("`make {target}`: the Makefile has no such target"))
 }
 
 /// Checks that an argument that looks like a path in the repository exists.

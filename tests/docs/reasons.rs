@@ -14,10 +14,8 @@ pub(crate) fn reason_names() -> impl Iterator<Item = &'static str> {
 fn checks_page_documents_exactly_the_known_reasons() {
     let page = source("docs/checks.md").text;
     let (_, body) = page.split_once("\n## ").unwrap();
-    let sections: Vec<(&str, &str)> = body
-        .split("\n## ")
-        .map(|part| part.split_once('\n').unwrap())
-        .collect();
+    let sections: Vec<(&str, &str)> =
+        body.split("\n## ").map(|part| part.split_once('\n').unwrap()).collect();
     let explained: Vec<&str> = sections.iter().map(|(name, _)| *name).collect();
     let known: Vec<&str> = reason_names().collect();
     assert_eq!(explained, known);
@@ -30,10 +28,6 @@ fn checks_page_documents_exactly_the_known_reasons() {
             text.contains("*Why") && text.contains("*Fix:*"),
             "section {name} lacks *Why* or *Fix*"
         );
-        assert_eq!(
-            text.contains("*Why (always):*"),
-            reason.needs_no_policy(),
-            "{name}"
-        );
+        assert_eq!(text.contains("*Why (always):*"), reason.needs_no_policy(), "{name}");
     }
 }

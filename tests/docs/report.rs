@@ -40,10 +40,7 @@ pub(crate) fn table_of(page: &str, heading: &str) -> BTreeMap<String, String> {
 fn rows(page: &str, heading: &str) -> BTreeMap<String, String> {
     let page = source(page).text;
     let (_, section) = page.split_once(heading).expect("page has the heading");
-    let section = section
-        .split("\n## ")
-        .next()
-        .expect("heading has a section");
+    let section = section.split("\n## ").next().expect("heading has a section");
     let rows = section.lines().filter_map(|line| line.strip_prefix("| `"));
     let cells = rows.map(|row| {
         let (field, rest) = row.split_once("` | ").expect("row has a field cell");
@@ -60,11 +57,7 @@ fn collect_fields(
     found: &mut BTreeMap<String, BTreeSet<String>>,
 ) {
     for (key, value) in object {
-        let field = if path.is_empty() {
-            key.clone()
-        } else {
-            format!("{path}.{key}")
-        };
+        let field = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
         let is_map = key == "notJudged";
         let is_opaque = ["patch", "companions"].contains(&key.as_str());
         let kind = match (value, value.as_array().and_then(|items| items.first())) {
@@ -99,9 +92,7 @@ fn json_type(value: &Value) -> &'static str {
 }
 
 fn matches_documented_type(kind: &str, documented: &str) -> bool {
-    documented
-        .split(" or ")
-        .any(|one| one == kind || one == "any")
+    documented.split(" or ").any(|one| one == kind || one == "any")
         || (kind == "list" && documented.starts_with("list of"))
 }
 
@@ -109,19 +100,12 @@ fn matches_documented_type(kind: &str, documented: &str) -> bool {
 fn reports(subcommand: &str) -> Vec<Value> {
     let json = ["--format", "json"];
     let subcommand: Vec<&str> = subcommand.split(' ').collect();
-    let mut examples = [
-        &subcommand[..],
-        &["examples", "--world", "examples/world"],
-        &json,
-    ]
-    .concat();
+    let mut examples =
+        [&subcommand[..], &["examples", "--world", "examples/world"], &json].concat();
     if subcommand.contains(&"--backup") {
         examples.extend(["--policy", "policies"]);
     }
-    let examples = firebreak_command(&examples)
-        .current_dir(root())
-        .output()
-        .unwrap();
+    let examples = firebreak_command(&examples).current_dir(root()).output().unwrap();
     let shop = shop();
     shop.add("values.yaml", "replicas: 3\n");
     shop.add("bad.yaml", "a: [\n");
@@ -129,8 +113,7 @@ fn reports(subcommand: &str) -> Vec<Value> {
     vec![
         CommandOutput::from(examples).json(),
         shop.run(&[&subcommand[..], &["."], &json].concat()).json(),
-        shop.run(&[&subcommand[..], &["away.yaml"], &json].concat())
-            .json(),
+        shop.run(&[&subcommand[..], &["away.yaml"], &json].concat()).json(),
     ]
 }
 
@@ -147,31 +130,19 @@ pub(crate) fn assert_documented(
     for report in reports {
         collect_fields("", report.as_object().unwrap(), &mut found);
     }
-    found.retain(|field, _| {
-        !ignored_prefixes
-            .iter()
-            .any(|start| field.starts_with(start))
-    });
+    found.retain(|field, _| !ignored_prefixes.iter().any(|start| field.starts_with(start)));
     for (field, kinds) in &found {
         let kind = documented.get(field);
         let kind = kind.unwrap_or_else(|| panic!("{heading}: {field} is not documented"));
-        let mismatched: Vec<&String> = kinds
-            .iter()
-            .filter(|it| !matches_documented_type(it, kind))
-            .collect();
+        let mismatched: Vec<&String> =
+            kinds.iter().filter(|it| !matches_documented_type(it, kind)).collect();
         assert!(
             mismatched.is_empty(),
             "{heading}: {field} is {mismatched:?}, documented as {kind}"
         );
     }
-    let unused: Vec<&String> = documented
-        .keys()
-        .filter(|it| !found.contains_key(*it))
-        .collect();
-    assert!(
-        unused.is_empty(),
-        "{heading}: documented but never emitted: {unused:?}"
-    );
+    let unused: Vec<&String> = documented.keys().filter(|it| !found.contains_key(*it)).collect();
+    assert!(unused.is_empty(), "{heading}: documented but never emitted: {unused:?}");
 }
 
 #[test]
@@ -186,9 +157,7 @@ fn report_fields_are_documented_with_their_types() {
 fn every_result_has_every_field() {
     for subcommand in SUBCOMMANDS {
         let documented = table(&format!("## `{subcommand} --format json`"));
-        let direct = documented
-            .keys()
-            .filter_map(|field| field.strip_prefix("results[]."));
+        let direct = documented.keys().filter_map(|field| field.strip_prefix("results[]."));
         let direct: BTreeSet<&str> = direct.filter(|field| !field.contains(['.', '['])).collect();
         for report in reports(subcommand) {
             assert_eq!(report["version"], "firebreak.dev/report/v1");
@@ -205,9 +174,7 @@ fn counts_add_up() {
     let report = &reports("check")[0];
     let results = report["results"].as_array().unwrap();
     for (counter, decision) in [("allowed", "Allow"), ("warned", "Warn"), ("denied", "Deny")] {
-        let with = results
-            .iter()
-            .filter(|result| result["decision"] == decision);
+        let with = results.iter().filter(|result| result["decision"] == decision);
         assert_eq!(report["summary"][counter], with.count(), "{counter}");
     }
 }

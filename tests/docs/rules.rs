@@ -22,20 +22,14 @@ impl<'a> Scope<'a> for EmptyScope {
 }
 
 /// Signatures, description and examples of a syntax form or function.
-type Row = (
-    &'static [&'static str],
-    &'static str,
-    &'static [(&'static str, &'static str)],
-);
+type Row = (&'static [&'static str], &'static str, &'static [(&'static str, &'static str)]);
 
 fn row(function: &Function) -> Row {
     (function.signatures, function.says, function.examples)
 }
 
 fn rows() -> impl Iterator<Item = Row> {
-    let forms = SYNTAX_FORMS
-        .iter()
-        .map(|form| (form.forms, form.says, form.examples));
+    let forms = SYNTAX_FORMS.iter().map(|form| (form.forms, form.says, form.examples));
     let functions = LIBRARIES.iter().flat_map(|(_, functions)| *functions);
     forms.chain(functions.map(row))
 }
@@ -60,9 +54,7 @@ fn every_example_evaluates_to_its_documented_result() {
             });
             let expected: Json = serde_json::from_str(result).unwrap();
             if found != Ok(expected) {
-                errors.push(format!(
-                    "{expression} evaluates to {found:?}, expected {result}"
-                ));
+                errors.push(format!("{expression} evaluates to {found:?}, expected {result}"));
             }
         }
     }
@@ -115,11 +107,8 @@ fn write_kubernetes_record_table(page: &mut String) {
 fn write_variable_table(page: &mut String, rows: &[Declaration]) {
     page.push_str("| Name | Type | Description | Example |\n|---|---|---|---|\n");
     for row in rows {
-        let (name, kind, example) = (
-            code_span(row.name),
-            code_span(row.kind),
-            code_span(row.example),
-        );
+        let (name, kind, example) =
+            (code_span(row.name), code_span(row.kind), code_span(row.example));
         let description = row.says.replace('|', "\\|");
         writeln!(page, "| {name} | {kind} | {description} | {example} |").unwrap();
     }
@@ -139,11 +128,7 @@ fn function_name(signature: &str) -> String {
 /// Formats text as a code span for a table cell.
 fn code_span(text: &str) -> String {
     let text = text.replace('|', "\\|").replace('\n', " ");
-    if text.contains('`') {
-        format!("`` {text} ``")
-    } else {
-        format!("`{text}`")
-    }
+    if text.contains('`') { format!("`` {text} ``") } else { format!("`{text}`") }
 }
 
 /// Generates the content for the marker `<!-- table: MARK -->`.
@@ -188,8 +173,5 @@ fn rules_page_tables_are_up_to_date() {
         fs::write(path, expected).unwrap();
         return;
     }
-    assert_eq!(
-        page, expected,
-        "docs/rules.md is out of date; run `make generate`"
-    );
+    assert_eq!(page, expected, "docs/rules.md is out of date; run `make generate`");
 }

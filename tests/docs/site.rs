@@ -18,16 +18,9 @@ struct Link {
 
 /// Returns all Markdown documentation pages in the repository.
 pub(crate) fn pages() -> Vec<ProjectFile> {
-    let top_level = [
-        "README.md",
-        "CHANGELOG.md",
-        ".github/CONTRIBUTING.md",
-        ".github/SECURITY.md",
-    ];
-    let mut pages: Vec<ProjectFile> = ["docs", "policies", "examples"]
-        .into_iter()
-        .flat_map(sources)
-        .collect();
+    let top_level = ["README.md", "CHANGELOG.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md"];
+    let mut pages: Vec<ProjectFile> =
+        ["docs", "policies", "examples"].into_iter().flat_map(sources).collect();
     pages.retain(|page| Path::new(&page.path).extension() == Some("md".as_ref()));
     pages.retain(|page| page.path != SUMMARY);
     pages.extend(top_level.map(source));
@@ -100,13 +93,8 @@ fn heading_anchors(markdown: &str) -> BTreeSet<String> {
 }
 
 fn anchor(heading: &str) -> String {
-    let characters = heading
-        .chars()
-        .filter(|c| c.is_alphanumeric() || " -_".contains(*c));
-    characters
-        .collect::<String>()
-        .to_lowercase()
-        .replace(' ', "-")
+    let characters = heading.chars().filter(|c| c.is_alphanumeric() || " -_".contains(*c));
+    characters.collect::<String>().to_lowercase().replace(' ', "-")
 }
 
 /// Returns the parts of the summary with their top-level pages. Nested pages are omitted.
@@ -115,10 +103,7 @@ fn parts(summary: &ProjectFile) -> Vec<(String, Vec<Link>)> {
     let parts = parts.filter_map(|part| part.split_once('\n'));
     parts
         .map(|(title, items)| {
-            let direct: Vec<&str> = items
-                .lines()
-                .filter(|line| line.starts_with("- "))
-                .collect();
+            let direct: Vec<&str> = items.lines().filter(|line| line.starts_with("- ")).collect();
             (title.to_owned(), links(&direct.join("\n"), summary))
         })
         .collect()
@@ -134,10 +119,8 @@ fn capitalize(text: &str) -> String {
 #[test]
 fn summary_matches_the_order_and_titles_in_the_readme() {
     let readme = source("README.md");
-    let (_, table) = readme
-        .text
-        .split_once("\n## Documentation\n")
-        .expect("README has the table of pages");
+    let (_, table) =
+        readme.text.split_once("\n## Documentation\n").expect("README has the table of pages");
     let rows = table.lines().filter(|line| line.starts_with("| ")).skip(1);
     let rows: Vec<(String, Vec<Link>)> = rows
         .map(|row| {
@@ -151,11 +134,7 @@ fn summary_matches_the_order_and_titles_in_the_readme() {
         })
         .collect();
     assert_eq!(rows.len(), 5, "{rows:?}");
-    assert_eq!(
-        parts(&source(SUMMARY)),
-        rows,
-        "{SUMMARY} and README.md list different pages"
-    );
+    assert_eq!(parts(&source(SUMMARY)), rows, "{SUMMARY} and README.md list different pages");
 }
 
 #[test]
@@ -193,10 +172,8 @@ fn guides_stay_within_their_word_budget() {
 #[test]
 fn every_link_anchor_exists() {
     let pages = pages();
-    let headings: BTreeMap<&str, BTreeSet<String>> = pages
-        .iter()
-        .map(|page| (page.path.as_str(), heading_anchors(&page.text)))
-        .collect();
+    let headings: BTreeMap<&str, BTreeSet<String>> =
+        pages.iter().map(|page| (page.path.as_str(), heading_anchors(&page.text))).collect();
     let (mut checked, mut dead) = (0, Vec::new());
     for page in &pages {
         let links = links(&page.text, page);

@@ -12,9 +12,7 @@ use serde_json::{Value, json};
 fn parse_list(text: &str) -> Vec<Object> {
     let list: Value = serde_json::from_str(text).unwrap();
     let items = list["items"].as_array().unwrap().iter();
-    items
-        .map(|item| Object::new(item.clone()).unwrap())
-        .collect()
+    items.map(|item| Object::new(item.clone()).unwrap()).collect()
 }
 
 /// Reads the objects of the example world.
@@ -38,10 +36,7 @@ pub(crate) fn manifests(objects: Vec<Value>) -> Inventory {
 }
 
 pub(crate) fn to_objects(objects: Vec<Value>) -> Vec<Object> {
-    objects
-        .into_iter()
-        .map(|it| Object::new(it).unwrap())
-        .collect()
+    objects.into_iter().map(|it| Object::new(it).unwrap()).collect()
 }
 
 pub(crate) fn group<'i>(inventory: &'i Inventory, name: &str) -> &'i Group {
@@ -51,23 +46,15 @@ pub(crate) fn group<'i>(inventory: &'i Inventory, name: &str) -> &'i Group {
 }
 
 fn group_names(inventory: &Inventory) -> Vec<String> {
-    inventory
-        .groups()
-        .map(|(_, group)| group.to_string())
-        .collect()
+    inventory.groups().map(|(_, group)| group.to_string()).collect()
 }
 
 pub(crate) fn database<'i>(inventory: &'i Inventory, name: &str) -> &'i Database {
-    group(inventory, name)
-        .database
-        .as_ref()
-        .unwrap_or_else(|| panic!("{name} is not a database"))
+    group(inventory, name).database.as_ref().unwrap_or_else(|| panic!("{name} is not a database"))
 }
 
 pub(crate) fn names<'i>(inventory: &'i Inventory, pods: &[PodId]) -> Vec<&'i str> {
-    pods.iter()
-        .map(|id| inventory.pod(*id).name.as_str())
-        .collect()
+    pods.iter().map(|id| inventory.pod(*id).name.as_str()).collect()
 }
 
 pub(crate) fn writers<'i>(inventory: &'i Inventory, name: &str) -> Vec<&'i str> {
@@ -88,10 +75,7 @@ const CLUSTER1: &str = "PerconaXtraDBCluster percona/cluster1";
 #[test]
 fn recorded_xtradb_cluster_is_fully_recognized() {
     let inventory = recorded(&cluster1());
-    assert_eq!(
-        group_names(&inventory),
-        [CLUSTER1, "StatefulSet percona/cluster1-haproxy"]
-    );
+    assert_eq!(group_names(&inventory), [CLUSTER1, "StatefulSet percona/cluster1-haproxy"]);
     let group = group(&inventory, CLUSTER1);
     let members = ["cluster1-pxc-0", "cluster1-pxc-1", "cluster1-pxc-2"];
     assert_eq!(names(&inventory, &group.members), members);
@@ -113,13 +97,8 @@ fn recorded_xtradb_cluster_is_fully_recognized() {
 fn pdbs_of_recorded_cluster_require_all_pods_but_one() {
     let inventory = recorded(&cluster1());
     let budgets = inventory.budgets().iter();
-    let budgets: Vec<_> = budgets
-        .map(|it| (&*it.name, it.pods.len(), it.min_healthy))
-        .collect();
-    assert_eq!(
-        budgets,
-        [("cluster1-haproxy", 2, 1), ("cluster1-pxc", 3, 2)]
-    );
+    let budgets: Vec<_> = budgets.map(|it| (&*it.name, it.pods.len(), it.min_healthy)).collect();
+    assert_eq!(budgets, [("cluster1-haproxy", 2, 1), ("cluster1-pxc", 3, 2)]);
 }
 
 #[test]
@@ -128,10 +107,7 @@ fn members_without_custom_resource_are_an_unhealthy_database() {
     objects.retain(|it| it.reference().kind != "PerconaXtraDBCluster");
     let inventory = recorded(&objects);
     let database = database(&inventory, CLUSTER1);
-    assert_eq!(
-        database.unhealthy.as_deref(),
-        Some("its custom resource is not in the inventory")
-    );
+    assert_eq!(database.unhealthy.as_deref(), Some("its custom resource is not in the inventory"));
     assert_eq!(database.quorum, Quorum::Majority(3));
     assert!(matches!(database.backup, LastBackup::Unknown(_)));
     assert!(database.recognised_by.contains("labels"));
@@ -140,9 +116,7 @@ fn members_without_custom_resource_are_an_unhealthy_database() {
 #[test]
 fn example_world_databases_are_recognized() {
     let inventory = recorded(&example_objects());
-    let databases = inventory
-        .groups()
-        .filter(|(_, group)| group.database.is_some());
+    let databases = inventory.groups().filter(|(_, group)| group.database.is_some());
     let databases: Vec<String> = databases.map(|(_, group)| group.to_string()).collect();
     assert_eq!(
         databases,
@@ -155,11 +129,7 @@ fn example_world_databases_are_recognized() {
             CLUSTER1,
         ]
     );
-    assert!(
-        inventory
-            .groups()
-            .all(|(_, group)| !group.members.is_empty())
-    );
+    assert!(inventory.groups().all(|(_, group)| !group.members.is_empty()));
     assert!(!inventory.assumed());
 }
 
@@ -179,10 +149,7 @@ fn cnpg_cluster_has_known_primary_and_synchronous_standby() {
     let name = "Cluster databases/pg-eu";
     let database = database(&inventory, name);
     assert_eq!(writers(&inventory, name), ["pg-eu-1"]);
-    assert_eq!(
-        names(&inventory, &database.standbys),
-        ["pg-eu-2", "pg-eu-3"]
-    );
+    assert_eq!(names(&inventory, &database.standbys), ["pg-eu-2", "pg-eu-3"]);
     assert_eq!(database.quorum, Quorum::Standbys(1));
     assert_eq!((&database.unhealthy, &database.busy), (&None, &None));
     assert_eq!(database.backup, backup_at("2026-11-21T02:11:40Z"));
@@ -201,11 +168,7 @@ fn bitnami_chart_has_no_automatic_failover() {
     assert_eq!(database.quorum, Quorum::None);
     assert_eq!(database.backup, backup_at("2026-11-21T00:03:27Z"));
     let zone = Some("Etc/UTC".to_owned());
-    assert!(
-        database
-            .backup_schedules
-            .contains(&("0 0 * * *".to_owned(), zone))
-    );
+    assert!(database.backup_schedules.contains(&("0 0 * * *".to_owned(), zone)));
     assert!(database.recognised_by.ends_with("; no automatic failover"));
 }
 
@@ -238,12 +201,7 @@ fn pods_are_inferred_from_manifests() {
     );
     assert_eq!(writers(&inventory, "Cluster db/pg"), ["pg-1"]);
     assert_eq!(group(&inventory, "Deployment web/api").members.len(), 4);
-    assert_eq!(
-        group(&inventory, "StatefulSet db/c1-proxysql")
-            .members
-            .len(),
-        2
-    );
+    assert_eq!(group(&inventory, "StatefulSet db/c1-proxysql").members.len(), 2);
     let database = database(&inventory, "PerconaXtraDBCluster db/c1");
     let probable = inventory.find_pod("db", "c1-pxc-0");
     assert_eq!(database.writer, Writer::Any { probable });
@@ -272,10 +230,8 @@ fn no_pods_are_inferred_for_a_controller_with_a_recorded_pod() {
 fn finished_job_pods_are_selectable_but_not_members() {
     let owner = json!({"apiVersion": "batch/v1", "kind": "Job", "name": "j", "controller": true});
     let metadata = json!({"name": "j-x", "namespace": "db", "ownerReferences": [owner]});
-    let objects = to_objects(vec![
-        json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
-        "status": {"phase": "Succeeded"}}),
-    ]);
+    let objects = to_objects(vec![json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
+        "status": {"phase": "Succeeded"}})]);
     let inventory = recorded(&objects);
     let job = group(&inventory, "Job db/j");
     assert!(job.members.is_empty());
@@ -299,14 +255,12 @@ fn replace_node(value: &Value, index: &mut usize, replacement: &Value) -> Value 
     }
     *index = index.saturating_sub(1);
     match value {
-        Value::Array(items) => items
-            .iter()
-            .map(|it| replace_node(it, index, replacement))
-            .collect(),
+        Value::Array(items) => {
+            items.iter().map(|it| replace_node(it, index, replacement)).collect()
+        }
         Value::Object(map) => {
-            let entries = map
-                .iter()
-                .map(|(key, it)| (key.clone(), replace_node(it, index, replacement)));
+            let entries =
+                map.iter().map(|(key, it)| (key.clone(), replace_node(it, index, replacement)));
             Value::Object(entries.collect())
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => value.clone(),
@@ -315,14 +269,8 @@ fn replace_node(value: &Value, index: &mut usize, replacement: &Value) -> Value 
 
 #[test]
 fn malformed_objects_do_not_panic() {
-    let odd_values = [
-        json!(null),
-        json!(-1),
-        json!(u64::MAX),
-        json!("é:/["),
-        json!([[]]),
-        json!({"a": 1}),
-    ];
+    let odd_values =
+        [json!(null), json!(-1), json!(u64::MAX), json!("é:/["), json!([[]]), json!({"a": 1})];
     let mut rng = fastrand::Rng::with_seed(7);
     let objects: Vec<Object> = cluster1().into_iter().chain(example_objects()).collect();
     for object in &objects {
@@ -439,10 +387,7 @@ fn inferred_mariadb_pods_use_the_configured_service_account() {
 
 #[test]
 fn inferred_percona_server_labels_depend_on_cr_version() {
-    let rows = [
-        ("0.9.0", ["percona-server", "mysql"]),
-        ("1.0.0", ["mysql", "database"]),
-    ];
+    let rows = [("0.9.0", ["percona-server", "mysql"]), ("1.0.0", ["mysql", "database"])];
     for (version, expected) in rows {
         let spec = json!({"crVersion": version, "mysql": {"size": 1}});
         let server = db_object("ps.percona.com/v1", "PerconaServerMySQL", "ps", &spec);
@@ -461,14 +406,8 @@ fn object_store_backups_are_looked_up_by_server_name() {
         "own": {"lastSuccessfulBackupTime": MORNING},
         "pg": {"lastSuccessfulBackupTime": "2026-11-24T09:00:00Z"}
     }});
-    let inventory = recorded(&to_objects(vec![
-        db_object(CNPG, "Cluster", "pg", &spec),
-        store,
-    ]));
-    assert_eq!(
-        database(&inventory, "Cluster db/pg").backup,
-        backup_at(MORNING)
-    );
+    let inventory = recorded(&to_objects(vec![db_object(CNPG, "Cluster", "pg", &spec), store]));
+    assert_eq!(database(&inventory, "Cluster db/pg").backup, backup_at(MORNING));
 }
 
 #[test]
@@ -478,10 +417,8 @@ fn mariadb_bootstrap_snapshot_is_a_backup_while_ready_to_use() {
     for (ready, expected) in [(true, backup_at(MORNING)), (false, LastBackup::Never)] {
         let mut snapshot = db_object(version, "VolumeSnapshot", "first", &json!({}));
         snapshot["status"] = json!({"readyToUse": ready, "creationTime": MORNING});
-        let inventory = recorded(&to_objects(vec![
-            db_object(MARIADB, "MariaDB", "m", &spec),
-            snapshot,
-        ]));
+        let inventory =
+            recorded(&to_objects(vec![db_object(MARIADB, "MariaDB", "m", &spec), snapshot]));
         assert_eq!(database(&inventory, "MariaDB db/m").backup, expected);
     }
 }
@@ -517,11 +454,7 @@ fn zalando_members_must_have_all_configured_cluster_labels() {
         pod["metadata"]["labels"] = json!({"cluster-name": "pg", "a": "1", "b": b});
         pod
     };
-    let inventory = recorded(&to_objects(vec![
-        config,
-        pod("pg-0", "2"),
-        pod("other", "3"),
-    ]));
+    let inventory = recorded(&to_objects(vec![config, pod("pg-0", "2"), pod("other", "3")]));
     let members = &group(&inventory, "postgresql db/pg").members;
     assert_eq!(names(&inventory, members), ["pg-0"]);
 }

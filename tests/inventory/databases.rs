@@ -47,10 +47,7 @@ fn cnpg_cluster_is_unhealthy_unless_every_check_passes() {
         "currentPrimary": "pg-1", "targetPrimary": "pg-1",
         "conditions": [{"type": "Ready", "status": "True"}]
     });
-    assert_eq!(
-        recorded_database(&json!({"status": healthy})).unhealthy,
-        None
-    );
+    assert_eq!(recorded_database(&json!({"status": healthy})).unhealthy, None);
     let unhealthy = |field: &str, value: Value| {
         let mut overrides = json!({"status": healthy});
         overrides[field] = value;
@@ -58,21 +55,9 @@ fn cnpg_cluster_is_unhealthy_unless_every_check_passes() {
     };
     for (field, value, reason) in [
         ("status", Value::Null, "it has no status yet"),
-        (
-            "status/phase",
-            json!("Failing over"),
-            "its phase is \"Failing over\"",
-        ),
-        (
-            "status/conditions",
-            json!([]),
-            "its Ready condition is not set",
-        ),
-        (
-            "status/readyInstances",
-            json!(0),
-            "none of its instances is ready",
-        ),
+        ("status/phase", json!("Failing over"), "its phase is \"Failing over\""),
+        ("status/conditions", json!([]), "its Ready condition is not set"),
+        ("status/readyInstances", json!(0), "none of its instances is ready"),
         (
             "metadata/annotations",
             json!({"cnpg.io/fencedInstances": "[\"pg-2\"]"}),
@@ -106,18 +91,9 @@ fn synchronous_replication_sets_the_required_standbys() {
     };
     assert_eq!(recorded_database(&json!({})).quorum, Quorum::Standbys(0));
     assert_eq!(quorum(json!({"number": 2})), Quorum::Standbys(2));
-    assert_eq!(
-        quorum(json!({"number": 2, "dataDurability": "preferred"})),
-        Quorum::Standbys(1)
-    );
-    assert_eq!(
-        quorum(json!({"number": 1, "failoverQuorum": true})),
-        Quorum::Standbys(1)
-    );
-    assert_eq!(
-        recorded_database(&json!({"spec/minSyncReplicas": 2})).quorum,
-        Quorum::Standbys(2)
-    );
+    assert_eq!(quorum(json!({"number": 2, "dataDurability": "preferred"})), Quorum::Standbys(1));
+    assert_eq!(quorum(json!({"number": 1, "failoverQuorum": true})), Quorum::Standbys(1));
+    assert_eq!(recorded_database(&json!({"spec/minSyncReplicas": 2})).quorum, Quorum::Standbys(2));
 }
 
 fn backup(name: &str, phase: &str, stopped: &str) -> Value {
@@ -137,44 +113,22 @@ fn only_a_completed_backup_of_this_cluster_counts() {
     };
     let newer = "2026-11-03T00:00:00Z";
     assert_eq!(with_backups(vec![]), (LastBackup::Never, None));
-    assert_eq!(
-        with_backups(vec![backup("a", "completed", newer)]),
-        (backup_at(newer), None)
-    );
-    assert_eq!(
-        with_backups(vec![backup("a", "Completed", newer)]).0,
-        LastBackup::Never
-    );
-    assert_eq!(
-        with_backups(vec![backup("a", "failed", newer)]),
-        (LastBackup::Never, None)
-    );
+    assert_eq!(with_backups(vec![backup("a", "completed", newer)]), (backup_at(newer), None));
+    assert_eq!(with_backups(vec![backup("a", "Completed", newer)]).0, LastBackup::Never);
+    assert_eq!(with_backups(vec![backup("a", "failed", newer)]), (LastBackup::Never, None));
     assert_eq!(
         with_backups(vec![backup("a", "completed", "2026-10-01T00:00:00Z")]).0,
         LastBackup::Never
     );
     let unreadable = LastBackup::Unknown("Backup a has no valid completion time".to_owned());
-    assert_eq!(
-        with_backups(vec![backup("a", "completed", "yesterday")]).0,
-        unreadable
-    );
+    assert_eq!(with_backups(vec![backup("a", "completed", "yesterday")]).0, unreadable);
     let running = with_backups(vec![backup("b", "running", "")]);
-    assert_eq!(
-        running,
-        (
-            LastBackup::Never,
-            Some("Backup b is \"running\"".to_owned())
-        )
-    );
+    assert_eq!(running, (LastBackup::Never, Some("Backup b is \"running\"".to_owned())));
 }
 
 /// Builds a StatefulSet with three replicas and these pod labels.
 fn stateful_set(name: &str, labels: &Value, container: &Value, with_pvc: bool) -> Vec<Value> {
-    let with_pvc = if with_pvc {
-        json!([{"metadata": {"name": "data"}}])
-    } else {
-        json!([])
-    };
+    let with_pvc = if with_pvc { json!([{"metadata": {"name": "data"}}]) } else { json!([]) };
     vec![json!({
         "apiVersion": "apps/v1", "kind": "StatefulSet",
         "metadata": {"name": name, "namespace": "db"},
@@ -205,17 +159,11 @@ fn stateful_set_is_detected_by_label_port_or_image() {
         "probably: a StatefulSet with volumes that runs \"library/mongo:8\""
     );
     assert_eq!(reason(&json!({"app": "web"}), &plain_container), None);
-    assert_eq!(
-        detect(&json!({"app": "mysql"}), &plain_container, false),
-        None
-    );
+    assert_eq!(detect(&json!({"app": "mysql"}), &plain_container, false), None);
     let metrics = json!({"app": "mysql", "app.kubernetes.io/component": "metrics"});
     assert_eq!(reason(&metrics, &plain_container), None);
     let marked = json!({"firebreak.dev/database": "oracle"});
-    assert_eq!(
-        detect(&marked, &plain_container, false).unwrap().0,
-        "oracle"
-    );
+    assert_eq!(detect(&marked, &plain_container, false).unwrap().0, "oracle");
 }
 
 #[test]
@@ -260,11 +208,7 @@ fn mongodb_shards_are_separate_and_chart_voters_are_merged() {
         let inventory = manifests(sets.collect());
         let databases = inventory.groups().filter_map(|(_, group)| {
             let database = group.database.as_ref()?;
-            Some((
-                group.name.to_string(),
-                database.quorum,
-                database.standbys.len(),
-            ))
+            Some((group.name.to_string(), database.quorum, database.standbys.len()))
         });
         databases.collect::<Vec<_>>()
     };
@@ -276,10 +220,7 @@ fn mongodb_shards_are_separate_and_chart_voters_are_merged() {
     let two = ["rs0", "rs1"].map(|name| (name.to_owned(), Quorum::Majority(3), 3));
     assert_eq!(names([shard(), shard()], true), two);
     let chart = ["mongodb", "hidden"].map(|component| labels("mongodb", component));
-    assert_eq!(
-        names(chart, true),
-        [("m".to_owned(), Quorum::Majority(6), 3)]
-    );
+    assert_eq!(names(chart, true), [("m".to_owned(), Quorum::Majority(6), 3)]);
 }
 
 /// Returns the database, if any, detected in a single-pod Deployment with a PVC and these labels
@@ -292,19 +233,13 @@ fn deployment_database(labels: &Value, annotations: &Value) -> Option<Database> 
         "spec": {"template": {"metadata": {"labels": labels},
             "spec": {"containers": [{"name": "c"}], "volumes": [volume]}}}
     })]);
-    group(&inventory, "Deployment db/d")
-        .database
-        .as_deref()
-        .cloned()
+    group(&inventory, "Deployment db/d").database.as_deref().cloned()
 }
 
 #[test]
 fn labelled_deployment_with_pvc_is_a_probable_database() {
     let found = deployment_database(&json!({"app": "postgres"}), &json!({})).unwrap();
-    assert_eq!(
-        found.recognised_by,
-        "probably: a Deployment with volumes, labelled app=postgres"
-    );
+    assert_eq!(found.recognised_by, "probably: a Deployment with volumes, labelled app=postgres");
     assert_eq!(
         found.doubt.unwrap(),
         "it is assumed to be postgresql because it is a Deployment with volumes, labelled \
@@ -316,10 +251,7 @@ fn labelled_deployment_with_pvc_is_a_probable_database() {
     };
     assert_eq!(marked("postgres").unwrap().doubt, None);
     assert_eq!(marked("none"), None);
-    assert_eq!(
-        deployment_database(&json!({"app": "web"}), &json!({})),
-        None
-    );
+    assert_eq!(deployment_database(&json!({"app": "web"}), &json!({})), None);
 }
 
 #[test]
@@ -403,26 +335,15 @@ fn xtradb_cluster_is_healthy_once_its_generation_is_observed() {
 
 #[test]
 fn a_backup_from_before_a_restore_does_not_count() {
-    let backup = || {
-        xtradb_operation(
-            "PerconaXtraDBClusterBackup",
-            "Succeeded",
-            "2026-11-02T00:00:00Z",
-        )
-    };
+    let backup =
+        || xtradb_operation("PerconaXtraDBClusterBackup", "Succeeded", "2026-11-02T00:00:00Z");
     let restore = |at| xtradb_operation("PerconaXtraDBClusterRestore", "Succeeded", at);
     let newest = |related| xtradb(&json!({}), related).1.backup;
     assert_eq!(newest(vec![backup()]), backup_at("2026-11-02T00:00:00Z"));
     let earlier = vec![backup(), restore("2026-11-01T00:00:00Z")];
     assert_eq!(newest(earlier), backup_at("2026-11-02T00:00:00Z"));
-    assert_eq!(
-        newest(vec![backup(), restore("2026-11-03T00:00:00Z")]),
-        LastBackup::Never
-    );
-    assert!(matches!(
-        newest(vec![backup(), restore("")]),
-        LastBackup::Unknown(_)
-    ));
+    assert_eq!(newest(vec![backup(), restore("2026-11-03T00:00:00Z")]), LastBackup::Never);
+    assert!(matches!(newest(vec![backup(), restore("")]), LastBackup::Unknown(_)));
 }
 
 #[test]
@@ -434,10 +355,7 @@ fn database_is_busy_until_its_restore_ends() {
     };
     let restoring = "PerconaXtraDBClusterRestore x is \"Restoring\"";
     assert_eq!(busy("Restoring").as_deref(), Some(restoring));
-    assert_eq!(
-        busy("").as_deref(),
-        Some("PerconaXtraDBClusterRestore x has not started")
-    );
+    assert_eq!(busy("").as_deref(), Some("PerconaXtraDBClusterRestore x has not started"));
     assert_eq!(busy("Succeeded"), None);
     assert_eq!(busy("Failed"), None);
 }
@@ -457,10 +375,7 @@ fn barman_plugin_backups_count_only_while_wal_is_archived() {
         let found = database(&inventory, "Cluster db/pg");
         (found.backup.clone(), found.point_in_time)
     };
-    assert_eq!(
-        backup_state("True"),
-        (backup_at("2026-11-02T00:00:00Z"), Some(true))
-    );
+    assert_eq!(backup_state("True"), (backup_at("2026-11-02T00:00:00Z"), Some(true)));
     let (backup, point_in_time) = backup_state("False");
     assert!(matches!(backup, LastBackup::Unknown(_)));
     assert_eq!(point_in_time, Some(false));

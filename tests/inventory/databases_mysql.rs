@@ -34,11 +34,8 @@ fn infer_database(resource: Value, name: &str) -> (Inventory, Database) {
 fn innodb_cluster_members_exclude_routers_and_read_replicas() {
     let spec = json!({"instances": 3, "readReplicas": [{"name": "eu", "instances": 2}]});
     let inventory = manifests(vec![cluster(&spec)]);
-    let expected = [
-        "Deployment db/shop-router: 1",
-        "InnoDBCluster db/shop: 3",
-        "StatefulSet db/shop-eu: 2",
-    ];
+    let expected =
+        ["Deployment db/shop-router: 1", "InnoDBCluster db/shop: 3", "StatefulSet db/shop-eu: 2"];
     assert_eq!(sizes(&inventory), expected);
     assert_eq!(group(&inventory, "StatefulSet db/shop-eu").database, None);
     assert_eq!(writers(&inventory, "InnoDBCluster db/shop"), ["shop-0"]);
@@ -75,15 +72,10 @@ fn disabled_backup_schedules_are_ignored() {
         {"name": "b", "schedule": "0 3 * * *", "enabled": false},
         {"name": "c", "schedule": "0 4 * * *", "enabled": true},
     ]);
-    let (_, found) = infer_database(
-        cluster(&json!({"backupSchedules": schedules})),
-        "InnoDBCluster db/shop",
-    );
+    let (_, found) =
+        infer_database(cluster(&json!({"backupSchedules": schedules})), "InnoDBCluster db/shop");
     let paris = Some("Europe/Paris".to_owned());
-    let expected = [
-        ("0 2 * * *".to_owned(), paris),
-        ("0 4 * * *".to_owned(), None),
-    ];
+    let expected = [("0 2 * * *".to_owned(), paris), ("0 4 * * *".to_owned(), None)];
     assert_eq!(found.backup_schedules, expected);
 }
 
@@ -95,11 +87,7 @@ fn mariadb_defaults_to_one_server_without_standbys() {
     assert!(found.standbys.is_empty());
     assert_eq!(found.quorum, Quorum::None);
     assert!(!found.paused);
-    assert!(
-        infer_database(mariadb(&json!({"suspend": true})), "MariaDB db/shop")
-            .1
-            .paused
-    );
+    assert!(infer_database(mariadb(&json!({"suspend": true})), "MariaDB db/shop").1.paused);
 }
 
 #[test]
@@ -107,10 +95,7 @@ fn replicated_mariadb_has_its_primary_at_pod_index() {
     let spec = json!({"replicas": 3, "replication": {"enabled": true, "primary": {"podIndex": 1}},
         "metrics": {"enabled": true}, "sidecarContainers": [{"name": "audit"}]});
     let (inventory, found) = infer_database(mariadb(&spec), "MariaDB db/shop");
-    assert_eq!(
-        sizes(&inventory),
-        ["Deployment db/shop-metrics: 1", "MariaDB db/shop: 3"]
-    );
+    assert_eq!(sizes(&inventory), ["Deployment db/shop-metrics: 1", "MariaDB db/shop: 3"]);
     assert_eq!(writers(&inventory, "MariaDB db/shop"), ["shop-1"]);
     assert_eq!(names(&inventory, &found.standbys), ["shop-0", "shop-2"]);
     assert_eq!(found.quorum, Quorum::Standbys(1));
@@ -136,11 +121,7 @@ fn a_maxscale_and_its_exporter_are_workloads() {
     let inventory = manifests(vec![proxy]);
     let expected = ["Deployment db/proxy-metrics: 1", "StatefulSet db/proxy: 2"];
     assert_eq!(sizes(&inventory), expected);
-    assert!(
-        inventory
-            .groups()
-            .all(|(_, group)| group.database.is_none())
-    );
+    assert!(inventory.groups().all(|(_, group)| group.database.is_none()));
 }
 
 #[test]
@@ -156,11 +137,7 @@ fn mariadb_schedules_come_from_backups_that_reference_it() {
     let objects = vec![
         mariadb(&json!({})),
         backup("Backup", "dump", zoned),
-        backup(
-            "PhysicalBackup",
-            "daily",
-            with_schedule(json!({"cron": "0 3 * * *"})),
-        ),
+        backup("PhysicalBackup", "daily", with_schedule(json!({"cron": "0 3 * * *"}))),
         backup(
             "PhysicalBackup",
             "off",
@@ -222,13 +199,9 @@ fn odd_values() -> Vec<Value> {
 
 #[test]
 fn empty_or_malformed_resource_is_still_a_database() {
-    for valid in [
-        cluster(&json!({"instances": 2})),
-        mariadb(&json!({"replicas": 2})),
-    ] {
-        for (field, value) in FIELDS
-            .iter()
-            .flat_map(|it| odd_values().into_iter().map(move |odd| (it, odd)))
+    for valid in [cluster(&json!({"instances": 2})), mariadb(&json!({"replicas": 2}))] {
+        for (field, value) in
+            FIELDS.iter().flat_map(|it| odd_values().into_iter().map(move |odd| (it, odd)))
         {
             let mut resource = valid.clone();
             let mut at = &mut resource;
@@ -242,20 +215,12 @@ fn empty_or_malformed_resource_is_still_a_database() {
             for origin in [Origin::Manifests, Origin::Recorded] {
                 let inventory = Inventory::from_objects(std::slice::from_ref(&object), origin);
                 let mut groups = inventory.groups();
-                assert!(
-                    groups.any(|(_, group)| group.database.is_some()),
-                    "{resource}"
-                );
+                assert!(groups.any(|(_, group)| group.database.is_some()), "{resource}");
             }
         }
     }
     let bare = to_objects(vec![
         json!({"apiVersion": "mysql.oracle.com/v2", "kind": "InnoDBCluster", "metadata": {"name": "x"}}),
     ]);
-    assert_eq!(
-        Inventory::from_objects(&bare, Origin::Manifests)
-            .pods()
-            .len(),
-        2
-    );
+    assert_eq!(Inventory::from_objects(&bare, Origin::Manifests).pods().len(), 2);
 }

@@ -17,30 +17,22 @@ use crate::readers::mangled::{collect_paths, odd_values};
 /// Lists every database and workload with its number of members.
 fn groups(inventory: &Inventory) -> Vec<String> {
     let groups = inventory.groups().map(|(_, group)| group);
-    groups
-        .map(|group| format!("{group}: {}", group.members.len()))
-        .collect()
+    groups.map(|group| format!("{group}: {}", group.members.len())).collect()
 }
 
 fn percona(spec: &Value) -> Vec<Value> {
-    vec![
-        json!({"apiVersion": "pgv2.percona.com/v2", "kind": "PerconaPGCluster",
-        "metadata": {"name": "c", "namespace": "db"}, "spec": spec}),
-    ]
+    vec![json!({"apiVersion": "pgv2.percona.com/v2", "kind": "PerconaPGCluster",
+        "metadata": {"name": "c", "namespace": "db"}, "spec": spec})]
 }
 
 fn crunchy(spec: &Value) -> Vec<Value> {
-    vec![
-        json!({"apiVersion": "postgres-operator.crunchydata.com/v1", "kind": "PostgresCluster",
-        "metadata": {"name": "c", "namespace": "db"}, "spec": spec}),
-    ]
+    vec![json!({"apiVersion": "postgres-operator.crunchydata.com/v1", "kind": "PostgresCluster",
+        "metadata": {"name": "c", "namespace": "db"}, "spec": spec})]
 }
 
 fn zalando(spec: &Value) -> Vec<Value> {
-    vec![
-        json!({"apiVersion": "acid.zalan.do/v1", "kind": "postgresql",
-        "metadata": {"name": "c", "namespace": "db"}, "spec": spec}),
-    ]
+    vec![json!({"apiVersion": "acid.zalan.do/v1", "kind": "postgresql",
+        "metadata": {"name": "c", "namespace": "db"}, "spec": spec})]
 }
 
 #[test]
@@ -69,11 +61,7 @@ fn members_and_auxiliary_workloads_are_inferred_per_operator() {
         "enableReplicaConnectionPooler": true, "connectionPooler": {"numberOfInstances": 3}});
     assert_eq!(
         groups(&manifests(zalando(&pooled))),
-        [
-            "Deployment db/c-pooler: 3",
-            "Deployment db/c-pooler-repl: 3",
-            "postgresql db/c: 2",
-        ]
+        ["Deployment db/c-pooler: 3", "Deployment db/c-pooler-repl: 3", "postgresql db/c: 2",]
     );
 }
 
@@ -158,12 +146,7 @@ fn recorded_members_are_not_inferred_again() {
 
 #[test]
 fn size_falls_back_to_the_pod_count() {
-    for odd in [
-        json!({}),
-        json!({"instances": {}}),
-        json!({"instances": []}),
-        json!(7),
-    ] {
+    for odd in [json!({}), json!({"instances": {}}), json!({"instances": []}), json!(7)] {
         let inventory = manifests(crunchy(&odd));
         assert_eq!(group(&inventory, "PostgresCluster db/c").size, 0, "{odd}");
     }
@@ -196,9 +179,8 @@ fn malformed_resources_still_produce_an_inventory() {
         collect_paths(object.value(), "", &mut paths);
         paths.retain(|path| PATH_PREFIXES.iter().any(|top| path.starts_with(top)));
         paths.retain(|path| seen.insert((object.reference().kind.clone(), path.clone())));
-        for (path, oddity) in paths
-            .iter()
-            .flat_map(|path| oddities.iter().map(move |odd| (path, odd)))
+        for (path, oddity) in
+            paths.iter().flat_map(|path| oddities.iter().map(move |odd| (path, odd)))
         {
             let mut value = object.value().clone();
             *value.pointer_mut(path).unwrap() = oddity.clone();

@@ -39,10 +39,7 @@ fn parse_list(text: &str) -> Vec<Object> {
 
 /// Returns the recorded worlds in the repository.
 fn worlds() -> Vec<Vec<Object>> {
-    vec![
-        example_world(),
-        parse_list(include_str!("../data/worlds/pxc-cluster1.json")),
-    ]
+    vec![example_world(), parse_list(include_str!("../data/worlds/pxc-cluster1.json"))]
 }
 
 /// Returns the recorded worlds in the upstream data.
@@ -150,11 +147,7 @@ fn check_dropped_fields(worlds: &[Vec<Object>]) {
         assert_eq!(quiet.active(), loud.active());
         for (file, request) in &requests {
             let verdict = |inventory| judge(inventory, &policies, request, examples::now());
-            assert_eq!(
-                verdict(&quiet).explain(),
-                verdict(&loud).explain(),
-                "{file}"
-            );
+            assert_eq!(verdict(&quiet).explain(), verdict(&loud).explain(), "{file}");
         }
     }
 }
@@ -375,11 +368,7 @@ fn removed_objects_are_neither_counted_nor_recorded() {
         let first = named("a");
         let group = first.reference().group.as_str();
         let counts = |cluster: &ClusterCache| {
-            let recorded = cluster
-                .inventory()
-                .trimmed_objects()
-                .unwrap()
-                .objects(|_| true);
+            let recorded = cluster.inventory().trimmed_objects().unwrap().objects(|_| true);
             [cluster.count(group, kind), recorded.len()]
         };
         let mut cluster = ClusterCache::recording();
@@ -398,9 +387,7 @@ fn removed_objects_are_neither_counted_nor_recorded() {
 fn request_named(name: &str) -> Request {
     let mut all = requests().into_iter();
     let found = all.find(|(file, _)| file.contains(name));
-    found
-        .unwrap_or_else(|| panic!("example {name} not found"))
-        .1
+    found.unwrap_or_else(|| panic!("example {name} not found")).1
 }
 
 /// Ranks the decision of a verdict; `Allow` is the lowest.
@@ -456,11 +443,7 @@ fn updated_chaos_object_is_not_counted_twice() {
             ..request
         };
         let second = judge(&with_live, &policies, &update, examples::now());
-        assert!(
-            strictness(&second) <= strictness(&first),
-            "{file}: {}",
-            second.explain()
-        );
+        assert!(strictness(&second) <= strictness(&first), "{file}: {}", second.explain());
         rejudged += usize::from(second.passed.is_none());
     }
     assert!(rejudged > 10, "only {rejudged} updates were judged");
@@ -499,10 +482,7 @@ fn every_kind_that_is_read_is_watched() {
         assert!(is_watched(family.group, family.kind), "{family:?}");
     }
     for (group, kind) in firebreak::fault::live_kinds() {
-        assert!(
-            is_watched(group, kind),
-            "{kind} in group {group} is not watched"
-        );
+        assert!(is_watched(group, kind), "{kind} in group {group} is not watched");
     }
     for kind in ["BlastRadiusPolicy", "Exemption"] {
         assert!(is_watched(GROUP, kind));
@@ -554,8 +534,7 @@ fn pods_of_a_group_or_pdb_are_in_its_namespace_in_upstream_worlds() {
 fn check_pod_namespaces(worlds: &[Vec<Object>]) {
     for inventory in worlds.iter().map(|objects| recorded(objects)) {
         let all_in = |namespace: &str, pods: &[firebreak::inventory::PodId]| {
-            pods.iter()
-                .all(|pod| inventory.pod(*pod).namespace == namespace)
+            pods.iter().all(|pod| inventory.pod(*pod).namespace == namespace)
         };
         for (_, group) in inventory.groups() {
             assert!(all_in(&group.namespace, &group.members), "{group}");

@@ -58,37 +58,18 @@ fn live_among_pods(objects: &[Object]) -> LiveChaos {
 fn records_and_desired_phase_determine_liveness() {
     let cases = [
         ("pod-failure", json!({}), Some(None)),
-        (
-            "pod-failure",
-            json!({"experiment": {"desiredPhase": "Stop"}}),
-            None,
-        ),
+        ("pod-failure", json!({"experiment": {"desiredPhase": "Stop"}}), None),
         ("pod-kill", records(&["Injected"], "Run"), None),
-        (
-            "pod-kill",
-            records(&["Injected", "Not Injected"], "Run"),
-            Some(Some(2)),
-        ),
+        ("pod-kill", records(&["Injected", "Not Injected"], "Run"), Some(Some(2))),
         ("pod-failure", records(&["Injected"], "Run"), Some(Some(1))),
-        (
-            "pod-failure",
-            records(&["Not Injected"], "Run"),
-            Some(Some(1)),
-        ),
+        ("pod-failure", records(&["Not Injected"], "Run"), Some(Some(1))),
         ("pod-failure", records(&["Not Injected"], "Stop"), None),
-        (
-            "pod-failure",
-            records(&["Not Injected/Wait"], "Stop"),
-            Some(Some(1)),
-        ),
+        ("pod-failure", records(&["Not Injected/Wait"], "Stop"), Some(Some(1))),
         ("pod-failure", records(&["Injected"], "Stop"), Some(Some(1))),
     ];
     for (action, status, expected) in cases {
         let live = live_among_pods(&[chaos(action, &status)]);
-        let record_count = live
-            .experiments
-            .first()
-            .map(|it| it.records.as_ref().map(Vec::len));
+        let record_count = live.experiments.first().map(|it| it.records.as_ref().map(Vec::len));
         assert_eq!(record_count, expected, "{action} {status}");
         assert!(live.unread.is_empty());
     }
@@ -109,16 +90,8 @@ fn paused_chaos_that_a_schedule_can_resume_stays_live() {
         "name": "nightly", "controller": true}]);
     let (none, nightly) = (json!({}), json!({"managed-by": "nightly"}));
     assert_eq!(paused(&nightly, &json!([])), 1);
-    assert_eq!(
-        paused(&none, &json!([])),
-        0,
-        "unpausing it goes through admission"
-    );
-    assert_eq!(
-        paused(&nightly, &schedule),
-        0,
-        "it is a run that the Schedule owns"
-    );
+    assert_eq!(paused(&none, &json!([])), 0, "unpausing it goes through admission");
+    assert_eq!(paused(&nightly, &schedule), 0, "it is a run that the Schedule owns");
 }
 
 #[test]
@@ -133,10 +106,7 @@ fn schedule_between_ticks_is_not_live() {
         }
     }));
     let ended = vec![schedule.reference().clone()];
-    let expected = LiveChaos {
-        over: ended,
-        ..LiveChaos::default()
-    };
+    let expected = LiveChaos { over: ended, ..LiveChaos::default() };
     assert_eq!(live_among_pods(&[schedule]), expected);
 }
 
@@ -150,9 +120,8 @@ fn unreadable_live_object_makes_the_blast_radius_unknown() {
     let live = live_among_pods(&[broken]);
     assert_eq!(live.unread.len(), 1);
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded).with_live(live);
-    let experiment = fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE)
-        .unwrap()
-        .unwrap();
+    let experiment =
+        fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
     let unknown = measure(&experiment, &inventory).unknown;
     assert!(unknown[0].what.contains("db/broken"), "{unknown:?}");
 }
@@ -165,9 +134,8 @@ fn ready_pod_under_pod_failure_is_unhealthy() {
     let inventory = inventory.with_live(live);
     let healthy = inventory.pods().filter(|(_, pod)| pod.healthy).count();
     assert_eq!(healthy, 2);
-    let experiment = fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE)
-        .unwrap()
-        .unwrap();
+    let experiment =
+        fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
     let impact = &measure(&experiment, &inventory).impacts[0];
     assert_eq!(
         (impact.healthy, impact.remaining),
@@ -200,9 +168,8 @@ fn stopped_machine_hits_its_pods_although_no_record_names_them() {
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let live = find_live(&[stop], &inventory);
     let inventory = inventory.with_live(live);
-    let experiment = fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE)
-        .unwrap()
-        .unwrap();
+    let experiment =
+        fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
     let impact = &measure(&experiment, &inventory).impacts[0];
     assert_eq!((impact.healthy, impact.remaining), (3, 1));
 }
@@ -251,11 +218,7 @@ fn status_values_of_other_tools_do_not_end_an_experiment() {
         }
     };
     forged(engine("active", "initialized").value().clone());
-    forged(
-        chaos("pod-failure", &records(&["Injected"], "Run"))
-            .value()
-            .clone(),
-    );
+    forged(chaos("pod-failure", &records(&["Injected"], "Run")).value().clone());
 }
 
 #[test]
@@ -311,10 +274,8 @@ fn engine_is_counted_once() {
     }));
     let schedule = schedule();
     let world = |with: &[&Object]| {
-        let all: Vec<Object> = pods()
-            .into_iter()
-            .chain(with.iter().map(|it| (*it).clone()))
-            .collect();
+        let all: Vec<Object> =
+            pods().into_iter().chain(with.iter().map(|it| (*it).clone())).collect();
         let inventory = Inventory::from_objects(&all, Origin::Recorded);
         find_live(&all, &inventory).experiments.len()
     };
@@ -380,20 +341,14 @@ fn step_is_concurrent_with_everything_but_its_workflow() {
     let template = json!({"name": "a", "templateType": "PodChaos", "podChaos": kill});
     let workflow = json!({"entry": "a", "templates": [template]});
     let node = json!({"type": "PodChaos", "podChaos": kill});
-    let running = [
-        of_drill("Workflow", "drill", &workflow),
-        of_drill("WorkflowNode", "a-x7k2p", &node),
-    ];
+    let running =
+        [of_drill("Workflow", "drill", &workflow), of_drill("WorkflowNode", "a-x7k2p", &node)];
     assert_eq!(live_among_pods(&running).experiments.len(), 2);
     let step = of_drill("PodChaos", "a-x7k2p-b5fmd", &kill);
     assert!(!exceeds_concurrency(&step, TOOL, &running));
     // Any user can set the label. An object that is not a step is concurrent with the workflow.
     assert!(exceeds_concurrency(&step, "engineer", &running));
-    assert!(exceeds_concurrency(
-        &chaos("pod-kill", &Value::Null),
-        TOOL,
-        &running
-    ));
+    assert!(exceeds_concurrency(&chaos("pod-kill", &Value::Null), TOOL, &running));
     let other = chaos("pod-failure", &records(&["Injected"], "Run"));
     assert!(exceeds_concurrency(&step, TOOL, &[other]));
 }

@@ -69,26 +69,17 @@ fn running_workload_counts_against_other_experiments() {
         ("kubectl delete pod web-0", &running, Decision::Allow),
         ("kubectl get pods", &running, Decision::Allow),
     ];
-    let failure = object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+    let failure = object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "fail", "namespace": "db"},
         "spec": {"action": "pod-failure", "mode": "one", "duration": "5m",
-            "selector": {"labelSelectors": {"app": "postgresql"}}}}),
-    );
+            "selector": {"labelSelectors": {"app": "postgresql"}}}}));
     let request = Request::create(failure, User::named("engineer"));
     let policies = policies(&json!({"minHealthy": 2}));
     for (script, status, expected) in rows {
         let verdict = judge(&world(&[job(script, status)]), &policies, &request, now());
         let explanation = verdict.explain();
-        assert_eq!(
-            verdict.decision, expected,
-            "{script} {status}: {explanation}"
-        );
-        let reasons: Vec<&str> = verdict
-            .violations
-            .iter()
-            .map(Violation::reason_name)
-            .collect();
+        assert_eq!(verdict.decision, expected, "{script} {status}: {explanation}");
+        let reasons: Vec<&str> = verdict.violations.iter().map(Violation::reason_name).collect();
         let breaches = expected == Decision::Deny;
         assert_eq!(reasons == ["MinHealthyBreached"], breaches, "{reasons:?}");
     }
@@ -208,18 +199,8 @@ fn deletion_belongs_to_bare_pod_but_not_to_same_named_chaos() {
         all.extend(extra);
         let world = Inventory::from_objects(&all, Origin::Recorded);
         let live = find_live(&all, &world);
-        let verdict = judge(
-            &world.with_live(live),
-            &policies,
-            &deletion(client_pod),
-            now(),
-        );
-        assert_eq!(
-            verdict.decision,
-            expected,
-            "{client_pod}: {}",
-            verdict.explain()
-        );
+        let verdict = judge(&world.with_live(live), &policies, &deletion(client_pod), now());
+        assert_eq!(verdict.decision, expected, "{client_pod}: {}", verdict.explain());
     }
 }
 

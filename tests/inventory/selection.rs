@@ -53,33 +53,19 @@ fn world() -> Inventory {
 }
 
 fn names(inventory: &Inventory, query: PodQuery, view: SelectionTime) -> Vec<&str> {
-    let selection = Selection {
-        queries: vec![query],
-        ..Selection::default()
-    };
+    let selection = Selection { queries: vec![query], ..Selection::default() };
     let found = inventory.select(&selection, view);
-    found
-        .pods
-        .iter()
-        .map(|id| inventory.pod(*id).name.as_str())
-        .collect()
+    found.pods.iter().map(|id| inventory.pod(*id).name.as_str()).collect()
 }
 
 #[test]
 fn later_view_ignores_node_phase_and_address() {
     let world = world();
-    let nodes = NodeQuery {
-        names: vec!["n1".to_owned()],
-        labels: None,
-        ..NodeQuery::default()
-    };
+    let nodes = NodeQuery { names: vec!["n1".to_owned()], labels: None, ..NodeQuery::default() };
     let query = PodQuery {
         namespaces: Namespaces::Named(vec!["db".to_owned()]),
         nodes: Some(nodes),
-        phases: Phases {
-            include: vec!["Running".to_owned()],
-            exclude: Vec::new(),
-        },
+        phases: Phases { include: vec!["Running".to_owned()], exclude: Vec::new() },
         addresses: Some(vec!["10.0.0.9".to_owned()]),
         ..PodQuery::default()
     };
@@ -90,19 +76,9 @@ fn later_view_ignores_node_phase_and_address() {
 #[test]
 fn a_missing_node_fails_the_selection_now_and_not_later() {
     let world = world();
-    let nodes = NodeQuery {
-        names: vec!["n9".to_owned()],
-        labels: None,
-        ..NodeQuery::default()
-    };
-    let query = PodQuery {
-        nodes: Some(nodes),
-        ..PodQuery::default()
-    };
-    let selection = Selection {
-        queries: vec![query],
-        ..Selection::default()
-    };
+    let nodes = NodeQuery { names: vec!["n9".to_owned()], labels: None, ..NodeQuery::default() };
+    let query = PodQuery { nodes: Some(nodes), ..PodQuery::default() };
+    let selection = Selection { queries: vec![query], ..Selection::default() };
     let now = world.select(&selection, SelectionTime::Now);
     assert!(now.fails && now.pods.is_empty());
     let later = world.select(&selection, SelectionTime::Later);
@@ -111,23 +87,12 @@ fn a_missing_node_fails_the_selection_now_and_not_later() {
 
 #[test]
 fn litmus_counts_a_name_once_and_chaos_mesh_counts_repeats() {
-    let query = PodQuery {
-        names: Some(vec!["a".to_owned()]),
-        ..PodQuery::default()
-    };
+    let query = PodQuery { names: Some(vec!["a".to_owned()]), ..PodQuery::default() };
     let namespaces = ["db", "web", "db"].map(str::to_owned).to_vec();
-    let query = PodQuery {
-        namespaces: Namespaces::Named(namespaces),
-        ..query
-    };
+    let query = PodQuery { namespaces: Namespaces::Named(namespaces), ..query };
     let listed = |list| {
-        let found = world().select(
-            &Selection {
-                queries: vec![query.clone()],
-                list,
-            },
-            SelectionTime::Now,
-        );
+        let found =
+            world().select(&Selection { queries: vec![query.clone()], list }, SelectionTime::Now);
         (found.pods.len(), found.listed)
     };
     assert_eq!(listed(Listing::WithRepeats), (2, 3));
@@ -149,18 +114,8 @@ fn a_pod_belongs_to_the_deployment_behind_its_replica_set() {
         names(&world, owner("deployment", Some("api")), SelectionTime::Now),
         ["api-5d4f-x1"]
     );
-    assert_eq!(
-        names(&world, owner("statefulset", None), SelectionTime::Now),
-        ["set-0"]
-    );
-    assert!(
-        names(
-            &world,
-            owner("statefulset", Some("api")),
-            SelectionTime::Now
-        )
-        .is_empty()
-    );
+    assert_eq!(names(&world, owner("statefulset", None), SelectionTime::Now), ["set-0"]);
+    assert!(names(&world, owner("statefulset", Some("api")), SelectionTime::Now).is_empty());
     let pod = world.find_pod("web", "api-5d4f-x1").unwrap();
     assert_eq!(world.group_name(world.pod(pod).group), "Deployment web/api");
 }
@@ -168,15 +123,9 @@ fn a_pod_belongs_to_the_deployment_behind_its_replica_set() {
 #[test]
 fn nodes_are_selected_by_name_label_or_hosted_pods() {
     let world = world();
-    let target = |nodes, hosting| NodeTarget {
-        nodes,
-        hosting,
-        mode: Mode::All,
-        field: String::new(),
-    };
-    let n2 = LabelSelector {
-        requirements: vec![Requirement::equals("disk", "n2")],
-    };
+    let target =
+        |nodes, hosting| NodeTarget { nodes, hosting, mode: Mode::All, field: String::new() };
+    let n2 = LabelSelector { requirements: vec![Requirement::equals("disk", "n2")] };
     let query = NodeQuery {
         names: vec!["n1".to_owned(), "n9".to_owned()],
         labels: Some(n2),
@@ -192,10 +141,7 @@ fn nodes_are_selected_by_name_label_or_hosted_pods() {
         }],
         ..Selection::default()
     };
-    assert_eq!(
-        chosen(target(None, Some(hosting.clone())), SelectionTime::Now),
-        1
-    );
+    assert_eq!(chosen(target(None, Some(hosting.clone())), SelectionTime::Now), 1);
     assert_eq!(chosen(target(None, Some(hosting)), SelectionTime::Later), 2);
 }
 
@@ -205,10 +151,7 @@ fn namespace_missing_from_inventory_matches_any_annotation() {
         annotation: ("chaos-mesh.org/inject".to_owned(), "enabled".to_owned()),
         of: Some(vec!["db".to_owned(), "db".to_owned()]),
     };
-    let query = PodQuery {
-        namespaces: annotated,
-        ..PodQuery::default()
-    };
+    let query = PodQuery { namespaces: annotated, ..PodQuery::default() };
     assert_eq!(names(&world(), query, SelectionTime::Now), ["a", "b"]);
 }
 
@@ -218,18 +161,9 @@ fn node_known_only_from_its_pods_matches_any_label() {
         pod("db", "a", &json!({"spec": {"nodeName": "n2"}})),
         pod("db", "b", &json!({})),
     ]);
-    let n2 = LabelSelector {
-        requirements: vec![Requirement::equals("disk", "ssd")],
-    };
-    let nodes = NodeQuery {
-        names: Vec::new(),
-        labels: Some(n2),
-        ..NodeQuery::default()
-    };
-    let query = PodQuery {
-        nodes: Some(nodes),
-        ..PodQuery::default()
-    };
+    let n2 = LabelSelector { requirements: vec![Requirement::equals("disk", "ssd")] };
+    let nodes = NodeQuery { names: Vec::new(), labels: Some(n2), ..NodeQuery::default() };
+    let query = PodQuery { nodes: Some(nodes), ..PodQuery::default() };
     assert_eq!(names(&world, query, SelectionTime::Now), ["a"]);
     assert_eq!(world.nodes().len(), 1);
 }
@@ -310,15 +244,9 @@ fn service_without_selector_resolves_to_database_by_name() {
         ("orders.web", &["shop-1"]),
     ];
     for (address, expected) in cases {
-        let query = PodQuery {
-            addresses: Some(vec![(*address).to_owned()]),
-            ..PodQuery::default()
-        };
-        assert_eq!(
-            names(&world, query, SelectionTime::Now),
-            *expected,
-            "{address}"
-        );
+        let query =
+            PodQuery { addresses: Some(vec![(*address).to_owned()]), ..PodQuery::default() };
+        assert_eq!(names(&world, query, SelectionTime::Now), *expected, "{address}");
     }
 }
 
@@ -337,10 +265,7 @@ fn field_selectors_match_their_pod_fields() {
         (PodField::NominatedNodeName, "n2"),
     ];
     for (field, value) in rows {
-        let query = PodQuery {
-            fields: vec![(field, value.to_owned())],
-            ..PodQuery::default()
-        };
+        let query = PodQuery { fields: vec![(field, value.to_owned())], ..PodQuery::default() };
         assert_eq!(names(&world, query, SelectionTime::Now), ["a"], "{field:?}");
     }
 }
@@ -351,10 +276,7 @@ fn inferred_pod_mounts_the_pvcs_named_after_it() {
         "metadata": {"name": "set", "namespace": "db"}, "spec": {"replicas": 2}});
     let world = Inventory::from_objects(&[Object::new(set).unwrap()], Origin::Manifests);
     let mounting = |pvc: &str| {
-        let query = PodQuery {
-            claims: Some(vec![pvc.to_owned()]),
-            ..PodQuery::default()
-        };
+        let query = PodQuery { claims: Some(vec![pvc.to_owned()]), ..PodQuery::default() };
         names(&world, query, SelectionTime::Now)
     };
     for pvc in ["set-1", "data-set-1", "set-1-wal"] {

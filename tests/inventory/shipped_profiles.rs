@@ -95,11 +95,8 @@ impl System {
     fn workload_objects(&self, name: &str, workload: &Workload, state: &State) -> Vec<Value> {
         let mut labels = self.labels.clone();
         labels.extend(workload.labels.clone());
-        let kind = workload
-            .kind
-            .as_deref()
-            .or(self.kind.as_deref())
-            .unwrap_or("apps/v1 StatefulSet");
+        let kind =
+            workload.kind.as_deref().or(self.kind.as_deref()).unwrap_or("apps/v1 StatefulSet");
         let workload_name = format!("{kind} {name}");
         let mut spec =
             json!({"nodeName": "node", "containers": [{"name": "main", "image": workload.image}]});
@@ -120,11 +117,7 @@ impl System {
         };
         let mut all: Vec<Value> = (0..workload.replicas).map(pod).collect();
         if kind.starts_with("apps/") {
-            let shared = if workload.outsider {
-                None
-            } else {
-                self.owner.as_deref()
-            };
+            let shared = if workload.outsider { None } else { self.owner.as_deref() };
             let owner = workload.owner.as_deref().or(shared);
             let owners: Vec<Value> = owner.into_iter().map(reference).collect();
             let template = json!({"metadata": {"labels": labels}, "spec": spec});
@@ -145,12 +138,8 @@ impl System {
         let workloads = self.workloads.iter();
         let workloads =
             workloads.flat_map(|(name, workload)| self.workload_objects(name, workload, state));
-        let is_missing = |it: &Value| {
-            state
-                .missing
-                .iter()
-                .any(|name| it["metadata"]["name"] == **name)
-        };
+        let is_missing =
+            |it: &Value| state.missing.iter().any(|name| it["metadata"]["name"] == **name);
         let mut all: Vec<Value> = workloads.filter(|it| !is_missing(it)).collect();
         let resources = state.resources.iter();
         all.extend(resources.map(|(name, fields)| object(name, fields.clone())));
@@ -178,12 +167,7 @@ fn judge_kill(world: &Inventory, pods: &str) -> Verdict {
         "metadata": {"name": "kill", "namespace": namespace},
         "spec": {"action": "pod-kill", "mode": "all", "selector": {"pods": {namespace: pods}}}});
     let request = Request::create(Object::new(chaos).unwrap(), User::named("engineer"));
-    judge(
-        world,
-        &POLICIES,
-        &request,
-        "2026-11-24T12:00:00Z".parse().unwrap(),
-    )
+    judge(world, &POLICIES, &request, "2026-11-24T12:00:00Z".parse().unwrap())
 }
 
 /// Returns `allowed`, or the reasons for which the policy for databases denies the kill.
@@ -193,9 +177,7 @@ fn verdict(world: &Inventory, pods: &str) -> String {
         return "allowed".to_owned();
     }
     let relevant = violations.iter().filter(|it| it.policy != "default");
-    let reasons: BTreeSet<&str> = relevant
-        .map(firebreak::policy::Violation::reason_name)
-        .collect();
+    let reasons: BTreeSet<&str> = relevant.map(firebreak::policy::Violation::reason_name).collect();
     Vec::from_iter(reasons).join(" ")
 }
 
@@ -208,29 +190,17 @@ fn mismatches(state: &State, world: &Inventory, rename: impl Fn(&str) -> String)
             failures.push(format!("{pods}: {found}, expected {expected}"));
         }
     }
-    let databases = || {
-        world
-            .groups()
-            .filter_map(|(_, group)| group.database.as_ref())
-    };
+    let databases = || world.groups().filter_map(|(_, group)| group.database.as_ref());
     if let Some(expected) = &state.standbys {
         let found = databases().flat_map(|database| &database.standbys);
         let found: BTreeSet<String> = found.map(|id| world.pod(*id).name.to_string()).collect();
-        if found
-            != expected
-                .iter()
-                .map(|name| rename(name))
-                .collect::<BTreeSet<_>>()
-        {
+        if found != expected.iter().map(|name| rename(name)).collect::<BTreeSet<_>>() {
             failures.push(format!("standbys {found:?}, expected {expected:?}"));
         }
     }
     if let Some(expected) = &state.assumes {
         let allowed = state.kill.iter().find(|(_, verdict)| *verdict == "allowed");
-        let warnings = format!(
-            "{:?}",
-            judge_kill(world, &rename(allowed.unwrap().0)).warnings
-        );
+        let warnings = format!("{:?}", judge_kill(world, &rename(allowed.unwrap().0)).warnings);
         if !warnings.contains(expected) || expected.is_empty() && warnings.contains("assum") {
             failures.push(format!("warnings {warnings}, expected {expected:?}"));
         }
@@ -266,9 +236,8 @@ fn trimmed_and_pseudonymized_objects_give_the_same_verdicts() {
     assert_every_state(|system, state| {
         let objects = system.objects(state);
         let trimmed = objects.iter().filter_map(trim_for_recording);
-        let hashed: Vec<Object> = trimmed
-            .map(|object| names.object(&object).unwrap().object)
-            .collect();
+        let hashed: Vec<Object> =
+            trimmed.map(|object| names.object(&object).unwrap().object).collect();
         mismatches(state, &recorded(&hashed), |name| names.text(name))
     });
 }
@@ -325,10 +294,8 @@ fn shipped() -> Vec<Object> {
 
 #[test]
 fn every_shipped_profile_is_tested_and_documented() {
-    let shipped: BTreeSet<String> = shipped()
-        .iter()
-        .map(|profile| profile.reference().name.clone())
-        .collect();
+    let shipped: BTreeSet<String> =
+        shipped().iter().map(|profile| profile.reference().name.clone()).collect();
     let tested: BTreeSet<String> = systems().into_iter().map(|it| it.profile).collect();
     assert_eq!(tested, shipped);
     let page = include_str!("../../docs/databases.md");

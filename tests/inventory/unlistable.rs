@@ -60,12 +60,7 @@ fn unlistable_kind_never_makes_a_verdict_more_permissive() {
     };
     let ranks: Vec<Vec<u8>> = sets
         .iter()
-        .map(|set| {
-            requests
-                .iter()
-                .map(|it| decide(&known, set, &it.1))
-                .collect()
-        })
+        .map(|set| requests.iter().map(|it| decide(&known, set, &it.1)).collect())
         .collect();
     for kind in watched_kinds() {
         let unknown = with_unlistable(&cluster, kind.group, kind.kind);
@@ -98,11 +93,7 @@ fn unlistable_target_or_chaos_kind_makes_inventory_unavailable() {
         let violation = &verdict.violations[0];
         assert_eq!(violation.reason, Reason::InventoryUnavailable, "{kind}");
         for expected in [kind, LIST_ERROR, "list", "watch"] {
-            assert!(
-                violation.message.contains(expected),
-                "{}",
-                violation.message
-            );
+            assert!(violation.message.contains(expected), "{}", violation.message);
         }
     }
 }
@@ -116,10 +107,7 @@ fn unlistable_pdbs_violate_respect_budgets() {
     let found = verdict(json!({"respectBudgets": true}));
     assert_eq!(found.violations[0].reason, Reason::BudgetExceeded);
     let message = &found.violations[0].message;
-    assert!(
-        message.contains("PodDisruptionBudget") && message.contains(LIST_ERROR),
-        "{message}"
-    );
+    assert!(message.contains("PodDisruptionBudget") && message.contains(LIST_ERROR), "{message}");
     assert_eq!(verdict(json!({"maxPods": 9})).decision, Decision::Allow);
 }
 
@@ -166,11 +154,7 @@ fn unlistable_rbac_means_any_permission_is_assumed() {
         })
     };
     let mut objects = example_world();
-    let more = [
-        role,
-        binding("RoleBinding", "web"),
-        binding("ClusterRoleBinding", ""),
-    ];
+    let more = [role, binding("RoleBinding", "web"), binding("ClusterRoleBinding", "")];
     objects.extend(more.map(|it| Object::new(it).unwrap()));
     let cluster = watched_cluster(&objects);
     let job = Object::new(json!({
@@ -190,11 +174,7 @@ fn unlistable_rbac_means_any_permission_is_assumed() {
     for kind in ["ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"] {
         let unknown = with_unlistable(&cluster, "rbac.authorization.k8s.io", kind);
         assert_eq!(unknown.unavailable(), None);
-        assert!(
-            !unknown
-                .referenced_objects()
-                .knows(("rbac.authorization.k8s.io", "RoleBinding"))
-        );
+        assert!(!unknown.referenced_objects().knows(("rbac.authorization.k8s.io", "RoleBinding")));
         assert!(read(&unknown) >= known.max(1), "{kind}");
     }
 }
@@ -279,10 +259,7 @@ fn taint_is_allowed_without_an_inventory() {
     };
     let inventory = Inventory::new_unavailable("nodes was last seen 5m ago");
     let policies = policy(&json!({"minHealthy": 1}));
-    for (effect, expected) in [
-        ("NoSchedule", Decision::Allow),
-        ("NoExecute", Decision::Allow),
-    ] {
+    for (effect, expected) in [("NoSchedule", Decision::Allow), ("NoExecute", Decision::Allow)] {
         let tainted = node(json!([{"key": "example.com/old", "effect": effect}]));
         let request = Request {
             operation: Operation::Update,

@@ -10,11 +10,7 @@ use firebreak::yaml;
 use crate::support::upstream;
 
 /// Expectations for one operator: its directory, its database kinds, and one line per database.
-type Operator = (
-    &'static str,
-    &'static [&'static str],
-    &'static [&'static str],
-);
+type Operator = (&'static str, &'static [&'static str], &'static [&'static str]);
 
 /// Each line has the file, the database, its members out of its size, and its quorum.
 const OPERATORS: &[Operator] = &[
@@ -202,11 +198,9 @@ const UNPARSABLE: &[(&str, &str)] = &[("scheduled-backup-aws.yml", "duplicate ke
 
 /// Parses the objects of a file. Files that are not manifests, such as documentation, have none.
 fn objects(path: &Path) -> Vec<Object> {
-    let manifest = path.extension().is_some_and(|it| {
-        ["yaml", "yml", "json"]
-            .iter()
-            .any(|extension| it == *extension)
-    });
+    let manifest = path
+        .extension()
+        .is_some_and(|it| ["yaml", "yml", "json"].iter().any(|extension| it == *extension));
     if !manifest {
         return Vec::new();
     }

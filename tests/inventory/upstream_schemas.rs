@@ -58,9 +58,7 @@ fn violations(schema: &Value, value: &Value, path: &str) -> Vec<String> {
         Some("number") => value.is_number(),
         _ => true,
     };
-    let is_listed = schema["enum"]
-        .as_array()
-        .is_none_or(|it| it.contains(value));
+    let is_listed = schema["enum"].as_array().is_none_or(|it| it.contains(value));
     if !(value.is_null() || has_type && is_listed) {
         return vec![format!("{path} cannot be {value}")];
     }
@@ -110,11 +108,7 @@ fn worlds() -> Vec<(String, Vec<Object>, bool)> {
             worlds.push((location, objects, block.info == OFF_SCHEMA_WORLD));
         }
     }
-    for directory in [
-        "examples/world",
-        "tests/data/worlds",
-        "tests/data/experiments/world",
-    ] {
+    for directory in ["examples/world", "tests/data/worlds", "tests/data/experiments/world"] {
         for path in entries(&root().join(directory)) {
             let text = fs::read_to_string(&path).unwrap();
             let documents = yaml::read(&text, usize::MAX).into_iter();
@@ -140,10 +134,7 @@ fn custom_resources_in_worlds_fit_their_crds() {
     }
     let (mut checked, mut failures) = (0, Vec::new());
     for (location, objects, is_off_schema) in worlds() {
-        let found: Vec<_> = objects
-            .iter()
-            .filter_map(|it| problems(&schemas, it))
-            .collect();
+        let found: Vec<_> = objects.iter().filter_map(|it| problems(&schemas, it)).collect();
         checked += found.len();
         match (is_off_schema, found.concat().as_slice()) {
             (true, []) => failures.push(format!("{location}: is marked as off-schema, but fits")),
@@ -162,9 +153,7 @@ fn pruned_fields_and_wrong_types_are_violations() {
         "spec": {"x-kubernetes-preserve-unknown-fields": true},
         "status": {"properties": {"sizes": {"type": "array", "items": {"type": "integer"}}}}}});
     let value = json!({"spec": {"any": 1}, "status": {"observedGeneration": 1, "sizes": [1, "2"]}});
-    let expected = [
-        ".status.observedGeneration would be pruned",
-        ".status.sizes[] cannot be \"2\"",
-    ];
+    let expected =
+        [".status.observedGeneration would be pruned", ".status.sizes[] cannot be \"2\""];
     assert_eq!(violations(&schema, &value, ""), expected);
 }

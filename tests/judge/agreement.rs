@@ -37,27 +37,15 @@ async fn webhook_outcome(guard: &Arc<ValidatingWebhook>, review: &Value) -> Outc
 
 /// Returns the CLI's outcome for each file in `dir`.
 fn run_check(dir: &str) -> BTreeMap<String, Outcome> {
-    let arguments = [
-        "check",
-        dir,
-        "--world",
-        "examples/world",
-        "--now",
-        examples::NOW,
-    ];
+    let arguments = ["check", dir, "--world", "examples/world", "--now", examples::NOW];
     let user_flags = ["--as", "engineer", "--as-group", "system:authenticated"];
     let format = ["--format", "json"];
     let arguments = [&arguments[..], &user_flags, &format].concat();
-    let output = firebreak_command(&arguments)
-        .current_dir(root())
-        .output()
-        .unwrap();
+    let output = firebreak_command(&arguments).current_dir(root()).output().unwrap();
     let report = CommandOutput::from(output).json();
     assert_eq!(report["failures"], serde_json::json!([]));
     let results = report["results"].as_array().unwrap().iter();
-    results
-        .map(|result| (text(&result["source"]["file"]), cli_outcome(result)))
-        .collect()
+    results.map(|result| (text(&result["source"]["file"]), cli_outcome(result))).collect()
 }
 
 fn cli_outcome(result: &Value) -> Outcome {
@@ -66,10 +54,7 @@ fn cli_outcome(result: &Value) -> Outcome {
     let reasons: Vec<String> = unexempted.map(|it| text(&it["reason"])).collect();
     let denied = result["decision"] == "Deny";
     // The webhook lists causes only for a denial. Violations that only warn are in its warnings.
-    Some((
-        text(&result["decision"]),
-        if denied { reasons } else { Vec::new() },
-    ))
+    Some((text(&result["decision"]), if denied { reasons } else { Vec::new() }))
 }
 
 #[tokio::test]
@@ -77,19 +62,11 @@ async fn webhook_and_cli_agree_on_every_example() {
     let guard = guard(DEFAULT_POLICIES);
     let mut cli_outcomes = run_check("examples");
     let examples = examples::examples().unwrap();
-    assert!(
-        cli_outcomes.len() > 60,
-        "only {} files were judged",
-        cli_outcomes.len()
-    );
+    assert!(cli_outcomes.len() > 60, "only {} files were judged", cli_outcomes.len());
     for example in &examples {
         let file = format!("examples/{}", example.file);
         let cli_outcomes = cli_outcomes.remove(&file).flatten();
-        assert_eq!(
-            webhook_outcome(&guard, &example.review).await,
-            cli_outcomes,
-            "{file}"
-        );
+        assert_eq!(webhook_outcome(&guard, &example.review).await, cli_outcomes, "{file}");
     }
     // The playground drill is not one of the chaos examples, but both must judge it too.
     let drill = "examples/playground/pxc-pod-delete.yaml";
@@ -98,26 +75,15 @@ async fn webhook_and_cli_agree_on_every_example() {
     let review = examples::review(&manifests[0].object, "drill");
     let drill_outcome = cli_outcomes.remove(drill).flatten();
     assert!(drill_outcome.is_some(), "{drill}");
-    assert_eq!(
-        webhook_outcome(&guard, &review).await,
-        drill_outcome,
-        "{drill}"
-    );
-    assert!(
-        cli_outcomes.is_empty(),
-        "only the CLI judged {cli_outcomes:?}"
-    );
+    assert_eq!(webhook_outcome(&guard, &review).await, drill_outcome, "{drill}");
+    assert!(cli_outcomes.is_empty(), "only the CLI judged {cli_outcomes:?}");
 }
 
 #[tokio::test]
 async fn webhook_and_cli_agree_on_every_recorded_review() {
     let guard = guard(DEFAULT_POLICIES);
     let mut cli_outcomes = run_check("tests/data/reviews");
-    assert!(
-        cli_outcomes.len() > 20,
-        "only {} files were judged",
-        cli_outcomes.len()
-    );
+    assert!(cli_outcomes.len() > 20, "only {} files were judged", cli_outcomes.len());
     let mut count = 0;
     for scenario in fs::read_dir(root().join("tests/data/reviews")).unwrap() {
         let scenario = scenario.unwrap().path();
@@ -137,8 +103,5 @@ async fn webhook_and_cli_agree_on_every_recorded_review() {
         }
     }
     assert!(count > 500, "only {count} reviews");
-    assert!(
-        cli_outcomes.is_empty(),
-        "only the CLI judged {cli_outcomes:?}"
-    );
+    assert!(cli_outcomes.is_empty(), "only the CLI judged {cli_outcomes:?}");
 }

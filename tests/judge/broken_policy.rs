@@ -14,18 +14,14 @@ fn object(value: Value) -> Object {
 }
 
 fn policy(name: &str, limits: &Value) -> Object {
-    object(
-        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": name}, "spec": {"enforcement": "Audit", "limits": limits}}),
-    )
+    object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+        "metadata": {"name": name}, "spec": {"enforcement": "Audit", "limits": limits}}))
 }
 
 fn kill() -> Object {
-    object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+    object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill", "namespace": "shop"},
-        "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["shop"]}}}),
-    )
+        "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["shop"]}}}))
 }
 
 fn verdict(policies: &PolicySet, object: Object) -> Verdict {
@@ -38,9 +34,7 @@ fn verdict(policies: &PolicySet, object: Object) -> Verdict {
 
 fn reasons(verdict: &Verdict) -> Vec<(&str, Reason)> {
     let violations = verdict.violations.iter();
-    violations
-        .map(|it| (it.policy.as_str(), it.reason))
-        .collect()
+    violations.map(|it| (it.policy.as_str(), it.reason)).collect()
 }
 
 #[test]
@@ -80,10 +74,8 @@ fn invalid_policy_allows_ordinary_objects_and_its_own_fix() {
 #[test]
 fn invalid_exemption_is_ignored() {
     let good = policy("good", &json!({}));
-    let exemption = object(
-        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
-        "metadata": {"name": "typo"}, "spec": {"limit": []}}),
-    );
+    let exemption = object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
+        "metadata": {"name": "typo"}, "spec": {"limit": []}}));
     let set = PolicySet::in_force([&good, &exemption]);
     assert_eq!(set.exemptions().len(), 0);
     assert_eq!(verdict(&set, kill()).decision, Decision::Allow);

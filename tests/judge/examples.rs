@@ -27,13 +27,8 @@ const FACTS: [&str; 45] = [
 ];
 
 /// Number of facts in each document.
-const DOCUMENTS: [(&str, u32); 5] = [
-    ("000", 54),
-    ("001", 40),
-    ("002", 60),
-    ("003", 19),
-    ("004", 15),
-];
+const DOCUMENTS: [(&str, u32); 5] =
+    [("000", 54), ("001", 40), ("002", 60), ("003", 19), ("004", 15)];
 
 /// Directories in `examples/` that are not chaos examples.
 const EXCLUDED_DIRS: [&str; 4] = ["world", "databases", "playground", "ci"];
@@ -59,10 +54,7 @@ fn sources(path: &Path) -> Vec<String> {
     let line = text.lines().nth(1).unwrap_or_default();
     let facts = line.strip_prefix("# source: ");
     let facts = facts.unwrap_or_else(|| {
-        panic!(
-            "{}: the second line must start with `# source: `",
-            path.display()
-        )
+        panic!("{}: the second line must start with `# source: `", path.display())
     });
     facts.split(", ").map(str::to_owned).collect()
 }
@@ -75,10 +67,7 @@ fn every_example_declares_its_verdict_and_source() {
         let text = fs::read_to_string(&path).unwrap();
         let expected = examples::parse_expectation(&text).unwrap_or_else(|e| panic!("{file}: {e}"));
         for reason in &expected.reasons {
-            assert!(
-                known.contains(reason.as_str()),
-                "{file}: unknown reason {reason}"
-            );
+            assert!(known.contains(reason.as_str()), "{file}: unknown reason {reason}");
         }
         if expected.decision == "Allow" {
             assert!(
@@ -104,10 +93,7 @@ fn every_example_declares_its_verdict_and_source() {
 #[test]
 fn every_chaos_object_of_the_documents_is_an_example() {
     let covered: BTreeSet<String> = files().iter().flat_map(|path| sources(path)).collect();
-    let missing: Vec<&&str> = FACTS
-        .iter()
-        .filter(|fact| !covered.contains(**fact))
-        .collect();
+    let missing: Vec<&&str> = FACTS.iter().filter(|fact| !covered.contains(**fact)).collect();
     assert!(missing.is_empty(), "no example covers {missing:?}");
 }
 
@@ -118,10 +104,7 @@ fn every_example_database_gets_its_expected_backup_defaults() {
     let lookup = BackupContextSource::Files(Box::new(databases.vicinity));
     let results = lookup.inspect_all(&databases.subjects, &defaults, backups::preview);
     let results = results.unwrap();
-    let got: Vec<String> = results
-        .iter()
-        .map(backups::BackupPreview::summary)
-        .collect();
+    let got: Vec<String> = results.iter().map(backups::BackupPreview::summary).collect();
     assert_eq!(got, databases.expected);
     let kinds = results.iter().map(|it| &it.object().reference().kind);
     let kinds: BTreeSet<&String> = kinds.collect();
@@ -151,9 +134,7 @@ async fn every_example_gets_its_expected_verdict() {
         if decision != example.expected.decision || !example.expected.reasons.iter().all(has_reason)
         {
             let (file, expected, message) = (example.file, example.expected, message.unwrap_or(""));
-            failures.push(format!(
-                "{file}: {decision}, expected {expected:?}\n{message}"
-            ));
+            failures.push(format!("{file}: {decision}, expected {expected:?}\n{message}"));
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));

@@ -25,9 +25,7 @@ fn world(job_is_live: bool) -> Inventory {
     let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "pg", "namespace": "db"},
         "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "pg"}}}});
     let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db"}});
-    let all = [namespace, set]
-        .into_iter()
-        .chain(job_is_live.then_some(job));
+    let all = [namespace, set].into_iter().chain(job_is_live.then_some(job));
     let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let live = find_live(&objects, &inventory);
@@ -37,12 +35,7 @@ fn world(job_is_live: bool) -> Inventory {
 /// Judges a pod that names the drill's Job as its owner.
 fn judge_pod(user: &str, job_is_live: bool) -> Verdict {
     let pod = job_pod("drill", template());
-    judge(
-        &world(job_is_live),
-        &policies(),
-        &create_request(user, pod),
-        now(),
-    )
+    judge(&world(job_is_live), &policies(), &create_request(user, pod), now())
 }
 
 /// Builds the pod that a Job creates from its template.
@@ -76,11 +69,7 @@ fn pod_passes_if_the_job_controller_creates_it_for_a_live_job() {
     for (user, job_is_live) in [(CONTROLLER, false), ("jane", true)] {
         let denied = judge_pod(user, job_is_live);
         assert_eq!(denied.decision, Decision::Deny, "{user}");
-        let reasons: Vec<&str> = denied
-            .violations
-            .iter()
-            .map(Violation::reason_name)
-            .collect();
+        let reasons: Vec<&str> = denied.violations.iter().map(Violation::reason_name).collect();
         assert!(reasons.contains(&"DurationMissing"), "{reasons:?}");
     }
 }
@@ -108,10 +97,7 @@ fn pod_of_an_undeclared_job_passes_if_the_controller_creates_it() {
         let objects = objects.iter().map(|it| Object::new((*it).clone()).unwrap());
         Inventory::from_objects(&objects.collect::<Vec<_>>(), Origin::Recorded)
     };
-    let (without, with) = (
-        inventory(&[&set, &member]),
-        inventory(&[&set, &member, &job]),
-    );
+    let (without, with) = (inventory(&[&set, &member]), inventory(&[&set, &member, &job]));
     let decision = |inventory: &Inventory, user: &str, object: Value| {
         judge(inventory, &policies(), &create_request(user, object), now()).decision
     };

@@ -17,19 +17,12 @@ fn object(value: Value) -> Object {
 /// Judges an object in the example cluster, under two policies with the same limits.
 fn verdict(chaos: Value, limits: &Value) -> Verdict {
     let policies = ["a", "b"].map(|name| {
-        object(
-            json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": name}, "spec": {"limits": limits}}),
-        )
+        object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+            "metadata": {"name": name}, "spec": {"limits": limits}}))
     });
     let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
     let request = Request::create(object(chaos), User::named("jane"));
-    judge(
-        &inventory,
-        &PolicySet::compile(&policies).unwrap(),
-        &request,
-        examples::now(),
-    )
+    judge(&inventory, &PolicySet::compile(&policies).unwrap(), &request, examples::now())
 }
 
 fn pod_chaos(action: &str) -> Value {

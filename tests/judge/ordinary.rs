@@ -12,11 +12,7 @@ const DATA: &str = "tests/data/ordinary";
 
 fn check(arguments: &[&str]) -> CommandOutput {
     let mut command = firebreak_command(&[&["check", "--format=json"], arguments].concat());
-    command
-        .current_dir(root().join(DATA))
-        .output()
-        .unwrap()
-        .into()
+    command.current_dir(root().join(DATA)).output().unwrap().into()
 }
 
 /// Returns the name of each object with a violation of this enforcement, and the reason.
@@ -51,11 +47,7 @@ fn each_case_gets_its_verdict() {
     }
     for file in sources(DATA) {
         let is_case = !file.path.contains("/corpus") && !file.path.ends_with("cases.tsv");
-        assert!(
-            !is_case || listed.contains(&file.path),
-            "{} has no row",
-            file.path
-        );
+        assert!(!is_case || listed.contains(&file.path), "{} has no row", file.path);
     }
 }
 
@@ -66,10 +58,7 @@ fn no_workload_of_the_corpus_is_denied() {
     assert_eq!(violations(&output.json(), "Deny"), BTreeSet::new());
     let findings = violations(&output.json(), "Audit");
     assert!(findings.len() >= 10, "{findings:?}");
-    assert!(
-        findings.iter().all(|it| it.1 == "SuspectedChaos"),
-        "{findings:?}"
-    );
+    assert!(findings.iter().all(|it| it.1 == "SuspectedChaos"), "{findings:?}");
 }
 
 #[test]
@@ -80,11 +69,7 @@ fn network_policies_for_cilium_calico_and_openshift_are_suspected_but_not_denied
         let path = root().join(&file.path);
         let output = check(&[path.to_str().unwrap(), "--world=corpus-network-world.yaml"]);
         assert_eq!(output.code, Some(0), "{}", output.describe());
-        assert!(
-            !violations(&output.json(), "Audit").is_empty(),
-            "{}",
-            file.path
-        );
+        assert!(!violations(&output.json(), "Audit").is_empty(), "{}", file.path);
     }
 }
 
@@ -124,14 +109,8 @@ fn the_audit_reports_existing_cron_jobs() {
         "--world=corpus/backups.yaml",
     ]);
     let output = CommandOutput::from(command.current_dir(root().join(DATA)).output().unwrap());
-    let names = violations(&output.json(), "Audit")
-        .into_iter()
-        .map(|it| it.0);
-    let expected = [
-        "prune-backup-objects",
-        "prune-volume-snapshots",
-        "restore-test",
-    ];
+    let names = violations(&output.json(), "Audit").into_iter().map(|it| it.0);
+    let expected = ["prune-backup-objects", "prune-volume-snapshots", "restore-test"];
     assert_eq!(
         (output.code, names.collect::<Vec<_>>()),
         (Some(0), expected.map(str::to_owned).to_vec())

@@ -24,9 +24,7 @@ fn policies_dir() -> PathBuf {
 fn policies(name: &str) -> Vec<Object> {
     let text = fs::read_to_string(policies_dir().join(format!("{name}.yaml"))).unwrap();
     let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-    documents
-        .map(|document| Object::new(document.unwrap().value).unwrap())
-        .collect()
+    documents.map(|document| Object::new(document.unwrap().value).unwrap()).collect()
 }
 
 fn compiled(objects: &[Object]) -> PolicySet {
@@ -36,9 +34,8 @@ fn compiled(objects: &[Object]) -> PolicySet {
 #[test]
 fn every_shipped_policy_is_listed_and_documented() {
     let files = fs::read_dir(policies_dir()).unwrap();
-    let mut found: Vec<String> = files
-        .map(|file| file.unwrap().file_name().into_string().unwrap())
-        .collect();
+    let mut found: Vec<String> =
+        files.map(|file| file.unwrap().file_name().into_string().unwrap()).collect();
     found.sort();
     // BackupDefaults are not policies. The `backup` tests run their Markdown files.
     let expected = ["backup-defaults-all", "backup-defaults"]
@@ -63,11 +60,8 @@ fn shipped_policies_compile_separately_and_together() {
 fn only_staging_advice_does_not_deny() {
     for name in NAMES {
         for policy in compiled(&policies(name)).policies() {
-            let expected = if policy.name == "staging-advice" {
-                Enforcement::Warn
-            } else {
-                Enforcement::Deny
-            };
+            let expected =
+                if policy.name == "staging-advice" { Enforcement::Warn } else { Enforcement::Deny };
             assert_eq!(policy.enforcement, expected, "{}", policy.name);
         }
     }
@@ -75,32 +69,18 @@ fn only_staging_advice_does_not_deny() {
 
 pub(crate) fn example_cluster() -> Vec<Object> {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/world");
-    let mut paths: Vec<PathBuf> = fs::read_dir(dir)
-        .unwrap()
-        .map(|entry| entry.unwrap().path())
-        .collect();
+    let mut paths: Vec<PathBuf> =
+        fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     paths
         .iter()
-        .flat_map(|path| {
-            objects(
-                &fs::read_to_string(path).unwrap(),
-                &path.display().to_string(),
-            )
-        })
+        .flat_map(|path| objects(&fs::read_to_string(path).unwrap(), &path.display().to_string()))
         .collect()
 }
 
 #[test]
 fn documented_cases_of_shipped_policies_pass() {
-    let arguments = [
-        "test",
-        "policies",
-        "--world",
-        "examples/world",
-        "--format",
-        "json",
-    ];
+    let arguments = ["test", "policies", "--world", "examples/world", "--format", "json"];
     let mut command = firebreak_command(&arguments);
     if std::env::var_os("UPDATE").is_some() {
         command.arg("--update");

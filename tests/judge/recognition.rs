@@ -19,9 +19,7 @@ fn decide(request: &Request, accounts: Accounts, recognition: Recognition) -> De
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "databases"}, "spec": {"limits": {"database": {"primary": "Never"}}}});
     let policies = PolicySet::compile([&Object::new(policy).unwrap()]).unwrap();
-    let policies = policies
-        .with_accounts(accounts)
-        .with_recognition(recognition);
+    let policies = policies.with_accounts(accounts).with_recognition(recognition);
     let inventory = Inventory::from_objects(&world, Origin::Recorded);
     judge(&inventory, &policies, request, now()).decision
 }
@@ -55,10 +53,7 @@ fn a_looping_account_saves_records_and_injects_nothing_more() {
         (save(&[], &[(1, pending), (2, pending)]), Decision::Deny),
         (save(&[(1, done)], &[(1, pending)]), Decision::Deny),
         (save(&[(1, pending)], &[(0, pending)]), Decision::Deny),
-        (
-            save(&[(1, done)], &[(1, done), (2, pending)]),
-            Decision::Deny,
-        ),
+        (save(&[(1, done)], &[(1, done), (2, pending)]), Decision::Deny),
     ] {
         let decision = decide(&request, Accounts::default(), Recognition::Looping);
         assert_eq!(decision, expected, "{request:?}");

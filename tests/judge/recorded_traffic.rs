@@ -51,10 +51,7 @@ fn internal_objects_pass_only_if_the_tool_creates_them() {
         let internal = ["PodNetworkChaos", "WorkflowNode"].contains(&request.target.kind.as_str());
         if request.operation == Operation::Create && internal {
             assert!(
-                matches!(
-                    classify_request(&request, Accounts::BUILT_IN),
-                    RequestClass::Pass(_)
-                ),
+                matches!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(_)),
                 "{file}"
             );
             request.user.name = "engineer".to_owned();
@@ -92,10 +89,7 @@ fn no_deletion_of_a_chaos_object_is_judged() {
     for (file, request) in recorded() {
         if request.operation == Operation::Delete && request.target.group == "chaos-mesh.org" {
             assert!(
-                matches!(
-                    classify_request(&request, Accounts::BUILT_IN),
-                    RequestClass::Pass(_)
-                ),
+                matches!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(_)),
                 "{file}"
             );
         }
@@ -118,10 +112,7 @@ fn update_that_injects_a_fault_is_judged() {
         });
         let judged = user_updates
             .filter(|(_, request)| {
-                !matches!(
-                    classify_request(request, Accounts::BUILT_IN),
-                    RequestClass::Pass(_)
-                )
+                !matches!(classify_request(request, Accounts::BUILT_IN), RequestClass::Pass(_))
             })
             .count();
         assert!(judged > 0, "no update of {scenario} was judged");
@@ -134,10 +125,7 @@ fn records_written_by_a_user_are_forged() {
         file.contains("08-forged-records") && request.operation == Operation::Create
     });
     let (_, request) = forged.unwrap();
-    assert!(matches!(
-        classify_request(&request, Accounts::BUILT_IN),
-        RequestClass::Forged(_)
-    ));
+    assert!(matches!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Forged(_)));
 }
 
 #[test]
@@ -146,10 +134,7 @@ fn stopping_an_engine_is_never_judged() {
     for (file, request) in recorded() {
         if file.contains("22-litmus-stop") && request.user.name == "engineer" {
             assert!(
-                matches!(
-                    classify_request(&request, Accounts::BUILT_IN),
-                    RequestClass::Pass(_)
-                ),
+                matches!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(_)),
                 "{file}"
             );
             count += 1;

@@ -42,10 +42,7 @@ fn databases() -> [(&'static str, Vec<Value>); 3] {
             "resource": {"group": "example.com", "kind": "Store"}}});
     [
         ("StatefulSet", vec![plain, stateful_set("u1")]),
-        (
-            "Cluster",
-            vec![cnpg, resource("postgresql.cnpg.io/v1", "Cluster")],
-        ),
+        ("Cluster", vec![cnpg, resource("postgresql.cnpg.io/v1", "Cluster")]),
         (
             "Store",
             vec![
@@ -75,15 +72,11 @@ fn verdict(cluster: &ClusterCache, backup: &Value) -> Verdict {
     let policy = object(json!({"apiVersion": "firebreak.dev/v1alpha1",
         "kind": "BlastRadiusPolicy", "metadata": {"name": "p"},
         "spec": {"limits": {"database": {"backup": backup}}}}));
-    let chaos = object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+    let chaos = object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill", "namespace": "shop"},
-        "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["shop"]}}}),
-    );
-    let (policies, request) = (
-        PolicySet::compile([&policy]).unwrap(),
-        Request::create(chaos, User::named("engineer")),
-    );
+        "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["shop"]}}}));
+    let (policies, request) =
+        (PolicySet::compile([&policy]).unwrap(), Request::create(chaos, User::named("engineer")));
     let now = NOW.parse().unwrap();
     judge(&cluster.inventory(), &policies, &request, now)
 }
@@ -117,10 +110,7 @@ fn only_a_recent_test_of_the_same_database_admits_chaos() {
     let rows = [
         (vec![("shop", "u1", YESTERDAY)], None),
         (vec![("shop", "u1", "2026-11-14T10:00:00Z")], None),
-        (
-            vec![("shop", "u1", future), ("shop", "u1", YESTERDAY)],
-            None,
-        ),
+        (vec![("shop", "u1", future), ("shop", "u1", YESTERDAY)], None),
         (
             vec![("shop", "u1", "2026-11-14T09:00:00Z")],
             Some("passed 169h ago, which exceeds the limit of 168h"),
@@ -147,10 +137,7 @@ fn only_a_recent_test_of_the_same_database_admits_chaos() {
 
 #[test]
 fn database_without_a_uid_matches_no_test() {
-    let database = [
-        pod(&json!({"firebreak.dev/database": "mysql"})),
-        stateful_set(""),
-    ];
+    let database = [pod(&json!({"firebreak.dev/database": "mysql"})), stateful_set("")];
     let cluster = cluster(&database, &[restore_test("shop", "", YESTERDAY)]);
     assert!(denial(&cluster).is_some());
 }

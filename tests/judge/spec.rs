@@ -55,27 +55,16 @@ pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     let found = |path: PathBuf| {
-        if path.is_dir() {
-            files(&path)
-        } else {
-            vec![path]
-        }
+        if path.is_dir() { files(&path) } else { vec![path] }
     };
     let files = paths.into_iter().flat_map(found);
     files
-        .filter(|path| {
-            !path
-                .parent()
-                .is_some_and(|dir| dir.ends_with("spec/backup"))
-        })
+        .filter(|path| !path.parent().is_some_and(|dir| dir.ends_with("spec/backup")))
         .filter(|path| path.extension().is_some_and(|e| e == "md"))
         .collect()
 }
 
-#[expect(
-    clippy::wildcard_enum_match_arm,
-    reason = "only headings and fenced blocks matter"
-)]
+#[expect(clippy::wildcard_enum_match_arm, reason = "only headings and fenced blocks matter")]
 pub(crate) fn sections(text: &str) -> Vec<Section> {
     let mut sections = vec![Section::default()];
     let mut in_heading = false;
@@ -84,25 +73,16 @@ pub(crate) fn sections(text: &str) -> Vec<Section> {
         match event {
             Event::Start(Tag::Heading { level, .. }) => {
                 in_heading = true;
-                sections.push(Section {
-                    level: depth(level),
-                    ..Section::default()
-                });
+                sections.push(Section { level: depth(level), ..Section::default() });
             }
             Event::End(TagEnd::Heading(_)) => in_heading = false,
             Event::Text(text) | Event::Code(text) if in_heading => section.name.push_str(&text),
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                 let range = range.end..range.end;
-                section.blocks.push(Block {
-                    info: info.to_string(),
-                    range,
-                });
+                section.blocks.push(Block { info: info.to_string(), range });
             }
             Event::Text(_) => {
-                if let Some(block) = section
-                    .blocks
-                    .last_mut()
-                    .filter(|b| range.end <= b.range.end)
+                if let Some(block) = section.blocks.last_mut().filter(|b| range.end <= b.range.end)
                 {
                     block.range.start = block.range.start.min(range.start);
                 }
@@ -129,12 +109,10 @@ pub(crate) fn objects(text: &str, location: &str) -> Vec<Object> {
         Ok(document) => document.value,
         Err(error) => panic!("{location}: {error:?}"),
     };
-    let flattened = documents
-        .map(value)
-        .flat_map(|value| match value.as_array() {
-            Some(items) => items.clone(),
-            None => vec![value],
-        });
+    let flattened = documents.map(value).flat_map(|value| match value.as_array() {
+        Some(items) => items.clone(),
+        None => vec![value],
+    });
     flattened
         .map(|value| Object::new(value).unwrap_or_else(|e| panic!("{location}: {e}")))
         .collect()
@@ -142,19 +120,12 @@ pub(crate) fn objects(text: &str, location: &str) -> Vec<Object> {
 
 /// Runs a section. Returns its expected block and the actual output, or `None` if it is not a test.
 fn run<'s>(section: &'s Section, inputs: &Inputs, text: &str) -> Option<(&'s Block, String)> {
-    let expected = section
-        .blocks
-        .last()
-        .filter(|block| block.info == "text expected")?;
+    let expected = section.blocks.last().filter(|block| block.info == "text expected")?;
     let world = Inventory::from_objects(&inputs.world, Origin::Recorded);
     let live = find_live(&inputs.world, &world);
     let world = world.with_live(live);
     let requests = requests(section, text);
-    assert!(
-        !requests.is_empty(),
-        "{}: the section has no object",
-        section.name
-    );
+    assert!(!requests.is_empty(), "{}: the section has no object", section.name);
     let rendered = requests.iter().map(|request| match &request.object {
         Some(object) if inputs.policies.is_empty() => render(object, &world),
         _ => render_verdict(request, &world, &inputs.policies),
@@ -165,25 +136,18 @@ fn run<'s>(section: &'s Section, inputs: &Inputs, text: &str) -> Option<(&'s Blo
 /// Builds the admission requests from the blocks of a section.
 fn requests(section: &Section, text: &str) -> Vec<Request> {
     let parse = |block: &Block| objects(&text[block.range.clone()], &section.name);
-    let old = section
-        .blocks
-        .iter()
-        .find(|b| b.info.starts_with("yaml before"));
+    let old = section.blocks.iter().find(|b| b.info.starts_with("yaml before"));
     let old_object: Option<Object> = old.and_then(|block| parse(block).into_iter().next());
     let mut requests = Vec::new();
     for block in &section.blocks {
         let Some(user) = requesting_user(&block.info) else {
             continue;
         };
-        requests.extend(parse(block).into_iter().map(|object| {
-            Request {
-                operation: old_object
-                    .as_ref()
-                    .map_or(Operation::Create, |_| Operation::Update),
-                old_object: old_object.clone(),
-                subresource: subresource_of(&object).to_owned(),
-                ..Request::create(object, user.clone())
-            }
+        requests.extend(parse(block).into_iter().map(|object| Request {
+            operation: old_object.as_ref().map_or(Operation::Create, |_| Operation::Update),
+            old_object: old_object.clone(),
+            subresource: subresource_of(&object).to_owned(),
+            ..Request::create(object, user.clone())
         }));
     }
     match old_object {
@@ -200,11 +164,7 @@ fn requests(section: &Section, text: &str) -> Vec<Request> {
 
 /// Returns the subresource through which an object is created.
 fn subresource_of(object: &Object) -> &'static str {
-    if object.is("policy", "Eviction") {
-        "eviction"
-    } else {
-        ""
-    }
+    if object.is("policy", "Eviction") { "eviction" } else { "" }
 }
 
 /// Returns the value after `name` in the info string of a block.
@@ -253,10 +213,8 @@ fn check(path: &Path) -> (usize, Vec<String>, String) {
             tests += 1;
             let expected_text = &text[expected.range.clone()];
             if expected_text != actual {
-                failures.push(format!(
-                    "# {}\nexpected:\n{expected_text}got:\n{actual}",
-                    section.name
-                ));
+                failures
+                    .push(format!("# {}\nexpected:\n{expected_text}got:\n{actual}", section.name));
                 replacements.push((expected.range.clone(), actual));
             }
         }
@@ -273,9 +231,7 @@ pub(crate) fn all_spec_objects() -> Vec<Object> {
     let mut all = Vec::new();
     for path in files(&root()) {
         let text = fs::read_to_string(&path).unwrap();
-        let blocks = sections(&text)
-            .into_iter()
-            .flat_map(|section| section.blocks);
+        let blocks = sections(&text).into_iter().flat_map(|section| section.blocks);
         for block in blocks.filter(|block| requesting_user(&block.info).is_some()) {
             all.extend(objects(&text[block.range], &path.display().to_string()));
         }
@@ -301,12 +257,7 @@ pub(crate) fn assert_spec_files(
             all.extend(failures.map(|it| format!("{}\n{it}", path.display())));
         }
     }
-    assert!(
-        all.is_empty(),
-        "{} failed:\n\n{}",
-        all.len(),
-        all.join("\n")
-    );
+    assert!(all.is_empty(), "{} failed:\n\n{}", all.len(), all.join("\n"));
 }
 
 /// Defines one test per part of the specification, so that the parts run in parallel.

@@ -47,10 +47,7 @@ fn labelled(base: &Value) -> Value {
 }
 
 fn paused(base: &Value) -> Value {
-    with_metadata(
-        base,
-        &json!({"annotations": {"experiment.chaos-mesh.org/pause": "true"}}),
-    )
+    with_metadata(base, &json!({"annotations": {"experiment.chaos-mesh.org/pause": "true"}}))
 }
 
 fn owned(base: &Value, api_version: &str, kind: &str, name: &str) -> Value {
@@ -59,11 +56,7 @@ fn owned(base: &Value, api_version: &str, kind: &str, name: &str) -> Value {
 }
 
 fn pod() -> Value {
-    resource(
-        "v1",
-        "Pod",
-        &json!({"containers": [{"name": "main", "image": "example/task"}]}),
-    )
+    resource("v1", "Pod", &json!({"containers": [{"name": "main", "image": "example/task"}]}))
 }
 
 /// Builds a member of the database `db/pg`. The primary is `pg-0`.
@@ -81,14 +74,7 @@ fn world(others: &[Value]) -> Inventory {
     let metadata = json!({"name": "pg", "annotations":
         {"firebreak.dev/database": "postgresql", "firebreak.dev/role-label": "role=primary"}});
     let set = with_metadata(&resource("apps/v1", "StatefulSet", &spec), &metadata);
-    let base = [
-        namespace("db"),
-        namespace("shop"),
-        set,
-        member(0),
-        member(1),
-        member(2),
-    ];
+    let base = [namespace("db"), namespace("shop"), set, member(0), member(1), member(2)];
     let objects: Vec<Object> = base.iter().chain(others).map(object).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let live = find_live(&objects, &inventory);
@@ -106,12 +92,7 @@ fn database_policy() -> Value {
 
 /// Returns the reasons for which a request is denied at 10:00.
 fn denial(world: &Inventory, policies: &PolicySet, request: &Request) -> Vec<String> {
-    let verdict = judge(
-        world,
-        policies,
-        request,
-        "2026-11-21T10:00:00Z".parse().unwrap(),
-    );
+    let verdict = judge(world, policies, request, "2026-11-21T10:00:00Z".parse().unwrap());
     let denying = verdict.enforced(Enforcement::Deny);
     let reasons: Vec<_> = denying.map(|it| it.reason_name().to_owned()).collect();
     assert_eq!(verdict.decision == Decision::Deny, !reasons.is_empty());
@@ -132,19 +113,11 @@ fn create(user: &str, new: &Value) -> Request {
 }
 
 fn update(user: &str, old: &Value, new: &Value) -> Request {
-    Request {
-        operation: Operation::Update,
-        old_object: Some(object(old)),
-        ..create(user, new)
-    }
+    Request { operation: Operation::Update, old_object: Some(object(old)), ..create(user, new) }
 }
 
 fn delete(old: &Value) -> Request {
-    Request {
-        operation: Operation::Delete,
-        object: None,
-        ..update("jane", old, old)
-    }
+    Request { operation: Operation::Delete, object: None, ..update("jane", old, old) }
 }
 
 fn failure() -> Value {
@@ -172,11 +145,7 @@ fn schedule() -> Value {
 
 fn workflow() -> Value {
     let step = json!({"name": "kill", "templateType": "PodChaos", "deadline": "20s", "podChaos": kill()["spec"]});
-    resource(
-        MESH,
-        "Workflow",
-        &json!({"entry": "kill", "templates": [step]}),
-    )
+    resource(MESH, "Workflow", &json!({"entry": "kill", "templates": [step]}))
 }
 
 fn engine() -> Value {
@@ -192,11 +161,7 @@ fn chaos_schedule() -> Value {
 
 fn job() -> Value {
     let pod = with_spec(&pod(), &json!({"restartPolicy": "Never"}));
-    resource(
-        "batch/v1",
-        "Job",
-        &json!({"template": {"spec": pod["spec"]}}),
-    )
+    resource("batch/v1", "Job", &json!({"template": {"spec": pod["spec"]}}))
 }
 
 fn cron_job() -> Value {
@@ -224,11 +189,7 @@ fn network_policy() -> Value {
 
 fn argo(kind: &str) -> Value {
     let step = json!({"name": "main", "resource": {"action": "create", "manifest": failure().to_string()}});
-    resource(
-        ARGO,
-        kind,
-        &json!({"entrypoint": "main", "templates": [step]}),
-    )
+    resource(ARGO, kind, &json!({"entrypoint": "main", "templates": [step]}))
 }
 
 fn cron_workflow() -> Value {
@@ -283,54 +244,31 @@ fn stop_denies_new_chaos_whatever_the_policies_and_exemptions() {
         "objects": {"namespaces": ["db"]}, "from": "2026-11-21T09:00:00Z", "until": "2026-11-21T18:00:00Z"});
     let exempted = [database_policy(), own_resource("Exemption", &exemption)].map(|it| object(&it));
     let world = stopped_world();
-    for policies in [
-        policies(&[]),
-        policies(&[audit]),
-        PolicySet::in_force(&exempted),
-    ] {
+    for policies in [policies(&[]), policies(&[audit]), PolicySet::in_force(&exempted)] {
         for chaos in all_chaos() {
             let reasons = denial(&world, &policies, &create("jane", &chaos));
-            assert_eq!(
-                reasons.first().map(String::as_str),
-                Some("EmergencyStop"),
-                "{chaos}"
-            );
+            assert_eq!(reasons.first().map(String::as_str), Some("EmergencyStop"), "{chaos}");
         }
     }
 }
 
 #[test]
 fn stop_denies_the_runs_that_controllers_create() {
-    let world = world(&[
-        own_resource("EmergencyStop", &json!({})),
-        labelled(&cron_job()),
-    ]);
+    let world = world(&[own_resource("EmergencyStop", &json!({})), labelled(&cron_job())]);
     for (user, run) in [
         (MESH_CONTROLLER, owned(&kill(), MESH, "Schedule", "a")),
         (MESH_CONTROLLER, owned(&kill(), MESH, "WorkflowNode", "a")),
         (KUBE_CONTROLLER, owned(&job(), "batch/v1", "CronJob", "a")),
     ] {
-        assert_eq!(
-            denial(&world, &policies(&[]), &create(user, &run)),
-            STOPPED,
-            "{run}"
-        );
+        assert_eq!(denial(&world, &policies(&[]), &create(user, &run)), STOPPED, "{run}");
     }
 }
 
 #[test]
 fn stop_denies_resuming_and_allows_stopping() {
     for (active, stopped) in switches() {
-        assert_eq!(
-            during_stop(&update("jane", &stopped, &active)),
-            STOPPED,
-            "{active}"
-        );
-        assert_eq!(
-            during_stop(&update("jane", &active, &stopped)),
-            ALLOWED,
-            "{stopped}"
-        );
+        assert_eq!(during_stop(&update("jane", &stopped, &active)), STOPPED, "{active}");
+        assert_eq!(during_stop(&update("jane", &active, &stopped)), ALLOWED, "{stopped}");
     }
 }
 
@@ -339,11 +277,7 @@ fn stop_allows_annotating_and_deleting_chaos() {
     for chaos in all_chaos() {
         let annotations = json!({"annotations": {"workflow.chaos-mesh.org/abort": "true"}});
         let annotated = with_metadata(&chaos, &annotations);
-        assert_eq!(
-            during_stop(&update("jane", &chaos, &annotated)),
-            ALLOWED,
-            "{chaos}"
-        );
+        assert_eq!(during_stop(&update("jane", &chaos, &annotated)), ALLOWED, "{chaos}");
         assert_eq!(during_stop(&delete(&chaos)), ALLOWED, "{chaos}");
     }
 }
@@ -382,16 +316,9 @@ fn stop_allows_the_bookkeeping_of_controllers() {
     for (old, new) in [
         (kill(), recorded(&kill(), "pg-1", "Injected")),
         (failure(), with_metadata(&failure(), &finalizer)),
-        (
-            paused(&injected),
-            paused(&recorded(&failure(), "pg-1", "Not Injected")),
-        ),
+        (paused(&injected), paused(&recorded(&failure(), "pg-1", "Not Injected"))),
     ] {
-        assert_eq!(
-            during_stop(&update(MESH_CONTROLLER, &old, &new)),
-            ALLOWED,
-            "{new}"
-        );
+        assert_eq!(during_stop(&update(MESH_CONTROLLER, &old, &new)), ALLOWED, "{new}");
     }
 }
 
@@ -426,22 +353,12 @@ fn stop_allows_ordinary_work_and_templates() {
     ];
     let others = [
         delete(&member(1)),
-        Request {
-            subresource: "eviction".to_owned(),
-            ..create("jane", &member(1))
-        },
-        update(
-            "jane",
-            &node,
-            &with_spec(&node, &json!({"unschedulable": true})),
-        ),
+        Request { subresource: "eviction".to_owned(), ..create("jane", &member(1)) },
+        update("jane", &node, &with_spec(&node, &json!({"unschedulable": true}))),
         update("jane", &deployment("web:1"), &deployment("web:2")),
         update("jane", &victim("web:1"), &victim("web:2")),
         create(KUBE_CONTROLLER, &labelled(&member(3))),
-        create(
-            KUBE_CONTROLLER,
-            &labelled(&owned(&pod(), "apps/v1", "ReplicaSet", "web")),
-        ),
+        create(KUBE_CONTROLLER, &labelled(&owned(&pod(), "apps/v1", "ReplicaSet", "web"))),
     ];
     for request in created.iter().map(|it| create("jane", it)).chain(others) {
         assert_eq!(during_stop(&request), ALLOWED, "{request:?}");
@@ -451,19 +368,11 @@ fn stop_allows_ordinary_work_and_templates() {
 #[test]
 fn workflow_blocks_its_database_only_while_it_runs() {
     let with_condition = |base: &Value, name: &str| {
-        merged(
-            base,
-            &json!({"status": {"conditions": [{"type": name, "status": "True"}]}}),
-        )
+        merged(base, &json!({"status": {"conditions": [{"type": name, "status": "True"}]}}))
     };
     let spec = json!({"type": "PodChaos", "templateName": "kill", "workflowName": "a", "podChaos": kill()["spec"],
         "startTime": "2026-11-21T09:59:50Z", "deadline": "2026-11-21T10:00:10Z"});
-    let node = owned(
-        &resource(MESH, "WorkflowNode", &spec),
-        MESH,
-        "Workflow",
-        "a",
-    );
+    let node = owned(&resource(MESH, "WorkflowNode", &spec), MESH, "Workflow", "a");
     let node = with_metadata(&node, &json!({"labels": {"chaos-mesh.org/workflow": "a"}}));
     let next = create("jane", &with_metadata(&failure(), &json!({"name": "next"})));
     for (of_workflow, of_node, expected) in [
@@ -473,10 +382,8 @@ fn workflow_blocks_its_database_only_while_it_runs() {
         ("Accomplished", "Aborted", None),
         ("Accomplished", "ChaosInjected", None),
     ] {
-        let world = world(&[
-            with_condition(&workflow(), of_workflow),
-            with_condition(&node, of_node),
-        ]);
+        let world =
+            world(&[with_condition(&workflow(), of_workflow), with_condition(&node, of_node)]);
         let reasons = denial(&world, &policies(&[database_policy()]), &next);
         assert_eq!(reasons, expected.as_slice(), "{of_workflow} {of_node}");
     }
@@ -510,12 +417,7 @@ fn stop_names_a_database_by_its_profile_resource_or_workload() {
     let member = |set: &str| {
         let labels = json!({"app": "tally", "cluster": "ledger"});
         let metadata = json!({"name": format!("{set}-0"), "labels": labels});
-        owned(
-            &with_metadata(&member(1), &metadata),
-            "apps/v1",
-            "StatefulSet",
-            set,
-        )
+        owned(&with_metadata(&member(1), &metadata), "apps/v1", "StatefulSet", set)
     };
     let kill = json!({"action": "pod-kill", "mode": "all", "selector": {"pods": {"db": ["a-0"]}}});
     let request = create("dev", &resource(MESH, "PodChaos", &kill));
@@ -549,10 +451,6 @@ fn stopped_engine_may_not_delete_members() {
     };
     for (state, expected) in [("active", &ALLOWED[..]), ("stop", &STOPPED)] {
         let world = world(&[with_spec(&engine, &json!({"engineState": state}))]);
-        assert_eq!(
-            denial(&world, &policies(&[]), &deletion),
-            expected,
-            "{state}"
-        );
+        assert_eq!(denial(&world, &policies(&[]), &deletion), expected, "{state}");
     }
 }

@@ -48,9 +48,7 @@ struct Fixture {
 
 impl Fixture {
     fn with(policies: &str) -> Self {
-        let manifests = ManifestReader::default()
-            .read_text("policies", policies)
-            .manifests;
+        let manifests = ManifestReader::default().read_text("policies", policies).manifests;
         let policies: Vec<Object> = manifests.into_iter().map(|it| it.object).collect();
         let world = examples::world().unwrap().into_iter();
         let mut world: Vec<Object> = world.map(|it| it.object).collect();
@@ -131,10 +129,7 @@ fn random_chaos(rng: &mut fastrand::Rng) -> Object {
             "cpu": {"workers": 1, "load": 50}}}),
         ),
         4 => ("NetworkChaos", json!({"action": "partition"})),
-        _ => (
-            "NetworkChaos",
-            json!({"action": "partition", "direction": "both"}),
-        ),
+        _ => ("NetworkChaos", json!({"action": "partition", "direction": "both"})),
     };
     set_random_target(rng, &mut spec);
     if spec["direction"] == "both" {
@@ -169,12 +164,7 @@ fn denials() -> Vec<(usize, Object, Verdict)> {
 
 fn fixtures() -> &'static [Fixture; 2] {
     static FIXTURES: std::sync::OnceLock<[Fixture; 2]> = std::sync::OnceLock::new();
-    FIXTURES.get_or_init(|| {
-        [
-            Fixture::with(DEFAULT_POLICIES),
-            Fixture::with(NUMERIC_POLICY),
-        ]
-    })
+    FIXTURES.get_or_init(|| [Fixture::with(DEFAULT_POLICIES), Fixture::with(NUMERIC_POLICY)])
 }
 
 #[test]
@@ -186,12 +176,7 @@ fn every_suggestion_would_be_allowed() {
         };
         suggestions += 1;
         let changed = apply(object, &suggestion.changes).unwrap();
-        assert!(
-            fixture.allows(&changed),
-            "{}\n{:?}",
-            verdict.explain(),
-            object.value()
-        );
+        assert!(fixture.allows(&changed), "{}\n{:?}", verdict.explain(), object.value());
         assert_ne!(changed.value(), object.value());
     };
     for (index, object, verdict) in denials() {
@@ -211,17 +196,13 @@ fn denial_has_a_suggestion_if_a_smaller_number_is_allowed() {
     let (mut with_suggestion, mut without_suggestion) = (0, 0);
     for (index, object, verdict) in denials() {
         let reasons: BTreeSet<Reason> = verdict.violations.iter().map(|it| it.reason).collect();
-        let numeric = reasons
-            .iter()
-            .all(|reason| NUMERIC_REASONS.contains(reason));
+        let numeric = reasons.iter().all(|reason| NUMERIC_REASONS.contains(reason));
         if !numeric || verdict.suggestion.is_some() {
             with_suggestion += usize::from(numeric);
             continue;
         }
         without_suggestion += 1;
-        let allowed = smaller_variants(&object)
-            .into_iter()
-            .find(|it| fixtures()[index].allows(it));
+        let allowed = smaller_variants(&object).into_iter().find(|it| fixtures()[index].allows(it));
         let shown = allowed.map(|it| it.value().to_string());
         assert_eq!(
             shown,
@@ -246,10 +227,7 @@ fn smaller_variants(object: &Object) -> Vec<Object> {
     };
     let mut all = Vec::new();
     for duration in [None, Some("1m"), Some("3m"), Some("10m")] {
-        for (side, count) in sides
-            .iter()
-            .flat_map(|side| (1..12).map(move |count| (side, count)))
-        {
+        for (side, count) in sides.iter().flat_map(|side| (1..12).map(move |count| (side, count))) {
             let mut value = object.value().clone();
             if let Some(duration) = duration {
                 value["spec"]["duration"] = json!(duration);
@@ -263,9 +241,7 @@ fn smaller_variants(object: &Object) -> Vec<Object> {
             all.push(value);
         }
     }
-    all.into_iter()
-        .map(|value| Object::new(value).unwrap())
-        .collect()
+    all.into_iter().map(|value| Object::new(value).unwrap()).collect()
 }
 
 #[test]
@@ -284,11 +260,7 @@ fn number_in_a_remedy_is_the_largest_that_fixes_the_violation() {
                 let again = fixtures()[index].judge(&changed).violations;
                 again.iter().any(|it| same_limit(it, violation))
             };
-            assert!(
-                !still_violated(&within),
-                "{within:?}\n{}",
-                verdict.explain()
-            );
+            assert!(!still_violated(&within), "{within:?}\n{}", verdict.explain());
             if let Some(beyond) = beyond {
                 assert!(still_violated(&beyond), "{beyond:?}\n{}", verdict.explain());
             }
@@ -303,9 +275,7 @@ fn number_in_a_remedy_is_the_largest_that_fixes_the_violation() {
 /// still be violated.
 fn same_limit(one: &Violation, other: &Violation) -> bool {
     let budget = |it: &Violation| {
-        it.message
-            .split_once(" set by PodDisruptionBudget ")
-            .map(|(_, name)| name.to_owned())
+        it.message.split_once(" set by PodDisruptionBudget ").map(|(_, name)| name.to_owned())
     };
     let key = |it: &Violation| (it.policy.clone(), it.limit.clone(), it.group, budget(it));
     key(one) == key(other)
@@ -319,10 +289,8 @@ fn remedy_changes(
 ) -> Option<(Vec<Change>, Option<Vec<Change>>)> {
     let remedy = violation.remedy.strip_suffix(" or less")?;
     let (advice, amount) = remedy.rsplit_once(" to ").unwrap();
-    let change = |field: &str, value: String| Change {
-        field: field.to_owned(),
-        value: value.into(),
-    };
+    let change =
+        |field: &str, value: String| Change { field: field.to_owned(), value: value.into() };
     if advice == "use mode fixed and set the value" {
         let number: u32 = amount.trim_matches('"').parse().unwrap();
         let value_field = violation.field.replace("mode", "value");
@@ -369,12 +337,7 @@ fn workflow_suggestion_names_the_fields_of_its_templates() {
     let suggestion = verdict.suggestion.as_ref().map(Suggestion::sentence);
     let expected = "the request would be allowed with spec.templates[1].deadline: \"10m\", \
      spec.templates[1].podChaos.mode: \"fixed\", spec.templates[1].podChaos.value: \"1\"";
-    assert_eq!(
-        suggestion.as_deref(),
-        Some(expected),
-        "{}",
-        verdict.explain()
-    );
+    assert_eq!(suggestion.as_deref(), Some(expected), "{}", verdict.explain());
 }
 
 #[test]
@@ -399,16 +362,8 @@ fn following_the_remedy_fixes_a_too_frequent_fault() {
     };
     let fixture = &fixtures()[0];
     for (too_frequent, spaced_out, advice) in [
-        (
-            engine("10"),
-            engine("60"),
-            "set CHAOS_INTERVAL to at least this duration",
-        ),
-        (
-            schedule("* * * * *"),
-            schedule("*/5 * * * *"),
-            "at spec.schedule: ",
-        ),
+        (engine("10"), engine("60"), "set CHAOS_INTERVAL to at least this duration"),
+        (schedule("* * * * *"), schedule("*/5 * * * *"), "at spec.schedule: "),
     ] {
         let denied = fixture.judge(&Object::new(too_frequent).unwrap()).explain();
         assert!(denied.contains(advice), "{denied}");

@@ -35,10 +35,8 @@ fn judge_with_limits(world: &Inventory, limits: &Value, (user, object): (User, O
 }
 
 fn policy(limits: &Value) -> Object {
-    object(
-        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": limits}}),
-    )
+    object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+        "metadata": {"name": "p"}, "spec": {"limits": limits}}))
 }
 
 /// Judges a create request at 10:00 under these policies and exemptions.
@@ -73,17 +71,11 @@ fn run(name: &str, schedule: &str) -> Value {
 fn schedule_gets_a_warning_if_its_runs_would_be_denied() {
     let rows = [
         (json!(["group:sre"]), true),
-        (
-            json!(["group:sre", "system:serviceaccount:chaos-*:*"]),
-            false,
-        ),
+        (json!(["group:sre", "system:serviceaccount:chaos-*:*"]), false),
         (json!(["group:sre", "group:system:serviceaccounts"]), false),
     ];
     for (allow, expected) in rows {
-        let user = User {
-            groups: vec!["sre".to_owned()],
-            ..User::named("jane")
-        };
+        let user = User { groups: vec!["sre".to_owned()], ..User::named("jane") };
         let limits = json!({"accounts": {"allow": allow}});
         let verdict = judge_with_limits(&world(&[]), &limits, (user, object(nightly())));
         assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
@@ -97,11 +89,9 @@ fn argo_workflow_starts_immediately_even_if_it_applies_a_schedule() {
     let workflow = |script: &str| {
         let container = json!({"image": "k8s", "command": ["sh", "-c"], "args": [script]});
         let applies = json!({"action": "create", "manifest": nightly().to_string()});
-        object(
-            json!({"apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow",
+        object(json!({"apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow",
             "metadata": {"name": "drill", "namespace": "shop"},
-            "spec": {"templates": [{"name": "a", "resource": applies}, {"name": "b", "container": container}]}}),
-        )
+            "spec": {"templates": [{"name": "a", "resource": applies}, {"name": "b", "container": container}]}}))
     };
     let mut closed = policy(&json!({})).value().clone();
     closed["spec"]["windows"] = json!({"allow": [{"from": "12:00", "to": "13:00"}]});
@@ -116,12 +106,7 @@ fn argo_workflow_starts_immediately_even_if_it_applies_a_schedule() {
     let kills_late = format!("sleep 36000; {kills}");
     let rows = [
         (vec![object(closed)], world(&[]), kills, "OutsideWindow"),
-        (
-            vec![policy(&json!({"minInterval": "10m"}))],
-            world(&before),
-            kills,
-            "IntervalTooShort",
-        ),
+        (vec![policy(&json!({"minInterval": "10m"}))], world(&before), kills, "IntervalTooShort"),
         (
             vec![share_policy, object(exemption)],
             world(&[]),
@@ -150,24 +135,20 @@ fn finished_kill(at: &str) -> Object {
 
 /// Builds the WorkflowNode that Chaos Mesh creates for a workflow step, marked as accomplished.
 fn workflow_node(name: &str) -> Object {
-    object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "WorkflowNode",
+    object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "WorkflowNode",
         "metadata": {"name": name, "namespace": "shop", "labels": {"chaos-mesh.org/workflow": "drill"}},
         "spec": {"type": "Schedule", "workflowName": "drill"},
-        "status": {"conditions": [{"type": "Accomplished", "status": "True"}]}}),
-    )
+        "status": {"conditions": [{"type": "Accomplished", "status": "True"}]}}))
 }
 
 /// Builds a Schedule whose label and owner declare it a step of the workflow `drill`.
 fn schedule_step() -> Object {
-    object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
+    object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
         "metadata": {"name": "b-q2wer-k8t4d", "namespace": "shop",
             "labels": {"chaos-mesh.org/workflow": "drill"},
             "ownerReferences": [{"kind": "WorkflowNode", "name": "b-q2wer", "controller": true}]},
         "spec": {"schedule": "@every 1h", "type": "PodChaos", "historyLimit": 1,
-            "concurrencyPolicy": "Forbid", "podChaos": kill()}}),
-    )
+            "concurrencyPolicy": "Forbid", "podChaos": kill()}}))
 }
 
 /// Builds a run of `schedule_step`.
@@ -182,11 +163,7 @@ fn min_interval_does_not_apply_within_a_workflow() {
         "labels": {"chaos-mesh.org/workflow": "drill"}});
     // Any user can set labels and owner references, so the WorkflowNode must exist.
     for (node_name, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
-        let world = world(&[
-            object(step.clone()),
-            schedule_step(),
-            workflow_node(node_name),
-        ]);
+        let world = world(&[object(step.clone()), schedule_step(), workflow_node(node_name)]);
         let run = (User::named(TOOL), run_of_step());
         let verdict = judge_with_limits(&world, &json!({"minInterval": "10m"}), run);
         assert_eq!(verdict.decision, expected, "{}", verdict.explain());
@@ -195,11 +172,9 @@ fn min_interval_does_not_apply_within_a_workflow() {
 
 #[test]
 fn the_runs_of_a_step_and_the_other_steps_are_one_experiment() {
-    let step = object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+    let step = object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "a-x7k2p", "namespace": "shop", "labels": {"chaos-mesh.org/workflow": "drill"}},
-        "spec": kill()}),
-    );
+        "spec": kill()}));
     let run = run_of_step();
     for (node_name, expected) in [("b-q2wer", Decision::Allow), ("c-z4xcv", Decision::Deny)] {
         for (existing, new) in [(&step, &run), (&run, &step)] {
@@ -214,13 +189,11 @@ fn the_runs_of_a_step_and_the_other_steps_are_one_experiment() {
 #[test]
 fn an_exemption_for_a_workflow_covers_the_runs_of_its_steps() {
     let exemption = |accounts: &Value| {
-        object(
-            json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
+        object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
             "metadata": {"name": "quarterly"},
             "spec": {"reason": "quarterly drill", "approvedBy": "dba-lead", "policies": ["p"],
                 "permits": ["MaxShareExceeded"], "objects": {"kinds": ["Workflow"], "names": ["drill"]},
-                "accounts": accounts, "from": "2026-11-21T09:00:00Z", "until": "2026-11-21T17:00:00Z"}}),
-        )
+                "accounts": accounts, "from": "2026-11-21T09:00:00Z", "until": "2026-11-21T17:00:00Z"}}))
     };
     let share_policy = policy(&json!({"maxSharePercent": 10}));
     let judge_run = |node_name: &str, accounts: &Value| {
@@ -234,10 +207,7 @@ fn an_exemption_for_a_workflow_covers_the_runs_of_its_steps() {
     }
     let denied = judge_run("b-q2wer", &json!({"allow": ["group:dba"]}));
     let remedy = &denied.violations[0].remedy;
-    assert!(
-        remedy.contains("covers the parent Workflow shop/drill"),
-        "{remedy}"
-    );
+    assert!(remedy.contains("covers the parent Workflow shop/drill"), "{remedy}");
 }
 
 #[test]
@@ -246,12 +216,10 @@ fn new_workflow_does_not_own_earlier_steps_with_its_label() {
     kill_before["metadata"] = json!({"name": "a", "namespace": "shop",
         "labels": {"chaos-mesh.org/workflow": "drill"}});
     let workflow = |status: &Value| {
-        object(
-            json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Workflow",
+        object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Workflow",
             "metadata": {"name": "drill", "namespace": "shop"},
             "spec": {"entry": "a", "templates": [{"name": "a", "templateType": "PodChaos", "podChaos": kill()}]},
-            "status": status}),
-        )
+            "status": status}))
     };
     let done = json!({"conditions": [{"type": "Accomplished", "status": "True"}]});
     for (existing, expected) in [(vec![], true), (vec![workflow(&done)], false)] {
@@ -294,20 +262,16 @@ fn finished_experiment_counts_for_min_interval() {
 #[test]
 fn reactivated_engine_must_wait_after_its_own_last_run() {
     let engine = |state: &str, created: &str| {
-        object(
-            json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
+        object(json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
             "metadata": {"name": "cut", "namespace": "shop", "creationTimestamp": created},
             "spec": {"engineState": state, "experiments": [{"name": "pod-network-loss"}],
                 "appinfo": {"appns": "shop", "applabel": "app=web", "appkind": "statefulset"}},
-            "status": {"engineStatus": "completed"}}),
-        )
+            "status": {"engineStatus": "completed"}}))
     };
     let policies = PolicySet::compile(&[policy(&json!({"minInterval": "10m"}))]).unwrap();
     let now = "2026-11-21T10:00:00Z".parse().unwrap();
-    let rows = [
-        ("2026-11-21T09:55:00Z", Decision::Deny),
-        ("2026-11-21T09:45:00Z", Decision::Allow),
-    ];
+    let rows =
+        [("2026-11-21T09:55:00Z", Decision::Deny), ("2026-11-21T09:45:00Z", Decision::Allow)];
     for (created, expected) in rows {
         let stopped = engine("stop", created);
         let again = Request {

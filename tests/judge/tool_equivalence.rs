@@ -58,21 +58,12 @@ fn drill_on_the_primary_is_denied_for_every_tool() {
         let verdict = verdict(&example.review);
         let context = format!("{}: {}", example.file, verdict.explain());
         // No standby can take over, so the drain could never finish.
-        let expected = if name(&example) == "kubectl-drain.review" {
-            Decision::Warn
-        } else {
-            Decision::Deny
-        };
+        let expected =
+            if name(&example) == "kubectl-drain.review" { Decision::Warn } else { Decision::Deny };
         assert_eq!(verdict.decision, expected, "{context}");
-        let reasons: BTreeSet<&str> = verdict
-            .violations
-            .iter()
-            .map(|it| it.reason.name())
-            .collect();
-        if BROADER_VARIANTS
-            .iter()
-            .all(|(more, _)| name(&example) != *more)
-        {
+        let reasons: BTreeSet<&str> =
+            verdict.violations.iter().map(|it| it.reason.name()).collect();
+        if BROADER_VARIANTS.iter().all(|(more, _)| name(&example) != *more) {
             assert_eq!(reasons, BTreeSet::from(["PrimaryAtRisk"]), "{context}");
             let sentence = "1 of 3 pods of StatefulSet database/pake-postgresql";
             let hits = |it: &&firebreak::judge::ImpactSummary| it.sentence.contains(sentence);
@@ -84,9 +75,7 @@ fn drill_on_the_primary_is_denied_for_every_tool() {
 #[test]
 fn drill_on_a_replica_is_allowed_for_every_tool() {
     for example in drill() {
-        let more = BROADER_VARIANTS
-            .iter()
-            .any(|(more, _)| name(&example) == *more);
+        let more = BROADER_VARIANTS.iter().any(|(more, _)| name(&example) == *more);
         if more || SELF_TARGETING_VARIANTS.contains(&name(&example)) {
             continue;
         }

@@ -14,22 +14,16 @@ use crate::readers::mangled::{collect_paths, odd_values};
 use crate::support::source::source;
 
 fn world() -> Inventory {
-    let objects: Vec<Object> = examples::world()
-        .unwrap()
-        .into_iter()
-        .map(|manifest| manifest.object)
-        .collect();
+    let objects: Vec<Object> =
+        examples::world().unwrap().into_iter().map(|manifest| manifest.object).collect();
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
 fn policies(name: &str) -> PolicySet {
     let text = source(&format!("policies/{name}.yaml")).text;
     let reading = ManifestReader::default().read_text(name, &text);
-    let objects: Vec<Object> = reading
-        .manifests
-        .into_iter()
-        .map(|manifest| manifest.object)
-        .collect();
+    let objects: Vec<Object> =
+        reading.manifests.into_iter().map(|manifest| manifest.object).collect();
     PolicySet::compile(&objects).unwrap()
 }
 

@@ -32,16 +32,10 @@ const NAMESPACE_FIELDS: [&str; 4] = [
 fn schemas() -> Vec<(String, Value)> {
     let all = crds().into_iter().flat_map(|crd| {
         let name = crd.spec.names.kind.clone();
-        crd.spec
-            .versions
-            .into_iter()
-            .map(move |version| (name.clone(), version.schema))
+        crd.spec.versions.into_iter().map(move |version| (name.clone(), version.schema))
     });
     all.map(|(name, schema)| {
-        (
-            name,
-            serde_json::to_value(schema).unwrap()["openAPIV3Schema"].clone(),
-        )
+        (name, serde_json::to_value(schema).unwrap()["openAPIV3Schema"].clone())
     })
     .collect()
 }
@@ -114,9 +108,7 @@ fn every_crd_field_has_a_type_and_description() {
                 assert!(schema[combined].is_null(), "{path} uses {combined}");
             }
             let leaf = path.ends_with("[]") || path == format!("{kind}.metadata");
-            let described = schema["description"]
-                .as_str()
-                .is_some_and(|text| !text.is_empty());
+            let described = schema["description"].as_str().is_some_and(|text| !text.is_empty());
             assert!(leaf || described, "{path} has no description");
         });
     }

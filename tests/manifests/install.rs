@@ -57,10 +57,7 @@ pub(crate) fn documents(path: &str) -> Vec<Value> {
 
 /// Returns all objects of the installation.
 fn installed_objects() -> Vec<Value> {
-    manifest_paths()
-        .iter()
-        .flat_map(|path| documents(path))
-        .collect()
+    manifest_paths().iter().flat_map(|path| documents(path)).collect()
 }
 
 fn deployment() -> Value {
@@ -74,11 +71,8 @@ fn install_yaml_contains_every_manifest_in_order() {
         String::from("# Generated from the files listed in kustomization.yaml; do not edit.\n");
     for path in manifest_paths() {
         let text = source(&path).text;
-        let separator = if text.contains("\n---\n") || text.starts_with("---\n") {
-            ""
-        } else {
-            "---\n"
-        };
+        let separator =
+            if text.contains("\n---\n") || text.starts_with("---\n") { "" } else { "---\n" };
         all += separator;
         all += &text;
     }
@@ -89,26 +83,13 @@ fn install_yaml_contains_every_manifest_in_order() {
 #[test]
 fn every_manifest_is_installed_or_listed_as_optional() {
     let listed: BTreeSet<String> = manifest_paths().into_iter().collect();
-    let optional = [
-        "deletions.yaml",
-        "install.yaml",
-        "kustomization.yaml",
-        "probes.yaml",
-        "runs.yaml",
-    ];
+    let optional =
+        ["deletions.yaml", "install.yaml", "kustomization.yaml", "probes.yaml", "runs.yaml"];
     for file in sources("manifests") {
-        let separate = [
-            "manifests/chart/",
-            "manifests/experiments/",
-            "manifests/monitoring/",
-        ];
+        let separate = ["manifests/chart/", "manifests/experiments/", "manifests/monitoring/"];
         let separate = separate.iter().any(|dir| file.path.starts_with(dir));
         let is_optional = optional.iter().any(|name| file.path.ends_with(name));
-        assert!(
-            separate || is_optional || listed.contains(&file.path),
-            "{}",
-            file.path
-        );
+        assert!(separate || is_optional || listed.contains(&file.path), "{}", file.path);
     }
 }
 
@@ -117,17 +98,11 @@ fn chart_has_the_same_crds_and_certificates() {
     let copies = sources("manifests/crds").into_iter();
     let copies = copies.map(|file| (file.path.replace("crds/", "chart/files/crds/"), file.text));
     let certificates = source("certs/cert-manager.yaml").text;
-    let extra = [(
-        "manifests/chart/files/cert-manager.yaml".to_owned(),
-        certificates,
-    )];
+    let extra = [("manifests/chart/files/cert-manager.yaml".to_owned(), certificates)];
     for (path, text) in copies.chain(extra) {
         assert_up_to_date(&path, &text);
     }
-    assert_eq!(
-        sources("manifests/chart/files/crds").len(),
-        sources("manifests/crds").len()
-    );
+    assert_eq!(sources("manifests/chart/files/crds").len(), sources("manifests/crds").len());
 }
 
 #[test]
@@ -145,10 +120,7 @@ fn chart_has_the_same_monitoring_objects() {
         "rules-prometheusrule.yaml",
     ] {
         let original = source(&format!("manifests/monitoring/{name}")).text;
-        assert_up_to_date(
-            &format!("manifests/chart/files/monitoring/{name}"),
-            &original,
-        );
+        assert_up_to_date(&format!("manifests/chart/files/monitoring/{name}"), &original);
     }
 }
 
@@ -195,19 +167,12 @@ fn webhooks_block_neither_installation_nor_cluster_startup() {
 
 /// Whether a fail-closed webhook could block the creation of `object`.
 fn may_block(webhook: &Value, object: &Value) -> bool {
-    let (group, _) = as_string(&object["apiVersion"])
-        .split_once('/')
-        .unwrap_or_default();
+    let (group, _) = as_string(&object["apiVersion"]).split_once('/').unwrap_or_default();
     let rows = of_kind(group, as_string(&object["kind"]));
-    let covered = rows
-        .iter()
-        .any(|row| covers(webhook, row.group, row.plural));
+    let covered = rows.iter().any(|row| covers(webhook, row.group, row.plural));
     let labels = object["metadata"]["labels"].as_object();
-    let has_other_labels = labels.is_some_and(|labels| {
-        labels
-            .keys()
-            .any(|key| !key.starts_with("app.kubernetes.io/"))
-    });
+    let has_other_labels = labels
+        .is_some_and(|labels| labels.keys().any(|key| !key.starts_with("app.kubernetes.io/")));
     covered && (has_other_labels || !is_narrowed(webhook))
 }
 
@@ -230,15 +195,9 @@ fn installed_objects_are_labelled_and_in_the_firebreak_namespace() {
     for object in installed_objects() {
         let metadata = &object["metadata"];
         let namespace = metadata["namespace"].as_str();
-        assert!(
-            namespace.is_none_or(|name| name == "firebreak"),
-            "{metadata}"
-        );
+        assert!(namespace.is_none_or(|name| name == "firebreak"), "{metadata}");
         if object["kind"] != "CustomResourceDefinition" {
-            assert_eq!(
-                metadata["labels"]["app.kubernetes.io/part-of"], "firebreak",
-                "{metadata}"
-            );
+            assert_eq!(metadata["labels"]["app.kubernetes.io/part-of"], "firebreak", "{metadata}");
         }
     }
 }
@@ -263,9 +222,7 @@ fn pods_run_with_minimal_privileges() {
     for shared in ["hostNetwork", "hostPID", "hostIPC"] {
         assert!(pod[shared].is_null(), "{shared}");
     }
-    let mut namespaces = installed_objects()
-        .into_iter()
-        .filter(|it| it["kind"] == "Namespace");
+    let mut namespaces = installed_objects().into_iter().filter(|it| it["kind"] == "Namespace");
     let labels = &namespaces.next().unwrap()["metadata"]["labels"];
     assert_eq!(labels["pod-security.kubernetes.io/enforce"], "restricted");
 }
@@ -274,21 +231,12 @@ fn pods_run_with_minimal_privileges() {
 fn one_replica_stays_available_during_disruptions() {
     let deployment = deployment();
     assert!(deployment["spec"]["replicas"].as_u64().unwrap() >= 2);
-    assert_eq!(
-        deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"],
-        0
-    );
+    assert_eq!(deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"], 0);
     let all = installed_objects();
-    let pdb = all
-        .iter()
-        .find(|it| it["kind"] == "PodDisruptionBudget")
-        .unwrap();
+    let pdb = all.iter().find(|it| it["kind"] == "PodDisruptionBudget").unwrap();
     assert_eq!(pdb["spec"]["maxUnavailable"], 1);
     for selector in [&pdb["spec"]["selector"], &deployment["spec"]["selector"]] {
-        assert_eq!(
-            selector["matchLabels"],
-            json!({"app.kubernetes.io/name": "firebreak"})
-        );
+        assert_eq!(selector["matchLabels"], json!({"app.kubernetes.io/name": "firebreak"}));
     }
 }
 
@@ -306,10 +254,7 @@ fn replicas_are_evicted_promptly_from_lost_or_drained_nodes() {
         let mut each = tolerations.as_array().unwrap().iter();
         let toleration = each.find(|it| it["key"] == key.as_str()).unwrap();
         assert_eq!(toleration["effect"], "NoExecute");
-        assert!(
-            toleration["tolerationSeconds"].as_u64().unwrap() <= 60,
-            "{taint}"
-        );
+        assert!(toleration["tolerationSeconds"].as_u64().unwrap() <= 60, "{taint}");
     }
 }
 
@@ -319,14 +264,8 @@ fn replicas_are_evicted_promptly_from_lost_or_drained_nodes() {
 fn replicas_stay_spread_after_a_rolling_update() {
     let pod = &deployment()["spec"]["template"]["spec"];
     let spread = pod["topologySpreadConstraints"].as_array().unwrap();
-    let keys: Vec<&str> = spread
-        .iter()
-        .map(|it| as_string(&it["topologyKey"]))
-        .collect();
-    assert_eq!(
-        keys,
-        ["topology.kubernetes.io/zone", "kubernetes.io/hostname"]
-    );
+    let keys: Vec<&str> = spread.iter().map(|it| as_string(&it["topologyKey"])).collect();
+    assert_eq!(keys, ["topology.kubernetes.io/zone", "kubernetes.io/hostname"]);
     for constraint in spread {
         assert_eq!(constraint["matchLabelKeys"], json!(["pod-template-hash"]));
     }
@@ -373,28 +312,14 @@ fn webhook_port_is_routed_to_the_listener() {
     }
     let ports = pod["spec"]["containers"][0]["ports"].as_array().unwrap();
     let port = ports.iter().find(|it| it["name"] == "webhook").unwrap();
-    let no_overrides = ConfigSources {
-        file: None,
-        variable: &|_| None,
-        flags: &BTreeMap::new(),
-    };
+    let no_overrides = ConfigSources { file: None, variable: &|_| None, flags: &BTreeMap::new() };
     let default = Config::read(&no_overrides).unwrap().listen.port();
     assert_eq!(port["containerPort"], default);
     // The API server usually does not run in a pod, so the rule cannot restrict the source.
     let ingress = &of_kind("NetworkPolicy")["spec"]["ingress"];
-    let allows_webhook = |it: &&Value| {
-        it["ports"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .any(|it| it["port"] == "webhook")
-    };
-    let rule = ingress
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(allows_webhook)
-        .unwrap();
+    let allows_webhook =
+        |it: &&Value| it["ports"].as_array().unwrap().iter().any(|it| it["port"] == "webhook");
+    let rule = ingress.as_array().unwrap().iter().find(allows_webhook).unwrap();
     assert!(rule["from"].is_null(), "{rule}");
 }
 
@@ -418,9 +343,7 @@ fn network_policy_allows_egress_to_common_dns_ports() {
     let mut all = installed_objects().into_iter();
     let policy = all.find(|it| it["kind"] == "NetworkPolicy").unwrap();
     let rules = policy["spec"]["egress"].as_array().unwrap().iter();
-    let ports: Vec<&Value> = rules
-        .flat_map(|it| it["ports"].as_array().unwrap())
-        .collect();
+    let ports: Vec<&Value> = rules.flat_map(|it| it["ports"].as_array().unwrap()).collect();
     let chart = source("manifests/chart/templates/network.yaml").text;
     for port in [53, 5353] {
         for protocol in ["UDP", "TCP"] {
@@ -468,10 +391,7 @@ fn termination_grace_period_exceeds_the_drain_time() {
     let all = installed_objects();
     let config = all.iter().find(|it| it["kind"] == "ConfigMap").unwrap();
     let config = as_string(&config["data"]["config.yaml"]);
-    let config = yaml::read(config, yaml::MAX_DOCUMENT_BYTES)
-        .remove(0)
-        .unwrap()
-        .value;
+    let config = yaml::read(config, yaml::MAX_DOCUMENT_BYTES).remove(0).unwrap().value;
     let drain =
         ["delay", "timeout"].map(|key| parse_duration(as_string(&config["drain"][key])).unwrap());
     let grace = &deployment()["spec"]["template"]["spec"]["terminationGracePeriodSeconds"];
@@ -494,22 +414,13 @@ fn assert_same_keys(path: &str, value: &Value, schema: &Value) {
     let Some(properties) = schema["properties"].as_object() else {
         return;
     };
-    assert_eq!(
-        schema["additionalProperties"], false,
-        "{path} allows additional properties"
-    );
+    assert_eq!(schema["additionalProperties"], false, "{path} allows additional properties");
     for (key, value) in fields {
-        assert!(
-            properties.contains_key(key),
-            "{path}.{key} is not in the schema"
-        );
+        assert!(properties.contains_key(key), "{path}.{key} is not in the schema");
         assert_same_keys(&format!("{path}.{key}"), value, &properties[key]);
     }
     for key in properties.keys().filter(|key| *key != "global") {
-        assert!(
-            fields.contains_key(key),
-            "{path}.{key} is missing from values.yaml"
-        );
+        assert!(fields.contains_key(key), "{path}.{key} is missing from values.yaml");
     }
 }
 
@@ -532,29 +443,12 @@ fn self_signed_certificate_is_valid_only_for_the_service() {
     run("openssl", &["version"]).expect("openssl should be installed");
     let dir = dir.join("throwaway");
     let path = |name: &str| dir.join(name).to_string_lossy().into_owned();
-    let script = root()
-        .join("certs/throwaway.sh")
-        .to_string_lossy()
-        .into_owned();
+    let script = root().join("certs/throwaway.sh").to_string_lossy().into_owned();
     let output = run("bash", &[&script, &path(""), "guard", "chaos"]).unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let (ca, certificate) = (path("ca.crt"), path("tls.crt"));
-    for (host, valid) in [
-        ("guard.chaos.svc", true),
-        ("firebreak.firebreak.svc", false),
-    ] {
-        let arguments = [
-            "verify",
-            "-CAfile",
-            &ca,
-            "-verify_hostname",
-            host,
-            &certificate,
-        ];
+    for (host, valid) in [("guard.chaos.svc", true), ("firebreak.firebreak.svc", false)] {
+        let arguments = ["verify", "-CAfile", &ca, "-verify_hostname", host, &certificate];
         let verified = run("openssl", &arguments).unwrap().status.success();
         assert_eq!(verified, valid, "{host}");
     }

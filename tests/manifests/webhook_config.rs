@@ -23,55 +23,21 @@ use crate::support::upstream;
 /// The generated files.
 const GENERATED: &[(&str, ManifestPart)] = &[
     ("manifests/rbac.yaml", ManifestPart::Rbac),
-    (
-        "manifests/webhooks.yaml",
-        ManifestPart::Webhooks(WITH_CONDITIONS),
-    ),
-    (
-        "manifests/deletions.yaml",
-        ManifestPart::Deletions(WITH_CONDITIONS),
-    ),
-    (
-        "manifests/backups.yaml",
-        ManifestPart::Backups(WITH_CONDITIONS),
-    ),
-    (
-        "manifests/chart/files/backups.yaml",
-        ManifestPart::Backups(WITH_CONDITIONS),
-    ),
-    (
-        "manifests/chart/files/backups-1.28.yaml",
-        ManifestPart::Backups(WITHOUT_CONDITIONS),
-    ),
-    (
-        "overlays/guard-deletions/deletions.yaml",
-        ManifestPart::Deletions(WITH_CONDITIONS),
-    ),
+    ("manifests/webhooks.yaml", ManifestPart::Webhooks(WITH_CONDITIONS)),
+    ("manifests/deletions.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
+    ("manifests/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
+    ("manifests/chart/files/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
+    ("manifests/chart/files/backups-1.28.yaml", ManifestPart::Backups(WITHOUT_CONDITIONS)),
+    ("overlays/guard-deletions/deletions.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
     ("manifests/chart/files/rbac.yaml", ManifestPart::Rbac),
-    (
-        "manifests/chart/files/webhooks.yaml",
-        ManifestPart::Webhooks(WITH_CONDITIONS),
-    ),
-    (
-        "manifests/chart/files/webhooks-1.28.yaml",
-        ManifestPart::Webhooks(WITHOUT_CONDITIONS),
-    ),
-    (
-        "manifests/chart/files/deletions.yaml",
-        ManifestPart::Deletions(WITH_CONDITIONS),
-    ),
-    (
-        "manifests/chart/files/deletions-1.28.yaml",
-        ManifestPart::Deletions(WITHOUT_CONDITIONS),
-    ),
+    ("manifests/chart/files/webhooks.yaml", ManifestPart::Webhooks(WITH_CONDITIONS)),
+    ("manifests/chart/files/webhooks-1.28.yaml", ManifestPart::Webhooks(WITHOUT_CONDITIONS)),
+    ("manifests/chart/files/deletions.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
+    ("manifests/chart/files/deletions-1.28.yaml", ManifestPart::Deletions(WITHOUT_CONDITIONS)),
 ];
 
-const WITH_CONDITIONS: CompatibilityArgs = CompatibilityArgs {
-    without_conditions: false,
-};
-const WITHOUT_CONDITIONS: CompatibilityArgs = CompatibilityArgs {
-    without_conditions: true,
-};
+const WITH_CONDITIONS: CompatibilityArgs = CompatibilityArgs { without_conditions: false };
+const WITHOUT_CONDITIONS: CompatibilityArgs = CompatibilityArgs { without_conditions: true };
 
 #[test]
 fn generated_manifests_are_up_to_date() {
@@ -99,19 +65,10 @@ pub(crate) fn assert_up_to_date(path: &str, generated: &str) {
 fn every_kind_with_a_reader_is_sent_to_the_webhook() {
     for (group, kind) in fault::kinds() {
         let rows = of_kind(group, kind);
-        assert!(
-            !rows.is_empty(),
-            "{kind} in group \"{group}\" is not in the resource table"
-        );
+        assert!(!rows.is_empty(), "{kind} in group \"{group}\" is not in the resource table");
         for row in rows {
-            let covered = ENTRIES
-                .iter()
-                .any(|entry| entry.guards.contains(&row.guard));
-            assert!(
-                covered,
-                "no webhook entry covers {} in group \"{group}\"",
-                row.plural
-            );
+            let covered = ENTRIES.iter().any(|entry| entry.guards.contains(&row.guard));
+            assert!(covered, "no webhook entry covers {} in group \"{group}\"", row.plural);
         }
     }
 }
@@ -131,20 +88,14 @@ fn rbac_grants_list_and_watch_on_exactly_the_watched_kinds() {
     let mut needed: BTreeSet<(String, String)> = watched_group_kinds()
         .flat_map(|(group, kind)| {
             let rows = of_kind(group, kind);
-            assert!(
-                !rows.is_empty(),
-                "{kind} in group \"{group}\" is not in the resource table"
-            );
+            assert!(!rows.is_empty(), "{kind} in group \"{group}\" is not in the resource table");
             rows
         })
         .chain(rules)
         .map(|row| (row.group.to_owned(), row.plural.to_owned()))
         .collect();
-    let wildcard_groups: BTreeSet<String> = needed
-        .iter()
-        .filter(|(_, plural)| plural == ANY)
-        .map(|(group, _)| group.clone())
-        .collect();
+    let wildcard_groups: BTreeSet<String> =
+        needed.iter().filter(|(_, plural)| plural == ANY).map(|(group, _)| group.clone()).collect();
     needed.retain(|(group, plural)| plural == ANY || !wildcard_groups.contains(group));
     assert_eq!(granted, needed);
 }
@@ -153,11 +104,7 @@ fn rbac_grants_list_and_watch_on_exactly_the_watched_kinds() {
 fn resource_table_has_one_row_per_kind() {
     let mut kinds = BTreeSet::new();
     for row in resources() {
-        assert!(
-            kinds.insert((row.group, row.kind)),
-            "duplicate row for {}",
-            row.kind
-        );
+        assert!(kinds.insert((row.group, row.kind)), "duplicate row for {}", row.kind);
     }
 }
 
@@ -171,16 +118,8 @@ fn resource_plurals_and_scopes_match_upstream_crds() {
         let (group, kind) = (as_string(&spec["group"]), as_string(&spec["names"]["kind"]));
         let row = resources().find(|row| row.group == group && row.kind == kind);
         if let Some(row) = row {
-            assert_eq!(
-                row.plural,
-                as_string(&spec["names"]["plural"]),
-                "{kind} of {group}"
-            );
-            assert_eq!(
-                row.scope.as_str(),
-                as_string(&spec["scope"]),
-                "{kind} of {group}"
-            );
+            assert_eq!(row.plural, as_string(&spec["names"]["plural"]), "{kind} of {group}");
+            assert_eq!(row.scope.as_str(), as_string(&spec["scope"]), "{kind} of {group}");
             checked += 1;
         }
     }
@@ -201,14 +140,8 @@ fn only_chaos_and_policy_webhooks_fail_closed() {
                     .contains(&as_string(&rule["apiGroups"][0]));
                 let narrow =
                     !webhook["objectSelector"].is_null() || !webhook["matchConditions"].is_null();
-                assert!(
-                    !(fail_closed && native) || narrow,
-                    "{name} can block the cluster"
-                );
-                assert!(
-                    !(fail_closed && rule["operations"] == json!(["UPDATE"])),
-                    "{name}"
-                );
+                assert!(!(fail_closed && native) || narrow, "{name} can block the cluster");
+                assert!(!(fail_closed && rule["operations"] == json!(["UPDATE"])), "{name}");
             }
         }
     }
@@ -225,10 +158,7 @@ fn configurations_opt_out_of_the_aks_admissions_enforcer() {
         mutating_configuration(supported),
     ] {
         let annotations = &configuration["metadata"]["annotations"];
-        assert_eq!(
-            annotations["admissions.enforcer/disabled"], "true",
-            "{annotations}"
-        );
+        assert_eq!(annotations["admissions.enforcer/disabled"], "true", "{annotations}");
     }
 }
 
@@ -244,12 +174,7 @@ fn webhooks_are_narrowly_scoped() {
         assert_eq!(webhook["matchPolicy"], "Equivalent", "{name}");
         assert_eq!(webhook["sideEffects"], "NoneOnDryRun", "{name}");
         assert!(webhook["timeoutSeconds"].as_u64().unwrap() <= 5, "{name}");
-        assert!(
-            webhook["matchConditions"]
-                .as_array()
-                .is_none_or(|it| it.len() <= 64),
-            "{name}"
-        );
+        assert!(webhook["matchConditions"].as_array().is_none_or(|it| it.len() <= 64), "{name}");
         for rule in webhook["rules"].as_array().unwrap() {
             let [group] = &string_list(&rule["apiGroups"])[..] else {
                 panic!("{name}: more than one group in a rule");
@@ -263,18 +188,12 @@ fn webhooks_are_narrowly_scoped() {
                     exact || is_chaos_group || resource == "pods/eviction",
                     "{name}: {resource}"
                 );
-                assert!(
-                    resource == ANY || !resource.contains(ANY),
-                    "{name}: {resource}"
-                );
+                assert!(resource == ANY || !resource.contains(ANY), "{name}: {resource}");
             }
         }
     }
     let matches_delete = |it: &WebhookEntry| it.operations.contains(&"DELETE");
-    assert!(
-        !ENTRIES.iter().any(matches_delete),
-        "deleting chaos must not depend on the webhook"
-    );
+    assert!(!ENTRIES.iter().any(matches_delete), "deleting chaos must not depend on the webhook");
 }
 
 #[test]
@@ -360,11 +279,7 @@ fn cluster_critical_resources_are_not_sent_to_the_webhook() {
     for row in resources() {
         let is_critical =
             groups.contains(&row.group) || row.group.is_empty() && core.contains(&row.plural);
-        assert!(
-            !is_critical || row.guard == AdmissionClass::Unguarded,
-            "{}",
-            row.plural
-        );
+        assert!(!is_critical || row.guard == AdmissionClass::Unguarded, "{}", row.plural);
     }
 }
 
@@ -406,7 +321,5 @@ pub(crate) fn string_list(value: &Value) -> Vec<String> {
 }
 
 pub(crate) fn as_string(value: &Value) -> &str {
-    value
-        .as_str()
-        .unwrap_or_else(|| panic!("{value} is not a string"))
+    value.as_str().unwrap_or_else(|| panic!("{value} is not a string"))
 }

@@ -26,11 +26,7 @@ const BASELINES: &str = "tests/data/released";
 const STORED: &str = "tests/data/released/6695b20/stored";
 
 fn run(arguments: &[&str]) -> CommandOutput {
-    firebreak_command(arguments)
-        .current_dir(root())
-        .output()
-        .unwrap()
-        .into()
+    firebreak_command(arguments).current_dir(root()).output().unwrap().into()
 }
 
 /// Returns the file of this name from the baseline of each release. `make released` first records
@@ -85,11 +81,7 @@ fn flags(command: &[&str], found: &mut BTreeSet<String>) {
         found.extend(words.map(|flag| [command, &[flag]].concat().join(" ")));
     }
     // The top-level help lists its subcommands under several headings, after the usage line.
-    let start = if command.is_empty() {
-        "\nUsage: "
-    } else {
-        "Commands:\n"
-    };
+    let start = if command.is_empty() { "\nUsage: " } else { "Commands:\n" };
     let listed = head.split_once(start).map_or("", |it| it.1).lines();
     let names = listed.filter_map(|it| it.strip_prefix("  ")?.split(' ').next());
     for name in names.filter(|it| !["", "help"].contains(it)) {
@@ -150,10 +142,7 @@ fn lost(old: &Value, new: &Value) -> Vec<String> {
 }
 
 fn parse(text: &str) -> Value {
-    yaml::read(text, yaml::MAX_DOCUMENT_BYTES)
-        .remove(0)
-        .unwrap()
-        .value
+    yaml::read(text, yaml::MAX_DOCUMENT_BYTES).remove(0).unwrap().value
 }
 
 #[test]
@@ -174,10 +163,8 @@ fn names() -> BTreeSet<String> {
         let mut heading = "";
         for line in page.text.lines() {
             heading = line.strip_prefix("## ").unwrap_or(heading);
-            let cells: Vec<&str> = line
-                .split(" | ")
-                .map(|it| it.trim_matches(['|', ' ', '`']))
-                .collect();
+            let cells: Vec<&str> =
+                line.split(" | ").map(|it| it.trim_matches(['|', ' ', '`'])).collect();
             match cells[..] {
                 [_] if line.starts_with("## ") && page.path == "docs/checks.md" => {
                     found.insert(format!("reason {heading}"));
@@ -228,9 +215,7 @@ fn chart_values(path: &str, schema: &Value, found: &mut BTreeSet<String>) {
 fn released_report_keys_reasons_metrics_and_chart_values_remain() {
     let now = names();
     let recorded = released_lines("names.txt", || lines(&now));
-    for kind in [
-        "alert", "chart", "metric", "reason", "report", "variable", "webhook",
-    ] {
+    for kind in ["alert", "chart", "metric", "reason", "report", "variable", "webhook"] {
         assert!(recorded.lines().any(|it| it.starts_with(kind)), "{kind}");
     }
     let gone: Vec<&str> = recorded.lines().filter(|it| !now.contains(*it)).collect();
@@ -242,11 +227,7 @@ fn released_report_keys_reasons_metrics_and_chart_values_remain() {
 fn stored<T: DeserializeOwned + Serialize>(file: &str) -> T {
     let old: Value = serde_json::from_str(&source(&format!("{STORED}/{file}")).text).unwrap();
     let object: T = serde_json::from_value(old.clone()).unwrap();
-    assert_eq!(
-        lost(&old, &serde_json::to_value(&object).unwrap()),
-        [""; 0],
-        "{file}"
-    );
+    assert_eq!(lost(&old, &serde_json::to_value(&object).unwrap()), [""; 0], "{file}");
     object
 }
 
@@ -255,16 +236,10 @@ fn stored_runs_and_ledgers_round_trip() {
     stored::<SanctionedExperiment>("experiment.json");
     stored::<ExperimentRun>("closed-run.json");
     let open: ExperimentRun = stored("open-run.json");
-    assert!(
-        open.status
-            .is_some_and(|it| it.outcome.is_none() && it.pinned.is_some())
-    );
+    assert!(open.status.is_some_and(|it| it.outcome.is_none() && it.pinned.is_some()));
     let ledger: BlastLedger = stored("ledger.json");
     assert!(!ledger.spec.reservations.is_empty());
-    assert_eq!(
-        Ledger::from_spec(ledger.spec.clone()).unwrap().to_spec(),
-        ledger.spec
-    );
+    assert_eq!(Ledger::from_spec(ledger.spec.clone()).unwrap().to_spec(), ledger.spec);
 }
 
 #[test]
@@ -286,24 +261,13 @@ fn stored_snapshot_and_recordings_give_the_same_verdicts() {
     let replayed = run(&["replay", &format!("{STORED}/recordings")]);
     assert_eq!(replayed.code, Some(0), "{}", replayed.describe());
     let [chaos, world] = ["chaos.yaml", "snapshot.yaml"].map(|it| format!("{STORED}/{it}"));
-    let checked = run(&[
-        "check",
-        &chaos,
-        "--world",
-        &world,
-        "--format=json",
-        "--now=2026-12-26T12:00:00Z",
-    ]);
+    let checked =
+        run(&["check", &chaos, "--world", &world, "--format=json", "--now=2026-12-26T12:00:00Z"]);
     let verdicts = |report: &Value| {
         let results = report["results"].as_array().unwrap().iter();
         let reasons = |it: &Value| {
             let violations = it["violations"].as_array().unwrap().iter();
-            (
-                it["decision"].clone(),
-                violations
-                    .map(|it| it["reason"].clone())
-                    .collect::<Vec<_>>(),
-            )
+            (it["decision"].clone(), violations.map(|it| it["reason"].clone()).collect::<Vec<_>>())
         };
         results.map(reasons).collect::<Vec<_>>()
     };
@@ -312,11 +276,6 @@ fn stored_snapshot_and_recordings_give_the_same_verdicts() {
     assert_eq!(verdicts(&checked.json()), recorded);
     // This project file has every key, and names the same files.
     let project = format!("--project={BASELINES}/f56bf154/stored/project.yaml");
-    let checked = run(&[
-        "check",
-        &project,
-        "--format=json",
-        "--now=2026-12-26T12:00:00Z",
-    ]);
+    let checked = run(&["check", &project, "--format=json", "--now=2026-12-26T12:00:00Z"]);
     assert_eq!(verdicts(&checked.json()), recorded);
 }

@@ -10,23 +10,15 @@ const MAX_SEED_LEN: usize = 24_000;
 
 #[test]
 fn every_fuzz_target_is_built_and_has_seeds() {
-    let (manifest, makefile) = (
-        source("tests/fuzz/Cargo.toml").text,
-        source("Makefile").text,
-    );
+    let (manifest, makefile) = (source("tests/fuzz/Cargo.toml").text, source("Makefile").text);
     assert!(makefile.contains(&format!("-max_len={MAX_SEED_LEN} ")));
     let targets = rust_sources("tests/fuzz/fuzz_targets");
     assert!(targets.len() > 7, "{} targets", targets.len());
     for target in targets {
-        let name = Path::new(&target.path)
-            .file_stem()
-            .expect("target has a file name");
+        let name = Path::new(&target.path).file_stem().expect("target has a file name");
         let name = name.to_string_lossy();
         let bin_entry = format!("path = \"fuzz_targets/{name}.rs\"");
-        assert!(
-            manifest.contains(&bin_entry),
-            "tests/fuzz/Cargo.toml lacks {bin_entry}"
-        );
+        assert!(manifest.contains(&bin_entry), "tests/fuzz/Cargo.toml lacks {bin_entry}");
         let named = format!("seeds_{name} := ");
         let named = makefile.lines().find_map(|line| line.strip_prefix(&named));
         let default_corpus = format!("tests/fuzz/corpus/{name}");

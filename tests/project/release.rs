@@ -38,10 +38,7 @@ fn version_matches_cargo_toml_everywhere() {
         let text = source(path).text;
         let pattern = Regex::new(&format!(r"({before})\d+\.\d+\.\d+")).unwrap();
         assert!(pattern.is_match(&text), "{path} contains no version");
-        assert_up_to_date(
-            path,
-            &pattern.replace_all(&text, format!("${{1}}{VERSION}")),
-        );
+        assert_up_to_date(path, &pattern.replace_all(&text, format!("${{1}}{VERSION}")));
     }
 }
 
@@ -50,18 +47,9 @@ fn version_matches_cargo_toml_everywhere() {
 fn run_release_script(dir: &Path, arguments: &[&str], trial: bool) -> CommandOutput {
     let mut command = Command::new("bash");
     command.arg(dir.join(".ci/release/files")).args(arguments);
-    command
-        .env("SOURCE_DATE_EPOCH", "1700000000")
-        .env_remove("IMAGE");
+    command.env("SOURCE_DATE_EPOCH", "1700000000").env_remove("IMAGE");
     // The musl and gnu builds each link crates that the other does not.
-    command.env(
-        "LIBC",
-        if cfg!(target_env = "musl") {
-            "musl"
-        } else {
-            "gnu"
-        },
-    );
+    command.env("LIBC", if cfg!(target_env = "musl") { "musl" } else { "gnu" });
     command.env("TRIAL", if trial { "1" } else { "" });
     command.output().expect("bash").into()
 }
@@ -102,16 +90,11 @@ fn release_has_all_files_with_correct_checksums() {
     assert_eq!(names.cloned().collect::<BTreeSet<_>>(), expected);
     let out = dir.path().join("out");
     let mut check = Command::new("sha256sum");
-    check
-        .args(["--check", "--strict", "SHA256SUMS"])
-        .current_dir(&out);
+    check.args(["--check", "--strict", "SHA256SUMS"]).current_dir(&out);
     let checked = CommandOutput::from(check.output().unwrap());
     assert_eq!(checked.code, Some(0), "{}", checked.describe());
     assert_eq!(checked.out.lines().count(), files.len() - 1);
-    assert_eq!(
-        files["install.yaml"],
-        source("manifests/install.yaml").text.into_bytes()
-    );
+    assert_eq!(files["install.yaml"], source("manifests/install.yaml").text.into_bytes());
     assert!(files["CHANGES.md"].len() > 100);
     assert_krew_manifest_matches_archive(&files, &format!("kubectl-{binary}.tar.gz"));
     assert_sbom_complete(
@@ -160,15 +143,9 @@ fn assert_sbom_complete(sbom: &Value, binary: &[u8]) {
         let locked = format!("name = \"{name}\"\nversion = \"{version}\"\n");
         let (_, entry) = lock.split_once(&locked).expect("crate is in Cargo.lock");
         let (entry, _) = entry.split_once("\n\n").unwrap_or((entry, ""));
-        assert!(
-            entry.contains(&format!("checksum = \"{digest}\"")),
-            "{name}"
-        );
+        assert!(entry.contains(&format!("checksum = \"{digest}\"")), "{name}");
         assert_eq!(component["type"], "library");
-        assert!(
-            !as_string(&component["licenses"][0]["expression"]).is_empty(),
-            "{name}"
-        );
+        assert!(!as_string(&component["licenses"][0]["expression"]).is_empty(), "{name}");
         if component["scope"] == "required" {
             listed.insert(format!("{name}-{version}"));
         }
@@ -179,10 +156,7 @@ fn assert_sbom_complete(sbom: &Value, binary: &[u8]) {
     let linked: BTreeSet<String> = linked.collect();
     assert!(linked.len() > 50, "{linked:?}");
     let missing: Vec<&String> = linked.difference(&listed).collect();
-    assert!(
-        missing.is_empty(),
-        "{missing:?} are in the binary but not in its SBOM"
-    );
+    assert!(missing.is_empty(), "{missing:?} are in the binary but not in its SBOM");
 }
 
 /// Asserts that a package contains exactly the files of the chart, so that both install the same.
@@ -191,10 +165,7 @@ fn assert_package_matches_chart(package: &Path) {
     let unpack = dir.command("tar").arg("-xzf").arg(package).status();
     assert!(unpack.unwrap().success());
     let mut compare = dir.command("diff");
-    compare
-        .arg("-r")
-        .arg("firebreak")
-        .arg(root().join("manifests/chart"));
+    compare.arg("-r").arg("firebreak").arg(root().join("manifests/chart"));
     let compared = CommandOutput::from(compare.output().unwrap());
     assert_eq!(compared.describe(), "Some(0)\n");
 }
@@ -203,23 +174,12 @@ fn assert_package_matches_chart(package: &Path) {
 fn unreleasable_tree_is_rejected_before_building() {
     let dir = TempDir::with(&[
         (".ci/release/files", &source(".ci/release/files").text),
-        (
-            "Cargo.toml",
-            "[package]\nname = \"x\"\nversion = \"1.2.3\"\n[x]\nversion = \"9\"\n",
-        ),
-        (
-            "CHANGELOG.md",
-            "# Changes\n\n## Unreleased\n\n- one\n\n## 1.2.2\n\n- two\n",
-        ),
+        ("Cargo.toml", "[package]\nname = \"x\"\nversion = \"1.2.3\"\n[x]\nversion = \"9\"\n"),
+        ("CHANGELOG.md", "# Changes\n\n## Unreleased\n\n- one\n\n## 1.2.2\n\n- two\n"),
     ]);
     let ended = run_release_script(dir.path(), &["out"], false);
     assert_eq!(ended.code, Some(1), "{}", ended.describe());
-    for reason in [
-        "no section 1.2.3",
-        "under Unreleased",
-        "not committed",
-        "no tag v1.2.3",
-    ] {
+    for reason in ["no section 1.2.3", "under Unreleased", "not committed", "no tag v1.2.3"] {
         assert!(ended.err.contains(reason), "{reason}: {}", ended.err);
     }
     assert!(!dir.path().join("out").exists());

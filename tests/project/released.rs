@@ -14,14 +14,8 @@ const BREAKING: &[(&str, &str)] = &[];
 /// Patterns and validation rules that have changed since a release. The second of each pair accepts
 /// everything that the first did.
 const WIDENED: &[(&str, &str)] = &[
-    (
-        r"^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$",
-        r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$",
-    ),
-    (
-        "^[A-Z][A-Za-z0-9]*$",
-        "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$",
-    ),
+    (r"^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$", r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$"),
+    ("^[A-Z][A-Za-z0-9]*$", "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$"),
     // The released pattern of `permits` rejects `database.primary`.
     (
         "has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')",
@@ -46,9 +40,7 @@ const KEYWORDS: &[(&str, IsCompatible)] = &[
     ("x-kubernetes-list-map-keys", same),
     ("x-kubernetes-preserve-unknown-fields", same_or_added),
     ("format", same_or_removed),
-    ("pattern", |old, new| {
-        new.is_null() || same_or_widened(old, new)
-    }),
+    ("pattern", |old, new| new.is_null() || same_or_widened(old, new)),
     ("maximum", not_less),
     ("maxLength", not_less),
     ("maxItems", not_less),
@@ -63,13 +55,8 @@ const KEYWORDS: &[(&str, IsCompatible)] = &[
 ];
 
 /// Keywords that do not constrain a value, or that contain subschemas.
-const IGNORED_KEYWORDS: [&str; 5] = [
-    "description",
-    "title",
-    "properties",
-    "items",
-    "additionalProperties",
-];
+const IGNORED_KEYWORDS: [&str; 5] =
+    ["description", "title", "properties", "items", "additionalProperties"];
 
 fn same(old: &Value, new: &Value) -> bool {
     old == new
@@ -140,11 +127,8 @@ fn compare(path: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
 fn breaking_changes(old: &[Value], new: &[Value]) -> Vec<String> {
     let mut found = Vec::new();
     for object in old {
-        let name = format!(
-            "{} {}",
-            as_string(&object["kind"]),
-            as_string(&object["metadata"]["name"])
-        );
+        let name =
+            format!("{} {}", as_string(&object["kind"]), as_string(&object["metadata"]["name"]));
         let is_same = |it: &&Value| {
             it["kind"] == object["kind"] && it["metadata"]["name"] == object["metadata"]["name"]
         };
@@ -171,9 +155,7 @@ fn compare_crds(old: &Value, new: &Value, found: &mut Vec<String>) {
     let now = versions(new);
     for version in versions(old).iter().filter(|it| it["served"] == true) {
         let name = as_string(&version["name"]);
-        let same = now
-            .iter()
-            .find(|it| it["name"] == name && it["served"] == true);
+        let same = now.iter().find(|it| it["name"] == name && it["served"] == true);
         let schema = |it: &Value| it["schema"]["openAPIV3Schema"].clone();
         match same {
             Some(now) => compare(kind, &schema(version), &schema(now), found),
@@ -241,21 +223,9 @@ fn narrowed_schemas_are_detected_and_widened_ones_are_not() {
         ("/properties/a/maxLength", json!(6), vec![]),
         ("/properties/b/minItems", json!(2), vec!["K.b minItems"]),
         ("/properties/b/minItems", json!(null), vec![]),
-        (
-            "/properties/b/items/type",
-            json!("string"),
-            vec!["K.b[] type"],
-        ),
-        (
-            "/properties/b/items/default",
-            json!(2),
-            vec!["K.b[] default"],
-        ),
-        (
-            "/properties/description/pattern",
-            json!("y"),
-            vec!["K.description pattern"],
-        ),
+        ("/properties/b/items/type", json!("string"), vec!["K.b[] type"]),
+        ("/properties/b/items/default", json!(2), vec!["K.b[] default"]),
+        ("/properties/description/pattern", json!("y"), vec!["K.description pattern"]),
         ("/required", json!(["a", "b"]), vec!["K required"]),
         ("/required", json!([]), vec![]),
         (
@@ -284,11 +254,9 @@ fn every_keyword_in_the_crds_is_compared() {
                 "{keyword} is not compared"
             );
             match keyword.as_str() {
-                "properties" => value
-                    .as_object()
-                    .into_iter()
-                    .flatten()
-                    .for_each(|(_, it)| check_keywords(it)),
+                "properties" => {
+                    value.as_object().into_iter().flatten().for_each(|(_, it)| check_keywords(it))
+                }
                 "items" | "additionalProperties" => check_keywords(value),
                 _ => {}
             }

@@ -59,18 +59,14 @@ impl RecordedCase {
 
 fn recorded_cases() -> Vec<RecordedCase> {
     let lines = include_str!("../data/chaos-mesh-selection/cases.jsonl").lines();
-    lines
-        .map(|line| serde_json::from_str(line).unwrap())
-        .collect()
+    lines.map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
 fn world() -> Inventory {
     let list: Value =
         serde_json::from_str(include_str!("../data/chaos-mesh-selection/world.json")).unwrap();
     let items = list["items"].as_array().unwrap().iter();
-    let objects: Vec<Object> = items
-        .map(|item| Object::new(item.clone()).unwrap())
-        .collect();
+    let objects: Vec<Object> = items.map(|item| Object::new(item.clone()).unwrap()).collect();
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
@@ -87,11 +83,7 @@ fn candidates_match_chaos_mesh() {
     let world = world();
     let mut ignored = 0;
     for case in recorded_cases() {
-        if case
-            .error
-            .as_ref()
-            .is_some_and(|error| !error.starts_with("mode: "))
-        {
+        if case.error.as_ref().is_some_and(|error| !error.starts_with("mode: ")) {
             continue;
         }
         match case.input.selection() {
@@ -120,9 +112,7 @@ fn selectors_that_chaos_mesh_rejects_are_rejected() {
             case.input.mode().is_err()
         } else {
             let selection = case.input.selection();
-            selection.map_or(true, |selection| {
-                world.select(&selection, SelectionTime::Now).fails
-            })
+            selection.map_or(true, |selection| world.select(&selection, SelectionTime::Now).fails)
         };
         assert!(rejected, "{case:?}");
     }
@@ -152,10 +142,7 @@ fn later_view_only_widens_a_selection() {
         };
         let now = world.select(&selection, SelectionTime::Now);
         let later = world.select(&selection, SelectionTime::Later);
-        assert!(
-            names(&world, &now).is_subset(&names(&world, &later)),
-            "{case:?}"
-        );
+        assert!(names(&world, &now).is_subset(&names(&world, &later)), "{case:?}");
         assert!(now.listed <= later.listed, "{case:?}");
     }
 }

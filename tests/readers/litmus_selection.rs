@@ -64,27 +64,20 @@ impl Input {
 
 fn recorded_cases() -> Vec<RecordedCase> {
     let lines = include_str!("../data/litmus-selection/cases.jsonl").lines();
-    lines
-        .map(|line| serde_json::from_str(line).unwrap())
-        .collect()
+    lines.map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
 fn world() -> Inventory {
     let text = include_str!("../data/litmus-selection/world.json");
     let list: Value = serde_json::from_str(text).unwrap();
     let items = list["items"].as_array().unwrap().iter();
-    let objects: Vec<Object> = items
-        .map(|item| Object::new(item.clone()).unwrap())
-        .collect();
+    let objects: Vec<Object> = items.map(|item| Object::new(item.clone()).unwrap()).collect();
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
 /// Strips the namespace from each name.
 fn without_namespaces(names: &BTreeSet<String>) -> BTreeSet<&str> {
-    names
-        .iter()
-        .filter_map(|name| name.split('/').nth(1))
-        .collect()
+    names.iter().filter_map(|name| name.split('/').nth(1)).collect()
 }
 
 /// Returns the target's candidates as `namespace/name`, and the maximum number of hits.
@@ -104,11 +97,7 @@ fn candidates_match_litmus() {
         let expected: BTreeSet<String> = case.reachable.iter().cloned().collect();
         // Of two pods with the same name Litmus uses the first it finds, which could be either.
         assert!(found.is_superset(&expected), "{case:?} {found:?}");
-        assert_eq!(
-            without_namespaces(&found),
-            without_namespaces(&expected),
-            "{case:?}"
-        );
+        assert_eq!(without_namespaces(&found), without_namespaces(&expected), "{case:?}");
         assert_eq!(hits, case.hits, "{case:?}");
         agreed += 1;
     }

@@ -19,11 +19,7 @@ fn manifests(tool: &str) -> Vec<(PathBuf, Object)> {
         matches!(extension, Some("yaml" | "yml" | "json"))
     });
     let manifests: Vec<_> = files.flat_map(|path| objects(&path)).collect();
-    assert!(
-        !manifests.is_empty(),
-        "no manifests in {}",
-        directory.display()
-    );
+    assert!(!manifests.is_empty(), "no manifests in {}", directory.display());
     manifests
 }
 
@@ -32,11 +28,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     let found = |path: PathBuf| {
-        if path.is_dir() {
-            files(&path)
-        } else {
-            vec![path]
-        }
+        if path.is_dir() { files(&path) } else { vec![path] }
     };
     paths.into_iter().flat_map(found).collect()
 }
@@ -57,9 +49,7 @@ fn objects(path: &Path) -> Vec<(PathBuf, Object)> {
         (Err(error), _) => panic!("{}: {error:?}", path.display()),
     });
     let objects = values.filter_map(|value| Object::new(value).ok());
-    objects
-        .map(|object| (path.to_owned(), object.in_namespace("default")))
-        .collect()
+    objects.map(|object| (path.to_owned(), object.in_namespace("default"))).collect()
 }
 
 /// Reads every chaos object of a tool, and returns how many were read.
@@ -137,9 +127,7 @@ fn every_litmus_engine_is_read_once_it_has_a_target() {
 #[ignore = "needs upstream"]
 fn litmus_chaos_experiments_have_no_faults_and_are_accepted() {
     for (path, object) in manifests("litmus/experiments") {
-        let experiment = fault::read(&object, ReferencedObjects::NONE)
-            .unwrap()
-            .unwrap();
+        let experiment = fault::read(&object, ReferencedObjects::NONE).unwrap().unwrap();
         assert!(experiment.faults.is_empty(), "{}", path.display());
         let errors = &experiment.refusals;
         assert!(errors.is_empty(), "{}: {errors:?}", path.display());
@@ -271,11 +259,7 @@ fn default_durations_match_the_litmus_hub() {
         );
         let referenced = ReferencedObjects::of(std::slice::from_ref(chaos_experiment));
         let defined = set.unwrap_or(*builtin) * factor;
-        assert_eq!(
-            duration_seconds(name, &referenced),
-            ends.then_some(defined),
-            "{name}"
-        );
+        assert_eq!(duration_seconds(name, &referenced), ends.then_some(defined), "{name}");
         names.push(name.to_owned());
     }
     names.sort();

@@ -65,11 +65,7 @@ fn every_field_has_its_line_and_column() {
         ("spec.value", "7:1"),
     ];
     for (path, position) in expected_positions {
-        assert_eq!(
-            document.positions.locate(path).to_string(),
-            position,
-            "{path}"
-        );
+        assert_eq!(document.positions.locate(path).to_string(), position, "{path}");
     }
 }
 
@@ -126,26 +122,14 @@ fn syntax_that_only_kubectl_accepts_is_read() {
         ("x: |\n  a \u{2028}   b\n", json!("a \u{2028} b\n")),
         ("x: [&a k, {*a: 1}]\n", json!(["k", {"k": 1}])),
         ("x:\n  b: &a k\n  *a: 1\n", json!({"b": "k", "k": 1})),
-        (
-            "x:\n- &a k\n- *a: 1\n  b: '*a: 1'\n",
-            json!(["k", {"k": 1, "b": "*a: 1"}]),
-        ),
+        ("x:\n- &a k\n- *a: 1\n  b: '*a: 1'\n", json!(["k", {"k": 1, "b": "*a: 1"}])),
         ("x:\n|\n a\n", json!("a\n")),
         ("x:\n  a:\n  >-\n   b\n   c\n", json!({"a": "b c"})),
     ];
     for (text, expected) in cases {
-        let document = documents(&format!("{text}last: 1\n"))
-            .remove(0)
-            .expect(text);
-        assert_eq!(
-            document.value,
-            json!({"x": expected, "last": 1}),
-            "{text:?}"
-        );
-        assert_eq!(
-            document.positions.locate("last").line,
-            text.lines().count() + 1
-        );
+        let document = documents(&format!("{text}last: 1\n")).remove(0).expect(text);
+        assert_eq!(document.value, json!({"x": expected, "last": 1}), "{text:?}");
+        assert_eq!(document.positions.locate("last").line, text.lines().count() + 1);
     }
 }
 
@@ -202,10 +186,7 @@ fn merge_keys_override_earlier_keys_as_in_kubectl() {
     let value = values(text).remove(0);
     assert_eq!(value["above"], json!({"mode": "all", "value": 1}));
     assert_eq!(value["below"], json!({"mode": "fixed", "value": 1}));
-    assert_eq!(
-        value["both"],
-        json!({"mode": "all", "value": 1, "extra": 2})
-    );
+    assert_eq!(value["both"], json!({"mode": "all", "value": 1, "extra": 2}));
     assert_eq!(value["quoted"], json!({"<<": 1}));
     for merge in ["!!merge <<", "!!merge '<<'", "! <<", "! '<<'"] {
         let tagged = format!("{{mode: one, {merge}: {{mode: all}}}}");
@@ -239,11 +220,7 @@ fn documents_are_split_as_helm_and_editors_write_them() {
 #[test]
 fn comment_does_not_hide_content_after_unusual_line_breaks() {
     let expected = json!({"a": 1, "b": 2});
-    for text in [
-        "# x\ra: 1\rb: 2\r",
-        "--- # x\ra: 1\rb: 2",
-        "c: 3\n--- # x\ra: 1\rb: 2\n",
-    ] {
+    for text in ["# x\ra: 1\rb: 2\r", "--- # x\ra: 1\rb: 2", "c: 3\n--- # x\ra: 1\rb: 2\n"] {
         assert_eq!(values(text).last(), Some(&expected), "{text:?}");
     }
     assert_eq!(values("# x\r\n--- # y\r\n# z\r\n"), Vec::<Value>::new());
@@ -256,15 +233,9 @@ fn long_runs_of_comments_are_parsed() {
     let text = format!("spec:\n{comments}  mode: all\n  list:\n{comments}  - 1\n{comments}  - 2\n");
     let documents = documents(&text);
     let document = documents[0].as_ref().unwrap();
-    assert_eq!(
-        document.value,
-        json!({"spec": {"mode": "all", "list": [1, 2]}})
-    );
+    assert_eq!(document.value, json!({"spec": {"mode": "all", "list": [1, 2]}}));
     assert_eq!(document.positions.locate("spec.mode").to_string(), "102:3");
-    assert_eq!(
-        document.positions.locate("spec.list[1]").to_string(),
-        "305:5"
-    );
+    assert_eq!(document.positions.locate("spec.list[1]").to_string(), "305:5");
 }
 
 #[test]
@@ -275,30 +246,15 @@ fn syntax_errors_report_position_and_expectation() {
         ("yes: 1\ntrue: 2\n", "2:1: duplicate key \"true\""),
         ("{\"a\": 1,\n \"a\": 2}", "2:2: duplicate key \"a\""),
         ("{\"a\": 1,\n \"b\" 2}", "2:6: expected `:`"),
-        (
-            "a: *b\n",
-            "1:4: alias of an undefined anchor, expected &name",
-        ),
-        (
-            "a: &a [*a]\n",
-            "1:8: alias refers to a value that contains the alias",
-        ),
-        (
-            "a: &a\n  <<: *a\n",
-            "2:7: alias refers to a value that contains the alias",
-        ),
+        ("a: *b\n", "1:4: alias of an undefined anchor, expected &name"),
+        ("a: &a [*a]\n", "1:8: alias refers to a value that contains the alias"),
+        ("a: &a\n  <<: *a\n", "2:7: alias refers to a value that contains the alias"),
         ("<<: 1\n", "1:5: invalid value for <<, expected a map"),
         ("~: 1\n", "1:1: null as a key, expected a string"),
         ("? [a]\n: 1\n", "1:3: a list as a key, expected a string"),
         ("a: .nan\n", "1:4: .nan, expected a finite number"),
-        (
-            "a: !!int x\n",
-            "1:10: \"x\" does not match its tag, expected an integer",
-        ),
-        (
-            "a: !!binary e?\n",
-            "1:13: invalid !!binary value, expected base64",
-        ),
+        ("a: !!int x\n", "1:10: \"x\" does not match its tag, expected an integer"),
+        ("a: !!binary e?\n", "1:13: invalid !!binary value, expected base64"),
         ("a: b: c\n", "1:5: second ': ' on one line"),
         ("a:\n\t- b\n", "2:2: tab used for indentation"),
         ("a: x\0b\n", "1:5: character U+0000"),
@@ -323,10 +279,8 @@ fn unrendered_helm_template_is_reported() {
 
 #[test]
 fn invalid_document_does_not_hide_other_documents() {
-    let outcomes: Vec<bool> = documents("a: 1\n---\nb: [\n---\nc: 3\n")
-        .iter()
-        .map(Result::is_ok)
-        .collect();
+    let outcomes: Vec<bool> =
+        documents("a: 1\n---\nb: [\n---\nc: 3\n").iter().map(Result::is_ok).collect();
     assert_eq!(outcomes, [true, false, true]);
 }
 
@@ -355,21 +309,13 @@ fn alias_expansion_is_bounded() {
     assert!(count_nodes(&bounded) > 9_usize.pow(4) && count_nodes(&bounded) < 100_000);
     for levels in [5, 9, 60] {
         let error = error(&alias_bomb(levels, "x"));
-        assert!(
-            error.contains("aliases copy more than 100000 values"),
-            "{error}"
-        );
+        assert!(error.contains("aliases copy more than 100000 values"), "{error}");
     }
     let text = format!("{{k: '{}'}}", "x".repeat(1 << 20));
     assert!(error(&alias_bomb(2, &text)).contains("8 MiB of text"));
     // Nested anchors multiply even without aliases, because each stores a copy of everything below
     // it.
-    let nested = format!(
-        "{}{}{}",
-        "&a [".repeat(120),
-        "1,".repeat(10_000),
-        "]".repeat(120)
-    );
+    let nested = format!("{}{}{}", "&a [".repeat(120), "1,".repeat(10_000), "]".repeat(120));
     assert!(error(&format!("x: {nested}")).contains("aliases copy more than"));
     let merges = format!("a: &a {{k: 1}}\nb: [{}]\n", "{<<: *a},".repeat(60_000));
     assert!(error(&merges).contains("aliases copy more than"));
@@ -377,13 +323,7 @@ fn alias_expansion_is_bounded() {
 
 #[test]
 fn depth_and_size_are_bounded() {
-    let shapes = [
-        ("[", "]"),
-        ("{a: ", "}"),
-        ("[[{\"a\":", "}]]"),
-        ("- ", ""),
-        ("? ", ""),
-    ];
+    let shapes = [("[", "]"), ("{a: ", "}"), ("[[{\"a\":", "}]]"), ("- ", ""), ("? ", "")];
     for (open, close) in shapes {
         let text = format!("{}1{}", open.repeat(200_000), close.repeat(200_000));
         let error = error(&text);
@@ -403,10 +343,7 @@ fn depth_and_size_are_bounded() {
     let large = format!("a: {}\n---\nb: 1\n", "x".repeat(yaml::MAX_DOCUMENT_BYTES));
     let outcomes = documents(&large);
     let message = outcomes[0].as_ref().unwrap_err().to_string();
-    assert_eq!(
-        message,
-        "1:1: document is 3145732 bytes, expected at most 3145728"
-    );
+    assert_eq!(message, "1:1: document is 3145732 bytes, expected at most 3145728");
     assert!(outcomes[1].is_ok());
 }
 
@@ -482,8 +419,5 @@ fn mutated_input_does_not_panic() {
             assert!(here >= document.positions.start() && document.line > 0);
         }
     }
-    assert!(
-        read > 1000 && rejected > 1000,
-        "{read} parsed, {rejected} rejected"
-    );
+    assert!(read > 1000 && rejected > 1000, "{read} parsed, {rejected} rejected");
 }

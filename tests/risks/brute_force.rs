@@ -25,11 +25,7 @@ impl Model {
         let size: usize = rng.choice([1, 2, 3, 3, 3, 4, 5, 5]).unwrap();
         let placement: Vec<usize> = (0..size).map(|_| rng.usize(..nodes)).collect();
         let is_galera = rng.bool();
-        let needs = if is_galera {
-            size / 2 + 1
-        } else {
-            rng.usize(1..=size.div_ceil(2))
-        };
+        let needs = if is_galera { size / 2 + 1 } else { rng.usize(1..=size.div_ceil(2)) };
         if is_galera {
             world.galera(&name, &placement);
         } else {
@@ -46,21 +42,11 @@ impl Model {
         }
         let min_available = if rng.bool() { 0 } else { rng.usize(..size) };
         world.budget(&name, &json!({"app": name}), min_available);
-        Self {
-            name,
-            is_galera,
-            members,
-            needs,
-            min_available,
-        }
+        Self { name, is_galera, members, needs, min_available }
     }
 
     fn left(&self, lost: &[usize]) -> usize {
-        self.members
-            .iter()
-            .flatten()
-            .filter(|node| !lost.contains(node))
-            .count()
+        self.members.iter().flatten().filter(|node| !lost.contains(node)).count()
     }
 
     fn is_hit(&self, lost: &[usize]) -> bool {
@@ -94,13 +80,7 @@ fn clusters() -> impl Iterator<Item = (u64, Vec<usize>, Vec<Model>, World)> {
 }
 
 fn ordinal(name: &Value) -> usize {
-    name.as_str()
-        .unwrap()
-        .rsplit(['n', '-'])
-        .next()
-        .unwrap()
-        .parse()
-        .unwrap()
+    name.as_str().unwrap().rsplit(['n', '-']).next().unwrap().parse().unwrap()
 }
 
 #[test]
@@ -108,19 +88,14 @@ fn node_zone_and_region_findings_match_brute_force() {
     for (seed, zones, models, world) in clusters() {
         let domains = [
             ("Node", "node/n", (0..zones.len()).collect()),
-            (
-                "Region",
-                "region/r",
-                zones.iter().map(|zone| zone / 3).collect(),
-            ),
+            ("Region", "region/r", zones.iter().map(|zone| zone / 3).collect()),
             ("Zone", "zone/z", zones),
         ];
         let mut expected = BTreeSet::new();
         for (kind, prefix, of_node) in &domains {
             for domain in of_node {
-                let lost: Vec<usize> = (0..of_node.len())
-                    .filter(|node| of_node[*node] == *domain)
-                    .collect();
+                let lost: Vec<usize> =
+                    (0..of_node.len()).filter(|node| of_node[*node] == *domain).collect();
                 expected.extend(models.iter().filter_map(|model| {
                     let reason = format!("{kind}Loss{}", model.harm(&lost)?)
                         .replace("RegionLossTakesAllMembers", "NoCopyOutsideRegion");
@@ -144,13 +119,9 @@ fn node_zone_and_region_findings_match_brute_force() {
 #[test]
 fn no_wave_breaks_a_quorum_or_a_budget_or_evicts_a_primary() {
     for (seed, zones, models, world) in clusters() {
-        let order = world
-            .run(&["--drain-order", "--wave-size=6", "-ojson"])
-            .json();
-        let mut seen: Vec<usize> = items(&order["blocked"])
-            .iter()
-            .map(|blocked| ordinal(&blocked["node"]))
-            .collect();
+        let order = world.run(&["--drain-order", "--wave-size=6", "-ojson"]).json();
+        let mut seen: Vec<usize> =
+            items(&order["blocked"]).iter().map(|blocked| ordinal(&blocked["node"])).collect();
         let is_blocked = |node: &usize| {
             models.iter().any(|model| {
                 model.is_hit(&[*node])
@@ -159,11 +130,7 @@ fn no_wave_breaks_a_quorum_or_a_budget_or_evicts_a_primary() {
             })
         };
         seen.sort_unstable();
-        assert_eq!(
-            seen,
-            (0..zones.len()).filter(is_blocked).collect::<Vec<_>>(),
-            "seed {seed}"
-        );
+        assert_eq!(seen, (0..zones.len()).filter(is_blocked).collect::<Vec<_>>(), "seed {seed}");
         let mut primaries = vec![0; models.len()];
         for wave in items(&order["waves"]) {
             let nodes: Vec<usize> = items(&wave["nodes"]).iter().map(ordinal).collect();
@@ -177,10 +144,7 @@ fn no_wave_breaks_a_quorum_or_a_budget_or_evicts_a_primary() {
                     *primary = ordinal(&switchover["to"]);
                 }
                 let hosts = nodes.iter().filter(|node| model.is_hit(&[**node])).count();
-                assert!(
-                    hosts == 0 || model.left(&nodes) >= model.needs,
-                    "seed {seed}: {wave}"
-                );
+                assert!(hosts == 0 || model.left(&nodes) >= model.needs, "seed {seed}: {wave}");
                 assert!(
                     hosts <= 1 || model.left(&nodes) >= model.min_available,
                     "seed {seed}: {wave}"

@@ -10,17 +10,8 @@ use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::root;
 
 fn on_examples(arguments: &[&str]) -> CommandOutput {
-    let inputs = [
-        "--world=examples/world",
-        "--world=src/report/assets/demo/history.yaml",
-        NOW,
-    ];
-    firebreak_command(arguments)
-        .args(inputs)
-        .current_dir(root())
-        .output()
-        .unwrap()
-        .into()
+    let inputs = ["--world=examples/world", "--world=src/report/assets/demo/history.yaml", NOW];
+    firebreak_command(arguments).args(inputs).current_dir(root()).output().unwrap().into()
 }
 
 #[track_caller]
@@ -43,14 +34,8 @@ fn findings_are_sorted_and_have_evidence_a_fix_and_a_valid_experiment() {
             .is_sorted_by_key(|finding| order.iter().position(|name| finding["severity"] == *name))
     );
     for finding in findings {
-        assert!(
-            finding["evidence"][0].is_string() && finding["fix"] != "",
-            "{finding}"
-        );
-        assert!(
-            finding["experiment"].is_object() || finding["severity"] == "Unknown",
-            "{finding}"
-        );
+        assert!(finding["evidence"][0].is_string() && finding["fix"] != "", "{finding}");
+        assert!(finding["experiment"].is_object() || finding["severity"] == "Unknown", "{finding}");
         let manifest = &finding["experiment"]["manifest"];
         if !manifest.is_null() {
             let errors = CompiledExperiment::compile(
@@ -66,33 +51,21 @@ fn findings_are_sorted_and_have_evidence_a_fix_and_a_valid_experiment() {
 #[test]
 fn every_format_and_the_period_report_have_the_same_findings() {
     let report = on_examples(&["risks", "-ojson"]).json();
-    let reasons: Vec<_> = items(&report["findings"])
-        .iter()
-        .map(|finding| &finding["reason"])
-        .collect();
+    let reasons: Vec<_> =
+        items(&report["findings"]).iter().map(|finding| &finding["reason"]).collect();
     let sarif = &on_examples(&["risks", "-osarif"]).json()["runs"][0];
     assert_eq!(
-        items(&sarif["results"])
-            .iter()
-            .map(|result| &result["ruleId"])
-            .collect::<Vec<_>>(),
+        items(&sarif["results"]).iter().map(|result| &result["ruleId"]).collect::<Vec<_>>(),
         reasons
     );
-    assert!(
-        items(&sarif["tool"]["driver"]["rules"])
-            .iter()
-            .all(|rule| rule["help"].is_object())
-    );
+    assert!(items(&sarif["tool"]["driver"]["rules"]).iter().all(|rule| rule["help"].is_object()));
     assert_eq!(
         on_examples(&["report", "--since=30d", "-ojson"]).json()["risks"]["summary"],
         report["summary"]
     );
-    for command in [
-        "risks",
-        "risks -omarkdown",
-        "report --since=30d -omarkdown",
-        "report --since=30d -ohtml",
-    ] {
+    for command in
+        ["risks", "risks -omarkdown", "report --since=30d -omarkdown", "report --since=30d -ohtml"]
+    {
         let output = on_examples(&command.split(' ').collect::<Vec<_>>());
         for reason in &reasons {
             assert_shows(&output, 0, reason.as_str().unwrap());
@@ -117,28 +90,16 @@ fn flags_select_gate_and_reject() {
         ("-d other", 2, "database \"other\" not found"),
         ("-n other", 2, "namespace \"other\" not found"),
         ("--lose=node/n1", 0, "Yes: every database"),
-        (
-            "--lose=zone/z0",
-            0,
-            "first: kubectl cnpg promote --namespace db pg pg-1",
-        ),
+        ("--lose=zone/z0", 0, "first: kubectl cnpg promote --namespace db pg pg-1"),
         ("--lose=node/n0,node/n1 --lose=zone/z2", 1, "No: a database"),
         ("--lose=region/r0", 1, "takes all members"),
         ("--lose=node/n9", 2, "node \"n9\" not found"),
         ("--lose=n0", 2, "expected node/NAME"),
         ("--lose=node/n0 -n db", 2, "cannot be used with"),
-        (
-            "--drain-order",
-            0,
-            "drain n0 n3\nWave 2\n  drain n1\nWave 3",
-        ),
+        ("--drain-order", 0, "drain n0 n3\nWave 2\n  drain n1\nWave 3"),
         ("--drain-order -osarif", 2, "only the formats"),
     ] {
-        assert_shows(
-            &world.run(&arguments.split(' ').collect::<Vec<_>>()),
-            code,
-            text,
-        );
+        assert_shows(&world.run(&arguments.split(' ').collect::<Vec<_>>()), code, text);
     }
     for flag in ["-otable", "--explain", "-omarkdown"] {
         let text = world.run(&[flag]).out;
@@ -146,10 +107,7 @@ fn flags_select_gate_and_reject() {
             text.contains("forged") && !text.contains("\n::") && !text.contains('\u{1b}'),
             "{text}"
         );
-        assert!(
-            flag != "-omarkdown" || !text.contains("a|b") && !text.contains("<img>"),
-            "{text}"
-        );
+        assert!(flag != "-omarkdown" || !text.contains("a|b") && !text.contains("<img>"), "{text}");
     }
 }
 
@@ -159,12 +117,7 @@ fn live_chaos_counts_for_lose_but_is_no_finding() {
     world.galera("mysql", &[0, 1, 2]);
     assert_shows(&world.run(&["--lose=node/n0"]), 0, "stalls writes");
     let spec = json!({"action": "pod-failure", "mode": "all", "duration": "1h", "selector": {"pods": {"db": ["mysql-1"]}}});
-    world.add(
-        "chaos-mesh.org/v1alpha1",
-        "PodChaos",
-        "live",
-        json!({"spec": spec}),
-    );
+    world.add("chaos-mesh.org/v1alpha1", "PodChaos", "live", json!({"spec": spec}));
     assert_shows(&world.run(&["--lose=node/n0"]), 1, "takes the quorum");
     assert_shows(&world.run(&["--drain-order"]), 1, "Blocked: n0");
     assert_eq!(world.reasons("NodeLoss"), "NodeLossStallsWrites");
@@ -204,21 +157,13 @@ fn each_definition_in_a_repository_is_assessed_at_its_file() {
             "test.yaml NodeSpreadNotEnforced"
         ]
     );
-    assert_shows(
-        &repository.run(&["risks", "prod.yaml", "--fail-on=low"]),
-        0,
-        "PlacementUnknown",
-    );
+    assert_shows(&repository.run(&["risks", "prod.yaml", "--fail-on=low"]), 0, "PlacementUnknown");
     assert_shows(
         &repository.run(&["risks", ".", "--drain-order"]),
         2,
         "manifests do not say where pods run",
     );
-    assert_shows(
-        &repository.run(&["risks", "missing.yaml"]),
-        2,
-        "incomplete: missing.yaml",
-    );
+    assert_shows(&repository.run(&["risks", "missing.yaml"]), 2, "incomplete: missing.yaml");
 }
 
 #[test]

@@ -40,12 +40,8 @@ fn only_hard_rules_that_select_the_members_keep_them_apart() {
             world.patch(pod, &json!({"spec": spec}));
         }
         assert_eq!(world.reasons("Spread"), expected, "{spec}");
-        let trim = |object| {
-            trim_for_recording(&Object::new(object).unwrap())
-                .unwrap()
-                .value()
-                .clone()
-        };
+        let trim =
+            |object| trim_for_recording(&Object::new(object).unwrap()).unwrap().value().clone();
         assert_eq!(
             World(world.0.into_iter().map(trim).collect()).reasons("Spread"),
             expected,
@@ -63,26 +59,13 @@ fn loss_is_named_by_its_worst_consequence() {
     let synchronous = |number| json!({"spec": {"postgresql": {"synchronous": waits_for(number)}}});
     for (patch, reason, expected) in [
         (json!({}), "TakesPrimary", ""),
-        (
-            no_failover,
-            "TakesPrimary",
-            "NodeLossTakesPrimary ZoneLossTakesPrimary",
-        ),
+        (no_failover, "TakesPrimary", "NodeLossTakesPrimary ZoneLossTakesPrimary"),
         (synchronous(1), "BlocksWrites", ""),
-        (
-            synchronous(2),
-            "BlocksWrites",
-            "NodeLossBlocksWrites ZoneLossBlocksWrites",
-        ),
+        (synchronous(2), "BlocksWrites", "NodeLossBlocksWrites ZoneLossBlocksWrites"),
     ] {
         let mut world = World::with_postgres(&[0, 1, 2]);
         world.patch("pg", &patch);
-        assert_eq!(
-            world.reasons(reason),
-            expected,
-            "{patch}: {}",
-            world.reasons("Loss")
-        );
+        assert_eq!(world.reasons(reason), expected, "{patch}: {}", world.reasons("Loss"));
     }
 }
 
@@ -90,12 +73,7 @@ fn loss_is_named_by_its_worst_consequence() {
 fn size_in_quotes_is_read_as_a_number() {
     let findings = |instances: Value| {
         let mut world = World::default();
-        world.add(
-            CNPG,
-            "Cluster",
-            "pg",
-            json!({"spec": {"instances": instances}}),
-        );
+        world.add(CNPG, "Cluster", "pg", json!({"spec": {"instances": instances}}));
         world.reasons("")
     };
     assert_eq!(findings(json!("3")), findings(json!(3)));
@@ -118,16 +96,9 @@ fn mutate(rng: &mut Rng, text: &str) -> String {
 #[test]
 fn mutated_acceptance_is_applied_or_reported_and_any_endpoint_is_read() {
     const DATABASES: usize = 200;
-    let acceptances = [
-        "2027-03-31 a cache",
-        "2027-03-31T12:00:00+01:00: a cache",
-        "9999-12-31 x",
-    ];
-    let endpoints = [
-        "https://user@minio.db.svc.cluster.local.:9000/path",
-        "10.96.0.9/24",
-        "http://[::1]:9000",
-    ];
+    let acceptances = ["2027-03-31 a cache", "2027-03-31T12:00:00+01:00: a cache", "9999-12-31 x"];
+    let endpoints =
+        ["https://user@minio.db.svc.cluster.local.:9000/path", "10.96.0.9/24", "http://[::1]:9000"];
     for seed in seeds(cases().div_ceil(2_000)) {
         let rng = &mut Rng::with_seed(seed);
         let mut world = World::with_zones(&[0]);
@@ -144,11 +115,8 @@ fn mutated_acceptance_is_applied_or_reported_and_any_endpoint_is_read() {
         };
         let accepted = count(&|finding| !finding["accepted"].is_null());
         let invalid = count(&|finding| finding["reason"] == "AcceptanceInvalid");
-        let expired = count(&|finding| {
-            finding["evidence"]
-                .to_string()
-                .contains("acceptance expired")
-        });
+        let expired =
+            count(&|finding| finding["evidence"].to_string().contains("acceptance expired"));
         assert!(accepted > 0 && invalid > 0, "seed {seed}");
         assert_eq!(accepted + invalid + expired, DATABASES, "seed {seed}");
     }
@@ -173,28 +141,16 @@ fn backup_must_exist_be_recent_and_have_been_restored() {
         "drill",
         json!({"spec": {"database": {"uid": "pg"}, "restoredAt": LONG_AGO}}),
     );
-    assert_eq!(
-        [world.reasons("Backup"), world.reasons("Restore")],
-        ["", "RestoreNotRecent"]
-    );
-    let table = world
-        .run(&["--max-backup-age=1h", "--max-test-age=365d"])
-        .out;
-    assert!(
-        table.contains("BackupStale") && !table.contains("Restore"),
-        "{table}"
-    );
+    assert_eq!([world.reasons("Backup"), world.reasons("Restore")], ["", "RestoreNotRecent"]);
+    let table = world.run(&["--max-backup-age=1h", "--max-test-age=365d"]).out;
+    assert!(table.contains("BackupStale") && !table.contains("Restore"), "{table}");
 }
 
 #[test]
 fn store_in_the_cluster_is_located_through_its_service() {
     for (url, node, expected) in [
         ("http://minio:9000", 0, "BackupLostWithDatabase"),
-        (
-            "https://MINIO.db.svc.cluster.local./path",
-            0,
-            "BackupLostWithDatabase",
-        ),
+        ("https://MINIO.db.svc.cluster.local./path", 0, "BackupLostWithDatabase"),
         ("http://10.96.0.9:9000", 0, "BackupLostWithDatabase"),
         ("minio.db:9000", 1, "BackupInCluster"),
         ("http://minio.elsewhere.svc", 0, "BackupInCluster"),
@@ -217,11 +173,7 @@ fn store_in_the_cluster_is_located_through_its_service() {
             "store",
             json!({"spec": {"configuration": {"endpointURL": url}}}),
         );
-        assert_eq!(
-            world.reasons("Backup"),
-            format!("NoBackup {expected}").trim(),
-            "{url}"
-        );
+        assert_eq!(world.reasons("Backup"), format!("NoBackup {expected}").trim(), "{url}");
     }
 }
 
@@ -294,10 +246,7 @@ fn missing_facts_are_unknown() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     assert_eq!(world.reasons("Unknown"), "HistoryUnknown");
     world.patch("n1", &json!({"metadata": {"labels": null}}));
-    world.patch(
-        "pg-0",
-        &json!({"metadata": {"labels": {"cnpg.io/instanceRole": null}}}),
-    );
+    world.patch("pg-0", &json!({"metadata": {"labels": {"cnpg.io/instanceRole": null}}}));
     world.patch("pg", &store("https://s3.example.com"));
     world.backup("2030-01-01T00:00:00Z");
     assert_eq!(
@@ -306,10 +255,7 @@ fn missing_facts_are_unknown() {
     );
     for domain in ["node/n0", "zone/z3"] {
         let output = world.run(&["--lose", domain, "-ojson"]);
-        assert_eq!(
-            (output.code, &output.json()["result"]),
-            (Some(1), &json!("Unknown"))
-        );
+        assert_eq!((output.code, &output.json()["result"]), (Some(1), &json!("Unknown")));
     }
 }
 
@@ -350,30 +296,10 @@ fn acceptance_needs_a_known_reason_an_explanation_and_a_future_expiry() {
             0,
             "accepted until 2026-11-21T11:00:00Z: a cache",
         ),
-        (
-            "NoBackup",
-            "2026-11-21 it is a cache",
-            1,
-            "its acceptance expired",
-        ),
-        (
-            "NoBackup",
-            "2026-11-22 ",
-            1,
-            "expected an expiry, and then why",
-        ),
-        (
-            "NoBackup",
-            "01/02/2027 a cache",
-            1,
-            "\"01/02/2027\" is not a date",
-        ),
-        (
-            "NoBackups",
-            "2026-11-22 a cache",
-            1,
-            "did you mean `NoBackup`?",
-        ),
+        ("NoBackup", "2026-11-21 it is a cache", 1, "its acceptance expired"),
+        ("NoBackup", "2026-11-22 ", 1, "expected an expiry, and then why"),
+        ("NoBackup", "01/02/2027 a cache", 1, "\"01/02/2027\" is not a date"),
+        ("NoBackups", "2026-11-22 a cache", 1, "did you mean `NoBackup`?"),
         ("NoBudget", "2026-11-22 a cache", 1, "Accepted NoBudget"),
     ] {
         let mut world = World::with_postgres(&[0, 1, 2]);
@@ -396,12 +322,9 @@ fn page_gives_the_severity_of_every_reason() {
             .zip(["NodeLoss", "ZoneLoss", "RegionLoss"])
             .find_map(|(column, prefix)| Some((column, name.strip_prefix(prefix)?)));
         let (column, name) = loss.unwrap_or((2, &name));
-        let row = page
-            .lines()
-            .find(|line| line.starts_with(&format!("| `{name}` |")));
+        let row = page.lines().find(|line| line.starts_with(&format!("| `{name}` |")));
         assert_eq!(
-            row.and_then(|row| row.split('|').nth(column))
-                .map(str::trim),
+            row.and_then(|row| row.split('|').nth(column)).map(str::trim),
             Some(&*severity),
             "{name}"
         );
@@ -411,24 +334,17 @@ fn page_gives_the_severity_of_every_reason() {
 #[test]
 #[ignore = "needs upstream"]
 fn fixes_name_only_fields_of_the_operators_crds() {
-    let (schemas, path) = (
-        schemas(),
-        Regex::new(r#"(?:`|size: ")(spec\.[\w.\[\]]+)"#).unwrap(),
-    );
+    let (schemas, path) = (schemas(), Regex::new(r#"(?:`|size: ")(spec\.[\w.\[\]]+)"#).unwrap());
     let has_field = |schema: &Value, path: &str| {
-        let found = path
-            .split('.')
-            .try_fold(schema, |parent, key| match key.strip_suffix("[]") {
-                _ if parent["properties"].is_null()
-                    && parent["x-kubernetes-preserve-unknown-fields"] == true =>
-                {
-                    Some(parent)
-                }
-                Some(list) => parent["properties"][list].get("items"),
-                None => parent["properties"]
-                    .get(key)
-                    .or(parent.get("additionalProperties")),
-            });
+        let found = path.split('.').try_fold(schema, |parent, key| match key.strip_suffix("[]") {
+            _ if parent["properties"].is_null()
+                && parent["x-kubernetes-preserve-unknown-fields"] == true =>
+            {
+                Some(parent)
+            }
+            Some(list) => parent["properties"][list].get("items"),
+            None => parent["properties"].get(key).or(parent.get("additionalProperties")),
+        });
         found.is_some()
     };
     for file in ["cnpg", "crunchy", "mariadb", "oracle", "percona", "zalando"] {
@@ -439,9 +355,7 @@ fn fixes_name_only_fields_of_the_operators_crds() {
         assert!(path.captures_iter(&code).count() > 3, "{file}");
         for field in path.captures_iter(&code) {
             assert!(
-                schemas
-                    .iter()
-                    .any(|(key, schema)| is_own(key) && has_field(schema, &field[1])),
+                schemas.iter().any(|(key, schema)| is_own(key) && has_field(schema, &field[1])),
                 "{file}: {}",
                 &field[1]
             );

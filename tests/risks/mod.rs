@@ -19,9 +19,7 @@ const CNPG: &str = "postgresql.cnpg.io/v1";
 pub(crate) fn reasons() -> Vec<(String, String)> {
     let row = Regex::new(r#"(?m)^    (\w+), (\w+), ""#).unwrap();
     let code = source("src/risk/reason.rs").text;
-    row.captures_iter(&code)
-        .map(|row| (row[1].to_owned(), row[2].to_owned()))
-        .collect()
+    row.captures_iter(&code).map(|row| (row[1].to_owned(), row[2].to_owned())).collect()
 }
 
 fn items(list: &Value) -> &[Value] {
@@ -63,12 +61,7 @@ impl World {
 
     /// Adds a CloudNativePG cluster whose primary is `NAME-0`.
     fn postgres(&mut self, name: &str, nodes: &[usize]) {
-        self.add(
-            CNPG,
-            "Cluster",
-            name,
-            json!({"spec": {"instances": nodes.len()}}),
-        );
+        self.add(CNPG, "Cluster", name, json!({"spec": {"instances": nodes.len()}}));
         for (index, node) in nodes.iter().enumerate() {
             let role = if index == 0 { "primary" } else { "replica" };
             let labels = json!({"app": name, "cnpg.io/cluster": name, "cnpg.io/podRole": "instance", "cnpg.io/instanceRole": role});
@@ -92,12 +85,7 @@ impl World {
 
     fn budget(&mut self, name: &str, labels: &Value, min_available: usize) {
         let spec = json!({"selector": {"matchLabels": labels}, "minAvailable": min_available});
-        self.add(
-            "policy/v1",
-            "PodDisruptionBudget",
-            name,
-            json!({"spec": spec}),
-        );
+        self.add("policy/v1", "PodDisruptionBudget", name, json!({"spec": spec}));
     }
 
     fn backup(&mut self, time: &str) {
@@ -108,10 +96,7 @@ impl World {
     /// Applies a merge patch to the first object with this name.
     fn patch(&mut self, name: &str, patch: &Value) {
         json_patch::merge(
-            self.0
-                .iter_mut()
-                .find(|object| object["metadata"]["name"] == name)
-                .unwrap(),
+            self.0.iter_mut().find(|object| object["metadata"]["name"] == name).unwrap(),
             patch,
         );
     }

@@ -16,15 +16,9 @@ fn kill() -> Value {
 }
 
 fn engine() -> Value {
-    let env = [
-        ("TOTAL_CHAOS_DURATION", "60"),
-        ("CHAOS_INTERVAL", "10"),
-        ("FORCE", "false"),
-    ];
-    let env: Vec<Value> = env
-        .iter()
-        .map(|(name, value)| json!({"name": name, "value": value}))
-        .collect();
+    let env = [("TOTAL_CHAOS_DURATION", "60"), ("CHAOS_INTERVAL", "10"), ("FORCE", "false")];
+    let env: Vec<Value> =
+        env.iter().map(|(name, value)| json!({"name": name, "value": value})).collect();
     json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
         "spec": {"engineState": "active", "chaosServiceAccount": "litmus-admin",
             "appinfo": {"appns": "db", "applabel": "app=pg", "appkind": "statefulset"},
@@ -46,11 +40,7 @@ fn experiment(change: &dyn Fn(&mut Value)) -> Object {
 fn validate(change: impl Fn(&mut Value)) -> String {
     match CompiledExperiment::compile(&experiment(&change), ReferencedObjects::NONE) {
         Ok(_) => "accepted".to_owned(),
-        Err(errors) => errors
-            .iter()
-            .map(ToString::to_string)
-            .collect::<Vec<_>>()
-            .join("\n"),
+        Err(errors) => errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"),
     }
 }
 
@@ -77,10 +67,7 @@ fn valid_experiment_is_accepted() {
 type Case = (fn(&mut Value), &'static str);
 
 const INVALID_SPECS: [Case; 24] = [
-    (
-        |it| it["metadata"]["name"] = json!("d".repeat(45)),
-        "metadata.name: ",
-    ),
+    (|it| it["metadata"]["name"] = json!("d".repeat(45)), "metadata.name: "),
     (
         |it| it["spec"]["schedules"][0]["timeZone"] = json!("Europe/Prag"),
         "spec.schedules[0].timeZone: \"Europe/Prag\", expected an IANA time zone",
@@ -150,10 +137,7 @@ const INVALID_SPECS: [Case; 24] = [
         "Workflow cannot be pinned to specific pods",
     ),
     (|it| it["spec"]["hypotesis"] = json!("x"), "hypotesis"),
-    (
-        |it| it["spec"]["hypothesis"] = json!(" "),
-        "spec.hypothesis: ",
-    ),
+    (|it| it["spec"]["hypothesis"] = json!(" "), "spec.hypothesis: "),
     (
         |it| it["spec"]["recovery"] = json!({"deadline": "0s"}),
         "spec.recovery.deadline: \"0s\", expected a positive duration",
@@ -176,10 +160,7 @@ const INVALID_SPECS: [Case; 24] = [
         |it| it["spec"]["safety"] = json!({"circuitBreakers": [{"name": "a", "prometheus": {"url": "http://p", "query": "up"}}]}),
         "at least one of over and under",
     ),
-    (
-        |it| it["spec"]["safety"] = json!({"probes": [{"name": "a", "htpp": {}}]}),
-        "htpp",
-    ),
+    (|it| it["spec"]["safety"] = json!({"probes": [{"name": "a", "htpp": {}}]}), "htpp"),
     (|it| it["spec"]["targets"] = json!("Everybody"), "Everybody"),
 ];
 
@@ -187,10 +168,7 @@ const INVALID_SPECS: [Case; 24] = [
 fn invalid_spec_is_rejected_with_its_field() {
     for (change, expected) in INVALID_SPECS {
         let errors = validate(change);
-        assert!(
-            errors.contains(expected),
-            "{expected:?} is not in {errors:?}"
-        );
+        assert!(errors.contains(expected), "{expected:?} is not in {errors:?}");
     }
 }
 
@@ -219,10 +197,7 @@ const PROBES: [(Change, &str); 20] = [
         |it| it["timeout"] = json!("6s"),
         ".timeout: \"6s\", expected a positive duration no longer than the interval",
     ),
-    (
-        |it| it["timeout"] = json!("0s"),
-        ".timeout: \"0s\", expected ",
-    ),
+    (|it| it["timeout"] = json!("0s"), ".timeout: \"0s\", expected "),
     (|it| it["timeout"] = json!("5s"), "accepted"),
     (
         |it| it["over"] = json!("4s"),
@@ -236,26 +211,11 @@ const PROBES: [(Change, &str); 20] = [
         |it| *it = condition(""),
         ".condition.apiVersion: \"\", expected an API version such as \"apps/v1\"",
     ),
-    (
-        |it| *it = condition("apps/v1/x"),
-        ".condition.apiVersion: \"apps/v1/x\", expected ",
-    ),
-    (
-        |it| it["name"] = json!(""),
-        ".name: \"\", expected a unique, non-empty name",
-    ),
-    (
-        |it| it["tcp"]["host"] = json!(""),
-        ".tcp.host: \"\", expected a host",
-    ),
-    (
-        |it| it["tcp"]["port"] = json!(0),
-        ".tcp.port: 0, expected a port",
-    ),
-    (
-        |it| *it = json!({"name": "a", "exec": {"command": []}}),
-        ".exec.command: ",
-    ),
+    (|it| *it = condition("apps/v1/x"), ".condition.apiVersion: \"apps/v1/x\", expected "),
+    (|it| it["name"] = json!(""), ".name: \"\", expected a unique, non-empty name"),
+    (|it| it["tcp"]["host"] = json!(""), ".tcp.host: \"\", expected a host"),
+    (|it| it["tcp"]["port"] = json!(0), ".tcp.port: 0, expected a port"),
+    (|it| *it = json!({"name": "a", "exec": {"command": []}}), ".exec.command: "),
     (
         |it| *it = json!({"name": "a", "prometheus": {"url": "http://p", "query": "", "over": 1}}),
         ".prometheus.query: \"\", expected a query",
@@ -310,20 +270,11 @@ fn web_probe_needs_one_authorization_and_valid_headers() {
     let header = |header: Value| json!({"headers": [header]});
     for (fields, expected) in [
         (json!({"bearerToken": secret, "caSecret": "ca"}), "accepted"),
-        (
-            header(json!({"name": "A", "valueFrom": secret})),
-            "accepted",
-        ),
-        (
-            json!({"bearerToken": secret, "basicAuth": secret}),
-            "at most one",
-        ),
+        (header(json!({"name": "A", "valueFrom": secret})), "accepted"),
+        (json!({"bearerToken": secret, "basicAuth": secret}), "at most one"),
         (json!({"caKey": "root.pem"}), "caSecret: missing"),
         (header(json!({"name": "A"})), "headers[0]: neither"),
-        (
-            header(json!({"name": "A B", "value": ""})),
-            "an HTTP header",
-        ),
+        (header(json!({"name": "A B", "value": ""})), "an HTTP header"),
         (header(json!({"name": "User-Agent", "value": ""})), "itself"),
         (header(json!({"name": "A", "value": "a\nb"})), "of one line"),
     ] {
@@ -349,10 +300,7 @@ fn probe_needs_one_check_and_valid_timing() {
             } else {
                 expected.to_owned()
             };
-            assert!(
-                errors.contains(&expected),
-                "{expected:?} is not in {errors:?}"
-            );
+            assert!(errors.contains(&expected), "{expected:?} is not in {errors:?}");
         }
     }
 }
@@ -370,11 +318,7 @@ fn circuit_breaker_and_safety_probe_names_must_differ() {
         })
     };
     let expected = "spec.safety.circuitBreakers[0].name: \"a\", expected a unique, non-empty name";
-    assert!(
-        with_probe_in("safety").contains(expected),
-        "{}",
-        with_probe_in("safety")
-    );
+    assert!(with_probe_in("safety").contains(expected), "{}", with_probe_in("safety"));
     // Circuit breakers and safety probes run together during the fault. Other probes run in other
     // phases, so they may reuse the name.
     assert_eq!(with_probe_in("recovery"), "accepted");
@@ -391,26 +335,17 @@ fn native_fault_needs_one_action_limits_and_duration() {
         (json!({"podDelete": {}}), "accepted"),
         (json!({"partition": {"duration": "2m"}}), "accepted"),
         (stress(json!({"cpu": "2", "memory": "1Gi"})), "accepted"),
-        (
-            stress(json!({"cpu": "2"})),
-            "spec.native.stress.limits.memory: ",
-        ),
+        (stress(json!({"cpu": "2"})), "spec.native.stress.limits.memory: "),
         (
             json!({"partition": {"duration": "0s"}}),
             "spec.native.partition.duration: \"0s\", expected a positive duration",
         ),
         (json!({}), "exactly one of podDelete"),
-        (
-            json!({"podDelete": {}, "partition": {"duration": "2m"}}),
-            "exactly one of podDelete",
-        ),
+        (json!({"podDelete": {}, "partition": {"duration": "2m"}}), "exactly one of podDelete"),
     ];
     for (spec, expected) in rows {
         let errors = validate(|it| native(it, spec.clone()));
-        assert!(
-            errors.contains(expected),
-            "{expected:?} is not in {errors:?}"
-        );
+        assert!(errors.contains(expected), "{expected:?} is not in {errors:?}");
     }
 }
 
@@ -418,9 +353,7 @@ fn native_fault_needs_one_action_limits_and_duration() {
 fn approval_applies_only_to_the_approved_generation() {
     let once = |it: &mut Value| it["spec"]["approval"] = json!("Once");
     let compiled = |change: &dyn Fn(&mut Value)| {
-        CompiledExperiment::compile(&experiment(change), ReferencedObjects::NONE)
-            .unwrap()
-            .approved
+        CompiledExperiment::compile(&experiment(change), ReferencedObjects::NONE).unwrap().approved
     };
     assert!(!compiled(&once));
     for (generation, approved) in [("3", true), ("2", false)] {
@@ -451,24 +384,9 @@ fn cluster() -> Inventory {
 fn pinned(template: &Value) -> Result<Object, PinError> {
     let inventory = cluster();
     let template = pin::template_object(template, "db", "drill").unwrap();
-    let victims = [Victim {
-        namespace: "db",
-        name: "pg-1",
-        node: "node-1",
-    }];
-    let run_ref = RunRef {
-        namespace: "db",
-        name: "drill-7",
-        uid: "u",
-        fence: "f",
-    };
-    pin::pin_template(
-        &template,
-        &victims,
-        run_ref,
-        &inventory,
-        ReferencedObjects::NONE,
-    )
+    let victims = [Victim { namespace: "db", name: "pg-1", node: "node-1" }];
+    let run_ref = RunRef { namespace: "db", name: "drill-7", uid: "u", fence: "f" };
+    pin::pin_template(&template, &victims, run_ref, &inventory, ReferencedObjects::NONE)
 }
 
 #[test]
@@ -487,9 +405,7 @@ fn pinned_object_names_its_victims_and_run() {
     let env = object.value()["spec"]["experiments"][0]["spec"]["components"]["env"].clone();
     let value = |name: &str| {
         let list = env.as_array().unwrap();
-        list.iter()
-            .find(|it| it["name"] == name)
-            .map(|it| it["value"].clone())
+        list.iter().find(|it| it["name"] == name).map(|it| it["value"].clone())
     };
     assert_eq!(value("TARGET_PODS"), Some(json!("pg-1")));
     // Only one round, because each round would select its targets again.
@@ -510,10 +426,7 @@ fn pinned_engine_runs_one_round_even_with_defaults() {
         found["value"].as_str().unwrap().to_owned()
     };
     assert_eq!(value("CHAOS_INTERVAL"), value("TOTAL_CHAOS_DURATION"));
-    assert_eq!(
-        (value("RANDOMNESS"), value("RAMP_TIME")),
-        ("false".to_owned(), "0".to_owned())
-    );
+    assert_eq!((value("RANDOMNESS"), value("RAMP_TIME")), ("false".to_owned(), "0".to_owned()));
 }
 
 #[test]
@@ -529,11 +442,7 @@ fn pod_selecting_kinds_are_pinned_to_victims_only() {
         row["apiVersion"] = json!("chaos-mesh.org/v1alpha1");
         row["spec"]["selector"] = json!({"namespaces": ["db"], "labelSelectors": {"app": "pg"}});
         let object = pinned(&row).unwrap_or_else(|error| panic!("{row}: {error}"));
-        assert_eq!(
-            object.value()["spec"]["selector"],
-            json!({"pods": {"db": ["pg-1"]}}),
-            "{row}"
-        );
+        assert_eq!(object.value()["spec"]["selector"], json!({"pods": {"db": ["pg-1"]}}), "{row}");
     }
     let mut node = engine();
     node["spec"]["experiments"][0]["name"] = json!("node-drain");
@@ -550,10 +459,7 @@ fn engine_that_cannot_target_pods_by_name_is_not_pinned() {
     assert!(matches!(error, PinError::Loose(_)), "{error}");
     let mut two = engine();
     let first = two["spec"]["experiments"][0].clone();
-    two["spec"]["experiments"]
-        .as_array_mut()
-        .unwrap()
-        .push(first);
+    two["spec"]["experiments"].as_array_mut().unwrap().push(first);
     let error = pinned(&two).unwrap_err();
     assert!(matches!(error, PinError::Unreadable(_)), "{error}");
 }
@@ -573,15 +479,10 @@ fn victims_are_limited_to_pods_the_template_selects() {
     let experiment = &mut node["spec"]["experiments"][0];
     experiment["name"] = json!("node-drain");
     let env = experiment["spec"]["components"]["env"].as_array_mut();
-    env.unwrap()
-        .push(json!({"name": "TARGET_NODE", "value": "node-2"}));
+    env.unwrap().push(json!({"name": "TARGET_NODE", "value": "node-2"}));
     let rows: [(Value, &[&str], usize); 6] = [
         (kill(), &["pg-0", "pg-1", "pg-2"], 1),
-        (
-            changed(&|it| it["mode"] = json!("all")),
-            &["pg-0", "pg-1", "pg-2"],
-            3,
-        ),
+        (changed(&|it| it["mode"] = json!("all")), &["pg-0", "pg-1", "pg-2"], 3),
         (
             changed(&|it| {
                 it["mode"] = json!("all");
@@ -607,20 +508,13 @@ fn victims_are_limited_to_pods_the_template_selects() {
         let object = pin::template_object(&template, "db", "drill").unwrap();
         let parsed = pin::experiment(&object, ReferencedObjects::NONE).unwrap();
         let selected = pin::candidate_pods(&parsed, &inventory);
-        let found: Vec<&str> = selected
-            .iter()
-            .map(|id| &*inventory.pod(*id).name)
-            .collect();
+        let found: Vec<&str> = selected.iter().map(|id| &*inventory.pod(*id).name).collect();
         assert_eq!(found, names, "{template}");
         assert_eq!(pin::target_count(&parsed, found.len()), count, "{template}");
     }
     let object = pinned(&delay).unwrap();
     let target = &object.value()["spec"]["target"];
-    assert_eq!(
-        *target,
-        delay["spec"]["target"].take(),
-        "spec.target must be left unchanged"
-    );
+    assert_eq!(*target, delay["spec"]["target"].take(), "spec.target must be left unchanged");
 }
 
 #[test]

@@ -133,19 +133,12 @@ fn start_leader(api: &FakeApi, source: &Arc<FakeViewSource>, interval: &str) -> 
         Arc::clone(source) as _,
         injector,
     ));
-    Leader {
-        api: api.clone(),
-        task: tokio::spawn((auditor.leader_task())()),
-        auditor,
-    }
+    Leader { api: api.clone(), task: tokio::spawn((auditor.leader_task())()), auditor }
 }
 
 fn set_crds_installed(api: &FakeApi, dialect: &ReportApi, installed: bool) {
     for (_, plural) in dialect.kinds {
-        api.define(
-            &format!("/apis/{}/{plural}", dialect.api_version()),
-            installed,
-        );
+        api.define(&format!("/apis/{}/{plural}", dialect.api_version()), installed);
     }
 }
 
@@ -154,9 +147,7 @@ impl Leader {
     fn report(&self, dialect: &ReportApi, uid: &str) -> Option<Value> {
         let (api_version, plural) = (dialect.api_version(), dialect.kinds[0].1);
         let name = report_name(uid);
-        self.api.get(&format!(
-            "/apis/{api_version}/namespaces/shop/{plural}/{name}"
-        ))
+        self.api.get(&format!("/apis/{api_version}/namespaces/shop/{plural}/{name}"))
     }
 
     /// Returns an object's results as `policy: result`.
@@ -172,10 +163,9 @@ impl Leader {
 #[tokio::test(start_paused = true)]
 async fn existing_objects_are_reported_in_the_preferred_report_api() {
     let [open_reports, wg_policy] = &REPORT_APIS;
-    for (installed, used) in [
-        (vec![open_reports, wg_policy], open_reports),
-        (vec![wg_policy], wg_policy),
-    ] {
+    for (installed, used) in
+        [(vec![open_reports, wg_policy], open_reports), (vec![wg_policy], wg_policy)]
+    {
         let (api, source) = (FakeApi::default(), cluster());
         for dialect in installed {
             set_crds_installed(&api, dialect, true);
@@ -188,16 +178,10 @@ async fn existing_objects_are_reported_in_the_preferred_report_api() {
         assert_eq!(leader.results(used, "uid-orders"), ["backups: warn"]);
         let report = leader.report(used, "uid-all").unwrap();
         let owner = &report["metadata"]["ownerReferences"][0];
-        assert_eq!(
-            (&owner["kind"], &owner["uid"]),
-            (&json!("PodChaos"), &json!("uid-all"))
-        );
+        assert_eq!((&owner["kind"], &owner["uid"]), (&json!("PodChaos"), &json!("uid-all")));
         assert_eq!(report["summary"]["fail"], 1);
         assert_eq!(report["results"][0]["rule"], "maxPods");
-        assert_eq!(
-            report["results"][0]["properties"]["reason"],
-            "MaxPodsExceeded"
-        );
+        assert_eq!(report["results"][0]["properties"]["reason"], "MaxPodsExceeded");
         assert_eq!(api.writes().len(), 2);
         let AuditStatus::Audited(true, "Reported", message) =
             leader.auditor.status_for("production")
@@ -248,10 +232,7 @@ async fn invalid_policy_is_reported_and_does_not_block_other_statuses() {
     assert_eq!(ready("production")["status"], "True");
     let condition = ready("later");
     assert_eq!(condition["status"], "False", "{condition}");
-    assert!(
-        condition["message"].to_string().contains("maxMoons"),
-        "{condition}"
-    );
+    assert!(condition["message"].to_string().contains("maxMoons"), "{condition}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -310,10 +291,7 @@ async fn report_is_written_only_when_its_results_change() {
     assert_eq!(api.writes().len(), 1);
     source.put(policy(3));
     sleep(REAUDIT_DELAY).await;
-    assert_eq!(
-        leader.results(open_reports, "uid-all"),
-        ["production: pass"]
-    );
+    assert_eq!(leader.results(open_reports, "uid-all"), ["production: pass"]);
     assert_eq!(api.writes().len(), 2);
     // A new leader reuses the reports of the previous one.
     drop(leader);
@@ -345,10 +323,7 @@ async fn report_is_deleted_with_its_object_or_when_unmaintained() {
     let leader = start_leader(&api, &source, "0s");
     sleep(REAUDIT_DELAY).await;
     assert_eq!(leader.report(open_reports, "uid-all"), None);
-    assert_eq!(
-        leader.auditor.status_for("production"),
-        AuditStatus::Nothing
-    );
+    assert_eq!(leader.auditor.status_for("production"), AuditStatus::Nothing);
 }
 
 #[tokio::test(start_paused = true)]
@@ -356,10 +331,7 @@ async fn policy_status_reports_missing_report_crds() {
     let (api, source) = (FakeApi::default(), cluster());
     source.put(chaos("all", "all"));
     let leader = start_leader(&api, &source, "10m");
-    assert_eq!(
-        leader.auditor.status_for("production"),
-        AuditStatus::AsBefore
-    );
+    assert_eq!(leader.auditor.status_for("production"), AuditStatus::AsBefore);
     sleep(REAUDIT_DELAY).await;
     assert!(api.writes().is_empty());
     let message = "1 fail; no reports: neither openreports.io/v1alpha1 nor wgpolicyk8s.io/v1alpha2 is installed";
@@ -392,10 +364,6 @@ async fn existing_cron_job_is_reported_without_caching_credentials() {
     assert_eq!(leader.results(dialect, "evident"), ["production: fail"]);
     assert_eq!(leader.results(dialect, "suspected"), ["production: warn"]);
     assert_eq!(leader.report(dialect, "ordinary"), None);
-    let cached: String = source
-        .whole()
-        .iter()
-        .map(|it| it.value().to_string())
-        .collect();
+    let cached: String = source.whole().iter().map(|it| it.value().to_string()).collect();
     assert!(!cached.contains("a-password") && !cached.contains("pg_dumpall"));
 }

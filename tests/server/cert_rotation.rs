@@ -112,12 +112,7 @@ fn verify(bundle: &str, certificate: &str, now: Timestamp) -> Result<(), String>
 /// Starts the leader's certificate controller.
 fn start_leader(api: &FakeApi, interval: Duration) -> Clock {
     let now = clock(SignedDuration::ZERO);
-    tokio::spawn(reconcile_loop(
-        secret_config(api),
-        ROTATION,
-        Arc::clone(&now),
-        interval,
-    ));
+    tokio::spawn(reconcile_loop(secret_config(api), ROTATION, Arc::clone(&now), interval));
     now
 }
 
@@ -128,12 +123,8 @@ async fn missing_certificate_is_created_injected_and_served() {
     api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
     let cert = Arc::new(ServingCert::new(false));
     let now = clock(SignedDuration::ZERO);
-    let reloader = reload_serving_cert(
-        secret_config(&api),
-        Arc::clone(&cert),
-        Arc::clone(&now),
-        MINUTE,
-    );
+    let reloader =
+        reload_serving_cert(secret_config(&api), Arc::clone(&cert), Arc::clone(&now), MINUTE);
     tokio::spawn(reloader);
     sleep(MINUTE).await;
     let reason = cert.unready_reason(now()).unwrap();
@@ -147,11 +138,7 @@ async fn missing_certificate_is_created_injected_and_served() {
     for index in [0, 2] {
         verify(&ca_bundle(&api, index), &leaf, now()).unwrap();
     }
-    assert_eq!(
-        ca_bundle(&api, 1),
-        "\n",
-        "the webhook of another Service must not be changed"
-    );
+    assert_eq!(ca_bundle(&api, 1), "\n", "the webhook of another Service must not be changed");
     let mut expected = configuration("\n");
     let stored = api.get(WEBHOOK_CONFIG).unwrap();
     expected["metadata"]["resourceVersion"] = stored["metadata"]["resourceVersion"].clone();
@@ -184,12 +171,8 @@ async fn unreadable_secret_is_reported_once_and_certificate_is_retained() {
     api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
     let cert = Arc::new(ServingCert::new(false));
     let now = start_leader(&api, MINUTE);
-    let reloader = reload_serving_cert(
-        secret_config(&api),
-        Arc::clone(&cert),
-        Arc::clone(&now),
-        MINUTE,
-    );
+    let reloader =
+        reload_serving_cert(secret_config(&api), Arc::clone(&cert), Arc::clone(&now), MINUTE);
     tokio::spawn(reloader);
     sleep(2 * MINUTE).await;
     let (served, changes) = (cert.info().unwrap(), cert.changes());
@@ -282,12 +265,7 @@ async fn new_ca_does_not_sign_until_it_stays_in_the_ca_bundle() {
     assert!(introduced > 0);
     sleep(HOUR).await;
     assert!(secret_entry(&api, "next-ca.crt").is_none());
-    verify(
-        &ca_bundle(&api, 0),
-        &secret_entry(&api, "tls.crt").unwrap(),
-        now(),
-    )
-    .unwrap();
+    verify(&ca_bundle(&api, 0), &secret_entry(&api, "tls.crt").unwrap(), now()).unwrap();
 }
 
 #[tokio::test(start_paused = true)]
@@ -325,11 +303,7 @@ async fn deleted_or_corrupted_secret_is_restored() {
     api.put(SECRET, Some(corrupted));
     sleep(2 * MINUTE).await;
     assert_eq!(secret_entry(&api, "tls.crt").as_ref(), Some(&leaf));
-    assert!(
-        secret_entry(&api, "tls.key")
-            .unwrap()
-            .contains("PRIVATE KEY")
-    );
+    assert!(secret_entry(&api, "tls.key").unwrap().contains("PRIVATE KEY"));
 }
 
 /// Happens when the leader's clock was ahead and has been corrected.
@@ -345,12 +319,7 @@ async fn not_yet_valid_certificate_is_reissued() {
     let now = start_leader(&api, MINUTE);
     assert!(verify(&ca_bundle(&api, 0), &early, now()).is_err());
     sleep(5 * MINUTE).await;
-    verify(
-        &ca_bundle(&api, 0),
-        &secret_entry(&api, "tls.crt").unwrap(),
-        now(),
-    )
-    .unwrap();
+    verify(&ca_bundle(&api, 0), &secret_entry(&api, "tls.crt").unwrap(), now()).unwrap();
     sleep(HOUR).await;
     let ca = secret_entry(&api, "ca.crt").unwrap();
     let ca = CertificateDer::from_pem_slice(ca.as_bytes()).unwrap();

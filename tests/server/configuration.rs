@@ -17,19 +17,14 @@ fn read_config(
     env_vars: &[(&str, &str)],
     flags: &[(&'static str, &str)],
 ) -> Result<Config, Vec<String>> {
-    let flags: BTreeMap<&'static str, String> = flags
-        .iter()
-        .map(|&(key, text)| (key, text.to_owned()))
-        .collect();
+    let flags: BTreeMap<&'static str, String> =
+        flags.iter().map(|&(key, text)| (key, text.to_owned())).collect();
     let env_var = |name: &str| {
         let found = env_vars.iter().find(|(env_var, _)| *env_var == name);
         found.map(|(_, text)| (*text).to_owned())
     };
-    let sources = ConfigSources {
-        file: Some(("config.yaml", file)),
-        variable: &env_var,
-        flags: &flags,
-    };
+    let sources =
+        ConfigSources { file: Some(("config.yaml", file)), variable: &env_var, flags: &flags };
     Config::read(&sources).map_err(|error| error.0)
 }
 
@@ -39,10 +34,7 @@ fn config_errors(file: &str) -> String {
 
 #[test]
 fn flag_overrides_env_var_which_overrides_file() {
-    let env_vars = [
-        ("FIREBREAK_DRAIN_DELAY", "2s"),
-        ("FIREBREAK_STALENESS", "20s"),
-    ];
+    let env_vars = [("FIREBREAK_DRAIN_DELAY", "2s"), ("FIREBREAK_STALENESS", "20s")];
     let flags = [("staleness", "30s")];
     let file = "drain: {delay: 1s, timeout: 10s}\nstaleness: 10s\n";
     let config = read_config(file, &env_vars, &flags).unwrap();
@@ -64,24 +56,14 @@ fn client_ca_file_is_accepted_under_both_names() {
         assert_eq!(path(read_config(file, &[], &[])), *"ca.pem", "{file}");
     }
     for env_var in ["FIREBREAK_CLIENT_CA_FILE", "FIREBREAK_CLIENT_AUTHORITY"] {
-        assert_eq!(
-            path(read_config("", &[(env_var, "ca.pem")], &[])),
-            *"ca.pem"
-        );
+        assert_eq!(path(read_config("", &[(env_var, "ca.pem")], &[])), *"ca.pem");
     }
     for flag in ["--client-ca-file", "--client-authority"] {
         let printed = TempDir::with(&[]).run(&["serve", "--print-config", flag, "ca.pem"]);
-        assert_eq!(
-            path(read_config(&printed.out, &[], &[])),
-            *"ca.pem",
-            "{flag}"
-        );
+        assert_eq!(path(read_config(&printed.out, &[], &[])), *"ca.pem", "{flag}");
     }
     let error = config_errors("clientCaFile: a.pem\nclientAuthority: b.pem");
-    assert!(
-        error.contains("clientCaFile is set to another value"),
-        "{error}"
-    );
+    assert!(error.contains("clientCaFile is set to another value"), "{error}");
 }
 
 #[test]
@@ -129,10 +111,7 @@ fn unknown_setting_is_rejected_with_location_and_suggestion() {
         config_errors("listen: 0.0.0.0:1\ncertificates:\n  mod: Files\n"),
         "config.yaml:3:3: unknown setting \"certificates.mod\"; did you mean \"certificates.mode\"?"
     );
-    assert_eq!(
-        config_errors("metrics: on\n"),
-        "config.yaml:1:1: unknown setting \"metrics\""
-    );
+    assert_eq!(config_errors("metrics: on\n"), "config.yaml:1:1: unknown setting \"metrics\"");
 }
 
 #[test]
@@ -179,10 +158,7 @@ fn invalid_value_is_rejected_with_the_expected_format() {
             "clientNames: [kube-apiserver]",
             "config.yaml:1:1: clientNames: \"kube-apiserver\" is set, but clientCaFile is \"\", expected a value",
         ),
-        (
-            "a: 1\n---\nb: 2\n",
-            "config.yaml: expected one YAML document, found several",
-        ),
+        ("a: 1\n---\nb: 2\n", "config.yaml: expected one YAML document, found several"),
     ];
     for (file, expected) in cases {
         assert_eq!(config_errors(file), expected, "{file}");
@@ -194,54 +170,23 @@ fn all_errors_are_reported_together() {
     let problems = read_config("listen: x\nstaleness: x\n", &[("FIREBREAK_OPS", "x")], &[]);
     let problems = problems.unwrap_err();
     assert_eq!(problems.len(), 3);
-    assert!(
-        problems[1].starts_with("FIREBREAK_OPS: ops: \"x\""),
-        "{problems:?}"
-    );
+    assert!(problems[1].starts_with("FIREBREAK_OPS: ops: \"x\""), "{problems:?}");
 }
 
 #[test]
 fn printed_config_round_trips() {
     let dir = TempDir::with(&[("config.yaml", "accounts: {operators: [ours]}\n")]);
-    let arguments = [
-        "serve",
-        "--config",
-        "config.yaml",
-        "--log-format",
-        "Text",
-        "--print-config",
-    ];
+    let arguments = ["serve", "--config", "config.yaml", "--log-format", "Text", "--print-config"];
     let output = dir.run(&arguments);
     assert_eq!((output.code, output.err.as_str()), (Some(0), ""));
-    assert!(
-        output.out.contains("  format: \"Text\" # --log-format\n"),
-        "{}",
-        output.out
-    );
-    assert!(
-        output
-            .out
-            .contains("  operators: [\"ours\"] # config.yaml:1:12\n"),
-        "{}",
-        output.out
-    );
+    assert!(output.out.contains("  format: \"Text\" # --log-format\n"), "{}", output.out);
+    assert!(output.out.contains("  operators: [\"ours\"] # config.yaml:1:12\n"), "{}", output.out);
     let reread = read_config(&output.out, &[], &[]).unwrap();
-    let expected = read_config(
-        "accounts: {operators: [ours]}\nlog: {format: Text}",
-        &[],
-        &[],
-    )
-    .unwrap();
+    let expected =
+        read_config("accounts: {operators: [ours]}\nlog: {format: Text}", &[], &[]).unwrap();
     assert_eq!(reread, expected);
-    let sources = ConfigSources {
-        file: None,
-        variable: &|_| None,
-        flags: &BTreeMap::new(),
-    };
-    assert_eq!(
-        render_effective(&sources).matches("# default\n").count(),
-        SETTINGS.len()
-    );
+    let sources = ConfigSources { file: None, variable: &|_| None, flags: &BTreeMap::new() };
+    assert_eq!(render_effective(&sources).matches("# default\n").count(), SETTINGS.len());
 }
 
 #[test]
@@ -258,17 +203,13 @@ fn invalid_config_exits_before_startup() {
 #[test]
 fn configuration_reference_is_up_to_date() {
     let page = source("docs/configuration.md").text;
-    let (before, _) = page
-        .split_once("\n| key | ")
-        .expect("the page should contain the settings table");
+    let (before, _) =
+        page.split_once("\n| key | ").expect("the page should contain the settings table");
     let aliases = SETTINGS.iter().flat_map(|setting| {
         setting.aliases().map(|it| {
             let (flag, env_var) = (it.flag(), it.env_var());
             let meaning = format!("Deprecated alias of `{}`.", setting.key);
-            format!(
-                "| `{}` | `--{flag}` | `{env_var}` | | | {meaning} |",
-                it.key
-            )
+            format!("| `{}` | `--{flag}` | `{env_var}` | | | {meaning} |", it.key)
         })
     });
     let rows: Vec<String> = SETTINGS.iter().map(row).chain(aliases).collect();
@@ -281,10 +222,7 @@ fn configuration_reference_is_up_to_date() {
         fs::write(root().join("docs/configuration.md"), &current).unwrap();
         return;
     }
-    assert_eq!(
-        page, current,
-        "docs/configuration.md is out of date; regenerate it with UPDATE=1"
-    );
+    assert_eq!(page, current, "docs/configuration.md is out of date; regenerate it with UPDATE=1");
 }
 
 fn row(setting: &Setting) -> String {
@@ -299,8 +237,5 @@ fn row(setting: &Setting) -> String {
     } else {
         setting.accepts.describe()
     };
-    format!(
-        "| `{key}` | `--{flag}` | `{env_var}` | {accepts} | {default} | {} |",
-        setting.says
-    )
+    format!("| `{key}` | `--{flag}` | `{env_var}` | {accepts} | {default} | {} |", setting.says)
 }

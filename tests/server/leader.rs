@@ -78,20 +78,13 @@ fn start_replica(api: &FakeApi, name: &str, minutes: i64, all: &LeaderCount) -> 
             std::future::pending::<()>().await;
         })
     });
-    Replica {
-        phase,
-        task: tokio::spawn(candidate.run(vec![leader_task], phases)),
-        leaders,
-    }
+    Replica { phase, task: tokio::spawn(candidate.run(vec![leader_task], phases)), leaders }
 }
 
 async fn wait_until(condition: impl Fn() -> bool) -> Duration {
     let started = Instant::now();
     while !condition() {
-        assert!(
-            started.elapsed() < Duration::from_mins(10),
-            "timed out waiting for the condition"
-        );
+        assert!(started.elapsed() < Duration::from_mins(10), "timed out waiting for the condition");
         sleep(Duration::from_millis(100)).await;
     }
     started.elapsed()
@@ -181,10 +174,8 @@ async fn failed_leader_task_restarts_without_affecting_others() {
 async fn one_of_many_concurrent_candidates_is_elected() {
     let (api, all) = (FakeApi::default(), LeaderCount::default());
     let names: Vec<String> = (0..8).map(|number| format!("replica-{number}")).collect();
-    let replicas: Vec<Replica> = names
-        .iter()
-        .map(|name| start_replica(&api, name, 0, &all))
-        .collect();
+    let replicas: Vec<Replica> =
+        names.iter().map(|name| start_replica(&api, name, 0, &all)).collect();
     wait_until(|| all.count() == 1).await;
     for replica in &replicas {
         sleep(Duration::from_secs(20)).await;

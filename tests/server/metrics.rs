@@ -20,12 +20,7 @@ fn table_row(row: &FamilyInfo) -> String {
         MetricKind::Histogram(_) => "histogram",
     };
     let labels: Vec<String> = row.labels.iter().map(|it| format!("`{it}`")).collect();
-    format!(
-        "| `{}` | {kind} | {} | {} |\n",
-        row.name,
-        labels.join(", "),
-        row.help
-    )
+    format!("| `{}` | {kind} | {} | {} |\n", row.name, labels.join(", "), row.help)
 }
 
 #[test]
@@ -39,17 +34,12 @@ fn metrics_reference_lists_every_family() {
     if std::env::var_os("UPDATE").is_some() {
         fs::write(root().join(PAGE), &generated).unwrap();
     }
-    assert!(
-        source(PAGE).text == generated,
-        "{PAGE} is out of date; regenerate it with UPDATE=1"
-    );
+    assert!(source(PAGE).text == generated, "{PAGE} is out of date; regenerate it with UPDATE=1");
 }
 
 /// Returns the value of `series` in a metrics exposition, or 0 if it is absent.
 pub(crate) fn metric_value(exposition: &str, series: &str) -> f64 {
-    let found = exposition
-        .lines()
-        .find_map(|line| line.strip_prefix(series)?.strip_prefix(' '));
+    let found = exposition.lines().find_map(|line| line.strip_prefix(series)?.strip_prefix(' '));
     found.map_or(0.0, |number| number.parse().unwrap())
 }
 
@@ -57,10 +47,7 @@ pub(crate) fn metric_value(exposition: &str, series: &str) -> f64 {
 fn metric_value_matches_the_complete_series_name() {
     let exposition = "a_total{x=\"1\"} 2\na_total 5\n";
     assert_eq!(metric_value(exposition, "a_total").to_string(), "5");
-    assert_eq!(
-        metric_value(exposition, "a_total{x=\"1\"}").to_string(),
-        "2"
-    );
+    assert_eq!(metric_value(exposition, "a_total{x=\"1\"}").to_string(), "2");
     assert_eq!(metric_value(exposition, "a_tot").to_string(), "0");
     // The metrics are process-wide, so they may include samples from other tests.
     assert!(metrics().encode().is_empty() || metrics().encode().contains("# HELP firebreak_"));

@@ -44,19 +44,11 @@ fn start_server_with(routes: Router, max_in_flight: usize, limits: ConnectionLim
     let listener = Listener::bind("127.0.0.1:0", None, limits).unwrap();
     let address = listener.address().unwrap();
     let (phase, phases) = watch::channel(ListenerPhase::Serving);
-    let middleware = Arc::new(Middleware::with_max_in_flight(
-        Vec::new(),
-        phases.clone(),
-        max_in_flight,
-    ));
+    let middleware =
+        Arc::new(Middleware::with_max_in_flight(Vec::new(), phases.clone(), max_in_flight));
     let routes = with_middleware(Arc::clone(&middleware), routes);
     let task = tokio::spawn(listener.serve(routes, phases, LONG_TIMEOUT));
-    TestServer {
-        address,
-        middleware,
-        phase,
-        task,
-    }
+    TestServer { address, middleware, phase, task }
 }
 
 /// Sends a raw request and reads until the server closes the connection.
@@ -98,24 +90,15 @@ async fn incomplete_body_times_out() {
 
 #[tokio::test]
 async fn incomplete_header_times_out() {
-    let limits = ConnectionLimits {
-        header: SHORT_TIMEOUT,
-        ..ConnectionLimits::default()
-    };
+    let limits = ConnectionLimits { header: SHORT_TIMEOUT, ..ConnectionLimits::default() };
     let routes = Router::new().route("/", post(async || "answered"));
     let server = start_server_with(routes, 10, limits);
-    assert_eq!(
-        send_raw(server.address, "POST / HTTP/1.1\r\nhost: ").await,
-        ""
-    );
+    assert_eq!(send_raw(server.address, "POST / HTTP/1.1\r\nhost: ").await, "");
 }
 
 #[tokio::test]
 async fn connections_are_limited_per_ip_address() {
-    let limits = ConnectionLimits {
-        of_one: 2,
-        ..ConnectionLimits::default()
-    };
+    let limits = ConnectionLimits { of_one: 2, ..ConnectionLimits::default() };
     let listener = Listener::bind("127.0.0.1:0", None, limits).unwrap();
     let address = listener.address().unwrap();
     let (_serving, phases) = watch::channel(ListenerPhase::Serving);
@@ -125,9 +108,7 @@ async fn connections_are_limited_per_ip_address() {
     let _second = TcpStream::connect(address).await.unwrap();
     let mut third = TcpStream::connect(address).await.unwrap();
     // The third connection is closed before it sends a request.
-    let read = timeout(LONG_TIMEOUT, third.read(&mut [0; 8]))
-        .await
-        .unwrap();
+    let read = timeout(LONG_TIMEOUT, third.read(&mut [0; 8])).await.unwrap();
     assert_eq!(read.unwrap(), 0);
     let head = "POST / HTTP/1.1\r\nhost: a\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
     first.write_all(head.as_bytes()).await.unwrap();
@@ -147,16 +128,10 @@ async fn oversized_body_is_truncated_one_byte_past_the_limit() {
     for excess in [0, 1, 100_000] {
         let body = " ".repeat(MAX_BODY_BYTES + excess);
         let head = "POST / HTTP/1.1\r\nhost: a\r\nconnection: close\r\ncontent-length: ";
-        let response = send_raw(
-            server.address,
-            &format!("{head}{}\r\n\r\n{body}", body.len()),
-        )
-        .await;
+        let response =
+            send_raw(server.address, &format!("{head}{}\r\n\r\n{body}", body.len())).await;
         let buffered = MAX_BODY_BYTES + excess.min(1);
-        assert!(
-            response.ends_with(&format!("\r\n\r\n{buffered}")),
-            "{response}"
-        );
+        assert!(response.ends_with(&format!("\r\n\r\n{buffered}")), "{response}");
     }
 }
 
@@ -355,11 +330,7 @@ fn cert_dir(issued: &CertAndKey) -> TempDir {
 }
 
 async fn probe(address: SocketAddr, path: &str) -> String {
-    send_raw(
-        address,
-        &format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n"),
-    )
-    .await
+    send_raw(address, &format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")).await
 }
 
 /// Returns an AdmissionReview for the creation of a chaos object.
@@ -377,35 +348,23 @@ async fn no_request_is_lost_during_shutdown() {
     let mut server = ServerProcess::start(&dir, &["--drain-delay=15s", "--drain-timeout=30s"]);
     server.wait_for_log("loaded serving certificate");
     let [webhook, ops] = server.addresses;
-    let (stop, responses) = (
-        Arc::new(AtomicBool::new(false)),
-        Arc::new(AtomicUsize::new(0)),
-    );
+    let (stop, responses) = (Arc::new(AtomicBool::new(false)), Arc::new(AtomicUsize::new(0)));
     let load = (0..4).map(|number| {
         let caller = TlsClient::trusting(&ca.pem());
-        let caller = if number < 2 {
-            caller
-        } else {
-            caller.with_http2()
-        };
+        let caller = if number < 2 { caller } else { caller.with_http2() };
         let (stop, responses) = (Arc::clone(&stop), Arc::clone(&responses));
         tokio::spawn(async move {
             while !stop.load(Ordering::Relaxed) {
                 let (status, body) = caller.post(webhook, "/validate", review()).await.unwrap();
                 assert_eq!(status, StatusCode::OK, "{body}");
-                assert!(
-                    body.contains("the cluster has not been listed yet"),
-                    "{body}"
-                );
+                assert!(body.contains("the cluster has not been listed yet"), "{body}");
                 responses.fetch_add(1, Ordering::Relaxed);
             }
         })
     });
     let load: Vec<_> = load.collect();
-    let (status, _) = TlsClient::trusting(&ca.pem())
-        .post(webhook, "/validate", review())
-        .await
-        .unwrap();
+    let (status, _) =
+        TlsClient::trusting(&ca.pem()).post(webhook, "/validate", review()).await.unwrap();
     assert_eq!(status, StatusCode::OK);
     server.signal("-TERM");
     server.wait_for_log("shutting down server");
@@ -427,10 +386,7 @@ async fn no_request_is_lost_during_shutdown() {
     }
     let (code, log) = server.wait_for_exit();
     assert_eq!(code, Some(0), "{log}");
-    assert!(
-        log.contains("\"message\":\"server shutdown complete\""),
-        "{log}"
-    );
+    assert!(log.contains("\"message\":\"server shutdown complete\""), "{log}");
 }
 
 #[tokio::test]
@@ -443,10 +399,7 @@ async fn server_without_certificate_is_live_but_not_ready() {
     let ready = probe(ops, "/readyz").await;
     assert!(ready.starts_with("HTTP/1.1 503 "), "{ready}");
     assert!(ready.contains("- certificate: tls.crt: "), "{ready}");
-    assert!(
-        ready.contains("- the cluster has not been listed yet\n"),
-        "{ready}"
-    );
+    assert!(ready.contains("- the cluster has not been listed yet\n"), "{ready}");
 }
 
 #[tokio::test]
@@ -472,15 +425,9 @@ async fn metrics_cover_the_process_and_admission_requests() {
         "firebreak_decision_duration_seconds_count 1",
         "firebreak_webhook_certificate_expiry_timestamp_seconds ",
     ] {
-        assert!(
-            exposition.lines().any(|it| it.starts_with(start)),
-            "{start}\n{exposition}"
-        );
+        assert!(exposition.lines().any(|it| it.starts_with(start)), "{start}\n{exposition}");
     }
-    assert!(
-        exposition.contains(&format!("version=\"{version}\"")),
-        "{exposition}"
-    );
+    assert!(exposition.contains(&format!("version=\"{version}\"")), "{exposition}");
     let request = "GET /metrics HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\
         accept: application/openmetrics-text;version=1.0.0,text/plain;q=0.5\r\n\r\n";
     let exposition = send_raw(ops, request).await;
@@ -495,12 +442,7 @@ fn port_in_use_exits_with_an_error() {
     let occupied = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = occupied.local_addr().unwrap().to_string();
     let listen = format!("--listen={address}");
-    let arguments = [
-        "serve",
-        "--kubeconfig=kubeconfig",
-        &listen,
-        "--ops=127.0.0.1:0",
-    ];
+    let arguments = ["serve", "--kubeconfig=kubeconfig", &listen, "--ops=127.0.0.1:0"];
     let output = TempDir::with(&[("kubeconfig", UNREACHABLE_KUBECONFIG)]).run(&arguments);
     assert_eq!(output.code, Some(2));
     let expected = format!("firebreak: listen: failed to listen on {address}: ");
@@ -516,10 +458,7 @@ fn second_signal_exits_immediately() {
     server.signal("-INT");
     let mut rest = String::new();
     server.log.read_to_string(&mut rest).unwrap();
-    assert!(
-        rest.contains("shutdown aborted by a second signal (SIGINT)"),
-        "{rest}"
-    );
+    assert!(rest.contains("shutdown aborted by a second signal (SIGINT)"), "{rest}");
     assert_eq!(server.child.wait().unwrap().code(), Some(2));
 }
 

@@ -56,8 +56,7 @@ pub(crate) fn listen(
 /// Returns a `ServingCert` loaded with a valid certificate.
 fn serving_cert(ca: &TestCa) -> Arc<ServingCert> {
     let cert = ServingCert::new(false);
-    cert.set_certificate(parse_pair(&ca.issue("localhost")))
-        .unwrap();
+    cert.set_certificate(parse_pair(&ca.issue("localhost"))).unwrap();
     Arc::new(cert)
 }
 
@@ -65,10 +64,7 @@ fn serving_cert(ca: &TestCa) -> Arc<ServingCert> {
 async fn http1_and_http2_are_supported() {
     let ca = TestCa::new("test");
     let (address, _phase) = listen(&serving_cert(&ca), &[]);
-    for caller in [
-        TlsClient::trusting(&ca.pem()),
-        TlsClient::trusting(&ca.pem()).with_http2(),
-    ] {
+    for caller in [TlsClient::trusting(&ca.pem()), TlsClient::trusting(&ca.pem()).with_http2()] {
         let (status, body) = caller.post(address, "/validate", "{").await.unwrap();
         assert_eq!(status, StatusCode::BAD_REQUEST);
         assert!(body.starts_with("request body is not valid JSON"), "{body}");
@@ -100,9 +96,7 @@ async fn client_hello(address: SocketAddr, version: [u8; 2], suite: [u8; 2]) -> 
     body.extend(suite);
     body.extend([1, 0]);
     // Groups x25519 and secp256r1, and ECDSA and RSA with SHA-256.
-    let extensions = [
-        0, 10, 0, 6, 0, 4, 0, 29, 0, 23, 0, 13, 0, 6, 0, 4, 4, 3, 4, 1,
-    ];
+    let extensions = [0, 10, 0, 6, 0, 4, 0, 29, 0, 23, 0, 13, 0, 6, 0, 4, 4, 3, 4, 1];
     body.extend(u16::try_from(extensions.len()).unwrap().to_be_bytes());
     body.extend(extensions);
     let mut message = vec![1, 0];
@@ -130,11 +124,7 @@ async fn weak_protocols_and_cipher_suites_are_rejected() {
     assert_eq!(kind, HANDSHAKE, "the ClientHello must be well-formed");
     let weak = [
         (tls_1_2, cbc, "ECDHE-ECDSA-AES128-SHA256"),
-        (
-            tls_1_2,
-            [0, 0x9c],
-            "AES128-GCM-SHA256, without forward secrecy",
-        ),
+        (tls_1_2, [0, 0x9c], "AES128-GCM-SHA256, without forward secrecy"),
         (tls_1_1, gcm, "TLS 1.1"),
     ];
     for (version, suite, name) in weak {
@@ -156,12 +146,7 @@ async fn certificate_reload_under_load_fails_no_handshake() {
     let cert = Arc::new(ServingCert::new(false));
     let paths = ["tls.crt", "tls.key"].map(|name| dir.path().join(name));
     let mut changes = cert.changes();
-    tokio::spawn(files::reload_serving_cert(
-        Arc::clone(&cert),
-        paths,
-        clock(),
-        POLL_INTERVAL,
-    ));
+    tokio::spawn(files::reload_serving_cert(Arc::clone(&cert), paths, clock(), POLL_INTERVAL));
     changes.wait_for(|count| *count > 0).await.unwrap();
     let (address, _phase) = listen(&cert, &[]);
     let done = Arc::new(AtomicBool::new(false));
@@ -182,9 +167,7 @@ async fn certificate_reload_under_load_fails_no_handshake() {
         let expiry = Timestamp::now() + jiff::Span::new().hours(24 * day);
         write(&ca.issue_until("localhost", expiry));
         let is_served = |_: &u64| {
-            let remaining = cert
-                .info()
-                .map(|it| it.until.duration_since(Timestamp::now()));
+            let remaining = cert.info().map(|it| it.until.duration_since(Timestamp::now()));
             remaining.is_some_and(|remaining| remaining.as_hours().div_euclid(24) == day - 1)
         };
         changes.wait_for(is_served).await.unwrap();
@@ -208,27 +191,11 @@ async fn invalid_key_pair_is_rejected_and_the_old_one_retained() {
     let expired = ca.issue_until("localhost", "2020-01-01T00:00:00Z".parse().unwrap());
     let invalid = [
         ("", good.key.as_str(), "no certificate found in PEM data"),
-        (
-            &truncate(&good.certificate),
-            &good.key,
-            "failed to parse certificate",
-        ),
+        (&truncate(&good.certificate), &good.key, "failed to parse certificate"),
         (&good.certificate, "", "no private key found in PEM data"),
-        (
-            &good.certificate,
-            &truncate(&good.key),
-            "no private key found in PEM data",
-        ),
-        (
-            &good.certificate,
-            &other.key,
-            "the private key does not match the certificate",
-        ),
-        (
-            &expired.certificate,
-            &expired.key,
-            "the certificate expired at 2020-01-01T00:00:00Z",
-        ),
+        (&good.certificate, &truncate(&good.key), "no private key found in PEM data"),
+        (&good.certificate, &other.key, "the private key does not match the certificate"),
+        (&expired.certificate, &expired.key, "the certificate expired at 2020-01-01T00:00:00Z"),
     ];
     for (certificate, key, reason) in invalid {
         let (certificate, key) = (certificate.to_owned(), key.to_owned());
@@ -244,39 +211,27 @@ async fn missing_or_expired_certificate_is_reported() {
     let ca = TestCa::new("test");
     let cert = Arc::new(ServingCert::new(false));
     let now = Timestamp::now();
-    assert_eq!(
-        cert.unready_reason(now).unwrap(),
-        "no serving certificate loaded yet"
-    );
+    assert_eq!(cert.unready_reason(now).unwrap(), "no serving certificate loaded yet");
     cert.set_certificate(Err(CertError::NoKey)).unwrap_err();
     let reason = cert.unready_reason(now).unwrap();
     assert_eq!(reason, "certificate: no private key found in PEM data");
     let (address, _phase) = listen(&cert, &[]);
     let caller = TlsClient::trusting(&ca.pem());
     assert!(caller.connect(address).await.is_err());
-    cert.set_certificate(parse_pair(&ca.issue("localhost")))
-        .unwrap();
+    cert.set_certificate(parse_pair(&ca.issue("localhost"))).unwrap();
     caller.connect(address).await.unwrap();
     let later = now + jiff::Span::new().hours(24 * 366);
     let reason = cert.unready_reason(later).unwrap();
-    assert!(
-        reason.starts_with("the certificate expired at "),
-        "{reason}"
-    );
+    assert!(reason.starts_with("the certificate expired at "), "{reason}");
 }
 
 #[tokio::test]
 async fn client_certificate_is_required_when_a_client_ca_is_set() {
     let (ca, client_ca) = (TestCa::new("server"), TestCa::new("clients"));
     let cert = Arc::new(ServingCert::new(true));
-    cert.set_certificate(parse_pair(&ca.issue("localhost")))
-        .unwrap();
-    assert!(
-        cert.unready_reason(Timestamp::now()).is_some(),
-        "the client CA is not loaded yet"
-    );
-    cert.set_client_ca(ClientCa::from_pem(client_ca.pem().as_bytes()))
-        .unwrap();
+    cert.set_certificate(parse_pair(&ca.issue("localhost"))).unwrap();
+    assert!(cert.unready_reason(Timestamp::now()).is_some(), "the client CA is not loaded yet");
+    cert.set_client_ca(ClientCa::from_pem(client_ca.pem().as_bytes())).unwrap();
     let (address, _phase) = listen(&cert, &["kube-apiserver"]);
     let post = async |client_cert: Option<CertAndKey>| {
         let caller = TlsClient::trusting(&ca.pem());
@@ -290,16 +245,10 @@ async fn client_certificate_is_required_when_a_client_ca_is_set() {
     assert!(none.contains("CertificateRequired"), "{none}");
     let untrusted = TestCa::new("others").issue("kube-apiserver");
     let untrusted = post(Some(untrusted)).await.unwrap_err();
-    assert!(
-        untrusted.contains("alert") || untrusted.contains("Alert"),
-        "{untrusted}"
-    );
+    assert!(untrusted.contains("alert") || untrusted.contains("Alert"), "{untrusted}");
     let (status, body) = post(Some(client_ca.issue("alice"))).await.unwrap();
     assert_eq!(status, StatusCode::FORBIDDEN);
-    assert_eq!(
-        body,
-        "firebreak: the client certificate matches no name in clientNames\n"
-    );
+    assert_eq!(body, "firebreak: the client certificate matches no name in clientNames\n");
     let (status, _) = post(Some(client_ca.issue("kube-apiserver"))).await.unwrap();
     assert_eq!(status, StatusCode::BAD_REQUEST);
 }
@@ -309,15 +258,10 @@ async fn client_ca_is_reloaded_when_its_file_changes() {
     let (ca, client_ca) = (TestCa::new("server"), TestCa::new("clients"));
     let dir = TempDir::with(&[("ca.crt", "nothing")]);
     let cert = Arc::new(ServingCert::new(true));
-    cert.set_certificate(parse_pair(&ca.issue("localhost")))
-        .unwrap();
+    cert.set_certificate(parse_pair(&ca.issue("localhost"))).unwrap();
     let mut changes = cert.changes();
     let path = dir.path().join("ca.crt");
-    tokio::spawn(files::reload_client_ca(
-        Arc::clone(&cert),
-        path,
-        POLL_INTERVAL,
-    ));
+    tokio::spawn(files::reload_client_ca(Arc::clone(&cert), path, POLL_INTERVAL));
     changes.wait_for(|count| *count > 1).await.unwrap();
     let reason = cert.unready_reason(Timestamp::now()).unwrap();
     assert_eq!(reason, "clientCaFile: no certificate found in PEM data");

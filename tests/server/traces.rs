@@ -53,9 +53,7 @@ fn collector() -> (String, mpsc::UnboundedReceiver<Value>) {
     let address = listener.address().unwrap();
     tokio::spawn(async move {
         let (_serving, phases) = watch::channel(ListenerPhase::Serving);
-        listener
-            .serve(routes.with_state(sender), phases, LONG_TIMEOUT)
-            .await
+        listener.serve(routes.with_state(sender), phases, LONG_TIMEOUT).await
     });
     (format!("http://{address}/"), spans)
 }
@@ -91,13 +89,7 @@ fn export_run() {
     ]
     .map(status);
     for pair in steps.windows(2) {
-        traces::trace_run(
-            RUN_UID,
-            created,
-            &[("run", "db/drill-1")],
-            &pair[0],
-            &pair[1],
-        );
+        traces::trace_run(RUN_UID, created, &[("run", "db/drill-1")], &pair[0], &pair[1]);
     }
 }
 
@@ -107,19 +99,14 @@ async fn review_is_a_child_span_and_run_is_one_trace() {
     tokio::spawn(traces::start(&endpoint));
     let request = Request::post("/validate").header("traceparent", TRACEPARENT);
     let request = request.body(Body::from(review().to_string())).unwrap();
-    let response = validate_router(guard(DEFAULT_POLICIES))
-        .oneshot(request)
-        .await
-        .unwrap();
+    let response = validate_router(guard(DEFAULT_POLICIES)).oneshot(request).await.unwrap();
     assert_eq!(response.status(), StatusCode::OK);
     export_run();
     let run_trace_id = RUN_UID.replace('-', "");
     let mut received = Vec::new();
     // Other tests in this process also export spans of reviews.
     while received.len() < 4 {
-        let span = timeout(LONG_TIMEOUT, spans.recv())
-            .await
-            .expect("timed out waiting for a span");
+        let span = timeout(LONG_TIMEOUT, spans.recv()).await.expect("timed out waiting for a span");
         let span = span.unwrap();
         if span["traceId"] == TRACE_ID || span["traceId"] == run_trace_id {
             received.push(span);
@@ -131,14 +118,8 @@ async fn review_is_a_child_span_and_run_is_one_trace() {
         (&review["traceId"], &review["parentSpanId"]),
         (&json!(TRACE_ID), &json!(PARENT_SPAN_ID))
     );
-    assert_eq!(
-        (attribute(review, "uid"), attribute(review, "decision")),
-        ("a-uid", "Deny")
-    );
-    assert!(
-        attribute(review, "reasons").contains("QuorumLost"),
-        "{review:#}"
-    );
+    assert_eq!((attribute(review, "uid"), attribute(review, "decision")), ("a-uid", "Deny"));
+    assert!(attribute(review, "reasons").contains("QuorumLost"), "{review:#}");
     let run = named("run");
     assert!(run["parentSpanId"].is_null(), "{run:#}");
     assert_eq!(attribute(run, "outcome"), "Passed");
@@ -149,9 +130,5 @@ async fn review_is_a_child_span_and_run_is_one_trace() {
         |key: &str| -> i64 { named("Active")[key].as_str().unwrap().parse().unwrap() };
     let duration = nanoseconds("endTimeUnixNano") - nanoseconds("startTimeUnixNano");
     assert_eq!(duration, 60_000_000_000);
-    assert!(
-        metrics()
-            .encode_as(ExpositionFormat::Open)
-            .contains(" # {trace_id=\"")
-    );
+    assert!(metrics().encode_as(ExpositionFormat::Open).contains(" # {trace_id=\""));
 }

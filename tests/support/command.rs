@@ -64,9 +64,7 @@ impl TempDir {
         static NEXT_ID: AtomicU32 = AtomicU32::new(0);
         let number = NEXT_ID.fetch_add(1, Ordering::Relaxed);
         let name = format!("firebreak-test-{}-{number}", std::process::id());
-        let dir = Self {
-            path: std::env::temp_dir().join(name),
-        };
+        let dir = Self { path: std::env::temp_dir().join(name) };
         fs::create_dir_all(&dir.path).unwrap();
         for (name, text) in files {
             dir.add(name, text);

@@ -154,10 +154,7 @@ impl FakeApi {
 impl State {
     /// Lists the objects of a collection.
     fn list(&self, path: &str) -> (StatusCode, Value) {
-        let members = self
-            .objects
-            .iter()
-            .filter(|(it, _)| is_in_collection(it, path));
+        let members = self.objects.iter().filter(|(it, _)| is_in_collection(it, path));
         let items: Vec<&Value> = members.map(|(_, object)| object).collect();
         if items.is_empty() && !self.defined.contains(path) {
             return failure(StatusCode::NOT_FOUND, "NotFound");
@@ -181,9 +178,7 @@ fn is_in_collection(object: &str, list: &str) -> bool {
     };
     let across_namespaces = || {
         let (prefix, plural) = list.rsplit_once('/')?;
-        let namespaced = collection
-            .strip_prefix(prefix)?
-            .strip_prefix("/namespaces/")?;
+        let namespaced = collection.strip_prefix(prefix)?.strip_prefix("/namespaces/")?;
         namespaced.split_once('/').map(|(_, it)| it == plural)
     };
     collection == list || across_namespaces() == Some(true)

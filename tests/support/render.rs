@@ -53,22 +53,12 @@ fn render_experiment(experiment: &Experiment, world: &Inventory) -> String {
     }
     if let Some(recurrence) = &experiment.schedule {
         let gap = recurrence.shortest_gap;
-        let gap = if gap == std::time::Duration::MAX {
-            "never".to_owned()
-        } else {
-            format_duration(gap)
-        };
-        let zone = recurrence
-            .time_zone
-            .as_ref()
-            .map(|zone| format!(" in {zone}"));
+        let gap =
+            if gap == std::time::Duration::MAX { "never".to_owned() } else { format_duration(gap) };
+        let zone = recurrence.time_zone.as_ref().map(|zone| format!(" in {zone}"));
         let zone = zone.unwrap_or_default();
-        writeln!(
-            text,
-            "recurs: {:?}{zone}, shortest gap {gap}",
-            recurrence.schedules.join(" ")
-        )
-        .unwrap();
+        writeln!(text, "recurs: {:?}{zone}, shortest gap {gap}", recurrence.schedules.join(" "))
+            .unwrap();
     }
     if experiment.faults.is_empty() {
         text += "no fault\n";
@@ -101,10 +91,7 @@ fn headline(fault: &Fault) -> String {
     let later = if fault.later { ", later" } else { "" };
     let (action, effect) = (fault.action.name(), fault.effect.name());
     let intensity = intensity(fault.intensity);
-    format!(
-        "{}: {action}, {effect} {lifetime}{overlap}{later}{intensity}\n",
-        fault.field
-    )
+    format!("{}: {action}, {effect} {lifetime}{overlap}{later}{intensity}\n", fault.field)
 }
 
 fn intensity(intensity: Intensity) -> String {
@@ -114,9 +101,7 @@ fn intensity(intensity: Intensity) -> String {
         ("disk", intensity.disk_fill_percent),
         ("loss", intensity.loss_percent),
     ];
-    let percents = percent
-        .into_iter()
-        .filter_map(|(name, percent)| Some((name, percent?)));
+    let percents = percent.into_iter().filter_map(|(name, percent)| Some((name, percent?)));
     let mut text = String::new();
     for (name, percent) in percents {
         write!(text, ", {name} {percent} %").unwrap();
@@ -131,11 +116,7 @@ fn render_target(fault: &Fault, world: &Inventory) -> String {
     match &fault.aim {
         FaultTarget::Pods(target) => format!("  {}\n", pods(fault, target, world)),
         FaultTarget::Each { target, sets, most } => {
-            let view = if fault.later {
-                SelectionTime::Later
-            } else {
-                SelectionTime::Now
-            };
+            let view = if fault.later { SelectionTime::Later } else { SelectionTime::Now };
             let found = world.select(&target.selection, view);
             let sets = world.partition(&found, sets);
             let times = match fault.overlap {
@@ -150,9 +131,7 @@ fn render_target(fault: &Fault, world: &Inventory) -> String {
             let all = (*most as usize).saturating_mul(times);
             let all = all.min(each.iter().sum());
             let pods = pods(fault, target, world);
-            let pods = pods
-                .rsplit_once(": worst")
-                .map_or(&*pods, |(names, _)| names);
+            let pods = pods.rsplit_once(": worst").map_or(&*pods, |(names, _)| names);
             format!("  {pods}: worst {each:?} of each set, {all} together\n")
         }
         FaultTarget::Cut { from, to } => {
@@ -171,11 +150,7 @@ fn render_target(fault: &Fault, world: &Inventory) -> String {
 fn nodes(fault: &Fault, target: &NodeTarget, world: &Inventory) -> String {
     let machines = target.nodes.iter().flat_map(|nodes| &nodes.machines);
     let machines: Vec<&str> = machines.map(String::as_str).collect();
-    let view = if fault.later {
-        SelectionTime::Later
-    } else {
-        SelectionTime::Now
-    };
+    let view = if fault.later { SelectionTime::Later } else { SelectionTime::Now };
     let found = world.select_nodes(target, view);
     let descriptions = found.iter().map(|id| {
         let node = world.node(*id);
@@ -200,11 +175,7 @@ fn nodes(fault: &Fault, target: &NodeTarget, world: &Inventory) -> String {
 
 /// Renders the candidates, and the maximum number that all overlapping draws hit at once.
 fn pods(fault: &Fault, target: &Target, world: &Inventory) -> String {
-    let view = if fault.later {
-        SelectionTime::Later
-    } else {
-        SelectionTime::Now
-    };
+    let view = if fault.later { SelectionTime::Later } else { SelectionTime::Now };
     let candidates = world.select(&target.selection, view);
     if candidates.fails {
         return "the selection fails".to_owned();
@@ -226,16 +197,8 @@ fn pods(fault: &Fault, target: &Target, world: &Inventory) -> String {
         Overlap::AtMost(copies) => copies as usize,
         Overlap::Unbounded => usize::MAX,
     };
-    let max_hits = target
-        .mode
-        .max_draws(candidates.listed)
-        .saturating_mul(copies)
-        .min(distinct);
+    let max_hits = target.mode.max_draws(candidates.listed).saturating_mul(copies).min(distinct);
     let min_hits = target.mode.min_draws(candidates.listed).min(distinct);
-    let hits = if min_hits == 0 {
-        format!("0 to {max_hits}")
-    } else {
-        max_hits.to_string()
-    };
+    let hits = if min_hits == 0 { format!("0 to {max_hits}") } else { max_hits.to_string() };
     format!("{}{listed}: worst {hits}", names.join(" "))
 }

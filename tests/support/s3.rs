@@ -45,11 +45,7 @@ impl S3Server {
         let url = format!("{scheme}://{}", listener.address().unwrap());
         let (phase, phases) = watch::channel(ListenerPhase::Serving);
         tokio::spawn(listener.serve(routes, phases, Duration::ZERO));
-        Self {
-            dir,
-            url,
-            _phase: phase,
-        }
+        Self { dir, url, _phase: phase }
     }
 
     /// Whether the bucket contains any object.

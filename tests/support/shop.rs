@@ -61,10 +61,6 @@ pub(crate) fn shop() -> TempDir {
 pub(crate) fn assert_output(output: &CommandOutput, code: i32, expected: &[&str]) {
     assert_eq!(output.code, Some(code), "{}", output.describe());
     for text in expected {
-        assert!(
-            output.describe().contains(text),
-            "{text:?} not found in\n{}",
-            output.describe()
-        );
+        assert!(output.describe().contains(text), "{text:?} not found in\n{}", output.describe());
     }
 }

@@ -35,10 +35,7 @@ pub(crate) fn root() -> &'static Path {
 /// Reads the file at `path`, relative to the project root.
 pub(crate) fn source(path: &str) -> ProjectFile {
     let bytes = fs::read(root().join(path)).unwrap_or_else(|e| panic!("{path}: {e}"));
-    ProjectFile {
-        path: path.to_owned(),
-        text: String::from_utf8_lossy(&bytes).into_owned(),
-    }
+    ProjectFile { path: path.to_owned(), text: String::from_utf8_lossy(&bytes).into_owned() }
 }
 
 /// Reads every file under `dir`, sorted by path. Skips `.git` and Cargo's build directories.
@@ -67,10 +64,8 @@ pub(crate) fn rust_sources(dir: &str) -> Vec<ProjectFile> {
 }
 
 fn from_root(path: &Path) -> String {
-    let relative: PathBuf = path
-        .strip_prefix(root())
-        .expect("path is under the project root")
-        .into();
+    let relative: PathBuf =
+        path.strip_prefix(root()).expect("path is under the project root").into();
     let parts: Vec<_> = relative.iter().map(|part| part.to_string_lossy()).collect();
     parts.join("/")
 }
@@ -138,11 +133,7 @@ fn read_path<'a>(
         }
         at += 2;
     }
-    found.push(CodePath {
-        line,
-        modules: 0,
-        segments,
-    });
+    found.push(CodePath { line, modules: 0, segments });
     at + 1
 }
 
@@ -210,9 +201,7 @@ fn skipped_len(rest: &str) -> Option<usize> {
     if rest.starts_with("/*") {
         return Some(rest.find("*/").map_or(rest.len(), |end| end + 2));
     }
-    raw_string(rest)
-        .or_else(|| string(rest))
-        .or_else(|| character(rest))
+    raw_string(rest).or_else(|| string(rest)).or_else(|| character(rest))
 }
 
 fn raw_string(rest: &str) -> Option<usize> {
@@ -259,12 +248,7 @@ fn paths_are_found_in_code_but_not_in_comments_or_literals() {
         .iter()
         .filter(|code_path| code_path.segments.len() > 1)
         .map(|code_path| {
-            format!(
-                "{} {} {}",
-                code_path.line,
-                code_path.modules,
-                code_path.segments.join("::")
-            )
+            format!("{} {} {}", code_path.line, code_path.modules, code_path.segments.join("::"))
         })
         .collect();
     let expected = [

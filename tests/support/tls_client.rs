@@ -49,10 +49,8 @@ impl TestCa {
     pub(crate) fn issue_until(&self, name: &str, until: Timestamp) -> CertAndKey {
         let mut params = CertificateParams::new(vec![name.to_owned()]).unwrap();
         params.distinguished_name.push(DnType::CommonName, name);
-        params.extended_key_usages = vec![
-            ExtendedKeyUsagePurpose::ServerAuth,
-            ExtendedKeyUsagePurpose::ClientAuth,
-        ];
+        params.extended_key_usages =
+            vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         let end = jiff::tz::TimeZone::UTC.to_datetime(until);
         let (year, month, day) = (end.year(), end.month(), end.day());
         params.not_after = rcgen::date_time_ymd(
@@ -128,9 +126,7 @@ impl TlsClient {
             .copied()
             .filter(|version| {
                 let suites = provider.cipher_suites.iter();
-                suites
-                    .map(rustls::SupportedCipherSuite::version)
-                    .any(|it| it == *version)
+                suites.map(rustls::SupportedCipherSuite::version).any(|it| it == *version)
             })
             .collect();
         let config = ClientConfig::builder_with_provider(provider)
@@ -176,9 +172,8 @@ impl TlsClient {
             .unwrap();
         let io = TokioIo::new(stream);
         let response = if is_http2 {
-            let (mut sender, connection) = http2::handshake(TokioExecutor::new(), io)
-                .await
-                .map_err(|it| it.to_string())?;
+            let (mut sender, connection) =
+                http2::handshake(TokioExecutor::new(), io).await.map_err(|it| it.to_string())?;
             tokio::spawn(connection);
             sender.send_request(request).await
         } else {

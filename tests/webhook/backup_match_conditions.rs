@@ -20,21 +20,9 @@ const OPERATOR: &str = "system:serviceaccount:pxc:percona-xtradb-cluster-operato
 /// User, change, and whether the request reaches the webhook on CREATE and on UPDATE.
 const WRITES: &[(&str, Change, [bool; 2])] = &[
     (ENGINEER, |_| {}, [true, false]),
-    (
-        OPERATOR,
-        |it| it["spec"]["pause"] = json!(true),
-        [false, false],
-    ),
-    (
-        ENGINEER,
-        |it| it["spec"]["pxc"]["size"] = json!(5),
-        [true, true],
-    ),
-    (
-        ENGINEER,
-        |it| it["metadata"]["labels"]["a"] = json!("b"),
-        [true, false],
-    ),
+    (OPERATOR, |it| it["spec"]["pause"] = json!(true), [false, false]),
+    (ENGINEER, |it| it["spec"]["pxc"]["size"] = json!(5), [true, true]),
+    (ENGINEER, |it| it["metadata"]["labels"]["a"] = json!("b"), [true, false]),
     (
         ENGINEER,
         |it| {
@@ -61,11 +49,9 @@ const WRITES: &[(&str, Change, [bool; 2])] = &[
 ];
 
 fn database() -> Object {
-    object(
-        json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
+    object(json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
         "metadata": {"name": "cluster1", "namespace": "shop"},
-        "spec": {"pxc": {"size": 3, "image": "percona/percona-xtradb-cluster:8.4.7-7.1"}}}),
-    )
+        "spec": {"pxc": {"size": 3, "image": "percona/percona-xtradb-cluster:8.4.7-7.1"}}}))
 }
 
 /// Whether the request satisfies all match conditions of the webhook for its operation.
@@ -74,20 +60,16 @@ fn reaches_webhook(request: &Request, operation: &str) -> bool {
     let mut webhooks = configuration["webhooks"].as_array().unwrap().iter();
     let webhook = webhooks.find(|it| it["rules"][0]["operations"][0] == operation);
     let conditions = webhook.unwrap()["matchConditions"].as_array().unwrap();
-    let mut expressions = conditions
-        .iter()
-        .map(|it| it["expression"].as_str().unwrap());
+    let mut expressions = conditions.iter().map(|it| it["expression"].as_str().unwrap());
     expressions.all(|text| condition_holds(text, request, operation))
 }
 
 /// Whether the request gets neither a patch nor a warning.
 fn is_no_op(request: &Request) -> bool {
-    let defaults = object(
-        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
+    let defaults = object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
         "metadata": {"name": "every"}, "spec": {"appliesTo": {"databases": ["*"]},
             "storage": {"name": "s", "s3": {"bucket": "b", "credentialsSecret": "keys"}},
-            "schedules": [{"name": "daily", "schedule": "0 2 * * *", "keep": 7}]}}),
-    );
+            "schedules": [{"name": "daily", "schedule": "0 2 * * *", "keep": 7}]}}));
     let schema = schema("spec.backup.image: string").map(Schema::new);
     let context = InjectionContext {
         schema: schema.as_ref(),
@@ -109,15 +91,10 @@ fn filtered_requests_would_get_no_backup_defaults() {
             old_object: Some(database()),
             ..created.clone()
         };
-        for (request, operation, reached) in [
-            (created, "CREATE", reached[0]),
-            (updated, "UPDATE", reached[1]),
-        ] {
-            assert_eq!(
-                reaches_webhook(&request, operation),
-                reached,
-                "{at}: {operation}"
-            );
+        for (request, operation, reached) in
+            [(created, "CREATE", reached[0]), (updated, "UPDATE", reached[1])]
+        {
+            assert_eq!(reaches_webhook(&request, operation), reached, "{at}: {operation}");
             assert!(reached || is_no_op(&request), "{at}: {operation}");
         }
     }

@@ -28,9 +28,7 @@ fn kill(name: &str) -> Request {
 fn event_writes(api: &FakeApi) -> (Vec<Value>, Vec<Value>) {
     let writes = api.writes().into_iter();
     let events = writes.inspect(|(path, _)| assert!(path.starts_with(EVENTS), "{path}"));
-    events
-        .map(|(_, body)| body)
-        .partition(|body| body.get("reason").is_some())
+    events.map(|(_, body)| body).partition(|body| body.get("reason").is_some())
 }
 
 #[tokio::test(start_paused = true)]
@@ -44,10 +42,7 @@ async fn repeated_denials_are_aggregated_into_one_event() {
         let verdict = judge(&inventory, &policies, request, now);
         denials.report(request, &verdict, now);
     };
-    let dry = Request {
-        dry_run: true,
-        ..kill("dry")
-    };
+    let dry = Request { dry_run: true, ..kill("dry") };
     record(&dry);
     for _ in 0..100 {
         record(&kill("all"));
@@ -62,11 +57,7 @@ async fn repeated_denials_are_aggregated_into_one_event() {
     assert_eq!(event["related"]["kind"], "BlastRadiusPolicy");
     let note = event["note"].as_str().unwrap();
     assert!(note.starts_with("denied for engineer: "), "{note}");
-    assert!(
-        (1..=7).contains(&updates.len()),
-        "{} updates in 160s",
-        updates.len()
-    );
+    assert!((1..=7).contains(&updates.len()), "{} updates in 160s", updates.len());
     assert_eq!(updates.last().unwrap()["series"]["count"], 100);
     sleep(Duration::from_mins(10)).await;
     assert_eq!(
@@ -125,9 +116,7 @@ async fn flood_silences_no_other_namespace_or_user() {
         let api = FakeApi::default();
         let (denials, task) = Denials::new(api.client(), "firebreak-0");
         let task = tokio::spawn(task);
-        let mut requests: Vec<_> = (0..800)
-            .map(|number| kill(&format!("kill-{number}")))
-            .collect();
+        let mut requests: Vec<_> = (0..800).map(|number| kill(&format!("kill-{number}"))).collect();
         requests.splice(400..400, [elsewhere.clone(), colleague.clone()]);
         for request in &requests {
             denials.report(request, &verdict, now);
@@ -140,12 +129,7 @@ async fn flood_silences_no_other_namespace_or_user() {
         let writes = api.writes();
         assert!(writes.len() <= 258, "{} Events", writes.len());
         for name in ["elsewhere", "colleague"] {
-            assert!(
-                writes
-                    .iter()
-                    .any(|(_, event)| event["regarding"]["name"] == name),
-                "{name}"
-            );
+            assert!(writes.iter().any(|(_, event)| event["regarding"]["name"] == name), "{name}");
         }
     }
 }

@@ -97,10 +97,7 @@ async fn denied_passed_and_dry_run_requests_do_not_count() {
     let api = api();
     let uses = start_counter(&api);
     let (mut request, verdict) = kill();
-    let denied = Verdict {
-        decision: Decision::Deny,
-        ..verdict.clone()
-    };
+    let denied = Verdict { decision: Decision::Deny, ..verdict.clone() };
     uses.count(&request, &denied, now());
     let passed = Verdict::passed(&request, "not a chaos object");
     uses.count(&request, &passed, now());

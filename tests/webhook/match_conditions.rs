@@ -53,10 +53,7 @@ fn conditions_filter_only_requests_allowed_without_lookup() {
                 decisive.insert((entry.name, only));
             }
         }
-        assert!(
-            reached < 2,
-            "{description} reaches the webhook {reached} times"
-        );
+        assert!(reached < 2, "{description} reaches the webhook {reached} times");
         assert!(
             reached == 1 || is_allowed_without_lookup(&request),
             "{description} is filtered out, but is classified as {:?}",
@@ -65,10 +62,7 @@ fn conditions_filter_only_requests_allowed_without_lookup() {
         delivered += reached;
     }
     assert!(generated > 1000, "only {generated} requests");
-    assert!(
-        delivered > 100,
-        "only {delivered} requests reach the webhook"
-    );
+    assert!(delivered > 100, "only {delivered} requests reach the webhook");
     for entry in ENTRIES {
         for condition in entry.conditions {
             let used = (entry.name, condition.name());
@@ -121,15 +115,10 @@ fn filtered_pod_deletions_would_be_allowed_without_lookup() {
     let mut decisive = BTreeSet::new();
     let mut delivered = 0;
     for (description, request) in recorded().into_iter().chain(removals()) {
-        let plural = if request.subresource.is_empty() {
-            "pods"
-        } else {
-            "pods/eviction"
-        };
+        let plural = if request.subresource.is_empty() { "pods" } else { "pods/eviction" };
         let pod = request.target.kind == "Pod" || request.target.kind == "Eviction";
-        let removal = DELETIONS
-            .iter()
-            .find(|it| it.operation == verb(&request) && it.resource == plural);
+        let removal =
+            DELETIONS.iter().find(|it| it.operation == verb(&request) && it.resource == plural);
         let Some(removal) = removal.filter(|_| pod) else {
             continue;
         };
@@ -163,9 +152,7 @@ fn filtered_pod_deletions_would_be_allowed_without_lookup() {
 fn entries_reached(request: &Request, description: &str) -> usize {
     let matching = ENTRIES.iter().filter(|it| matches(it, request));
     let all = |it: &&WebhookEntry| {
-        it.conditions
-            .iter()
-            .all(|it| condition_holds(&it.expression(), request, description))
+        it.conditions.iter().all(|it| condition_holds(&it.expression(), request, description))
     };
     matching.filter(all).count()
 }
@@ -239,26 +226,24 @@ fn is_foreign(object: &Object) -> bool {
 /// Generates a CREATE and the `wanted` UPDATEs of every sample object, for every type of user. The
 /// iterator is lazy because there are too many requests to hold in memory.
 fn generated_requests(wanted: fn(&str) -> bool) -> impl Iterator<Item = (String, Request)> {
-    sample_objects()
-        .into_iter()
-        .flat_map(move |(file, object)| {
-            let mut changes = changes(&object);
-            changes.retain(|(change, _)| wanted(change));
-            let mut requests = Vec::new();
-            for user in [ENGINEER, OPERATOR, CONTROLLER, KUBELET, TOOL] {
-                for (change, new) in &changes {
-                    let update = Request {
-                        operation: Operation::Update,
-                        old_object: Some(object.clone()),
-                        ..Request::create(new.clone(), User::named(user))
-                    };
-                    requests.push((format!("{file}, {change}, by {user}"), update));
-                }
-                let created = Request::create(object.clone(), User::named(user));
-                requests.push((format!("{file}, created by {user}"), created));
+    sample_objects().into_iter().flat_map(move |(file, object)| {
+        let mut changes = changes(&object);
+        changes.retain(|(change, _)| wanted(change));
+        let mut requests = Vec::new();
+        for user in [ENGINEER, OPERATOR, CONTROLLER, KUBELET, TOOL] {
+            for (change, new) in &changes {
+                let update = Request {
+                    operation: Operation::Update,
+                    old_object: Some(object.clone()),
+                    ..Request::create(new.clone(), User::named(user))
+                };
+                requests.push((format!("{file}, {change}, by {user}"), update));
             }
-            requests
-        })
+            let created = Request::create(object.clone(), User::named(user));
+            requests.push((format!("{file}, created by {user}"), created));
+        }
+        requests
+    })
 }
 
 fn changes(object: &Object) -> Vec<(&'static str, Object)> {
@@ -269,22 +254,10 @@ fn changes(object: &Object) -> Vec<(&'static str, Object)> {
     };
     vec![
         ("unchanged", changed(|_| {})),
-        (
-            "labelled",
-            changed(|it| it["metadata"]["labels"]["kube-monkey/mtbf"] = json!("1")),
-        ),
-        (
-            "declared",
-            changed(|it| it["metadata"]["labels"]["chaos-type"] = json!("x")),
-        ),
-        (
-            "respecified",
-            changed(|it| it["spec"]["replicas"] = json!(7)),
-        ),
-        (
-            "without a spec",
-            changed(|it| drop(it.as_object_mut().unwrap().remove("spec"))),
-        ),
+        ("labelled", changed(|it| it["metadata"]["labels"]["kube-monkey/mtbf"] = json!("1"))),
+        ("declared", changed(|it| it["metadata"]["labels"]["chaos-type"] = json!("x"))),
+        ("respecified", changed(|it| it["spec"]["replicas"] = json!(7))),
+        ("without a spec", changed(|it| drop(it.as_object_mut().unwrap().remove("spec")))),
         (
             "tainted",
             changed(|it| it["spec"]["taints"] = json!([{"key": "x", "effect": "NoExecute"}])),
@@ -305,21 +278,14 @@ fn changes(object: &Object) -> Vec<(&'static str, Object)> {
                 it["metadata"]["labels"]["kube-monkey/enabled"] = json!("enabled");
             }),
         ),
-        (
-            "status changed",
-            changed(|it| it["status"]["phase"] = json!("x")),
-        ),
+        ("status changed", changed(|it| it["status"]["phase"] = json!("x"))),
     ]
 }
 
 /// Returns the objects of the examples and their cluster, plus samples of kinds that they lack.
 fn sample_objects() -> Vec<(String, Object)> {
     let files = sources("examples").into_iter();
-    let files = files.filter(|it| {
-        Path::new(&it.path)
-            .extension()
-            .is_some_and(|end| end == "yaml")
-    });
+    let files = files.filter(|it| Path::new(&it.path).extension().is_some_and(|end| end == "yaml"));
     let mut all: Vec<(String, Object)> = files
         .flat_map(|file| {
             let documents = yaml::read(&file.text, yaml::MAX_DOCUMENT_BYTES).into_iter();
@@ -346,11 +312,7 @@ fn sample_objects() -> Vec<(String, Object)> {
         ("firebreak.dev/v1alpha1", "BlastRadiusPolicy"),
     ];
     for (api_version, kind) in more {
-        for labels in [
-            json!({}),
-            json!({"chaos-type": "x"}),
-            json!({"experiment": "x"}),
-        ] {
+        for labels in [json!({}), json!({"chaos-type": "x"}), json!({"experiment": "x"})] {
             let metadata = json!({"name": "x", "namespace": "db", "labels": labels});
             let value =
                 json!({"apiVersion": api_version, "kind": kind, "metadata": metadata, "spec": {}});

@@ -124,9 +124,7 @@ fn mutating_webhook(api: &FakeApi, cache: &Arc<BackupCache>) -> Arc<MutatingWebh
 
 async fn send(webhook: &Arc<MutatingWebhook>, body: &Value) -> (StatusCode, Value) {
     let request = Request::post("/mutate").body(Body::from(body.to_string()));
-    let response = mutate_router(Arc::clone(webhook))
-        .oneshot(request.unwrap())
-        .await;
+    let response = mutate_router(Arc::clone(webhook)).oneshot(request.unwrap()).await;
     let response = response.unwrap();
     let status = response.status();
     let body = response.into_body().collect().await.unwrap().to_bytes();
@@ -163,10 +161,7 @@ async fn backup_defaults_are_returned_as_json_patch() {
     let patch = patch(&response);
     let steps = patch.as_array().unwrap();
     assert!(steps.iter().all(|step| step["op"] == "add"), "{patch}");
-    let paths: Vec<&str> = steps
-        .iter()
-        .map(|step| step["path"].as_str().unwrap())
-        .collect();
+    let paths: Vec<&str> = steps.iter().map(|step| step["path"].as_str().unwrap()).collect();
     assert!(paths.contains(&"/spec/backup"), "{paths:?}");
     let audit = &response["auditAnnotations"];
     assert_eq!(audit["defaults"], "default");
@@ -218,19 +213,11 @@ async fn missing_dependency_yields_warning_and_no_patch() {
     };
     let response = create_database(&without(SECRET)).await;
     assert!(warning(&response).contains("does not exist"), "{response}");
-    assert!(
-        response["auditAnnotations"]["left"]
-            .as_str()
-            .unwrap()
-            .starts_with("Secret: ")
-    );
+    assert!(response["auditAnnotations"]["left"].as_str().unwrap().starts_with("Secret: "));
     let response = create_database(&without(CRDS)).await;
     assert!(warning(&response).contains("the CRD schema of PerconaXtraDBCluster is unavailable"));
     let response = create_database(&without(NAMESPACE)).await;
-    assert!(
-        warning(&response).contains("namespace \"shop\" is unknown"),
-        "{response}"
-    );
+    assert!(warning(&response).contains("namespace \"shop\" is unknown"), "{response}");
     let none = mutating_webhook(&api(), &backup_cache(&[]));
     assert!(create_database(&none).await["warnings"].is_null());
     let unlisted = Arc::new(BackupCache::unknown("not listed yet"));
@@ -246,11 +233,7 @@ async fn unresponsive_api_server_does_not_block_database() {
     let started = tokio::time::Instant::now();
     let response = create_database(&webhook).await;
     assert!(warning(&response).contains("is unknown"), "{response}");
-    assert!(
-        started.elapsed().as_millis() <= 2100,
-        "{:?}",
-        started.elapsed()
-    );
+    assert!(started.elapsed().as_millis() <= 2100, "{:?}", started.elapsed());
     api.set_unresponsive(false);
     patch(&create_database(&webhook).await);
 }
@@ -278,10 +261,7 @@ async fn malformed_review_is_allowed_if_it_has_a_uid() {
     assert_eq!(reply["response"]["uid"], "a-uid");
     let mut without_uid = review("CREATE", &database());
     without_uid["request"]["uid"].take();
-    assert_eq!(
-        send(&webhook, &without_uid).await.0,
-        StatusCode::BAD_REQUEST
-    );
+    assert_eq!(send(&webhook, &without_uid).await.0, StatusCode::BAD_REQUEST);
 }
 
 #[tokio::test]
@@ -304,9 +284,7 @@ async fn validate(cache: &Arc<BackupCache>, object: &Value) -> Value {
         "kind": {"group": "firebreak.dev", "version": "v1alpha1", "kind": "BackupDefaults"},
         "userInfo": {"username": "engineer"}, "object": object}});
     let request = Request::post("/validate").body(Body::from(review.to_string()));
-    let response = validate_router(Arc::new(guard))
-        .oneshot(request.unwrap())
-        .await;
+    let response = validate_router(Arc::new(guard)).oneshot(request.unwrap()).await;
     let body = response.unwrap().into_body().collect().await.unwrap();
     let reply: Value = serde_json::from_slice(&body.to_bytes()).unwrap();
     reply["response"].clone()
@@ -339,13 +317,7 @@ async fn invalid_backup_defaults_are_denied() {
         "@every 6h",
     )
     .await;
-    assert_denied(
-        "/spec/schedules/0/keep",
-        json!(0),
-        "spec.schedules[0].keep",
-        "1 to 1000",
-    )
-    .await;
+    assert_denied("/spec/schedules/0/keep", json!(0), "spec.schedules[0].keep", "1 to 1000").await;
     // Overlaps with the existing BackupDefaults.
     assert_denied(
         "/spec/appliesTo/databases",

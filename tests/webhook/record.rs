@@ -48,10 +48,7 @@ pub(crate) fn view(world: Vec<Object>) -> View {
     for object in world.into_iter().chain(shipped) {
         cluster.put(object);
     }
-    View {
-        inventory: cluster.inventory().into(),
-        policies: policies(&cluster).into(),
-    }
+    View { inventory: cluster.inventory().into(), policies: policies(&cluster).into() }
 }
 
 /// Returns the cluster in which the traffic of the chaos tools was recorded.
@@ -63,11 +60,7 @@ fn pxc() -> Vec<Object> {
 }
 
 pub(crate) fn recording_in(dir: &Path) -> RecordingConfig {
-    RecordingConfig {
-        folder: dir.to_owned(),
-        most: 1 << 30,
-        hashed: false,
-    }
+    RecordingConfig { folder: dir.to_owned(), most: 1 << 30, hashed: false }
 }
 
 /// Sends a review to a recording webhook, waits until it is recorded, and returns the response.
@@ -125,32 +118,17 @@ async fn record_all(world: Vec<Object>, reviews: Vec<Value>, recording: &Recordi
     let recordings = read_recordings(&recording.folder);
     for recorded in &recordings {
         let number: usize = recorded.uid["review-".len()..].parse().unwrap();
-        assert_eq!(
-            recorded.review["response"], responses[number],
-            "{}",
-            recorded.uid
-        );
+        assert_eq!(recorded.review["response"], responses[number], "{}", recorded.uid);
         assert_eq!(recorded.beyond, None, "{}", recorded.uid);
     }
-    let judged = responses
-        .iter()
-        .filter(|it| it.get("auditAnnotations").is_some());
-    assert_eq!(
-        recordings.len(),
-        judged.count(),
-        "every judged review must be recorded"
-    );
+    let judged = responses.iter().filter(|it| it.get("auditAnnotations").is_some());
+    assert_eq!(recordings.len(), judged.count(), "every judged review must be recorded");
     recordings.len()
 }
 
 fn replay(arguments: &[&str]) -> CommandOutput {
     let mut command = firebreak_command(&["replay"]);
-    command
-        .current_dir(root())
-        .args(arguments)
-        .output()
-        .unwrap()
-        .into()
+    command.current_dir(root()).args(arguments).output().unwrap().into()
 }
 
 #[tokio::test]
@@ -161,10 +139,8 @@ async fn replay_reproduces_every_response_exactly() {
         let recording = recording_in(&dir.path().join("reviews"));
         let count = record_all(world, reviews, &recording).await;
         assert!(count > 10, "{count}");
-        let full_snapshots = read_recordings(&recording.folder)
-            .iter()
-            .filter(|it| it.whole)
-            .count();
+        let full_snapshots =
+            read_recordings(&recording.folder).iter().filter(|it| it.whole).count();
         assert!(
             full_snapshots * 10 < count,
             "{full_snapshots} of {count} recordings contain the whole cluster"
@@ -193,20 +169,13 @@ async fn denial_by_a_profile_and_its_resource_is_replayed() {
     };
     for hashed in [false, true] {
         let dir = TempDir::with(&[]);
-        let recording = RecordingConfig {
-            hashed,
-            ..recording_in(&dir.path().join("reviews"))
-        };
+        let recording = RecordingConfig { hashed, ..recording_in(&dir.path().join("reviews")) };
         let view = view(world.clone());
         for (pod, is_leader) in [("ledger-1", false), ("ledger-2", true)] {
             let mut review = kill(pod);
             review["request"]["uid"] = json!(pod);
             let response = send_and_record(&view, &recording, &review, examples::now()).await;
-            assert_eq!(
-                response.to_string().contains("PrimaryAtRisk"),
-                is_leader,
-                "{response}"
-            );
+            assert_eq!(response.to_string().contains("PrimaryAtRisk"), is_leader, "{response}");
         }
         let expected = "2 recorded: 2 unchanged, 0 changed\n";
         assert_output(&dir.run(&["replay", "reviews"]), 0, &[expected]);
@@ -228,9 +197,7 @@ async fn replay_reproduces_denial_caused_by_stale_policies() {
     let observed = cluster.inventory();
     let stale = Inventory::new_unavailable("the pod cache has been stale for 5m");
     let view = View {
-        inventory: stale
-            .with_trimmed_objects(observed.trimmed_objects().cloned())
-            .into(),
+        inventory: stale.with_trimmed_objects(observed.trimmed_objects().cloned()).into(),
         policies: policies(&cluster).outdated().into(),
     };
     let dir = TempDir::with(&[]);
@@ -248,9 +215,7 @@ async fn recorded_denial_converts_to_passing_test_case() {
     let recording = recording_in(&dir.path().join("reviews"));
     record_all(example_world(), example_reviews(), &recording).await;
     let recordings = read_recordings(&recording.folder);
-    let denied = recordings
-        .iter()
-        .filter(|it| it.review["response"]["allowed"] == false);
+    let denied = recordings.iter().filter(|it| it.review["response"]["allowed"] == false);
     let mut cases = 0;
     for recorded in denied {
         let text = to_test(recorded).unwrap_or_else(|error| panic!("{}: {error:#}", recorded.uid));
@@ -273,12 +238,10 @@ async fn recording_includes_other_reservations() {
     let dir = TempDir::with(&[]);
     let view = view(example_world());
     let chaos = |name: &str| {
-        Object::new(
-            json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+        Object::new(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": name, "namespace": "percona"},
             "spec": {"action": "pod-failure", "mode": "one", "duration": "5m",
-                "selector": {"labelSelectors": {"app.kubernetes.io/component": "pxc"}}}}),
-        )
+                "selector": {"labelSelectors": {"app.kubernetes.io/component": "pxc"}}}}))
         .unwrap()
     };
     let now = examples::now();
@@ -317,37 +280,20 @@ async fn replay_with_other_policies_reports_differences() {
     )
     .await;
     let output = dir.run(&["replay", "reviews", "--policy", "policy.yaml"]);
-    assert_output(
-        &output,
-        1,
-        &[
-            "  -Deny\n",
-            "  +Allow\n",
-            "1 recorded: 0 unchanged, 1 changed\n",
-        ],
-    );
+    assert_output(&output, 1, &["  -Deny\n", "  +Allow\n", "1 recorded: 0 unchanged, 1 changed\n"]);
     dir.add("reviews/other.json", "{}");
     let json = dir.run(&["replay", "reviews", "--policy", "policy.yaml", "-o", "json"]);
     let report = json.json();
-    assert_eq!(
-        (json.code, &report["results"][0]["outcome"]),
-        (Some(2), &json!("Different"))
-    );
-    assert_documented(
-        "docs/report.md",
-        "## `replay --format json`",
-        &[],
-        &[report],
-    );
+    assert_eq!((json.code, &report["results"][0]["outcome"]), (Some(2), &json!("Different")));
+    assert_documented("docs/report.md", "## `replay --format json`", &[], &[report]);
 }
 
 #[test]
 fn replay_fails_if_no_review_can_be_replayed() {
     let dir = TempDir::with(&[]);
     let documented_dir = fs::read_dir(root().join(DOCUMENTED_REVIEWS)).unwrap();
-    let texts: Vec<String> = documented_dir
-        .map(|it| fs::read_to_string(it.unwrap().path()).unwrap())
-        .collect();
+    let texts: Vec<String> =
+        documented_dir.map(|it| fs::read_to_string(it.unwrap().path()).unwrap()).collect();
     for (number, text) in texts.iter().enumerate() {
         let mut recorded: Value = serde_json::from_str(text).unwrap();
         recorded["beyond"] = json!("the reservations could not be read");
@@ -374,9 +320,7 @@ fn denied_review() -> Value {
 /// Returns the size of each file in a directory, sorted by name.
 fn file_sizes(dir: &Path) -> Vec<u64> {
     let files = fs::read_dir(dir).unwrap().map(|it| it.unwrap());
-    let mut files: Vec<_> = files
-        .map(|it| (it.path(), it.metadata().unwrap().len()))
-        .collect();
+    let mut files: Vec<_> = files.map(|it| (it.path(), it.metadata().unwrap().len())).collect();
     files.sort();
     files.into_iter().map(|(_, bytes)| bytes).collect()
 }
@@ -398,10 +342,7 @@ async fn oldest_recordings_and_partial_files_are_removed() {
         assert!(sizes.iter().sum::<u64>() <= recording.most);
     }
     let recordings = read_recordings(dir.path());
-    let ages: Vec<i64> = recordings
-        .iter()
-        .map(|it| (now - it.now).get_seconds())
-        .collect();
+    let ages: Vec<i64> = recordings.iter().map(|it| (now - it.now).get_seconds()).collect();
     assert_eq!(ages, [2, 1, 0]);
     for file in fs::read_dir(dir.path()).unwrap() {
         let mode = file.unwrap().metadata().unwrap().permissions().mode();
@@ -432,9 +373,7 @@ async fn write_failure_does_not_block_responses_and_recording_resumes() {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     };
-    tokio::time::timeout(Duration::from_mins(2), failure)
-        .await
-        .unwrap();
+    tokio::time::timeout(Duration::from_mins(2), failure).await.unwrap();
     fs::remove_file(&blocked_path).unwrap();
     send(guard, denied_review().to_string()).await;
     task.await.unwrap();
@@ -462,20 +401,14 @@ fn tokens(value: &Value) -> BTreeSet<String> {
 async fn pseudonymized_recording_leaks_no_names_and_keeps_decision() {
     let dirs = [TempDir::with(&[]), TempDir::with(&[])];
     let plain = recording_in(dirs[0].path());
-    let hashed = RecordingConfig {
-        hashed: true,
-        ..recording_in(dirs[1].path())
-    };
+    let hashed = RecordingConfig { hashed: true, ..recording_in(dirs[1].path()) };
     let view = view(example_world());
     for (number, mut review) in example_reviews().into_iter().enumerate() {
         review["request"]["uid"] = format!("review-{number}").into();
         send_and_record(&view, &plain, &review, examples::now()).await;
         send_and_record(&view, &hashed, &review, examples::now()).await;
     }
-    let (plain, hashed) = (
-        read_recordings(&plain.folder),
-        read_recordings(&hashed.folder),
-    );
+    let (plain, hashed) = (read_recordings(&plain.folder), read_recordings(&hashed.folder));
     assert_eq!(plain.len(), hashed.len());
     let hashing = Pseudonymizer::new("any");
     for (plain, hashed) in plain.iter().zip(&hashed) {

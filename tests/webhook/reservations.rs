@@ -73,12 +73,10 @@ fn view(ready: usize, chaos: &[Object]) -> View {
 
 /// Returns a `pod-failure` PodChaos that targets any one pod.
 fn chaos(name: &str, uid: &str) -> Object {
-    object(
-        json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+    object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": name, "namespace": "payments", "uid": uid},
         "spec": {"action": "pod-failure", "mode": "one", "duration": "5m",
-            "selector": {"namespaces": ["payments"], "labelSelectors": {"app": "ledger"}}}}),
-    )
+            "selector": {"namespaces": ["payments"], "labelSelectors": {"app": "ledger"}}}}))
 }
 
 fn create(name: &str, uid: &str) -> Request {
@@ -110,11 +108,7 @@ impl MemoryStore {
 
     fn check_available(&self) -> Result<(), StoreError> {
         let unavailable = *self.unavailable.lock().unwrap();
-        if unavailable {
-            Err(StoreError::Failed("etcd is unavailable".to_owned()))
-        } else {
-            Ok(())
-        }
+        if unavailable { Err(StoreError::Failed("etcd is unavailable".to_owned())) } else { Ok(()) }
     }
 
     /// Yields a random number of times, to simulate network latency.
@@ -190,22 +184,13 @@ impl LedgerStore for MemoryStore {
 }
 
 fn to_stored((version, ledger): (u64, Ledger)) -> VersionedLedger {
-    VersionedLedger {
-        ledger,
-        version: Some(version.to_string()),
-    }
+    VersionedLedger { ledger, version: Some(version.to_string()) }
 }
 
 async fn admit(ledgers: &Ledgers, view: &View, request: &Request, now: Timestamp) -> Verdict {
     let verdict = judge(&view.inventory, &view.policies, request, now);
     let verdict = &verdict;
-    let admitted = JudgedRequest {
-        instead: None,
-        view,
-        request,
-        verdict,
-        now,
-    };
+    let admitted = JudgedRequest { instead: None, view, request, verdict, now };
     ledgers.admit(admitted).await
 }
 
@@ -219,21 +204,15 @@ fn first_reason(verdict: &Verdict) -> &str {
 
 #[tokio::test]
 async fn concurrent_requests_are_admitted_exactly_up_to_the_limit() {
-    let waited = || {
-        metric_value(
-            &metrics().encode(),
-            "firebreak_reservation_wait_seconds_count",
-        )
-    };
+    let waited = || metric_value(&metrics().encode(), "firebreak_reservation_wait_seconds_count");
     let before = waited();
     for seed in 0..50 {
         fastrand::seed(seed);
         let store = Arc::new(MemoryStore::default());
         let replicas: Vec<Ledgers> = (0..2).map(|_| Ledgers::new(store.clone())).collect();
         let view = view(PODS, &[]);
-        let requests: Vec<Request> = (0..20)
-            .map(|it| create(&format!("kill-{it}"), &format!("uid-{it}")))
-            .collect();
+        let requests: Vec<Request> =
+            (0..20).map(|it| create(&format!("kill-{it}"), &format!("uid-{it}"))).collect();
         let admissions = requests.iter().enumerate().map(|(at, request)| {
             let replica = &replicas[at % replicas.len()];
             admit(replica, &view, request, now())
@@ -244,12 +223,7 @@ async fn concurrent_requests_are_admitted_exactly_up_to_the_limit() {
         assert_eq!(store.holders().len(), LIMIT, "seed {seed}");
         let denied = verdicts.iter().filter(|it| !allowed(it));
         for verdict in denied {
-            assert_eq!(
-                first_reason(verdict),
-                "MinHealthyBreached",
-                "{}",
-                verdict.explain()
-            );
+            assert_eq!(first_reason(verdict), "MinHealthyBreached", "{}", verdict.explain());
             let names = verdict
                 .warnings
                 .iter()
@@ -266,16 +240,11 @@ async fn dry_run_reads_ledgers_but_never_writes() {
     let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
     let view = view(PODS, &[]);
-    let dry = |name: &str| Request {
-        dry_run: true,
-        ..create(name, name)
-    };
+    let dry = |name: &str| Request { dry_run: true, ..create(name, name) };
     assert!(allowed(&admit(&ledgers, &view, &dry("dry"), now()).await));
     assert!(store.pages().is_empty());
     for name in ["a", "b", "c"] {
-        assert!(allowed(
-            &admit(&ledgers, &view, &create(name, name), now()).await
-        ));
+        assert!(allowed(&admit(&ledgers, &view, &create(name, name), now()).await));
     }
     let before = store.pages();
     let verdict = admit(&ledgers, &view, &dry("dry"), now()).await;
@@ -290,10 +259,7 @@ async fn dry_runs_neither_wait_nor_block_other_requests() {
         ..MemoryStore::default()
     });
     let (ledgers, view) = (Ledgers::new(store.clone()), view(PODS, &[]));
-    let dry = Request {
-        dry_run: true,
-        ..create("dry", "dry")
-    };
+    let dry = Request { dry_run: true, ..create("dry", "dry") };
     let real = create("real", "real");
     let all = std::iter::repeat_n(&dry, 100).chain([&real]);
     let admissions = all.map(|it| admit(&ledgers, &view, it, now()));
@@ -309,9 +275,7 @@ async fn retried_request_replaces_its_own_reservation() {
     let ledgers = Ledgers::new(store.clone());
     let view = view(PODS, &[]);
     for name in ["a", "b"] {
-        assert!(allowed(
-            &admit(&ledgers, &view, &create(name, name), now()).await
-        ));
+        assert!(allowed(&admit(&ledgers, &view, &create(name, name), now()).await));
     }
     // The response was lost, so the client retries the same object with a new UID.
     for uid in ["first", "second", "third"] {
@@ -323,9 +287,7 @@ async fn retried_request_replaces_its_own_reservation() {
     let all = stored.values().flat_map(|(_, entry)| &entry.reservations);
     let uids: Vec<&str> = all.map(|it| it.uid.as_str()).collect();
     assert_eq!(uids, ["a", "b", "third"]);
-    assert!(!allowed(
-        &admit(&ledgers, &view, &create("d", "d"), now()).await
-    ));
+    assert!(!allowed(&admit(&ledgers, &view, &create("d", "d"), now()).await));
 }
 
 #[tokio::test]
@@ -339,17 +301,11 @@ async fn same_name_with_different_spec_is_reserved_separately() {
         value["spec"]["value"] = json!(mode);
         Request::create(object(value), User::named("engineer"))
     };
-    assert!(allowed(
-        &admit(&ledgers, &view, &with("2", "x"), now()).await
-    ));
+    assert!(allowed(&admit(&ledgers, &view, &with("2", "x"), now()).await));
     // Either of the two may be created, so both count: together they would take four of six pods.
-    assert!(!allowed(
-        &admit(&ledgers, &view, &with("3", "y"), now()).await
-    ));
+    assert!(!allowed(&admit(&ledgers, &view, &with("3", "y"), now()).await));
     assert_eq!(store.holders(), ["a"]);
-    assert!(allowed(
-        &admit(&ledgers, &view, &with("1", "z"), now()).await
-    ));
+    assert!(allowed(&admit(&ledgers, &view, &with("1", "z"), now()).await));
     assert_eq!(store.holders(), ["a", "a"]);
 }
 
@@ -380,11 +336,7 @@ async fn unavailable_ledger_denies_request_that_needs_reservation() {
     let ledgers = Ledgers::new(store.clone());
     let verdict = admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
     assert_eq!(first_reason(&verdict), "ReservationFailed");
-    assert!(
-        verdict.explain().contains("etcd is unavailable"),
-        "{}",
-        verdict.explain()
-    );
+    assert!(verdict.explain().contains("etcd is unavailable"), "{}", verdict.explain());
 }
 
 #[tokio::test]
@@ -433,16 +385,12 @@ async fn observed_object_and_its_reservation_count_once() {
     let ledgers = Ledgers::new(store.clone());
     let empty = view(PODS, &[]);
     for name in ["a", "b"] {
-        assert!(allowed(
-            &admit(&ledgers, &empty, &create(name, name), now()).await
-        ));
+        assert!(allowed(&admit(&ledgers, &empty, &create(name, name), now()).await));
     }
     let observed = view(PODS, &[chaos("a", "a"), chaos("b", "b")]);
     let verdict = admit(&ledgers, &observed, &create("c", "c"), now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
-    assert!(!allowed(
-        &admit(&ledgers, &observed, &create("d", "d"), now()).await
-    ));
+    assert!(!allowed(&admit(&ledgers, &observed, &create("d", "d"), now()).await));
 }
 
 #[tokio::test]
@@ -458,9 +406,7 @@ async fn clock_skew_between_replicas_does_not_affect_the_limit() {
             0 => (&early, now() - skew),
             _ => (&late, now() + skew),
         };
-        admitted += usize::from(allowed(
-            &admit(ledgers, &view, &create(&name, &name), now).await,
-        ));
+        admitted += usize::from(allowed(&admit(ledgers, &view, &create(&name, &name), now).await));
     }
     assert_eq!(admitted, LIMIT);
 }
@@ -474,8 +420,7 @@ async fn reconcile_for(store: &Arc<MemoryStore>, view: View, time: Duration) {
 fn states(store: &MemoryStore) -> Vec<String> {
     let stored = store.pages();
     let all = stored.values().flat_map(|(_, entry)| &entry.reservations);
-    all.map(|it| format!("{} {:?}", it.holder().name, it.state))
-        .collect()
+    all.map(|it| format!("{} {:?}", it.holder().name, it.state)).collect()
 }
 
 #[tokio::test(start_paused = true)]
@@ -488,24 +433,13 @@ async fn unused_reservation_expires() {
     for name in ["a", "b", "c"] {
         admit(&ledgers, &empty, &create(name, name), now()).await;
     }
-    let almost = TENTATIVE_TIMEOUT
-        .checked_sub(Duration::from_secs(10))
-        .unwrap();
+    let almost = TENTATIVE_TIMEOUT.checked_sub(Duration::from_secs(10)).unwrap();
     reconcile_for(&store, empty.clone(), almost).await;
     assert_eq!(store.holders().len(), LIMIT);
-    assert!(!allowed(
-        &admit(&ledgers, &empty, &create("d", "d"), now()).await
-    ));
-    reconcile_for(
-        &store,
-        empty.clone(),
-        TENTATIVE_TIMEOUT + Duration::from_secs(10),
-    )
-    .await;
+    assert!(!allowed(&admit(&ledgers, &empty, &create("d", "d"), now()).await));
+    reconcile_for(&store, empty.clone(), TENTATIVE_TIMEOUT + Duration::from_secs(10)).await;
     assert!(store.pages().is_empty(), "{:?}", states(&store));
-    assert!(allowed(
-        &admit(&ledgers, &empty, &create("d", "d"), now()).await
-    ));
+    assert!(allowed(&admit(&ledgers, &empty, &create("d", "d"), now()).await));
 }
 
 #[tokio::test(start_paused = true)]
@@ -544,14 +478,8 @@ async fn confirmed_reservation_is_held_until_victims_recover() {
 /// Returns the state of a reservation whose object does not exist, after the timeout has expired
 /// and with `ready` pods ready.
 fn settled_state(state: State, ready: usize) -> Option<State> {
-    let reservation = Reservation {
-        state,
-        ..reservation("a")
-    };
-    let ledger = Ledger {
-        reservations: vec![reservation],
-        ..Ledger::default()
-    };
+    let reservation = Reservation { state, ..reservation("a") };
+    let ledger = Ledger { reservations: vec![reservation], ..Ledger::default() };
     let settled = settle(&ledger, &inventory(ready, &[]), |_| TENTATIVE_TIMEOUT);
     settled.reservations.first().map(|it| it.state)
 }
@@ -621,13 +549,7 @@ async fn resumed_experiment_stays_tentative_until_observed() {
     paused["metadata"]["annotations"] = json!({"experiment.chaos-mesh.org/pause": "true"});
     paused["status"]["experiment"] = json!({"desiredPhase": "Stop"});
     let before = view(PODS, &[object(paused.clone())]);
-    let verdict = admit(
-        &ledgers,
-        &before,
-        &update(&paused, stored_chaos(7, 3)),
-        now(),
-    )
-    .await;
+    let verdict = admit(&ledgers, &before, &update(&paused, stored_chaos(7, 3)), now()).await;
     assert!(allowed(&verdict), "{}", verdict.explain());
     reconcile_for(&store, before.clone(), Duration::from_mins(1)).await;
     assert_eq!(states(&store), ["a Tentative"]);
@@ -646,9 +568,7 @@ async fn object_that_reuses_a_name_stays_tentative_until_observed() {
     over["metadata"]["uid"] = json!("earlier");
     over["status"]["experiment"] = json!({"desiredPhase": "Stop"});
     let before = view(PODS, &[object(over)]);
-    assert!(allowed(
-        &admit(&ledgers, &before, &create("a", "a"), now()).await
-    ));
+    assert!(allowed(&admit(&ledgers, &before, &create("a", "a"), now()).await));
     reconcile_for(&store, before.clone(), Duration::from_mins(1)).await;
     assert_eq!(states(&store), ["a Tentative"]);
     // Another admission controller denied the request.
@@ -755,12 +675,10 @@ fn shared_pdb_view() -> View {
     let mut objects = Vec::new();
     for set in ["orders", "stock"] {
         let labels = json!({"app": "shop", "set": set});
-        objects.push(object(
-            json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
+        objects.push(object(json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
             "metadata": {"name": set, "namespace": "payments"},
             "spec": {"replicas": 2, "selector": {"matchLabels": labels},
-                "template": {"metadata": {"labels": labels}, "spec": {"containers": []}}}}),
-        ));
+                "template": {"metadata": {"labels": labels}, "spec": {"containers": []}}}})));
         for index in 0..2 {
             objects.push(object(json!({"apiVersion": "v1", "kind": "Pod",
                 "metadata": {"name": format!("{set}-{index}"), "namespace": "payments", "labels": labels,
@@ -770,11 +688,9 @@ fn shared_pdb_view() -> View {
                 "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})));
         }
     }
-    objects.push(object(
-        json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+    objects.push(object(json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
         "metadata": {"name": "shop", "namespace": "payments"},
-        "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "shop"}}}}),
-    ));
+        "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "shop"}}}})));
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": {"respectBudgets": true}}});
     View {
@@ -793,17 +709,9 @@ async fn workloads_under_one_pdb_share_its_ledger() {
         value["spec"]["selector"]["labelSelectors"] = json!({"set": set});
         Request::create(object(value), User::named("engineer"))
     };
-    assert!(allowed(
-        &admit(&ledgers, &view, &fail("orders"), now()).await
-    ));
+    assert!(allowed(&admit(&ledgers, &view, &fail("orders"), now()).await));
     let subjects: Vec<String> = store.pages().into_values().map(|it| it.1.of).collect();
-    assert_eq!(
-        subjects,
-        [
-            "PodDisruptionBudget payments/shop",
-            "StatefulSet payments/orders"
-        ]
-    );
+    assert_eq!(subjects, ["PodDisruptionBudget payments/shop", "StatefulSet payments/orders"]);
     let second = admit(&ledgers, &view, &fail("stock"), now()).await;
     assert_eq!(first_reason(&second), "BudgetExceeded");
 }
@@ -842,11 +750,7 @@ fn sharded(unready: &[&str], chaos: &[Object]) -> View {
         "spec": {"crVersion": "1.20.0", "sharding": {"enabled": true},
             "replsets": [{"name": "rs0", "size": 1}, {"name": "rs1", "size": 1}]}});
     let pod = |(unit, component): (&str, &str)| {
-        let ready = if unready.contains(&unit) {
-            "False"
-        } else {
-            "True"
-        };
+        let ready = if unready.contains(&unit) { "False" } else { "True" };
         object(json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": format!("m-{unit}-0"), "namespace": "payments",
                 "labels": {"app": "ledger", "app.kubernetes.io/instance": "m",

@@ -30,25 +30,15 @@ use tower::ServiceExt as _;
 
 pub(crate) fn guard(policies: &str) -> Arc<ValidatingWebhook> {
     let objects = |manifests: Vec<firebreak::cli::inputs::manifest::Manifest>| -> Vec<Object> {
-        manifests
-            .into_iter()
-            .map(|manifest| manifest.object)
-            .collect()
+        manifests.into_iter().map(|manifest| manifest.object).collect()
     };
-    let policies = objects(
-        ManifestReader::default()
-            .read_text("policies", policies)
-            .manifests,
-    );
+    let policies = objects(ManifestReader::default().read_text("policies", policies).manifests);
     let world = objects(examples::world().unwrap());
     let view = View {
         inventory: Inventory::from_objects(&world, Origin::Recorded).into(),
         policies: PolicySet::compile(&policies).unwrap().into(),
     };
-    Arc::new(ValidatingWebhook::new(
-        Arc::new(view),
-        Arc::new(examples::now),
-    ))
+    Arc::new(ValidatingWebhook::new(Arc::new(view), Arc::new(examples::now)))
 }
 
 pub(crate) async fn send(
@@ -103,20 +93,11 @@ async fn denial_carries_uid_code_causes_and_fields() {
     assert_eq!(response["allowed"], false);
     assert_eq!(response["status"]["code"], 403);
     let causes = response["status"]["details"]["causes"].as_array().unwrap();
-    let quorum = causes
-        .iter()
-        .find(|cause| cause["reason"] == "QuorumLost")
-        .unwrap();
+    let quorum = causes.iter().find(|cause| cause["reason"] == "QuorumLost").unwrap();
     assert_eq!(quorum["field"], "spec.mode");
     let message = response["status"]["message"].as_str().unwrap();
-    assert!(
-        message.starts_with("PodChaos percona/kill-all is denied\n"),
-        "{message}"
-    );
-    assert!(
-        message.contains("3 of 3 pods of PerconaXtraDBCluster percona/cluster1"),
-        "{message}"
-    );
+    assert!(message.starts_with("PodChaos percona/kill-all is denied\n"), "{message}");
+    assert!(message.contains("3 of 3 pods of PerconaXtraDBCluster percona/cluster1"), "{message}");
     assert_eq!(response["auditAnnotations"]["decision"], "Deny");
 }
 
@@ -151,11 +132,7 @@ async fn without_a_policy_everything_is_allowed_with_a_warning() {
 #[tokio::test]
 async fn non_chaos_object_is_allowed_without_warnings() {
     let object = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x"}});
-    let (_, body) = send(
-        guard(DEFAULT_POLICIES),
-        review("ConfigMap", &object).to_string(),
-    )
-    .await;
+    let (_, body) = send(guard(DEFAULT_POLICIES), review("ConfigMap", &object).to_string()).await;
     let reply: Value = serde_json::from_str(&body).unwrap();
     assert_eq!(reply["response"], json!({"uid": "a-uid", "allowed": true}));
 }
@@ -201,10 +178,7 @@ async fn unparsable_review_is_denied_with_its_uid() {
         (nested, "recursion limit"),
         (list, "expected an object"),
         (no_kind, "request.object: /kind: missing"),
-        (
-            long[..=MAX_BODY_BYTES].to_owned(),
-            "exceeds the limit of 8388608 bytes",
-        ),
+        (long[..=MAX_BODY_BYTES].to_owned(), "exceeds the limit of 8388608 bytes"),
     ];
     for (body, expected) in cases {
         let (status, body) = send(guard(""), body).await;
@@ -252,10 +226,8 @@ async fn warnings_stay_within_individual_and_total_limits() {
     let (_, body) = send(guard(""), review("PodChaos", &object).to_string()).await;
     let reply: Value = serde_json::from_str(&body).unwrap();
     let warnings = reply["response"]["warnings"].as_array().unwrap();
-    let lengths: Vec<usize> = warnings
-        .iter()
-        .map(|warning| warning.as_str().unwrap().chars().count())
-        .collect();
+    let lengths: Vec<usize> =
+        warnings.iter().map(|warning| warning.as_str().unwrap().chars().count()).collect();
     assert!(lengths.iter().all(|length| *length <= 256), "{lengths:?}");
     assert!(lengths.iter().sum::<usize>() <= 4096);
 }
@@ -267,10 +239,7 @@ async fn unlisted_inventory_fails_closed() {
         inventory: Inventory::new_unavailable("pods have not been listed yet").into(),
         ..base.outlook.view(examples::now())
     };
-    let unlisted = Arc::new(ValidatingWebhook::new(
-        Arc::new(view),
-        Arc::new(examples::now),
-    ));
+    let unlisted = Arc::new(ValidatingWebhook::new(Arc::new(view), Arc::new(examples::now)));
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
     let (_, body) = send(unlisted, body).await;
     let reply: Value = serde_json::from_str(&body).unwrap();
@@ -331,10 +300,7 @@ async fn unresponsive_ledger_denies_before_webhook_timeout() {
         let body = review("PodChaos", &kill_all_of_pxc()).to_string();
         let request = Request::post(path).body(Body::from(body)).unwrap();
         let started = Instant::now();
-        let response = validate_router(Arc::clone(&webhook))
-            .oneshot(request)
-            .await
-            .unwrap();
+        let response = validate_router(Arc::clone(&webhook)).oneshot(request).await.unwrap();
         assert!(started.elapsed() < Duration::from_secs(seconds));
         let body = response.into_body().collect().await.unwrap().to_bytes();
         let reply: Value = serde_json::from_slice(&body).unwrap();
@@ -399,10 +365,7 @@ async fn eviction_is_denied_with_429_like_a_pdb() {
     let response = &reply["response"];
     assert_eq!(response["status"]["code"], 429);
     assert_eq!(response["status"]["reason"], "TooManyRequests");
-    assert_eq!(
-        response["status"]["details"]["causes"][0]["reason"],
-        "PrimaryAtRisk"
-    );
+    assert_eq!(response["status"]["details"]["causes"][0]["reason"], "PrimaryAtRisk");
     let warning = response["warnings"][0].as_str().unwrap();
     assert!(warning.starts_with("gracePeriodSeconds: "), "{warning}");
     let message = response["status"]["message"].as_str().unwrap();
@@ -429,22 +392,14 @@ async fn experiment_whose_runs_would_be_denied_is_admitted_with_a_warning() {
         assert_eq!(reply["response"]["allowed"], true, "{reply}");
         let warning = reply["response"]["warnings"][0].as_str();
         let reason = warning.map(|it| it.strip_prefix("its runs would be denied: ").unwrap());
-        assert_eq!(
-            reason.and_then(|it| it.split(' ').next()),
-            expected,
-            "{reply}"
-        );
+        assert_eq!(reason.and_then(|it| it.split(' ').next()), expected, "{reply}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn experiment_that_cannot_run_is_admitted_with_the_fix() {
     let cases = [
-        (
-            "pake-apj",
-            "Replicas",
-            "does not exist; did you mean `pake-api`?",
-        ),
+        ("pake-apj", "Replicas", "does not exist; did you mean `pake-api`?"),
         ("pake-api", "Primary", "change spec.targets"),
     ];
     for (name, targets, fix) in cases {

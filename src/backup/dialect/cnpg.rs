@@ -25,11 +25,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
     kind: "Cluster",
     versions: &["v1"],
-    cron_syntax: CronSyntax {
-        every: true,
-        descriptors: true,
-        fields: CronFields::Six,
-    },
+    cron_syntax: CronSyntax { every: true, descriptors: true, fields: CronFields::Six },
     parent_kinds: &[],
     restores: None,
     inactive_reason: database_inactive_reason,
@@ -77,14 +73,7 @@ fn database_inactive_reason(object: &Object) -> Option<String> {
         return Some("the annotation cnpg.io/skipWalArchiving is enabled".to_owned());
     }
     let replica = object.spec().get("replica");
-    let name = |key| {
-        replica
-            .get(key)
-            .string()
-            .ok()
-            .flatten()
-            .filter(|it| !it.is_empty())
-    };
+    let name = |key| replica.get(key).string().ok().flatten().filter(|it| !it.is_empty());
     // In a distributed topology, `enabled` is unset and `primary` names the cluster that is written to.
     let is_primary = name("primary") == name("self").or(Some(&object.reference().name));
     let enabled = replica.get("enabled").boolean().ok().flatten();
@@ -162,9 +151,7 @@ fn is_plugin_installed(ctx: &DialectContext<'_>) -> Result<bool, BackupSkip> {
         let message = format!("spec.plugins: cannot determine whether the plugin {PLUGIN} is installed; no backups are added");
         BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
-    Ok(services
-        .iter()
-        .any(|it| it.label("cnpg.io/pluginName") == Some(PLUGIN)))
+    Ok(services.iter().any(|it| it.label("cnpg.io/pluginName") == Some(PLUGIN)))
 }
 
 /// Returns the `serverName` of the archive. A cluster does not start unless its archive is empty.
@@ -190,18 +177,13 @@ fn propose_plugin(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Result<(
         let message = format!("ObjectStore {namespace}/{store}: {detail}; no backups are added");
         BackupSkip::new(reason, message)
     };
-    let stores = ctx
-        .cluster
-        .objects("barmancloud.cnpg.io", "ObjectStore", ctx.namespace);
+    let stores = ctx.cluster.objects("barmancloud.cnpg.io", "ObjectStore", ctx.namespace);
     let unknown = "cannot determine whether it exists";
     let stores = stores.ok_or_else(|| skip(BackupSkipReason::Unknown, unknown))?;
     let object_store = stores.iter().find(|it| it.reference().name == *store);
     let object_store = object_store.ok_or_else(|| skip(BackupSkipReason::Storage, "not found"))?;
     let configuration = object_store.spec().get("configuration");
-    let path = configuration
-        .get("destinationPath")
-        .string()?
-        .unwrap_or_default();
+    let path = configuration.get("destinationPath").string()?.unwrap_or_default();
     if !path.split('/').any(|part| part == ctx.namespace) {
         return Err(skip(
             BackupSkipReason::Storage,
@@ -239,10 +221,7 @@ fn propose_in_tree_store(
     overrides: &Value,
     proposal: &mut Proposal,
 ) -> Result<(), BackupSkip> {
-    if !ctx
-        .schema
-        .has("spec.backup.barmanObjectStore.destinationPath")
-    {
+    if !ctx.schema.has("spec.backup.barmanObjectStore.destinationPath") {
         let message = "spec.backup.barmanObjectStore: no longer supported by this release; no backups are added";
         return Err(BackupSkip::new(BackupSkipReason::Impossible, message));
     }
@@ -281,17 +260,14 @@ fn propose_in_tree_store(
     }
     if ctx.spec().get("backup").is_set() {
         proposal.add(&["spec", "backup", IN_TREE_STORE], store);
-        if let (Some(retention), false) = (
-            retention,
-            ctx.spec().get("backup").get("retentionPolicy").is_set(),
-        ) {
+        if let (Some(retention), false) =
+            (retention, ctx.spec().get("backup").get("retentionPolicy").is_set())
+        {
             proposal.add(&["spec", "backup", "retentionPolicy"], json!(retention));
         }
     } else {
-        proposal.add(
-            &["spec", "backup"],
-            json!({IN_TREE_STORE: store, "retentionPolicy": retention}),
-        );
+        proposal
+            .add(&["spec", "backup"], json!({IN_TREE_STORE: store, "retentionPolicy": retention}));
     }
     Ok(())
 }

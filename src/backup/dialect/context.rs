@@ -82,17 +82,13 @@ impl Proposal {
     pub(super) fn warn_unchanged(&mut self, reason: impl Into<String>) {
         let reason = reason.into();
         self.warnings.push(reason.clone());
-        self.skip
-            .get_or_insert(BackupSkip::new(BackupSkipReason::Off, reason));
+        self.skip.get_or_insert(BackupSkip::new(BackupSkipReason::Off, reason));
     }
 }
 
 impl From<Unreadable> for BackupSkip {
     fn from(problem: Unreadable) -> Self {
-        Self::new(
-            BackupSkipReason::Unreadable,
-            format!("{problem}; no backups are added"),
-        )
+        Self::new(BackupSkipReason::Unreadable, format!("{problem}; no backups are added"))
     }
 }
 
@@ -174,9 +170,8 @@ impl<'a> DialectContext<'a> {
     pub(super) fn path_ending_in(&self, segment: &str) -> Result<String, BackupSkip> {
         let prefix = self.defaults.spec.storage.s3.prefix.as_deref();
         let prefix = prefix.unwrap_or("{namespace}/{name}");
-        let prefix = prefix
-            .replace("{namespace}", self.namespace)
-            .replace("{name}", self.require_name()?);
+        let prefix =
+            prefix.replace("{namespace}", self.namespace).replace("{name}", self.require_name()?);
         Ok(format!("{prefix}/{segment}"))
     }
 
@@ -201,15 +196,10 @@ impl<'a> DialectContext<'a> {
 
     /// Checks that the storage Secret has a key that ends in `suffix`. Other files are not read.
     pub(super) fn check_secret_file(&self, suffix: &str) -> Result<Option<String>, BackupSkip> {
-        self.check_secret_with(
-            &self.defaults.spec.storage.s3.credentials_secret,
-            |present| {
-                let any = present.iter().any(|key| key.ends_with(suffix));
-                (!any).then(|| {
-                    format!("has no key that ends in {suffix}, and other keys are ignored")
-                })
-            },
-        )
+        self.check_secret_with(&self.defaults.spec.storage.s3.credentials_secret, |present| {
+            let any = present.iter().any(|key| key.ends_with(suffix));
+            (!any).then(|| format!("has no key that ends in {suffix}, and other keys are ignored"))
+        })
     }
 
     fn check_secret_with(
@@ -232,9 +222,9 @@ impl<'a> DialectContext<'a> {
                 let message = format!("{problem}; no backups are added");
                 Err(BackupSkip::new(BackupSkipReason::Secret, message))
             }
-            MissingSecret::Inject => Ok(Some(format!(
-                "{problem}; backups will fail without the credentials"
-            ))),
+            MissingSecret::Inject => {
+                Ok(Some(format!("{problem}; backups will fail without the credentials")))
+            }
         }
     }
 
@@ -278,11 +268,8 @@ impl<'a> DialectContext<'a> {
         let Some(own) = own.min_by_key(|it| is_suspended(it)) else {
             return Ok(());
         };
-        let reason = if is_suspended(own) {
-            BackupSkipReason::Off
-        } else {
-            BackupSkipReason::Complete
-        };
+        let reason =
+            if is_suspended(own) { BackupSkipReason::Off } else { BackupSkipReason::Complete };
         let own = own.reference();
         let message = format!("the database already has {} {}", own.kind, own.name);
         Err(BackupSkip::new(reason, message))

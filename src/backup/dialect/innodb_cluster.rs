@@ -44,11 +44,7 @@ fn owner_settings(own: &Object, _: &Object) -> OwnerSettings {
 }
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {
-    let schedules = object
-        .spec()
-        .get("backupSchedules")
-        .items()
-        .unwrap_or_default();
+    let schedules = object.spec().get("backupSchedules").items().unwrap_or_default();
     let is_enabled = |it: &Field<'_>| it.get("enabled").boolean() != Ok(Some(false));
     let none_enabled = !schedules.iter().any(is_enabled);
     none_enabled.then(|| "spec.backupSchedules has no enabled entry".to_owned())
@@ -70,10 +66,8 @@ fn find_conflict(spec: &Field<'_>) -> Option<String> {
 }
 
 fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
-    let (profiles, schedules) = (
-        ctx.spec().get("backupProfiles"),
-        ctx.spec().get("backupSchedules"),
-    );
+    let (profiles, schedules) =
+        (ctx.spec().get("backupProfiles"), ctx.spec().get("backupSchedules"));
     let mut proposal = Proposal::default();
     if schedules.is_set() {
         if schedules.items()?.is_empty() {

@@ -27,10 +27,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
     kind: KIND,
     versions: &["v1alpha1"],
-    cron_syntax: CronSyntax {
-        descriptors: false,
-        ..FIVE_FIELDS
-    },
+    cron_syntax: CronSyntax { descriptors: false, ..FIVE_FIELDS },
     parent_kinds: &[],
     restores: Some(RestoreKind {
         kind: "Restore",
@@ -95,9 +92,7 @@ fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
             "backups of this database are configured in separate objects",
         )
     };
-    let reference = ctx
-        .override_field(PITR_REF_FIELD)
-        .filter(|_| ctx.defaults.pitr_enabled());
+    let reference = ctx.override_field(PITR_REF_FIELD).filter(|_| ctx.defaults.pitr_enabled());
     let Some(reference) = reference else {
         return Err(uses_companions());
     };
@@ -106,39 +101,23 @@ fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
         return Err(uses_companions());
     }
     let decline = |proposal: &mut Proposal, reason: &str| {
-        proposal.warn_unchanged(format!(
-            "spec.{PITR_REF_FIELD}: not added, because {reason}"
-        ));
+        proposal.warn_unchanged(format!("spec.{PITR_REF_FIELD}: not added, because {reason}"));
     };
     let image = ctx.spec().get("image").string()?;
-    let name = reference
-        .get("name")
-        .and_then(Value::as_str)
-        .unwrap_or_default();
-    let recoveries = ctx
-        .cluster
-        .objects(GROUP, "PointInTimeRecovery", ctx.namespace);
+    let name = reference.get("name").and_then(Value::as_str).unwrap_or_default();
+    let recoveries = ctx.cluster.objects(GROUP, "PointInTimeRecovery", ctx.namespace);
     let recoveries = recoveries.unwrap_or_default();
     let recovery = recoveries.iter().find(|it| it.reference().name == name);
     if ctx.spec().get("replication").get("enabled").boolean()? != Some(true) {
         decline(&mut proposal, "spec.replication.enabled is not true");
-    } else if image
-        .and_then(Release::from_image)
-        .is_none_or(|it| it < MIN_PITR_RELEASE)
-    {
-        decline(
-            &mut proposal,
-            "spec.image does not indicate release 10.8 or later",
-        );
+    } else if image.and_then(Release::from_image).is_none_or(|it| it < MIN_PITR_RELEASE) {
+        decline(&mut proposal, "spec.image does not indicate release 10.8 or later");
     } else if let Some(recovery) = recovery {
         check_archive_unused(ctx, recovery)?;
         proposal.add(&["spec", PITR_REF_FIELD], reference.clone());
         proposal.restarts = true;
     } else {
-        decline(
-            &mut proposal,
-            &format!("PointInTimeRecovery {name:?} was not found"),
-        );
+        decline(&mut proposal, &format!("PointInTimeRecovery {name:?} was not found"));
     }
     Ok(proposal)
 }
@@ -182,9 +161,7 @@ fn is_base_of_recovery(ctx: &DialectContext<'_>, backups: &[Object]) -> bool {
         let mut backups = backups.iter();
         backups.any(|it| ctx.is_managed(it) && it.reference().name == name)
     };
-    let recoveries = ctx
-        .cluster
-        .objects(GROUP, "PointInTimeRecovery", ctx.namespace);
+    let recoveries = ctx.cluster.objects(GROUP, "PointInTimeRecovery", ctx.namespace);
     recoveries.unwrap_or_default().iter().any(|it| {
         let base = it.spec().get("physicalBackupRef").get("name").string();
         base.ok().flatten().is_some_and(is_companion)
@@ -252,14 +229,8 @@ fn s3_storage(ctx: &DialectContext<'_>, prefix: &str) -> Map<String, Value> {
     s3.insert("endpoint".to_owned(), json!(host.trim_end_matches('/')));
     s3.insert("region".to_owned(), json!(region));
     let key = |key: &str| json!({"name": secret, "key": key});
-    s3.insert(
-        "accessKeyIdSecretKeyRef".to_owned(),
-        key("AWS_ACCESS_KEY_ID"),
-    );
-    s3.insert(
-        "secretAccessKeySecretKeyRef".to_owned(),
-        key("AWS_SECRET_ACCESS_KEY"),
-    );
+    s3.insert("accessKeyIdSecretKeyRef".to_owned(), key("AWS_ACCESS_KEY_ID"));
+    s3.insert("secretAccessKeySecretKeyRef".to_owned(), key("AWS_SECRET_ACCESS_KEY"));
     if scheme == "https" {
         s3.insert("tls".to_owned(), json!({"enabled": true}));
     }

@@ -160,10 +160,7 @@ pub(super) fn owner_settings(own: &Object, stored: &Object, list: &str) -> Owner
     let is_disabled = backup.get("enabled").boolean() == Ok(Some(false)) || declines(own, list);
     OwnerSettings {
         intent: Intent::new(is_disabled, has_own),
-        needs: needs
-            .iter()
-            .map(|it| format!("/spec/backup/{it}"))
-            .collect(),
+        needs: needs.iter().map(|it| format!("/spec/backup/{it}")).collect(),
     }
 }
 
@@ -178,10 +175,7 @@ pub(super) fn supports_retention(
     list: &str,
     since: Release,
 ) -> Result<bool, BackupSkip> {
-    Ok(
-        ctx.schema.has(&format!("{list}[].retention.count"))
-            && ctx.cr_version_is_at_least(since)?,
-    )
+    Ok(ctx.schema.has(&format!("{list}[].retention.count")) && ctx.cr_version_is_at_least(since)?)
 }
 
 /// Builds `storages` with a single entry, whose `prefix` is the path of this database.
@@ -199,10 +193,7 @@ pub(super) fn build_storages(
     if let Some(verify) = storage.s3.verify_tls {
         if ctx.schema.has("spec.backup.storages{}.verifyTLS") {
             entry.insert("verifyTLS".to_owned(), json!(verify));
-        } else if ctx
-            .schema
-            .has("spec.backup.storages{}.s3.insecureSkipTLSVerify")
-        {
+        } else if ctx.schema.has("spec.backup.storages{}.s3.insecureSkipTLSVerify") {
             s3.insert("insecureSkipTLSVerify".to_owned(), json!(!verify));
         } else {
             proposal.warn("spec.backup.storages: storage.s3.verifyTls is ignored, because this release has no field for it");

@@ -45,10 +45,8 @@ pub(super) fn build_section(
     option("retention-full-type", "count");
     let mut section = Map::new();
     section.insert("global".to_owned(), Value::Object(global));
-    section.insert(
-        "configuration".to_owned(),
-        json!([{"secret": {"name": s3.credentials_secret}}]),
-    );
+    section
+        .insert("configuration".to_owned(), json!([{"secret": {"name": s3.credentials_secret}}]));
     section.insert(
         "repos".to_owned(),
         json!([{
@@ -155,14 +153,10 @@ fn is_independent(repo: &Field<'_>, section: &Field<'_>, stored: &Object) -> boo
         keys.any(|key| key.starts_with(name) && key.contains(part))
     };
     let s3 = repo.get("s3");
-    let is_remote = ["bucket", "endpoint", "region"]
-        .iter()
-        .all(|key| s3.get(key).is_set())
+    let is_remote = ["bucket", "endpoint", "region"].iter().all(|key| s3.get(key).is_set())
         || ["gcs", "azure"].iter().any(|key| repo.get(key).is_set());
     let has_credentials = section.get("configuration").is_set() || has_option("-key");
-    let injected = stored
-        .value()
-        .pointer("/spec/backups/pgbackrest/repos/0/s3");
+    let injected = stored.value().pointer("/spec/backups/pgbackrest/repos/0/s3");
     let uses_injected_path =
         name == "repo1" && s3.is_set() && s3.value() == injected && !has_option("-path");
     repo.get("volume").is_set() || is_remote && has_credentials && !uses_injected_path
@@ -196,11 +190,7 @@ fn is_scheduled(repo: &Field<'_>) -> bool {
 
 /// Returns why a `backups` section takes no backups.
 pub(super) fn unprotected_reason(backups: &Field<'_>) -> Option<String> {
-    let repos = backups
-        .get("pgbackrest")
-        .get("repos")
-        .items()
-        .unwrap_or_default();
+    let repos = backups.get("pgbackrest").get("repos").items().unwrap_or_default();
     if repos.is_empty() {
         return Some("spec.backups.pgbackrest.repos has no entry".to_owned());
     }

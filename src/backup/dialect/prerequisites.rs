@@ -16,9 +16,7 @@ pub(crate) struct Prerequisites {
 impl Prerequisites {
     /// Returns `None` if BackupDefaults do not support the kind.
     pub(crate) fn of(group: &str, kind: &str) -> Option<Self> {
-        let dialect = ALL
-            .iter()
-            .find(|dialect| dialect.group == group && dialect.kind == kind)?;
+        let dialect = ALL.iter().find(|dialect| dialect.group == group && dialect.kind == kind)?;
         let (secret_keys, step): (&[&str], _) = match kind {
             "Cluster" => (
                 percona::SECRET_KEYS,

@@ -50,11 +50,7 @@ fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> 
     if backup.get("enabled").boolean() != Ok(Some(true)) {
         return Some("spec.backup.enabled is not true".to_owned());
     }
-    let is_empty = backup
-        .get("schedule")
-        .items()
-        .unwrap_or_default()
-        .is_empty();
+    let is_empty = backup.get("schedule").items().unwrap_or_default().is_empty();
     is_empty.then(|| "spec.backup.schedule has no entry".to_owned())
 }
 

@@ -31,10 +31,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: "psmdb.percona.com",
     kind: KIND,
     versions: &["v1"],
-    cron_syntax: CronSyntax {
-        every: true,
-        ..FIVE_FIELDS
-    },
+    cron_syntax: CronSyntax { every: true, ..FIVE_FIELDS },
     parent_kinds: &[],
     restores: Some(RestoreKind {
         kind: "PerconaServerMongoDBRestore",
@@ -79,19 +76,14 @@ fn is_unmanaged(spec: &Field<'_>) -> bool {
 fn find_conflict(spec: &Field<'_>) -> Option<String> {
     let enabled = spec.get("backup").get("enabled");
     if is_unmanaged(spec) && enabled.boolean() == Ok(Some(true)) {
-        return Some(format!(
-            "{}: true together with spec.unmanaged",
-            enabled.path()
-        ));
+        return Some(format!("{}: true together with spec.unmanaged", enabled.path()));
     }
     let storages = spec.get("backup").get("storages");
     let found = storages.entries().unwrap_or_default();
     let mains = found.iter().filter(|(_, it)| is_main(it)).count();
     if found.len() > 1 && mains != 1 {
         let (path, count) = (storages.path(), found.len());
-        return Some(format!(
-            "{path}: {count} storages without exactly one main storage"
-        ));
+        return Some(format!("{path}: {count} storages without exactly one main storage"));
     }
     section_conflict(&spec.get("backup"), "tasks")
 }

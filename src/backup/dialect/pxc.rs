@@ -114,10 +114,7 @@ fn propose_section(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
     let pitr = default_pitr(ctx, &mut proposal);
     let all = build_storages(ctx, pitr.is_some(), &mut proposal)?;
     section.insert("storages".to_owned(), all);
-    section.insert(
-        "schedule".to_owned(),
-        build_schedule(ctx, storage, &mut proposal)?,
-    );
+    section.insert("schedule".to_owned(), build_schedule(ctx, storage, &mut proposal)?);
     section.extend(pitr.map(|pitr| ("pitr".to_owned(), pitr)));
     add_section(ctx, section, &mut proposal);
     Ok(proposal)
@@ -240,9 +237,7 @@ fn cluster_using_bucket(
         let storages = other.spec().get("backup").get("storages");
         let storages = storages.entries().unwrap_or_default();
         (it.namespace != ctx.namespace || it.name != ctx.name)
-            && storages
-                .iter()
-                .any(|(_, it)| bucket(it).as_deref() == Some(bucket_name))
+            && storages.iter().any(|(_, it)| bucket(it).as_deref() == Some(bucket_name))
     };
     let found = others.iter().find(uses);
     Ok(found.map(|other| other.reference().to_string()))
@@ -254,9 +249,7 @@ fn bucket(storage: &Field<'_>) -> Option<String> {
     let mut found = locations
         .iter()
         .filter_map(|(kind, key)| storage.get(kind).get(key).string().ok().flatten());
-    found
-        .next()
-        .map(|bucket| bucket.trim_matches('/').to_owned())
+    found.next().map(|bucket| bucket.trim_matches('/').to_owned())
 }
 
 /// Returns the backup image for this server, whose major release it must match, and this operator.

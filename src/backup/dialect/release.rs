@@ -9,9 +9,7 @@ impl Release {
     /// a number.
     pub(super) fn parse(text: &str) -> Option<Self> {
         let text = text.strip_prefix('v').unwrap_or(text);
-        let end = text
-            .find(|c: char| !c.is_ascii_digit() && c != '.')
-            .unwrap_or(text.len());
+        let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
         let mut numbers = text[..end].split('.').map(str::parse::<u32>);
         let first = numbers.next()?.ok()?;
         let mut next = || numbers.next().and_then(Result::ok).unwrap_or(0);
@@ -42,10 +40,7 @@ mod tests {
     #[test]
     fn release_is_parsed_from_tag_but_not_from_digest() {
         let cases = [
-            (
-                "percona/percona-xtradb-cluster:8.4.7-7.1",
-                Some(Release(8, 4, 7)),
-            ),
+            ("percona/percona-xtradb-cluster:8.4.7-7.1", Some(Release(8, 4, 7))),
             ("registry:5000/pxc:8.0.42", Some(Release(8, 0, 42))),
             ("registry:5000/pxc", None),
             ("pxc@sha256:8.4", None),

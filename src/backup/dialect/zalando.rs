@@ -19,11 +19,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     group: "acid.zalan.do",
     kind: KIND,
     versions: &["v1"],
-    cron_syntax: CronSyntax {
-        every: false,
-        descriptors: false,
-        fields: CronFields::Plain,
-    },
+    cron_syntax: CronSyntax { every: false, descriptors: false, fields: CronFields::Plain },
     parent_kinds: &[],
     restores: None,
     inactive_reason,

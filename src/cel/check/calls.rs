@@ -42,16 +42,10 @@ impl Checker<'_> {
         }
         let mut exprs: Vec<CheckedExpr> = args.into_iter().map(|it| it.expr).collect();
         if callee.name == "sum" {
-            exprs.push(CheckedExpr {
-                op: Op::Constant(ordered::zero(&ty)),
-                span: ast.span,
-            });
+            exprs.push(CheckedExpr { op: Op::Constant(ordered::zero(&ty)), span: ast.span });
         }
         let op = self.fold_constants(ast, &callee, exprs)?;
-        Ok(TypedExpr {
-            expr: CheckedExpr { op, span: ast.span },
-            ty,
-        })
+        Ok(TypedExpr { expr: CheckedExpr { op, span: ast.span }, ty })
     }
 
     /// Resolves the called function, trying the qualified name first.
@@ -86,13 +80,9 @@ impl Checker<'_> {
             return self.error(ast.at, reason);
         }
         let full = format!("{prefix}.{name}");
-        let suggestion = [
-            did_you_mean(&full, callable_names()),
-            did_you_mean(name, callable_names()),
-        ];
-        let suggestion = suggestion
-            .into_iter()
-            .find(|suggestion| !suggestion.is_empty());
+        let suggestion =
+            [did_you_mean(&full, callable_names()), did_you_mean(name, callable_names())];
+        let suggestion = suggestion.into_iter().find(|suggestion| !suggestion.is_empty());
         let suggestion = suggestion.unwrap_or_default();
         self.error(ast.at, format!("undeclared function `{name}`{suggestion}"))
     }
@@ -135,10 +125,7 @@ impl Checker<'_> {
         else {
             return Ok(());
         };
-        let types = self
-            .last_list_types
-            .iter()
-            .map(|ty| self.types.finalize(ty));
+        let types = self.last_list_types.iter().map(|ty| self.types.finalize(ty));
         let checked = text_format::check_clauses(format, &types.collect::<Vec<_>>());
         checked.or_else(|reason| self.error(ast.at, reason.to_string()))
     }
@@ -176,10 +163,8 @@ impl Checker<'_> {
         if let LiteralHandling::Pattern(index) = function.literal {
             self.precompile_regex(ast, exprs.get_mut(index))?;
         }
-        let foldable = matches!(
-            function.literal,
-            LiteralHandling::Folded | LiteralHandling::Checked
-        );
+        let foldable =
+            matches!(function.literal, LiteralHandling::Folded | LiteralHandling::Checked);
         let constants = exprs.iter().map(as_constant).collect::<Option<Vec<_>>>();
         if let (true, Some(values)) = (foldable, constants) {
             match (function.run)(&values, &mut CostBudget::new(CONST_FOLD_COST_LIMIT)) {
@@ -224,11 +209,7 @@ struct Callee {
 
 impl Callee {
     fn lookup(name: &str) -> Option<Self> {
-        signature::find(name).map(|(name, entry)| Self {
-            name,
-            entry,
-            member: false,
-        })
+        signature::find(name).map(|(name, entry)| Self { name, entry, member: false })
     }
 }
 

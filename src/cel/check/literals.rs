@@ -44,10 +44,7 @@ impl Checker<'_> {
             self.literals.push(types);
         }
         Ok(TypedExpr {
-            expr: CheckedExpr {
-                op: Op::List(exprs),
-                span: ast.span,
-            },
+            expr: CheckedExpr { op: Op::List(exprs), span: ast.span },
             ty: Type::List(Box::new(ty)),
         })
     }
@@ -63,20 +60,11 @@ impl Checker<'_> {
             values.push((at.1, ty));
             exprs.push((*optional, key.expr, expr));
         }
-        let ty = Type::Map(
-            Box::new(self.key_type(&keys)),
-            Box::new(self.common_type(&values)),
-        );
+        let ty = Type::Map(Box::new(self.key_type(&keys)), Box::new(self.common_type(&values)));
         if self.format_depth == 0 {
             self.literals.extend([keys, values]);
         }
-        Ok(TypedExpr {
-            expr: CheckedExpr {
-                op: Op::Map(exprs),
-                span: ast.span,
-            },
-            ty,
-        })
+        Ok(TypedExpr { expr: CheckedExpr { op: Op::Map(exprs), span: ast.span }, ty })
     }
 
     /// Checks a list element or map value. For an optional one, returns the type inside the

@@ -102,15 +102,11 @@ impl Checker<'_> {
     }
 
     fn check_node(&mut self, ast: &Ast) -> CheckResult {
-        let typed = |op: Op, ty: Type| TypedExpr {
-            expr: CheckedExpr { op, span: ast.span },
-            ty,
-        };
+        let typed = |op: Op, ty: Type| TypedExpr { expr: CheckedExpr { op, span: ast.span }, ty };
         match &ast.node {
-            AstNode::Literal(value) => Ok(typed(
-                Op::Constant(value.clone()),
-                literals::literal_type(value),
-            )),
+            AstNode::Literal(value) => {
+                Ok(typed(Op::Constant(value.clone()), literals::literal_type(value)))
+            }
             AstNode::Ident(name) => {
                 let (op, ty) = self.resolve_ident(name, ast)?;
                 Ok(typed(op, ty))
@@ -135,12 +131,9 @@ impl Checker<'_> {
             AstNode::Map(entries) => self.map(ast, entries),
             AstNode::Message(name) => self.message(ast, name),
             AstNode::Comprehension(comprehension) => self.comprehension(ast, comprehension),
-            AstNode::OptMap {
-                optional,
-                name,
-                body,
-                flat,
-            } => self.opt_map(ast, optional, name, body, *flat),
+            AstNode::OptMap { optional, name, body, flat } => {
+                self.opt_map(ast, optional, name, body, *flat)
+            }
         }
     }
 
@@ -166,10 +159,7 @@ impl Checker<'_> {
         let no = self.check_expr(no)?;
         let var = self.types.fresh();
         let branch_types = [yes.ty.clone(), no.ty.clone()];
-        if !self
-            .types
-            .unify_all(&branch_types, &[var.clone(), var.clone()])
-        {
+        if !self.types.unify_all(&branch_types, &[var.clone(), var.clone()]) {
             let [yes, no] = branch_types.map(|ty| self.types.finalize(&ty));
             let message = format!("conditional branches have different types: {yes} and {no}");
             return self.error(ast.at, message);
@@ -223,8 +213,7 @@ impl Checker<'_> {
             return self.error(comprehension.range.at, message);
         }
         let outer = self.locals.len();
-        self.locals
-            .push((comprehension.first.clone(), first.clone()));
+        self.locals.push((comprehension.first.clone(), first.clone()));
         if let Some(name) = &comprehension.second {
             self.locals.push((name.clone(), second));
         }

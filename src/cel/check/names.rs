@@ -18,26 +18,11 @@ const UNSUPPORTED_NAMES: &[(&str, &str)] = &[
         "params",
         "`params` is only available in a ValidatingAdmissionPolicy with a paramKind; define the value as a policy variable",
     ),
-    (
-        "self",
-        "`self` is only available in CRD validation rules; use `object`",
-    ),
-    (
-        "oldSelf",
-        "`oldSelf` is only available in CRD validation rules; use `oldObject`",
-    ),
-    (
-        "math",
-        "the `math` library is not available in Kubernetes CEL",
-    ),
-    (
-        "base64",
-        "the `base64` library is not available in Kubernetes CEL",
-    ),
-    (
-        "cel",
-        "the `cel.bind` macro is not available in Kubernetes CEL; define a policy variable",
-    ),
+    ("self", "`self` is only available in CRD validation rules; use `object`"),
+    ("oldSelf", "`oldSelf` is only available in CRD validation rules; use `oldObject`"),
+    ("math", "the `math` library is not available in Kubernetes CEL"),
+    ("base64", "the `base64` library is not available in Kubernetes CEL"),
+    ("cel", "the `cel.bind` macro is not available in Kubernetes CEL; define a policy variable"),
 ];
 
 impl Checker<'_> {
@@ -61,10 +46,7 @@ impl Checker<'_> {
     }
 
     fn local(&self, name: &str) -> Option<(Op, Type)> {
-        let index = self
-            .locals
-            .iter()
-            .rposition(|(candidate, _)| candidate == name)?;
+        let index = self.locals.iter().rposition(|(candidate, _)| candidate == name)?;
         let (_, ty) = self.locals.get(index)?;
         Some((Op::Local(index), ty.clone()))
     }
@@ -127,9 +109,7 @@ impl Checker<'_> {
 
 /// Returns the error message for a name that only other CEL environments provide.
 pub(super) fn unsupported_reason(name: &str) -> Option<&'static str> {
-    let found = UNSUPPORTED_NAMES
-        .iter()
-        .find(|(candidate, _)| *candidate == name);
+    let found = UNSUPPORTED_NAMES.iter().find(|(candidate, _)| *candidate == name);
     found.map(|(_, reason)| *reason)
 }
 

@@ -96,21 +96,14 @@ impl Checker<'_> {
             let message = format!("cannot index {inner} with {found}; expected {expected}");
             return self.error(ast.at, message);
         }
-        let ty = if is_optional || was_optional {
-            optional(value_type)
-        } else {
-            value_type
-        };
+        let ty = if is_optional || was_optional { optional(value_type) } else { value_type };
         let pair = Box::new([operand.expr, key.expr]);
         Ok(typed(ast, Op::Index(pair, is_optional), ty))
     }
 }
 
 fn typed(ast: &Ast, op: Op, ty: Type) -> TypedExpr {
-    TypedExpr {
-        expr: CheckedExpr { op, span: ast.span },
-        ty,
-    }
+    TypedExpr { expr: CheckedExpr { op, span: ast.span }, ty }
 }
 
 /// Wraps a type in an optional, unless it already is one.

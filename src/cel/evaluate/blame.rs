@@ -63,10 +63,7 @@ fn children(expr: &CheckedExpr) -> Vec<&CheckedExpr> {
         Op::OptMap(pair, _) => pair.iter().take(1).collect(),
         Op::Call(_, _, arguments) => arguments.iter().collect(),
         Op::List(items) => items.iter().map(|(_, item)| item).collect(),
-        Op::Map(entries) => entries
-            .iter()
-            .flat_map(|(_, key, value)| [key, value])
-            .collect(),
+        Op::Map(entries) => entries.iter().flat_map(|(_, key, value)| [key, value]).collect(),
         Op::Comprehension(comprehension) => vec![&comprehension.range],
     }
 }

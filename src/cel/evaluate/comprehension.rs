@@ -47,10 +47,7 @@ impl<'a> Evaluator<'_, 'a> {
             Value::List(list) => {
                 for (index, value) in list.iter().enumerate() {
                     let bindings = if comprehension.two_variables {
-                        (
-                            Value::Int(i64::try_from(index).unwrap_or(i64::MAX)),
-                            Some(value),
-                        )
+                        (Value::Int(i64::try_from(index).unwrap_or(i64::MAX)), Some(value))
                     } else {
                         (value, None)
                     };

@@ -54,11 +54,7 @@ struct Evaluator<'s, 'a> {
 
 impl<'s, 'a> Evaluator<'s, 'a> {
     fn new(scope: &'s dyn Scope<'a>, budget: &'s mut CostBudget) -> Self {
-        Self {
-            scope,
-            budget,
-            locals: Vec::new(),
-        }
+        Self { scope, budget, locals: Vec::new() }
     }
 
     fn eval(&mut self, expr: &'a CheckedExpr) -> EvalResult<'a> {
@@ -150,9 +146,8 @@ impl<'s, 'a> Evaluator<'s, 'a> {
             }
             [a, b] => {
                 let first = self.eval(a)?;
-                if let Some(value) = function
-                    .short_circuit
-                    .and_then(|short_circuit| short_circuit(&first))
+                if let Some(value) =
+                    function.short_circuit.and_then(|short_circuit| short_circuit(&first))
                 {
                     return Ok(value);
                 }
@@ -176,10 +171,7 @@ impl<'s, 'a> Evaluator<'s, 'a> {
         (function.run)(args, self.budget).map_err(|error| match error {
             EvalError::Unfit => {
                 let types: Vec<_> = args.iter().map(Value::type_name).collect();
-                eval_error(format!(
-                    "no matching overload for `{}`",
-                    format_call(name, &types)
-                ))
+                eval_error(format!("no matching overload for `{}`", format_call(name, &types)))
             }
             error => error,
         })

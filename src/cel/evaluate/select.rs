@@ -89,9 +89,7 @@ fn no_such_key(name: &str) -> EvalError {
 
 fn not_selectable(value: &Value<'_>, name: &str) -> EvalError {
     let type_name = value.type_name();
-    eval_error(format!(
-        "cannot select `{name}`: type {type_name} does not support field selection"
-    ))
+    eval_error(format!("cannot select `{name}`: type {type_name} does not support field selection"))
 }
 
 fn not_indexable(value: &Value<'_>, key: &Value<'_>) -> EvalError {

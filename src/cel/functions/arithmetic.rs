@@ -108,26 +108,17 @@ pub(super) fn negate<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'
 }
 
 fn division_by_zero(args: &[Value<'_>], operator: &str) -> EvalError {
-    eval_error(format!(
-        "division by zero: {}",
-        format_operation(args, operator)
-    ))
+    eval_error(format!("division by zero: {}", format_operation(args, operator)))
 }
 
 fn overflow(args: &[Value<'_>], operator: &str) -> EvalError {
-    eval_error(format!(
-        "out of range: {}",
-        format_operation(args, operator)
-    ))
+    eval_error(format!("out of range: {}", format_operation(args, operator)))
 }
 
 fn format_operation(args: &[Value<'_>], operator: &str) -> String {
     match args {
         [a, b] => format!("{} {operator} {}", display_value(a), display_value(b)),
-        args => format!(
-            "{operator}({})",
-            args.iter().map(display_value).collect::<String>()
-        ),
+        args => format!("{operator}({})", args.iter().map(display_value).collect::<String>()),
     }
 }
 
@@ -184,10 +175,7 @@ mod tests {
     fn concatenation_is_charged_before_allocating() {
         let text = Value::text("a".repeat(100));
         let args = [text.clone(), text];
-        assert_eq!(
-            add(&args, &mut CostBudget::new(19)).unwrap_err(),
-            EvalError::Exhausted
-        );
+        assert_eq!(add(&args, &mut CostBudget::new(19)).unwrap_err(), EvalError::Exhausted);
         assert!(
             matches!(add(&args, &mut CostBudget::new(20)), Ok(Value::String(both)) if both.len() == 200)
         );

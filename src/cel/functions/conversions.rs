@@ -205,27 +205,16 @@ mod tests {
 
     #[test]
     fn bool_accepts_only_go_spellings() {
-        for (text, boolean) in [
-            ("1", true),
-            ("t", true),
-            ("TRUE", true),
-            ("0", false),
-            ("F", false),
-            ("False", false),
-        ] {
+        for (text, boolean) in
+            [("1", true), ("t", true), ("TRUE", true), ("0", false), ("F", false), ("False", false)]
+        {
             let parsed = call_unary(bool, Value::text(text));
-            assert!(
-                matches!(parsed, Ok(Value::Bool(parsed)) if parsed == boolean),
-                "{text}"
-            );
+            assert!(matches!(parsed, Ok(Value::Bool(parsed)) if parsed == boolean), "{text}");
         }
         for text in ["", "x", "yes", "TrUe", "3.5"] {
             assert!(call_unary(bool, Value::text(text)).is_err(), "{text}");
         }
-        assert_eq!(
-            call_unary(bool, Value::Int(1)).unwrap_err(),
-            EvalError::Unfit
-        );
+        assert_eq!(call_unary(bool, Value::Int(1)).unwrap_err(), EvalError::Unfit);
     }
 
     #[test]
@@ -270,26 +259,15 @@ mod tests {
         let bytes = |bytes: &[u8]| call_unary(string, Value::Bytes(bytes.into()));
         assert!(matches!(bytes("ÿ".as_bytes()), Ok(Value::String(text)) if &*text == "ÿ"));
         assert!(matches!(bytes(b"\0\xff"), Err(EvalError::Wrong(_))));
-        for value in [
-            Value::Null,
-            Value::list(vec![]),
-            Value::Type("int"),
-            Value::Null.some(),
-        ] {
+        for value in [Value::Null, Value::list(vec![]), Value::Type("int"), Value::Null.some()] {
             assert_eq!(call_unary(string, value).unwrap_err(), EvalError::Unfit);
         }
     }
 
     #[test]
     fn size_counts_characters_and_is_charged() {
-        assert!(matches!(
-            call_unary(size, Value::text("ÿß€😀")),
-            Ok(Value::Int(4))
-        ));
-        assert_eq!(
-            call_unary(size, Value::Int(3)).unwrap_err(),
-            EvalError::Unfit
-        );
+        assert!(matches!(call_unary(size, Value::text("ÿß€😀")), Ok(Value::Int(4))));
+        assert_eq!(call_unary(size, Value::Int(3)).unwrap_err(), EvalError::Unfit);
         let long = Value::text("a".repeat(100_000));
         assert_eq!(call_unary(size, long).unwrap_err(), EvalError::Exhausted);
     }

@@ -132,11 +132,7 @@ fn superscript(exponent: &str) -> String {
         Some(digits) => ("⁻", digits),
         None => ("", exponent),
     };
-    let raise = |digit: char| {
-        "⁰¹²³⁴⁵⁶⁷⁸⁹"
-            .chars()
-            .nth(usize::try_from(digit.to_digit(10)?).ok()?)
-    };
+    let raise = |digit: char| "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().nth(usize::try_from(digit.to_digit(10)?).ok()?);
     let raised: String = format!("{digits:0>2}").chars().filter_map(raise).collect();
     format!("{minus}{raised}")
 }

@@ -95,9 +95,7 @@ fn write_nested(value: &Value<'_>, out: &mut Output<'_>) -> Result<(), EvalError
         _ => write_value(value, None, out).map_err(|error| match error {
             EvalError::Unfit => {
                 let type_name = value.type_name();
-                eval_error(format!(
-                    "cannot format a value of type \"{type_name}\" as a string"
-                ))
+                eval_error(format!("cannot format a value of type \"{type_name}\" as a string"))
             }
             error => error,
         }),
@@ -166,20 +164,11 @@ mod tests {
         assert_eq!(in_list(Value::Uint(1)), "[1]");
         assert_eq!(in_list(Value::Type("int")), "[int]");
         assert_eq!(in_list(Value::Double(2.71)), "[2.710000]");
-        assert_eq!(
-            in_list(Value::Double(1e21)),
-            "[1000000000000000000000.000000]"
-        );
+        assert_eq!(in_list(Value::Double(1e21)), "[1000000000000000000000.000000]");
         assert_eq!(in_list(Value::Double(f64::NEG_INFINITY)), r#"["-Inf"]"#);
         assert_eq!(in_list(Value::Double(f64::INFINITY)), r#"["+Inf"]"#);
-        assert_eq!(
-            in_list(Value::Bytes(b"hi\"".as_slice().into())),
-            r#"[b"hi\""]"#
-        );
-        assert_eq!(
-            in_list(Value::Duration(1_000_000)),
-            r#"[duration("0.001s")]"#
-        );
+        assert_eq!(in_list(Value::Bytes(b"hi\"".as_slice().into())), r#"[b"hi\""]"#);
+        assert_eq!(in_list(Value::Duration(1_000_000)), r#"[duration("0.001s")]"#);
         assert_eq!(in_list(Value::list(Vec::new())), "[[]]");
     }
 
@@ -189,10 +178,7 @@ mod tests {
             ("x\"y\n\t\\", r#"["x\"y\n\t\\"]"#),
             ("\u{0}\u{1}\u{7f}'", r#"["\x00\x01\x7f'"]"#),
             ("é😀\u{200b}\u{a0}\u{feff}", r#"["é😀\u200b\u00a0\ufeff"]"#),
-            (
-                "\u{378}\u{e000}\u{e0001}\u{10ffff}",
-                r#"["\u0378\ue000\U000e0001\U0010ffff"]"#,
-            ),
+            ("\u{378}\u{e000}\u{e0001}\u{10ffff}", r#"["\u0378\ue000\U000e0001\U0010ffff"]"#),
             ("e\u{301} \u{fffd}", "[\"e\u{301} \u{fffd}\"]"),
         ] {
             assert_eq!(in_list(Value::text(text)), quoted);
@@ -200,19 +186,14 @@ mod tests {
     }
 
     fn map(keys: Vec<Value<'_>>) -> Value<'_> {
-        let entries = keys
-            .into_iter()
-            .map(|key| (MapKey::new(key).unwrap(), Value::Int(1)));
+        let entries = keys.into_iter().map(|key| (MapKey::new(key).unwrap(), Value::Int(1)));
         Value::Map(Map::build(entries.collect()).unwrap())
     }
 
     #[test]
     fn map_entries_are_sorted_by_formatted_key() {
         let strings = ["ab", "a", "a!", "a "].map(Value::text).to_vec();
-        assert_eq!(
-            render(&map(strings)).unwrap(),
-            r#"{"a ":1, "a!":1, "a":1, "ab":1}"#
-        );
+        assert_eq!(render(&map(strings)).unwrap(), r#"{"a ":1, "a!":1, "a":1, "ab":1}"#);
         let numbers = [1, 10, 9, -1].map(Value::Int).to_vec();
         assert_eq!(render(&map(numbers)).unwrap(), "{-1:1, 1:1, 10:1, 9:1}");
         let bools = [true, false].map(Value::Bool).to_vec();
@@ -223,10 +204,7 @@ mod tests {
     #[test]
     fn json_objects_are_formatted_recursively() {
         let json = serde_json::json!({"a": [1, {"b": null}], "c": "d"});
-        assert_eq!(
-            render(&Value::from_json(&json)).unwrap(),
-            r#"{"a":[1, {"b":null}], "c":"d"}"#
-        );
+        assert_eq!(render(&Value::from_json(&json)).unwrap(), r#"{"a":[1, {"b":null}], "c":"d"}"#);
     }
 
     #[test]

@@ -10,10 +10,7 @@ pub(super) const FUNCTIONS: &[Function] = &[function(
     escape_key,
 )
 .with_examples(&[
-    (
-        "jsonpatch.escapeKey('k8s.io/my~label')",
-        "\"k8s.io~1my~0label\"",
-    ),
+    ("jsonpatch.escapeKey('k8s.io/my~label')", "\"k8s.io~1my~0label\""),
     (
         "'/metadata/labels/' + jsonpatch.escapeKey('k8s.io/my~label')",
         "\"/metadata/labels/k8s.io~1my~0label\"",

@@ -192,17 +192,11 @@ fn slice<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
         return Err(EvalError::Unfit);
     };
     let length = list.len();
-    let (from, to) = bounds(*start, *end)
-        .filter(|(_, to)| *to <= length)
-        .ok_or_else(|| {
-            eval_error(format!(
-                "invalid slice from {start} to {end} of a list of length {length}"
-            ))
-        })?;
+    let (from, to) = bounds(*start, *end).filter(|(_, to)| *to <= length).ok_or_else(|| {
+        eval_error(format!("invalid slice from {start} to {end} of a list of length {length}"))
+    })?;
     budget.charge(to.saturating_sub(from))?;
-    Ok(Value::list(
-        (from..to).map_while(|index| list.get(index)).collect(),
-    ))
+    Ok(Value::list((from..to).map_while(|index| list.get(index)).collect()))
 }
 
 /// Converts slice bounds to indices, if they are non-negative and in order.
@@ -326,10 +320,7 @@ mod tests {
         assert_eq!(call(1, 3).unwrap(), "List([Int(2), Int(3)])");
         assert_eq!(call(4, 4).unwrap(), "List([])");
         for (start, end) in [(2, 5), (5, 5), (-1, 2), (0, -1), (3, 1), (0, i64::MAX)] {
-            assert!(
-                matches!(call(start, end), Err(EvalError::Wrong(_))),
-                "{start} {end}"
-            );
+            assert!(matches!(call(start, end), Err(EvalError::Wrong(_))), "{start} {end}");
         }
     }
 
@@ -363,9 +354,7 @@ mod tests {
     #[test]
     fn list_functions_reject_other_receivers() {
         for invalid in [Value::text("abc"), Value::Int(1), Value::Null] {
-            let members = FUNCTIONS
-                .iter()
-                .filter(|row| row.signatures[0].starts_with('<'));
+            let members = FUNCTIONS.iter().filter(|row| row.signatures[0].starts_with('<'));
             for function in members {
                 assert_eq!(
                     run(function.run, std::slice::from_ref(&invalid), 10),

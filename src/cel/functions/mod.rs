@@ -101,10 +101,7 @@ impl Function {
 
     /// Sets the short-circuit check on the first of two arguments.
     pub(super) const fn short_circuit(self, short_circuit: ShortCircuit) -> Self {
-        Self {
-            short_circuit: Some(short_circuit),
-            ..self
-        }
+        Self { short_circuit: Some(short_circuit), ..self }
     }
 
     /// Sets the compile-time handling of literal arguments.

@@ -13,9 +13,7 @@ pub(super) fn int<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult
         [Value::String(text)] => charged(text, budget)?.parse().ok(),
         _ => return Err(EvalError::Unfit),
     };
-    number
-        .map(Value::Int)
-        .ok_or_else(|| conversion_error(args, "int such as \"42\""))
+    number.map(Value::Int).ok_or_else(|| conversion_error(args, "int such as \"42\""))
 }
 
 /// Truncates a double. As in Kubernetes, the minimum int is out of range.
@@ -35,9 +33,7 @@ pub(super) fn uint<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResul
         }
         _ => return Err(EvalError::Unfit),
     };
-    number
-        .map(Value::Uint)
-        .ok_or_else(|| conversion_error(args, "uint such as \"42\""))
+    number.map(Value::Uint).ok_or_else(|| conversion_error(args, "uint such as \"42\""))
 }
 
 #[expect(
@@ -46,15 +42,10 @@ pub(super) fn uint<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResul
     reason = "the bounds are checked"
 )]
 fn truncate_to_uint(number: f64) -> Option<u64> {
-    (0.0..18_446_744_073_709_551_616.0)
-        .contains(&number)
-        .then_some(number as u64)
+    (0.0..18_446_744_073_709_551_616.0).contains(&number).then_some(number as u64)
 }
 
-#[expect(
-    clippy::cast_precision_loss,
-    reason = "rounding to the nearest double is intended"
-)]
+#[expect(clippy::cast_precision_loss, reason = "rounding to the nearest double is intended")]
 pub(super) fn double<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let number = match args {
         [Value::Double(number)] => Some(*number),
@@ -63,9 +54,7 @@ pub(super) fn double<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalRes
         [Value::String(text)] => parse_double(charged(text, budget)?),
         _ => return Err(EvalError::Unfit),
     };
-    number
-        .map(Value::Double)
-        .ok_or_else(|| conversion_error(args, "double such as \"0.5\""))
+    number.map(Value::Double).ok_or_else(|| conversion_error(args, "double such as \"0.5\""))
 }
 
 /// Parses a double as Go does: underscores may separate digits, overflow to infinity is an error,
@@ -107,29 +96,14 @@ mod tests {
 
     #[test]
     fn integers_are_parsed_as_in_go() {
-        for (text, number) in [
-            ("42", 42),
-            ("-0", 0),
-            ("+7", 7),
-            ("-9223372036854775808", i64::MIN),
-        ] {
+        for (text, number) in [("42", 42), ("-0", 0), ("+7", 7), ("-9223372036854775808", i64::MIN)]
+        {
             let parsed = call_unary(int, Value::text(text));
-            assert!(
-                matches!(parsed, Ok(Value::Int(parsed)) if parsed == number),
-                "{text}"
-            );
+            assert!(matches!(parsed, Ok(Value::Int(parsed)) if parsed == number), "{text}");
         }
-        for text in [
-            "",
-            " 1",
-            "1 ",
-            "3.5",
-            "0x10",
-            "1_000",
-            "1e3",
-            "9223372036854775808",
-            "\u{661}",
-        ] {
+        for text in
+            ["", " 1", "1 ", "3.5", "0x10", "1_000", "1e3", "9223372036854775808", "\u{661}"]
+        {
             assert!(call_unary(int, Value::text(text)).is_err(), "{text}");
         }
         assert!(matches!(
@@ -150,23 +124,14 @@ mod tests {
             (36_028_797_018_963_968.0, 36_028_797_018_963_968),
         ] {
             let parsed = call_unary(int, Value::Double(double));
-            assert!(
-                matches!(parsed, Ok(Value::Int(parsed)) if parsed == number),
-                "{double}"
-            );
+            assert!(matches!(parsed, Ok(Value::Int(parsed)) if parsed == number), "{double}");
         }
         let edge = 9_223_372_036_854_775_808.0;
         for double in [edge, -edge, 1e99, f64::NAN, f64::INFINITY] {
             assert!(call_unary(int, Value::Double(double)).is_err(), "{double}");
         }
-        assert!(matches!(
-            call_unary(uint, Value::Double(25.5)),
-            Ok(Value::Uint(25))
-        ));
-        assert!(matches!(
-            call_unary(uint, Value::Double(-0.0)),
-            Ok(Value::Uint(0))
-        ));
+        assert!(matches!(call_unary(uint, Value::Double(25.5)), Ok(Value::Uint(25))));
+        assert!(matches!(call_unary(uint, Value::Double(-0.0)), Ok(Value::Uint(0))));
         for double in [-0.5, 18_446_744_073_709_551_616.0, 6.022e23, f64::NAN] {
             assert!(call_unary(uint, Value::Double(double)).is_err(), "{double}");
         }
@@ -206,13 +171,7 @@ mod tests {
     #[test]
     fn errors_quote_the_input() {
         let error = |run: FunctionImpl, value| call_unary(run, value).unwrap_err().to_string();
-        assert_eq!(
-            error(int, Value::text("3.5")),
-            "\"3.5\" is not a valid int such as \"42\""
-        );
-        assert_eq!(
-            error(uint, Value::Int(-1)),
-            "-1 is not a valid uint such as \"42\""
-        );
+        assert_eq!(error(int, Value::text("3.5")), "\"3.5\" is not a valid int such as \"42\"");
+        assert_eq!(error(uint, Value::Int(-1)), "-1 is not a valid uint such as \"42\"");
     }
 }

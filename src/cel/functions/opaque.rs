@@ -73,11 +73,9 @@ impl Opaque {
             (Self::Url(a), Value::Opaque(b)) if let Self::Url(b) = &**b => a.equal(b, budget),
             (a, Value::Opaque(b)) if a.type_name() == b.type_name() => Ok(*a == **b),
             (_, Value::Null) => Ok(false),
-            (a, b) => Err(eval_error(format!(
-                "cannot compare {} with {}",
-                a.type_name(),
-                b.type_name()
-            ))),
+            (a, b) => {
+                Err(eval_error(format!("cannot compare {} with {}", a.type_name(), b.type_name())))
+            }
         }
     }
 

@@ -211,10 +211,7 @@ mod tests {
         let less = Ok(Ordering::Less);
         assert_eq!(compared(Int(-1), Uint(u64::MAX)), less);
         assert_eq!(compared(Int(1), Double(1.5)), less);
-        assert_eq!(
-            compared(Uint(u64::MAX), Double(18_446_744_073_709_590_000.0)),
-            less
-        );
+        assert_eq!(compared(Uint(u64::MAX), Double(18_446_744_073_709_590_000.0)), less);
         let near = compared(Int(i64::MAX), Double(9_223_372_036_854_775_808.0));
         assert_eq!(near, Ok(Ordering::Equal));
     }
@@ -223,10 +220,7 @@ mod tests {
     fn nan_and_mismatched_types_are_unordered() {
         let nan = compared(Value::Double(f64::NAN), Value::Int(1));
         assert!(matches!(nan, Err(EvalError::Wrong(_))));
-        assert_eq!(
-            compared(Value::Int(1), Value::text("1")),
-            Err(EvalError::Unfit)
-        );
+        assert_eq!(compared(Value::Int(1), Value::text("1")), Err(EvalError::Unfit));
         assert_eq!(compared(Value::Null, Value::Null), Err(EvalError::Unfit));
     }
 }

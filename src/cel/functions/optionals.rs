@@ -92,11 +92,7 @@ fn none<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
 
 fn of_non_zero_value<'a>(args: &[Value<'a>], _: &mut CostBudget) -> EvalResult<'a> {
     let value = single_arg(args)?;
-    Ok(if is_zero(value) {
-        Value::Optional(None)
-    } else {
-        value.clone().some()
-    })
+    Ok(if is_zero(value) { Value::Optional(None) } else { value.clone().some() })
 }
 
 /// Whether a value is the zero value of its type.
@@ -205,10 +201,7 @@ mod tests {
         assert!(matches!(or_two(&Value::Int(3)), Ok(Value::Int(3))));
         let other = or(&[empty.clone(), one.clone()], &mut budget());
         assert!(matches!(other, Ok(Value::Optional(Some(_)))));
-        assert!(matches!(
-            value(&[empty], &mut budget()),
-            Err(EvalError::Wrong(_))
-        ));
+        assert!(matches!(value(&[empty], &mut budget()), Err(EvalError::Wrong(_))));
         assert_eq!(value(&[two], &mut budget()).unwrap_err(), EvalError::Unfit);
     }
 
@@ -220,14 +213,8 @@ mod tests {
             let value = program.evaluate(&EmptyScope, &mut CostBudget::new(100));
             value.map(|value| format!("{value:?}"))
         };
-        assert_eq!(
-            eval("optional.of(1).orValue(1 / 0)").as_deref(),
-            Ok("Int(1)")
-        );
-        assert_eq!(
-            eval("optional.of(1).or(optional.of(1 / 0)).value()").as_deref(),
-            Ok("Int(1)")
-        );
+        assert_eq!(eval("optional.of(1).orValue(1 / 0)").as_deref(), Ok("Int(1)"));
+        assert_eq!(eval("optional.of(1).or(optional.of(1 / 0)).value()").as_deref(), Ok("Int(1)"));
         assert_eq!(eval("dyn(3).orValue(1 / 0)").as_deref(), Ok("Int(3)"));
         assert!(eval("optional.none().orValue(1 / 0)").is_err());
     }

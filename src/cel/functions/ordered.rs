@@ -135,9 +135,7 @@ fn check_sortable(pairs: &[(Value<'_>, Value<'_>)], key: &Value<'_>) -> Result<(
     match pairs.first() {
         Some((first, _)) if discriminant(first) != discriminant(key) => {
             let (first, ty) = (first.type_name(), key.type_name());
-            Err(eval_error(format!(
-                "cannot sort values of mixed types \"{first}\" and \"{ty}\""
-            )))
+            Err(eval_error(format!("cannot sort values of mixed types \"{first}\" and \"{ty}\"")))
         }
         _ => Ok(()),
     }
@@ -223,11 +221,7 @@ mod tests {
 
     #[test]
     fn sort_rejects_nan() {
-        let nan = [
-            Value::Double(2.0),
-            Value::Double(f64::NAN),
-            Value::Double(1.0),
-        ];
+        let nan = [Value::Double(2.0), Value::Double(f64::NAN), Value::Double(1.0)];
         assert!(matches!(run(sort, &nan), Err(EvalError::Wrong(_))));
     }
 

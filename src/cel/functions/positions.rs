@@ -26,9 +26,7 @@ pub(super) fn substring<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> Eval
     };
     budget.charge_bytes(text.len())?;
     if let Some(end) = end.filter(|end| *end < start) {
-        return Err(eval_error(format!(
-            "substring end {end} is before start {start}"
-        )));
+        return Err(eval_error(format!("substring end {end} is before start {start}")));
     }
     let end = end.map_or(Ok(text.len()), |end| byte_offset(text, end))?;
     Ok(Value::String(text.slice(byte_offset(text, start)?..end)))
@@ -53,11 +51,7 @@ pub(super) fn last_index_of<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> 
             let end = char_count(text);
             // A non-empty match starts at the last character at the latest; the empty string
             // matches at the end.
-            let from = if part.is_empty() {
-                end
-            } else {
-                (end - 1).max(0)
-            };
+            let from = if part.is_empty() { end } else { (end - 1).max(0) };
             find_last(text, part, from, budget)?
         }
         [Value::String(text), Value::String(part), Value::Int(from)] => {
@@ -85,9 +79,9 @@ fn find_first(
         return Ok(-1);
     };
     let rest = text.get(start..).unwrap_or_default();
-    Ok(rest.find(part).map_or(-1, |at| {
-        from.saturating_add(char_count(rest.get(..at).unwrap_or_default()))
-    }))
+    Ok(rest
+        .find(part)
+        .map_or(-1, |at| from.saturating_add(char_count(rest.get(..at).unwrap_or_default()))))
 }
 
 /// Returns the index of the last match that starts at or before `from`.
@@ -119,15 +113,10 @@ fn search_start(text: &str, from: i64) -> Result<Option<usize>, EvalError> {
 /// Converts a character index to a byte offset. The index may equal the length.
 fn byte_offset(text: &str, at: i64) -> Result<usize, EvalError> {
     let ends = text.char_indices().map(|(byte, _)| byte);
-    usize::try_from(at)
-        .ok()
-        .and_then(|at| ends.chain([text.len()]).nth(at))
-        .ok_or_else(|| {
-            let length = char_count(text);
-            eval_error(format!(
-                "index {at} is out of range for a string of length {length}"
-            ))
-        })
+    usize::try_from(at).ok().and_then(|at| ends.chain([text.len()]).nth(at)).ok_or_else(|| {
+        let length = char_count(text);
+        eval_error(format!("index {at} is out of range for a string of length {length}"))
+    })
 }
 
 fn char_count(text: &str) -> i64 {
@@ -248,30 +237,18 @@ mod tests {
         ];
         for (run, indices) in outside {
             let args: Vec<_> = indices.iter().copied().map(Value::Int).collect();
-            assert!(
-                matches!(call(run, "hello", &args), Err(EvalError::Wrong(_))),
-                "{indices:?}"
-            );
+            assert!(matches!(call(run, "hello", &args), Err(EvalError::Wrong(_))), "{indices:?}");
         }
         let before = [Value::text("l"), Value::Int(-1)];
-        assert!(matches!(
-            call(index_of, "hello", &before),
-            Err(EvalError::Wrong(_))
-        ));
-        assert!(matches!(
-            call(last_index_of, "hello", &before),
-            Err(EvalError::Wrong(_))
-        ));
+        assert!(matches!(call(index_of, "hello", &before), Err(EvalError::Wrong(_))));
+        assert!(matches!(call(last_index_of, "hello", &before), Err(EvalError::Wrong(_))));
     }
 
     #[test]
     fn list_index_of_takes_no_start_index() {
         let list = Value::list(vec![Value::text("a")]);
         let args = [list, Value::text("a"), Value::Int(0)];
-        assert!(matches!(
-            index_of(&args, &mut CostBudget::new(100)),
-            Err(EvalError::Unfit)
-        ));
+        assert!(matches!(index_of(&args, &mut CostBudget::new(100)), Err(EvalError::Unfit)));
     }
 
     #[test]

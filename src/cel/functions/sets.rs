@@ -16,10 +16,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         ("sets.contains([], [])", "true"),
         ("sets.contains([], [1])", "false"),
         ("sets.contains([1, 2, 3, 4], [2, 3])", "true"),
-        (
-            "sets.contains([1, 2, 3], [dyn(1.0), dyn(2u), dyn(3)])",
-            "true",
-        ),
+        ("sets.contains([1, 2, 3], [dyn(1.0), dyn(2u), dyn(3)])", "true"),
     ]),
     function(
         &["sets.equivalent(list(A), list(A)) -> bool"],
@@ -30,10 +27,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
         ("sets.equivalent([], [])", "true"),
         ("sets.equivalent([1], [1, 1])", "true"),
         ("sets.equivalent([1], [dyn(1u), dyn(1.0)])", "true"),
-        (
-            "sets.equivalent([1, 2, 3], [dyn(3u), dyn(2.0), dyn(1)])",
-            "true",
-        ),
+        ("sets.equivalent([1, 2, 3], [dyn(3u), dyn(2.0), dyn(1)])", "true"),
         ("sets.equivalent([1], [1, 2])", "false"),
     ]),
     function(
@@ -59,9 +53,7 @@ fn equivalent<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a>
     let [Value::List(a), Value::List(b)] = args else {
         return Err(EvalError::Unfit);
     };
-    Ok(Value::Bool(
-        contains_all(a, b, budget)? && contains_all(b, a, budget)?,
-    ))
+    Ok(Value::Bool(contains_all(a, b, budget)? && contains_all(b, a, budget)?))
 }
 
 fn intersects<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
@@ -112,10 +104,8 @@ mod tests {
     fn set_functions_reject_non_lists() {
         for function in FUNCTIONS {
             for invalid in [Value::text("a"), Value::Null] {
-                let result = (function.run)(
-                    &[numbers(&[1.0]), invalid.clone()],
-                    &mut CostBudget::new(100),
-                );
+                let result =
+                    (function.run)(&[numbers(&[1.0]), invalid.clone()], &mut CostBudget::new(100));
                 assert!(matches!(result, Err(EvalError::Unfit)));
                 let result = (function.run)(&[invalid, numbers(&[1.0])], &mut CostBudget::new(100));
                 assert!(matches!(result, Err(EvalError::Unfit)));

@@ -11,12 +11,9 @@ pub(super) fn replace<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalRe
         [Value::String(text), Value::String(old), Value::String(new)] => {
             replace_n(text, old, new, usize::MAX, budget)
         }
-        [
-            Value::String(text),
-            Value::String(old),
-            Value::String(new),
-            Value::Int(max),
-        ] => replace_n(text, old, new, limit(*max), budget),
+        [Value::String(text), Value::String(old), Value::String(new), Value::Int(max)] => {
+            replace_n(text, old, new, limit(*max), budget)
+        }
         _ => Err(EvalError::Unfit),
     }
 }
@@ -49,11 +46,9 @@ fn replace_n<'a>(
 pub(super) fn split<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let (text, separator, max) = match args {
         [Value::String(text), Value::String(separator)] => (text, separator, usize::MAX),
-        [
-            Value::String(text),
-            Value::String(separator),
-            Value::Int(max),
-        ] => (text, separator, limit(*max)),
+        [Value::String(text), Value::String(separator), Value::Int(max)] => {
+            (text, separator, limit(*max))
+        }
         _ => return Err(EvalError::Unfit),
     };
     budget.charge_bytes(text.len().saturating_add(separator.len()))?;
@@ -105,10 +100,7 @@ pub(super) fn join<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResul
 
 fn join_with<'a>(list: &List<'a>, separator: &str, budget: &mut CostBudget) -> EvalResult<'a> {
     let mut text = String::new();
-    for (item, before) in list
-        .iter()
-        .zip(iter::once("").chain(iter::repeat(separator)))
-    {
+    for (item, before) in list.iter().zip(iter::once("").chain(iter::repeat(separator))) {
         let Value::String(part) = item else {
             let type_name = item.type_name();
             return Err(eval_error(format!(
@@ -198,10 +190,7 @@ mod tests {
     #[test]
     fn split_is_charged_per_part() {
         let args = [Value::text(",".repeat(50)), Value::text(",")];
-        assert!(matches!(
-            split(&args, &mut CostBudget::new(50)),
-            Err(EvalError::Exhausted)
-        ));
+        assert!(matches!(split(&args, &mut CostBudget::new(50)), Err(EvalError::Exhausted)));
         assert!(split(&args, &mut CostBudget::new(60)).is_ok());
     }
 }

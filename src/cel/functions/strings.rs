@@ -299,14 +299,8 @@ mod tests {
     #[test]
     fn trim_removes_unicode_whitespace() {
         assert_eq!(call(trim, " \u{c}\n\r\t\u{b}text  "), "text");
-        assert_eq!(
-            call(trim, "\u{85}\u{a0}\u{1680}text\u{2000}\u{2009}"),
-            "text"
-        );
-        assert_eq!(
-            call(trim, "\u{200a}text\u{2028}\u{2029}\u{202f}\u{205f}\u{3000}"),
-            "text"
-        );
+        assert_eq!(call(trim, "\u{85}\u{a0}\u{1680}text\u{2000}\u{2009}"), "text");
+        assert_eq!(call(trim, "\u{200a}text\u{2028}\u{2029}\u{202f}\u{205f}\u{3000}"), "text");
         let untrimmed = "\u{180e}text\u{200b}\u{200c}\u{200d}\u{2060}\u{feff}";
         assert_eq!(call(trim, untrimmed), untrimmed);
         assert_eq!(call(trim, " \t "), "");
@@ -314,10 +308,7 @@ mod tests {
 
     #[test]
     fn quote_uses_only_cel_escapes() {
-        assert_eq!(
-            call(quote, "\u{7}\u{8}\u{c}\n\r\t\u{b}"),
-            r#""\a\b\f\n\r\t\v""#
-        );
+        assert_eq!(call(quote, "\u{7}\u{8}\u{c}\n\r\t\u{b}"), r#""\a\b\f\n\r\t\v""#);
         assert_eq!(call(quote, "\0\u{7f}\u{200b}'"), "\"\0\u{7f}\u{200b}'\"");
         assert_eq!(call(quote, "\\ starts with"), r#""\\ starts with""#);
     }
@@ -333,11 +324,7 @@ mod tests {
         for function in FUNCTIONS {
             for args in [&[][..], &[Value::Null], &[Value::Int(1), Value::Int(1)]] {
                 let result = (function.run)(args, &mut CostBudget::new(100));
-                assert!(
-                    matches!(result, Err(EvalError::Unfit)),
-                    "{}",
-                    function.signatures[0]
-                );
+                assert!(matches!(result, Err(EvalError::Unfit)), "{}", function.signatures[0]);
             }
         }
     }

@@ -73,43 +73,18 @@ const fn clause(
     accepts: fn(&Type) -> bool,
     write: Write,
 ) -> Clause {
-    Clause {
-        letter,
-        expected,
-        accepts,
-        write,
-    }
+    Clause { letter, expected, accepts, write }
 }
 
 const CLAUSES: &[Clause] = &[
-    clause(
-        's',
-        "values that convert to string",
-        is_stringable,
-        format_values::write_value,
-    ),
+    clause('s', "values that convert to string", is_stringable, format_values::write_value),
     clause('d', "integers", is_integer, format_numbers::decimal),
     clause('f', "doubles", is_double, format_numbers::fixed),
     clause('e', "doubles", is_double, format_numbers::scientific),
-    clause(
-        'b',
-        "integers and bools",
-        is_integer_or_bool,
-        format_numbers::binary,
-    ),
+    clause('b', "integers and bools", is_integer_or_bool, format_numbers::binary),
     clause('o', "integers", is_integer, format_numbers::octal),
-    clause(
-        'x',
-        "integers, strings and bytes",
-        supports_hex,
-        format_numbers::hex,
-    ),
-    clause(
-        'X',
-        "integers, strings and bytes",
-        supports_hex,
-        format_numbers::upper_hex,
-    ),
+    clause('x', "integers, strings and bytes", supports_hex, format_numbers::hex),
+    clause('X', "integers, strings and bytes", supports_hex, format_numbers::upper_hex),
 ];
 
 fn is_stringable(ty: &Type) -> bool {
@@ -156,9 +131,7 @@ fn format<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
         match segment {
             Segment::Text(text) => out.write(text)?,
             Segment::Clause(clause, precision) => {
-                let value = arguments
-                    .next()
-                    .ok_or_else(|| missing_argument(values.len()))?;
+                let value = arguments.next().ok_or_else(|| missing_argument(values.len()))?;
                 (clause.write)(&value, precision, &mut out)
                     .map_err(|error| clause.map_error(&value, error))?;
             }
@@ -178,16 +151,12 @@ impl Clause {
 
     fn type_mismatch(&self, ty: &str) -> EvalError {
         let (letter, expected) = (self.letter, self.expected);
-        eval_error(format!(
-            "\"%{letter}\" takes {expected}, not a value of type \"{ty}\""
-        ))
+        eval_error(format!("\"%{letter}\" takes {expected}, not a value of type \"{ty}\""))
     }
 }
 
 fn missing_argument(values: usize) -> EvalError {
-    eval_error(format!(
-        "format string has more clauses than arguments ({values} given)"
-    ))
+    eval_error(format!("format string has more clauses than arguments ({values} given)"))
 }
 
 /// Checks that a format string takes exactly the given number and types of arguments.
@@ -197,9 +166,7 @@ pub(in crate::cel) fn check_clauses(format: &str, types: &[Type]) -> Result<(), 
     while let Some((segment, after)) = next_segment(rest)? {
         rest = after;
         if let Segment::Clause(clause, _) = segment {
-            let ty = remaining
-                .next()
-                .ok_or_else(|| missing_argument(types.len()))?;
+            let ty = remaining.next().ok_or_else(|| missing_argument(types.len()))?;
             if !(clause.accepts)(ty) {
                 return Err(clause.type_mismatch(&ty.to_string()));
             }
@@ -245,9 +212,7 @@ fn parse_precision(after: &str) -> Result<(Option<usize>, &str), EvalError> {
     let end = after.find(|c: char| !c.is_ascii_digit());
     let (digits, rest) = after.split_at(end.unwrap_or(after.len()));
     let parsed = digits.parse::<u8>().map_err(|_| {
-        eval_error(format!(
-            "invalid precision \"{digits}\"; expected a number from 0 to 255"
-        ))
+        eval_error(format!("invalid precision \"{digits}\"; expected a number from 0 to 255"))
     })?;
     Ok((Some(usize::from(parsed)), rest))
 }
@@ -267,10 +232,7 @@ mod tests {
     #[test]
     fn double_percent_is_a_literal_percent() {
         let text = Value::text("text");
-        assert_eq!(
-            render("%%%s%%", std::slice::from_ref(&text)).unwrap(),
-            "%text%"
-        );
+        assert_eq!(render("%%%s%%", std::slice::from_ref(&text)).unwrap(), "%text%");
         assert_eq!(render("%% and %%", &[]).unwrap(), "% and %");
         assert_eq!(render("%%s", &[text]).unwrap(), "%s");
     }
@@ -290,10 +252,7 @@ mod tests {
     #[test]
     fn a_clause_without_a_value_is_an_error() {
         let error = render("%d %d", &[Value::Int(1)]).unwrap_err();
-        assert_eq!(
-            error.to_string(),
-            "format string has more clauses than arguments (1 given)"
-        );
+        assert_eq!(error.to_string(), "format string has more clauses than arguments (1 given)");
     }
 
     #[test]
@@ -313,16 +272,11 @@ mod tests {
             ("%s", Value::Null.some()),
         ] {
             let error = render(clause, &[value]).unwrap_err();
-            let has_prefix = error
-                .to_string()
-                .starts_with(&format!("\"{clause}\" takes "));
+            let has_prefix = error.to_string().starts_with(&format!("\"{clause}\" takes "));
             assert!(has_prefix, "{error}");
         }
         for clause in ["%d", "%e", "%f", "%x", "%X", "%b", "%o"] {
-            assert!(matches!(
-                render(clause, &[Value::Null]),
-                Err(EvalError::Wrong(_))
-            ));
+            assert!(matches!(render(clause, &[Value::Null]), Err(EvalError::Wrong(_))));
         }
     }
 

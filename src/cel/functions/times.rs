@@ -198,11 +198,7 @@ fn zone_offset(zone: &str, at: Instant) -> Result<i32, EvalError> {
 fn fixed_offset(hours: &str, minutes: &str) -> Option<i32> {
     let (count, minutes): (i32, i32) = (hours.parse().ok()?, minutes.parse().ok()?);
     let in_range = (-24..=24).contains(&count) && (0..60).contains(&minutes);
-    let minutes = if hours.starts_with('-') {
-        -minutes
-    } else {
-        minutes
-    };
+    let minutes = if hours.starts_with('-') { -minutes } else { minutes };
     in_range.then_some((count * 60 + minutes) * 60)
 }
 
@@ -257,9 +253,7 @@ mod tests {
     /// Calls a function of this library.
     fn call<'a>(name: &str, args: &[Value<'a>]) -> EvalResult<'a> {
         let named = |row: &&Function| {
-            row.signatures
-                .iter()
-                .all(|signature| signature.contains(&format!("{name}(")))
+            row.signatures.iter().all(|signature| signature.contains(&format!("{name}(")))
         };
         let row = FUNCTIONS.iter().find(named).expect(name);
         (row.run)(args, &mut CostBudget::new(1_000))
@@ -268,11 +262,7 @@ mod tests {
     fn read(name: &str, time: &str, zone: &str) -> Option<i64> {
         let time = Value::Timestamp(Instant::parse(time).expect(time));
         let args = [time, Value::text(zone.to_owned())];
-        let args = if zone.is_empty() {
-            &args[..1]
-        } else {
-            &args[..]
-        };
+        let args = if zone.is_empty() { &args[..1] } else { &args[..] };
         match call(name, args) {
             Ok(Value::Int(number)) => Some(number),
             _ => None,
@@ -316,23 +306,10 @@ mod tests {
 
     #[test]
     fn invalid_time_zone_is_an_error() {
-        for zone in [
-            "Nope/Zone",
-            "utc",
-            "Local",
-            ":",
-            "+02:",
-            ":30",
-            "+02:60",
-            "+02:-1",
-            "+99:00",
-            "a:b",
-        ] {
-            assert_eq!(
-                read("getHours", "2026-11-21T10:00:00Z", zone),
-                None,
-                "{zone}"
-            );
+        for zone in
+            ["Nope/Zone", "utc", "Local", ":", "+02:", ":30", "+02:60", "+02:-1", "+99:00", "a:b"]
+        {
+            assert_eq!(read("getHours", "2026-11-21T10:00:00Z", zone), None, "{zone}");
         }
     }
 
@@ -349,10 +326,7 @@ mod tests {
         // As in Go, totals are computed in floats, which cannot represent durations this long
         // exactly. The second one therefore rounds up.
         assert_eq!(count("getSeconds", i64::MAX), 9_223_372_036);
-        assert_eq!(
-            count("getSeconds", 8_589_934_592_999_999_999),
-            8_589_934_593
-        );
+        assert_eq!(count("getSeconds", 8_589_934_592_999_999_999), 8_589_934_593);
     }
 
     #[test]
@@ -364,11 +338,7 @@ mod tests {
             (253_402_300_799, true),
             (253_402_300_800, false),
         ] {
-            assert_eq!(
-                converts("timestamp", Value::Int(seconds)),
-                valid,
-                "{seconds}"
-            );
+            assert_eq!(converts("timestamp", Value::Int(seconds)), valid, "{seconds}");
         }
         assert!(!converts("timestamp", Value::text("2026-11-21")));
         assert!(!converts("timestamp", Value::Double(0.0)));
@@ -381,13 +351,9 @@ mod tests {
 
     #[test]
     fn errors_quote_the_input() {
-        let error = call("timestamp", &[Value::text("soon")])
-            .unwrap_err()
-            .to_string();
+        let error = call("timestamp", &[Value::text("soon")]).unwrap_err().to_string();
         assert!(error.starts_with("\"soon\" is not a timestamp"), "{error}");
-        let error = call("duration", &[Value::text("1d")])
-            .unwrap_err()
-            .to_string();
+        let error = call("duration", &[Value::text("1d")]).unwrap_err().to_string();
         assert!(error.starts_with("\"1d\" is not a duration"), "{error}");
     }
 }

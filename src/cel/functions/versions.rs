@@ -100,21 +100,14 @@ fn normalize(text: &str) -> Option<String> {
 fn strip_leading_zeros(part: &str) -> String {
     let rest = part.trim_start_matches('0');
     let starts_with_digit = rest.starts_with(|c: char| c.is_ascii_digit());
-    let zero = if part.is_empty() || starts_with_digit {
-        ""
-    } else {
-        "0"
-    };
+    let zero = if part.is_empty() || starts_with_digit { "" } else { "0" };
     format!("{zero}{rest}")
 }
 
 fn semver<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
     let (text, version) = parse_args(args, budget)?;
-    let error = || {
-        eval_error(format!(
-            "'{text}' is not a semantic version such as 1.2.3 or 1.2.3-rc.1"
-        ))
-    };
+    let error =
+        || eval_error(format!("'{text}' is not a semantic version such as 1.2.3 or 1.2.3-rc.1"));
     let version = version.ok_or_else(error)?;
     Ok(Value::Opaque(Arc::new(Opaque::Version(version))))
 }
@@ -245,9 +238,9 @@ mod tests {
             );
             assert!(parsed(text, true).is_some(), "{text} should parse");
         }
-        for text in [
-            "", "v", "vv1.2.3", "1.2-rc", "1+b", " 1.2.3", "1.2.3.4", "V1.2.3", ".1", "1.2.3-01",
-        ] {
+        for text in
+            ["", "v", "vv1.2.3", "1.2-rc", "1+b", " 1.2.3", "1.2.3.4", "V1.2.3", ".1", "1.2.3-01"]
+        {
             assert!(parsed(text, true).is_none(), "{text:?} should not parse");
         }
     }
@@ -275,13 +268,7 @@ mod tests {
         let versions = ordered.map(|text| parsed(text, false).unwrap());
         for (a, x) in versions.iter().enumerate() {
             for (b, y) in versions.iter().enumerate() {
-                assert_eq!(
-                    x.precedence(y),
-                    a.cmp(&b),
-                    "{} and {}",
-                    ordered[a],
-                    ordered[b]
-                );
+                assert_eq!(x.precedence(y), a.cmp(&b), "{} and {}", ordered[a], ordered[b]);
             }
         }
         assert_eq!(parsed("1.0.0+a", false), parsed("1.0.0+b", false));

@@ -37,9 +37,7 @@ struct StaticViewSource(Arc<BackupCache>);
 impl ViewSource for StaticViewSource {
     fn view(&self, _: Timestamp) -> View {
         View {
-            inventory: Arc::new(Inventory::new_unavailable(
-                "the demo does not watch a cluster",
-            )),
+            inventory: Arc::new(Inventory::new_unavailable("the demo does not watch a cluster")),
             policies: Arc::new(PolicySet::default()),
         }
     }
@@ -97,9 +95,7 @@ pub fn mutating_webhook() -> anyhow::Result<MutatingWebhook> {
     }
     let source = ManifestSource(Mutex::new(databases()?.vicinity));
     Ok(MutatingWebhook {
-        outlook: Arc::new(StaticViewSource(Arc::new(BackupCache::from_cluster(
-            &cluster,
-        )))),
+        outlook: Arc::new(StaticViewSource(Arc::new(BackupCache::from_cluster(&cluster)))),
         injector: Arc::new(Injector::with_source(Box::new(source), Accounts::BUILT_IN)),
     })
 }
@@ -110,13 +106,8 @@ pub fn mutating_webhook() -> anyhow::Result<MutatingWebhook> {
 /// Fails if the webhook does not respond or returns no patch.
 pub async fn show_database(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Result<()> {
     let mut all = databases()?.subjects.into_iter();
-    let example = all
-        .find(|it| it.source.file == EXAMPLE_FILE)
-        .context(EXAMPLE_FILE)?;
-    let (source, before) = (
-        example.source,
-        example.request.object.context(EXAMPLE_FILE)?,
-    );
+    let example = all.find(|it| it.source.file == EXAMPLE_FILE).context(EXAMPLE_FILE)?;
+    let (source, before) = (example.source, example.request.object.context(EXAMPLE_FILE)?);
     let body = serde_json::to_vec(&review(&before, "example-database"))?;
     let response = client.post(url, body).await?;
     let patch = review::patch(&response)
@@ -125,14 +116,9 @@ pub async fn show_database(out: &mut dyn Write, client: &Client, url: &str) -> a
     let after = Object::new(after)?.in_namespace(&before.reference().namespace);
     let name = string_at(&response, "/response/auditAnnotations/defaults");
     let title = title(&source, &ReportedObject::from(before.reference()));
-    writeln!(
-        out,
-        "\nresponse of /mutate over HTTPS for a database applied without backups:\n"
-    )?;
+    writeln!(out, "\nresponse of /mutate over HTTPS for a database applied without backups:\n")?;
     writeln!(out, "{title} gets backups from BackupDefaults {name}")?;
-    let warnings = response
-        .pointer("/response/warnings")
-        .and_then(Value::as_array);
+    let warnings = response.pointer("/response/warnings").and_then(Value::as_array);
     for warning in warnings.into_iter().flatten().filter_map(Value::as_str) {
         writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
     }

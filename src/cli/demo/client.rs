@@ -29,9 +29,7 @@ impl Client {
             .enable_http1()
             .build();
         let pool = hyper_util::client::legacy::Client::builder(TokioExecutor::new());
-        Ok(Self {
-            pool: pool.build(connector),
-        })
+        Ok(Self { pool: pool.build(connector) })
     }
 
     /// Posts JSON and parses the JSON response.
@@ -43,11 +41,7 @@ impl Client {
             .header("content-type", "application/json")
             .body(Full::from(body))
             .context("failed to build request")?;
-        let response = self
-            .pool
-            .request(request)
-            .await
-            .context("request to the webhook failed")?;
+        let response = self.pool.request(request).await.context("request to the webhook failed")?;
         let status = response.status();
         let body = response
             .into_body()
@@ -55,11 +49,7 @@ impl Client {
             .await
             .context("failed to read response body")?
             .to_bytes();
-        ensure!(
-            status.is_success(),
-            "{status}: {}",
-            String::from_utf8_lossy(&body)
-        );
+        ensure!(status.is_success(), "{status}: {}", String::from_utf8_lossy(&body));
         serde_json::from_slice(&body).context("response body is not valid JSON")
     }
 }

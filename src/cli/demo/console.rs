@@ -18,11 +18,8 @@ use crate::report::templates::asset;
 use crate::run::spec::history::{HistoryPage, HistoryPageSpec};
 use crate::webhook::denials::denial_record;
 
-const USERS: [&str; 3] = [
-    "developer@shop.example",
-    "system:serviceaccount:ci:deployer",
-    "oncall@shop.example",
-];
+const USERS: [&str; 3] =
+    ["developer@shop.example", "system:serviceaccount:ci:deployer", "oncall@shop.example"];
 /// Time between two example requests.
 const INTERVAL: Duration = Duration::from_mins(337);
 /// The directories of the examples that the shop's users submit.
@@ -47,23 +44,16 @@ pub(super) fn source() -> anyhow::Result<Source> {
     let mut all = ManifestSet::default();
     all.manifests.extend(read(DEFAULT_POLICIES)?);
     for manifest in original {
-        all.manifests
-            .extend(read(&rename(manifest.object.value()))?);
+        all.manifests.extend(read(&rename(manifest.object.value()))?);
     }
-    let objects: Vec<Object> = all
-        .manifests
-        .iter()
-        .map(|manifest| manifest.object.clone())
-        .collect();
+    let objects: Vec<Object> =
+        all.manifests.iter().map(|manifest| manifest.object.clone()).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let policies = PolicySet::in_force(objects.iter());
     let (mut page, mut submitted, mut time) = (HistoryPageSpec::default(), Vec::new(), now());
     let mut examples = examples()?;
-    examples.retain(|example| {
-        SUBMITTED
-            .iter()
-            .any(|directory| example.file.starts_with(directory))
-    });
+    examples
+        .retain(|example| SUBMITTED.iter().any(|directory| example.file.starts_with(directory)));
     for (example, user) in examples.into_iter().zip(USERS.iter().cycle()) {
         let (_, mut request) = review::read(rename(&example.review).as_bytes())?;
         (*user).clone_into(&mut request.user.name);

@@ -19,22 +19,13 @@ pub(super) fn show(out: &mut dyn Write) -> anyhow::Result<()> {
     // The status is made up, for the console.
     let suite = suite.split("status:").next().unwrap_or_default();
     let read = |text: &str| require_all(ManifestReader::default().read_text("demo", text));
-    let objects: Vec<_> = world()?
-        .into_iter()
-        .chain(read(history)?)
-        .map(|manifest| manifest.object)
-        .collect();
+    let objects: Vec<_> =
+        world()?.into_iter().chain(read(history)?).map(|manifest| manifest.object).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let records = RecordParser::default().parse(objects.into_iter().map(Arc::new));
-    writeln!(
-        out,
-        "\n`firebreak risks` on the example cluster, with made-up runs:\n"
-    )?;
+    writeln!(out, "\n`firebreak risks` on the example cluster, with made-up runs:\n")?;
     RisksReport::of(&inventory, &records, "", now(), &[]).write_table(out)?;
-    writeln!(
-        out,
-        "\n`firebreak check` on a suite for its PostgreSQL databases:\n\n{suite}"
-    )?;
+    writeln!(out, "\n`firebreak check` on a suite for its PostgreSQL databases:\n\n{suite}")?;
     let policies = default_policies()?;
     for manifest in read(suite)? {
         let request = Request::create(manifest.object, User::default());

@@ -86,10 +86,7 @@ impl DemoArgs {
         let routes = routes.merge(handlers::mutate_router(Arc::new(mutating_webhook()?)));
         let serving = tokio::spawn(webhook.serve(routes, phases, SHUTDOWN_GRACE_PERIOD));
         let client = Client::new(&certificate.authority)?;
-        writeln!(
-            out,
-            "webhook: {url}, example cluster as of {NOW}, policies/default.yaml\n"
-        )?;
+        writeln!(out, "webhook: {url}, example cluster as of {NOW}, policies/default.yaml\n")?;
         let outcome = send_all(out, &client, &url).await?;
         show_database(out, &client, &format!("{origin}/mutate")).await?;
         estate::show(out)?;
@@ -104,10 +101,7 @@ impl DemoArgs {
 }
 
 fn validating_webhook() -> anyhow::Result<ValidatingWebhook> {
-    let objects: Vec<Object> = world()?
-        .into_iter()
-        .map(|manifest| manifest.object)
-        .collect();
+    let objects: Vec<Object> = world()?.into_iter().map(|manifest| manifest.object).collect();
     let policies = default_policies()?;
     let view = View {
         inventory: Inventory::from_objects(&objects, Origin::Recorded).into(),
@@ -119,16 +113,11 @@ fn validating_webhook() -> anyhow::Result<ValidatingWebhook> {
 /// Compiles the built-in default policies.
 fn default_policies() -> anyhow::Result<PolicySet> {
     let reading = ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
-    let policies: Vec<Object> = require_all(reading)?
-        .into_iter()
-        .map(|m| m.object)
-        .collect();
+    let policies: Vec<Object> = require_all(reading)?.into_iter().map(|m| m.object).collect();
     PolicySet::compile(&policies).map_err(|problems| {
         anyhow::anyhow!(
             "policies/default.yaml: {}",
-            problems
-                .first()
-                .map_or_else(String::new, ToString::to_string)
+            problems.first().map_or_else(String::new, ToString::to_string)
         )
     })
 }
@@ -143,46 +132,26 @@ async fn send_all(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Re
         unexpected += usize::from(!as_expected);
         write_result(out, example, &reply, as_expected)?;
     }
-    let summary = if unexpected == 0 {
-        "all as expected"
-    } else {
-        "NOT all as expected"
-    };
-    writeln!(
-        out,
-        "{} admission reviews sent over HTTPS, {summary}",
-        examples.len()
-    )?;
-    Ok(if unexpected == 0 {
-        Outcome::Fine
-    } else {
-        Outcome::Denied
-    })
+    let summary = if unexpected == 0 { "all as expected" } else { "NOT all as expected" };
+    writeln!(out, "{} admission reviews sent over HTTPS, {summary}", examples.len())?;
+    Ok(if unexpected == 0 { Outcome::Fine } else { Outcome::Denied })
 }
 
 fn parse_response(body: &Value) -> anyhow::Result<ParsedResponse> {
-    let response = body
-        .get("response")
-        .context("AdmissionReview has no response")?;
+    let response = body.get("response").context("AdmissionReview has no response")?;
     let allowed = response
         .get("allowed")
         .and_then(Value::as_bool)
         .context("AdmissionReview response has no `allowed` field")?;
-    let annotation = response
-        .get("auditAnnotations")
-        .and_then(|all| all.get("decision"));
+    let annotation = response.get("auditAnnotations").and_then(|all| all.get("decision"));
     let decision = match (allowed, annotation.and_then(Value::as_str)) {
         (false, _) => Decision::Deny,
         (true, Some("Warn")) => Decision::Warn,
         (true, _) => Decision::Allow,
     };
     // Each entry is `POLICY/REASON`. Unlike the status, the annotation also lists those that only warn.
-    let violations = response["auditAnnotations"]["violations"]
-        .as_str()
-        .unwrap_or_default();
-    let reasons = violations
-        .split(", ")
-        .filter_map(|entry| entry.split_once('/'));
+    let violations = response["auditAnnotations"]["violations"].as_str().unwrap_or_default();
+    let reasons = violations.split(", ").filter_map(|entry| entry.split_once('/'));
     let message = response.pointer("/status/message").and_then(Value::as_str);
     Ok(ParsedResponse {
         decision,
@@ -209,11 +178,7 @@ fn write_result(
     }
     if !as_expected {
         let expected = &example.expected;
-        let text = format!(
-            "      expected {} {}",
-            expected.decision,
-            expected.reasons.join(", ")
-        );
+        let text = format!("      expected {} {}", expected.decision, expected.reasons.join(", "));
         writeln!(out, "{}", Paint::failure(&text))?;
     }
     Ok(())
@@ -229,10 +194,7 @@ async fn serve_until_interrupted(
     let (ca_file, review) = (dir.join("ca.crt"), dir.join("review.json"));
     std::fs::write(&ca_file, &certificate.authority).context("failed to write CA certificate")?;
     let denied = |example: &Example| example.expected.decision == "Deny";
-    let example = examples()?
-        .into_iter()
-        .find(denied)
-        .context("no example expects a denial")?;
+    let example = examples()?.into_iter().find(denied).context("no example expects a denial")?;
     std::fs::write(&review, example.review.to_string())
         .context("failed to write AdmissionReview")?;
     writeln!(
@@ -241,9 +203,7 @@ async fn serve_until_interrupted(
         curl_command(&ca_file, &review, url)
     )?;
     out.flush()?;
-    let interrupted = tokio::signal::ctrl_c()
-        .await
-        .context("failed to wait for Ctrl-C");
+    let interrupted = tokio::signal::ctrl_c().await.context("failed to wait for Ctrl-C");
     std::fs::remove_dir_all(&dir).context("failed to remove temporary directory")?;
     interrupted
 }

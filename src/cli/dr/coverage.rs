@@ -80,9 +80,7 @@ impl CoverageArgs {
     /// Returns the best coverage of each scenario that has an experiment.
     fn coverage_by_scenario(&self) -> anyhow::Result<BTreeMap<String, Coverage>> {
         let reader = ManifestReader::default();
-        let mut files = reader
-            .read(&self.experiments, &mut io::stdin())
-            .into_result()?;
+        let mut files = reader.read(&self.experiments, &mut io::stdin()).into_result()?;
         let mut objects: Vec<Object> = files.manifests.iter().map(|it| it.object.clone()).collect();
         objects.extend(self.cluster_objects()?);
         let cluster = self.cluster_policies.read(&mut files)?;
@@ -155,10 +153,7 @@ fn last_passed(experiment: &Object, objects: &[Object]) -> Option<Timestamp> {
             && spec["experiment"] == experiment.name.as_str()
             && status["outcome"] == "Passed"
             && status["injection"]["verified"] != Value::Bool(false);
-        let last = status["timeline"]
-            .as_array()?
-            .last()
-            .filter(|_| has_passed)?;
+        let last = status["timeline"].as_array()?.last().filter(|_| has_passed)?;
         last["at"].as_str()?.parse().ok()
     };
     let runs = objects.iter().filter(|it| it.is(GROUP, RUN_KIND));
@@ -188,9 +183,7 @@ fn write_totals(
 ) -> io::Result<()> {
     let totals = |scenarios: &[&Scenario]| {
         let covered = scenarios.iter().filter_map(|it| coverage.get(&it.slug));
-        let allowed = covered
-            .clone()
-            .filter(|it| it.admission == Admission::Allowed);
+        let allowed = covered.clone().filter(|it| it.admission == Admission::Allowed);
         let passed = covered.clone().filter(|it| it.last_passed.is_some());
         format!(
             "{} of {} scenarios have an experiment, {} would be allowed, {} have passed",
@@ -211,9 +204,5 @@ fn write_totals(
         writeln!(out, "     {component:<40}  {}", totals(&affected))?;
     }
     let automated = scenarios.iter().filter(|it| it.enabled).count();
-    writeln!(
-        out,
-        "\n{}; {automated} are marked as automated",
-        totals(scenarios)
-    )
+    writeln!(out, "\n{}; {automated} are marked as automated", totals(scenarios))
 }

@@ -61,17 +61,11 @@ impl Targets {
             };
             all.insert(slug.to_owned(), parse_kind_and_name(target)?);
         }
-        Ok(Self {
-            default_target: parse_kind_and_name(database)?,
-            overrides: all,
-        })
+        Ok(Self { default_target: parse_kind_and_name(database)?, overrides: all })
     }
 
     fn for_scenario(&self, scenario: &Scenario) -> (&str, &str, &str) {
-        let (kind, name) = self
-            .overrides
-            .get(&scenario.slug)
-            .unwrap_or(&self.default_target);
+        let (kind, name) = self.overrides.get(&scenario.slug).unwrap_or(&self.default_target);
         let workload = WORKLOAD_KINDS.contains(&kind.as_str());
         let key = if workload { "workload" } else { "database" };
         (key, kind, name)
@@ -149,10 +143,7 @@ impl DrImportArgs {
             }
         }
         let text = serde_saphyr::to_string(&value).map_err(|error| error.to_string())?;
-        Ok(format!(
-            "{}{text}",
-            data_loss_comment(scenario, &sanctioned.spec.safety.probes)
-        ))
+        Ok(format!("{}{text}", data_loss_comment(scenario, &sanctioned.spec.safety.probes)))
     }
 }
 

@@ -86,17 +86,10 @@ fn validate(out: &mut dyn Write, file: &Path, tests: Option<&Path>) -> anyhow::R
     for finding in &list.findings {
         writeln!(out, "{}", format_finding(file, &document, finding))?;
     }
-    let errors = list
-        .findings
-        .iter()
-        .filter(|it| it.level == FindingLevel::Error)
-        .count();
+    let errors = list.findings.iter().filter(|it| it.level == FindingLevel::Error).count();
     let warnings = list.findings.len() - errors;
     let count = list.scenarios.len();
-    writeln!(
-        out,
-        "{count} scenarios, {errors} errors, {warnings} warnings"
-    )?;
+    writeln!(out, "{count} scenarios, {errors} errors, {warnings} warnings")?;
     Ok(Outcome::from_counts(errors, 0))
 }
 
@@ -120,9 +113,5 @@ fn format_finding(file: &Path, document: &Document, finding: &ScenarioFinding) -
         "" => String::new(),
         field => format!(" {field}:"),
     };
-    format!(
-        "{}:{position}: {level}:{field} {}",
-        file.display(),
-        finding.message
-    )
+    format!("{}:{position}: {level}:{field} {}", file.display(), finding.message)
 }

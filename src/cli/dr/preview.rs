@@ -27,11 +27,7 @@ pub fn denial_reasons(
     if sanctioned.template.is_none() {
         return Err("the experiment has no chaos object".to_owned());
     }
-    let ClusterPolicies {
-        inventory,
-        policies,
-        ..
-    } = cluster_policies;
+    let ClusterPolicies { inventory, policies, .. } = cluster_policies;
     let verdict = preview_policies(sanctioned, &account(NAMESPACE), inventory, policies, now)?;
     let denials = verdict.violations.iter();
     let denials =

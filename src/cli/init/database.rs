@@ -48,10 +48,7 @@ impl DatabaseArgs {
             .collect();
         let names: BTreeSet<String> = found.iter().map(|group| qualified(group)).collect();
         if names.len() > 1 {
-            bail!(
-                "{wanted:?} is ambiguous, expected one of: {}",
-                Vec::from_iter(names).join(", ")
-            );
+            bail!("{wanted:?} is ambiguous, expected one of: {}", Vec::from_iter(names).join(", "));
         }
         found.first().copied().ok_or_else(|| {
             let hint = did_you_mean(nearest(wanted, all.iter().map(|group| group.name.as_str())));
@@ -66,21 +63,14 @@ impl DatabaseArgs {
             Ok(Some(present)) => present,
             Ok(None) => return Some(format!("create {secret} with {}", keys.join(" and "))),
             Err(error) => {
-                return Some(format!(
-                    "check that {secret} has {}: {error}",
-                    keys.join(" and ")
-                ));
+                return Some(format!("check that {secret} has {}: {error}", keys.join(" and ")));
             }
         };
         let is_present = |key: &str| match key.strip_prefix('*') {
             Some(suffix) => present.iter().any(|found| found.ends_with(suffix)),
             None => present.contains(key),
         };
-        let missing: Vec<&str> = keys
-            .iter()
-            .copied()
-            .filter(|key| !is_present(key))
-            .collect();
+        let missing: Vec<&str> = keys.iter().copied().filter(|key| !is_present(key)).collect();
         (!missing.is_empty()).then(|| format!("add {} to {secret}", missing.join(" and ")))
     }
 
@@ -102,12 +92,7 @@ impl DatabaseArgs {
         });
         let secret = secret.ok_or_else(|| anyhow!("it is not in the world"))?;
         let data = ["data", "stringData"].map(|field| secret.value()[field].as_object());
-        Ok(Some(
-            data.into_iter()
-                .flatten()
-                .flat_map(|map| map.keys().cloned())
-                .collect(),
-        ))
+        Ok(Some(data.into_iter().flatten().flat_map(|map| map.keys().cloned()).collect()))
     }
 }
 
@@ -129,11 +114,7 @@ pub(super) fn write_with_steps(
         print_diagnostic(&format!("note: {step}"));
     }
     if !steps.is_empty() {
-        write!(
-            out,
-            "# Before you apply this:\n{}",
-            comment_list(steps.into_iter())
-        )?;
+        write!(out, "# Before you apply this:\n{}", comment_list(steps.into_iter()))?;
     }
     Ok(write!(out, "{text}")?)
 }

@@ -57,10 +57,7 @@ impl DrillArgs {
         let restore = compiled.spec.restore();
         match restore.and_then(|restore| login(restore, &compiled.spec, namespace)) {
             Some(login) => {
-                let username = login
-                    .username
-                    .is_none()
-                    .then_some(login.username_key.as_str());
+                let username = login.username.is_none().then_some(login.username_key.as_str());
                 let keys: Vec<&str> = username.into_iter().chain([&*login.password_key]).collect();
                 steps.extend(self.database.secret_gap(namespace, &login.secret, &keys));
             }
@@ -68,11 +65,7 @@ impl DrillArgs {
                 "replace the Job's command: firebreak cannot restore {group} by itself"
             )),
         }
-        if group
-            .database
-            .iter()
-            .any(|database| database.backup == LastBackup::Never)
-        {
+        if group.database.iter().any(|database| database.backup == LastBackup::Never) {
             steps.push(format!("take a backup: {group} has none"));
         }
         write_with_steps(out, &text, steps)?;

@@ -99,9 +99,7 @@ impl ExperimentArgs {
         }
         if allowed.is_empty() {
             let causes = omitted.join("\n  ");
-            print_diagnostic(&format!(
-                "the policies allow none of the experiments:\n  {causes}"
-            ));
+            print_diagnostic(&format!("the policies allow none of the experiments:\n  {causes}"));
             return Ok(Outcome::Denied);
         }
         write!(out, "{INTRODUCTION}")?;
@@ -148,10 +146,7 @@ fn experiment(group: &Group, proposal: &Proposal, names: &mut UniqueNames) -> St
         "" => String::new(),
         unit => format!(", unit: {}", scalar(unit)),
     };
-    let hypothesis = scalar(&format!(
-        "{} stays available when one {pod} {event}",
-        group.name
-    ));
+    let hypothesis = scalar(&format!("{} stays available when one {pod} {event}", group.name));
     let text = format!(
         "apiVersion: firebreak.dev/v1alpha1\nkind: SanctionedExperiment\n\
          metadata:\n  name: {name}\n  namespace: {}\n\

@@ -24,13 +24,8 @@ use crate::terminal::Outcome;
 
 /// Namespaces of Kubernetes, firebreak, the chaos tools and the infrastructure that databases depend
 /// on, as in the built-in policies. Those that start with `kube-` or `openshift-` count too.
-const SYSTEM_NAMESPACES: [&str; 5] = [
-    "cert-manager",
-    "chaos-mesh",
-    "firebreak",
-    "litmus",
-    "rook-ceph",
-];
+const SYSTEM_NAMESPACES: [&str; 5] =
+    ["cert-manager", "chaos-mesh", "firebreak", "litmus", "rook-ceph"];
 
 /// Arguments of `init`.
 #[derive(Debug, Clone, Args)]
@@ -94,9 +89,7 @@ impl ScopeArgs {
         if self.cluster.is_absent()? {
             bail!("no cluster was given: specify --world, or --context for a live cluster");
         }
-        let (inventory, policies) = self
-            .cluster
-            .read_with(&mut ManifestSet::default(), options)?;
+        let (inventory, policies) = self.cluster.read_with(&mut ManifestSet::default(), options)?;
         if let Some(cause) = inventory.unavailable() {
             bail!("failed to read the cluster: {cause}");
         }
@@ -121,10 +114,7 @@ impl ScopeArgs {
             group.database.is_some() || ["Deployment", "StatefulSet"].contains(&&*group.kind)
         };
         let groups = inventory.groups().map(|(_, group)| group);
-        groups
-            .filter(|group| self.covers(group))
-            .filter(is_lasting)
-            .collect()
+        groups.filter(|group| self.covers(group)).filter(is_lasting).collect()
     }
 }
 
@@ -165,9 +155,7 @@ fn comment_list(items: impl ExactSizeIterator<Item = String>) -> String {
     let omitted = items.len().saturating_sub(MAX_LINES);
     let rest = (omitted > 0).then(|| format!("and {omitted} more"));
     let lines = items.take(MAX_LINES).chain(rest);
-    lines
-        .map(|it| crate::terminal::yaml_text::comment(&format!("  {it}")))
-        .collect()
+    lines.map(|it| crate::terminal::yaml_text::comment(&format!("  {it}"))).collect()
 }
 
 impl HasInputs for InitArgs {

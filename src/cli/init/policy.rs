@@ -73,11 +73,8 @@ impl PolicyArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let (inventory, _) = self.scope.read(super::ReadOptions::new(false))?;
         let groups = self.scope.groups(&inventory);
-        let policies = [
-            self.system(&inventory),
-            Some(self.workloads(&groups)),
-            self.databases(&groups),
-        ];
+        let policies =
+            [self.system(&inventory), Some(self.workloads(&groups)), self.databases(&groups)];
         write!(out, "{INTRODUCTION}")?;
         for policy in policies.into_iter().flatten() {
             write!(out, "---\n{policy}")?;
@@ -110,11 +107,8 @@ impl PolicyArgs {
 
     fn workloads(&self, groups: &[&Group]) -> String {
         let mut text = "# Limits for every workload and database.\n".to_owned();
-        let single: Vec<String> = groups
-            .iter()
-            .filter(|it| it.size == 1)
-            .map(ToString::to_string)
-            .collect();
+        let single: Vec<String> =
+            groups.iter().filter(|it| it.size == 1).map(ToString::to_string).collect();
         if !single.is_empty() {
             text += "# These have one pod, so any chaos that takes it down violates the limits:\n";
             text += &comment_list(single.into_iter());
@@ -122,11 +116,7 @@ impl PolicyArgs {
         text += &self.header("");
         let found: BTreeSet<&str> = groups.iter().map(|it| it.namespace.as_str()).collect();
         if !self.scope.namespaces.is_empty() {
-            text.extend([
-                "  protects:\n    namespaces: ",
-                &list(&self.scope.namespaces),
-                "\n",
-            ]);
+            text.extend(["  protects:\n    namespaces: ", &list(&self.scope.namespaces), "\n"]);
         } else if !found.is_empty() {
             text +=
                 "  # All namespaces are protected, including future ones. To protect only some:\n";
@@ -137,9 +127,7 @@ impl PolicyArgs {
 
     /// Returns the policy for databases, if there are any.
     fn databases(&self, groups: &[&Group]) -> Option<String> {
-        let databases = groups
-            .iter()
-            .filter_map(|it| Some((*it, it.database.as_deref()?)));
+        let databases = groups.iter().filter_map(|it| Some((*it, it.database.as_deref()?)));
         let databases: Vec<(&Group, &Database)> = databases.collect();
         databases.first()?;
         let mut text = "# Additional limits for databases. These were recognized:\n".to_owned();

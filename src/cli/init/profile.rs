@@ -19,14 +19,7 @@ const VOLATILE_KEYS: [&str; 10] = [
     "zone",
 ];
 /// Ends of label keys that name one instance of a system, the most likely first.
-const INSTANCE_KEYS: [&str; 6] = [
-    "cluster",
-    "cluster-name",
-    "instance",
-    "release",
-    "tenant",
-    "cr",
-];
+const INSTANCE_KEYS: [&str; 6] = ["cluster", "cluster-name", "instance", "release", "tenant", "cr"];
 /// Starts of label values that mark a leader.
 const LEADER_VALUES: [&str; 6] = ["active", "lead", "master", "primary", "true", "writer"];
 
@@ -89,10 +82,8 @@ fn workload_pods<'i>(
 fn draft(workload: &str, pods: &[&Pod], inventory: &Inventory) -> anyhow::Result<String> {
     let labels = pods.iter().flat_map(|it| it.labels.iter());
     let labels = labels.filter(|(key, _)| !VOLATILE_KEYS.iter().any(|it| key.ends_with(it)));
-    let (shared, varying): (Vec<Label<'_>>, Vec<Label<'_>>) = labels
-        .collect::<BTreeSet<_>>()
-        .into_iter()
-        .partition(|it| count(pods, *it) == pods.len());
+    let (shared, varying): (Vec<Label<'_>>, Vec<Label<'_>>) =
+        labels.collect::<BTreeSet<_>>().into_iter().partition(|it| count(pods, *it) == pods.len());
     let instance = instance_label(workload, &shared);
     // Labels that name the instance, its workload or the current role do not identify the system.
     let names_system = |label: &&Label<'_>| match instance {
@@ -103,16 +94,11 @@ fn draft(workload: &str, pods: &[&Pod], inventory: &Inventory) -> anyhow::Result
     let selector = match (members.as_slice(), instance) {
         ([], None) => bail!("the pods of {workload:?} share no label that a profile could select"),
         ([], Some((key, _))) => {
-            format!(
-                "matchExpressions: [{{key: {}, operator: Exists}}]",
-                scalar(key)
-            )
+            format!("matchExpressions: [{{key: {}, operator: Exists}}]", scalar(key))
         }
         (labels, _) => format!("matchLabels: {}", map(labels)),
     };
-    let system = members
-        .iter()
-        .find(|it| [NAME_LABEL, "app"].contains(&it.0));
+    let system = members.iter().find(|it| [NAME_LABEL, "app"].contains(&it.0));
     let name = UniqueNames::default().next(system.map_or(workload, |it| it.1), "", 50);
     // A profile that is named like a shipped one would replace it.
     let name = match name.trim_end_matches('-') {
@@ -120,10 +106,7 @@ fn draft(workload: &str, pods: &[&Pod], inventory: &Inventory) -> anyhow::Result
         name => name.to_owned(),
     };
     let (mut text, name) = (header(workload, pods, inventory), scalar(&name));
-    let _ = writeln!(
-        text,
-        "metadata: {{name: {name}}}\nspec:\n  members:\n    {selector}"
-    );
+    let _ = writeln!(text, "metadata: {{name: {name}}}\nspec:\n  members:\n    {selector}");
     match instance {
         Some((key, _)) => drop(writeln!(text, "  groupBy: {}", list([key]))),
         None => text.push_str("  # Each workload is one database. To join several, set groupBy.\n"),
@@ -140,8 +123,7 @@ fn instance_label<'p>(workload: &str, shared: &[Label<'p>]) -> Option<Label<'p>>
     let keyed = |end| named().filter(move |(key, _)| key.ends_with(end));
     let mut candidates = INSTANCE_KEYS.into_iter().flat_map(keyed);
     let own = candidates.find(|(_, value)| workload.contains(value));
-    own.or_else(|| named().find(|(key, _)| RELEASE_LABELS.contains(key)))
-        .copied()
+    own.or_else(|| named().find(|(key, _)| RELEASE_LABELS.contains(key))).copied()
 }
 
 /// Whether `word` is one or more of the parts that dashes separate in `text`.
@@ -156,9 +138,7 @@ fn header(workload: &str, pods: &[&Pod], inventory: &Inventory) -> String {
     let group = pods.first().map(|it| inventory.group(it.group));
     if let Some(database) = group.and_then(|it| it.database.as_ref()) {
         let (engine, reason) = (&database.engine, &database.recognised_by);
-        text += &comment(&format!(
-            "They are already recognized as {engine}: {reason}."
-        ));
+        text += &comment(&format!("They are already recognized as {engine}: {reason}."));
     }
     text + "apiVersion: firebreak.dev/v1alpha1\nkind: DatabaseProfile\n"
 }

@@ -46,24 +46,13 @@ pub struct PlanArgs {
     backup: bool,
     /// Files or directories with the BackupDefaults to use for --backup, instead of those in the
     /// world or the live cluster. Policies in them are ignored
-    #[arg(
-        long,
-        visible_alias = "policy",
-        value_name = "PATH",
-        requires = "backup"
-    )]
+    #[arg(long, visible_alias = "policy", value_name = "PATH", requires = "backup")]
     backup_defaults: Vec<String>,
     /// The project's policy files, of which only the DatabaseProfiles matter here.
     #[arg(skip)]
     profiles: Vec<String>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
 }
 
@@ -92,10 +81,7 @@ impl PlanArgs {
         let mut results = Vec::new();
         for subject in loaded.subjects {
             summary.read += 1;
-            let inventory = extras
-                .overlays
-                .get(&subject.source.file)
-                .unwrap_or(&loaded.inventory);
+            let inventory = extras.overlays.get(&subject.source.file).unwrap_or(&loaded.inventory);
             for verdict in assess_all(&subject.request, inventory, loaded.now) {
                 // A verdict without an assessment is for a policy, which causes no chaos either.
                 let unmeasured = verdict.assessment.is_none() && verdict.warnings.is_empty();
@@ -139,9 +125,8 @@ impl PlanArgs {
 
 /// Assesses an object, or each experiment of a suite.
 fn assess_all(request: &Request, inventory: &Inventory, now: Timestamp) -> Vec<Verdict> {
-    let Some(Ok(suite)) = own_object(request)
-        .filter(|object| object.is(GROUP, suite::KIND))
-        .map(Suite::compile)
+    let Some(Ok(suite)) =
+        own_object(request).filter(|object| object.is(GROUP, suite::KIND)).map(Suite::compile)
     else {
         return vec![assess(request, inventory, now)];
     };
@@ -151,30 +136,15 @@ fn assess_all(request: &Request, inventory: &Inventory, now: Timestamp) -> Vec<V
     }
     (selected.iter())
         .flat_map(|(_, group)| {
-            suite
-                .spec
-                .steps
-                .iter()
-                .filter_map(|step| suite.experiment(group, step))
+            suite.spec.steps.iter().filter_map(|step| suite.experiment(group, step))
         })
-        .map(|experiment| {
-            assess(
-                &Request::create(experiment, User::default()),
-                inventory,
-                now,
-            )
-        })
+        .map(|experiment| assess(&Request::create(experiment, User::default()), inventory, now))
         .collect()
 }
 
 /// Judges a request with no policies, which yields the assessment without violations.
 fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
-    let verdict = admit(
-        Context::preview(inventory, &PolicySet::default()),
-        request,
-        now,
-    )
-    .verdict;
+    let verdict = admit(Context::preview(inventory, &PolicySet::default()), request, now).verdict;
     match own_object(request) {
         _ if verdict.assessment.is_some() || verdict.passed.is_some() => verdict,
         None => verdict,
@@ -188,11 +158,7 @@ fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
             Verdict::passed(request, "its target was not found")
         }
         Some(_) => Verdict {
-            warnings: verdict
-                .violations
-                .iter()
-                .map(|error| error.message.clone())
-                .collect(),
+            warnings: verdict.violations.iter().map(|error| error.message.clone()).collect(),
             ..verdict
         },
     }
@@ -235,24 +201,13 @@ fn describe_group(text: &mut String, group: &GroupPlan) {
         group.kind,
         group.namespace,
         group.name,
-        group
-            .unit
-            .as_ref()
-            .map_or_else(String::new, |unit| format!(" ({unit})")),
+        group.unit.as_ref().map_or_else(String::new, |unit| format!(" ({unit})")),
         group.hits,
         group.size,
         group.remaining,
         group.healthy,
-        if group.primary_at_risk {
-            ", primary at risk"
-        } else {
-            ""
-        },
-        if group.quorum_kept == Some(false) {
-            ", quorum lost"
-        } else {
-            ""
-        },
+        if group.primary_at_risk { ", primary at risk" } else { "" },
+        if group.quorum_kept == Some(false) { ", quorum lost" } else { "" },
     );
     if let (Some(engine), Some(reason)) = (&group.engine, &group.recognised_by) {
         let _ = writeln!(text, "    {engine}, recognized by {reason}");
@@ -282,11 +237,8 @@ fn describe(plan: &Plan) -> String {
     if plan.groups.is_empty() && plan.nodes.is_empty() && plan.unreadable.is_empty() {
         let _ = writeln!(text, "  {NO_MATCHING_PODS}");
     }
-    let lists = [
-        ("candidates", &plan.pods),
-        ("nodes", &plan.nodes),
-        ("for example", &plan.witness),
-    ];
+    let lists =
+        [("candidates", &plan.pods), ("nodes", &plan.nodes), ("for example", &plan.witness)];
     for (name, list) in lists.into_iter().filter(|(_, list)| !list.is_empty()) {
         let _ = writeln!(text, "  {name}: {}", list.join(", "));
     }
@@ -300,10 +252,7 @@ impl HasInputs for PlanArgs {
     fn inputs(&mut self) -> Inputs<'_> {
         let inputs = Inputs::of_files(&mut self.inputs, &mut self.repository);
         if self.backup {
-            return Inputs {
-                needs_cluster: self.paths.is_empty(),
-                ..inputs
-            };
+            return Inputs { needs_cluster: self.paths.is_empty(), ..inputs };
         }
         Inputs {
             paths: Some(&mut self.paths),

@@ -106,28 +106,17 @@ fn build_offer(object: &Object, query: &DatabaseQuery<'_>) -> Option<DatabaseOff
         reasons.push(missing_crd_hint(object));
     }
     let skip_message = skip.map(|it| it.message.clone());
-    let warnings = offer
-        .injection
-        .warnings
-        .into_iter()
-        .chain(companions.warnings);
+    let warnings = offer.injection.warnings.into_iter().chain(companions.warnings);
     Some(DatabaseOffer {
         source: query.subject.source.clone(),
         object: ReportedObject::from(object.reference()),
         unprotected: backup::unprotected_reason(object, context.around),
         defaults: offer.injection.defaults.or(companions.defaults),
-        commands: commands(
-            &kind.resource(),
-            object,
-            patch.as_ref(),
-            &companions.objects,
-        ),
+        commands: commands(&kind.resource(), object, patch.as_ref(), &companions.objects),
         patch,
         companions: companions.objects,
         restarts: offer.restarts,
-        warnings: warnings
-            .filter(|it| Some(it) != skip_message.as_ref())
-            .collect(),
+        warnings: warnings.filter(|it| Some(it) != skip_message.as_ref()).collect(),
         assumed: Vec::new(),
         left: reasons.join("; "),
     })
@@ -159,12 +148,9 @@ fn commands(
             shell_quote(&patch.to_string())
         )
     });
-    let creates = companions.iter().map(|object| {
-        format!(
-            "kubectl create --filename - <<'EOF'\n{}\nEOF",
-            to_yaml(object)
-        )
-    });
+    let creates = companions
+        .iter()
+        .map(|object| format!("kubectl create --filename - <<'EOF'\n{}\nEOF", to_yaml(object)));
     patch.into_iter().chain(creates).collect()
 }
 
@@ -251,10 +237,7 @@ impl DatabaseOffer {
             (Some(_), false) => "its operator will not restart it",
             (Some(_), true) => "its operator will RESTART it, so choose a suitable time",
         };
-        writeln!(
-            text,
-            "  BackupDefaults {name} would add the following; {effect}"
-        )?;
+        writeln!(text, "  BackupDefaults {name} would add the following; {effect}")?;
         for warning in &self.warnings {
             writeln!(text, "  {}", Paint::warning(&format!("warning: {warning}")))?;
         }

@@ -128,17 +128,9 @@ pub fn plan(source: SourceLocation, assessment: &Assessment, inventory: &Invento
     Plan {
         source,
         object: ReportedObject::from(&experiment.object),
-        groups: blast
-            .impacts
-            .iter()
-            .map(|impact| group(impact, inventory))
-            .collect(),
+        groups: blast.impacts.iter().map(|impact| group(impact, inventory)).collect(),
         pods: names(&blast.candidates),
-        nodes: sorted(
-            nodes
-                .map(|node| inventory.node(*node).name.to_string())
-                .collect(),
-        ),
+        nodes: sorted(nodes.map(|node| inventory.node(*node).name.to_string()).collect()),
         duration: blast.lifetime.and_then(duration),
         effects: sorted(faults.iter().map(|fault| fault.effect.name()).collect()),
         actions: sorted(faults.iter().map(|fault| fault.action.name()).collect()),

@@ -25,14 +25,8 @@ use crate::terminal::yaml_text::to_yaml;
 pub use crate::compat::cli_paths::cli_replay_case::*;
 
 /// Metadata fields that the API server and tools add.
-const GENERATED_METADATA: &[&str] = &[
-    "creationTimestamp",
-    "generation",
-    "managedFields",
-    "resourceVersion",
-    "selfLink",
-    "uid",
-];
+const GENERATED_METADATA: &[&str] =
+    &["creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"];
 
 /// Returns a Markdown test that expects the recorded verdict.
 ///
@@ -47,9 +41,7 @@ pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
     if let Some(reason) = &recording.unavailable {
         bail!("review {uid:?} was handled while the cluster state was unavailable: {reason}");
     }
-    let recorded = recording
-        .replay_inputs()
-        .map_err(|reason| anyhow!(reason))?;
+    let recorded = recording.replay_inputs().map_err(|reason| anyhow!(reason))?;
     let verdict_summary = ActualVerdict::from(&recorded.verdict(None));
     let (policies, mut world) = split_objects(recording)?;
     if policies.is_empty() {
@@ -61,30 +53,19 @@ pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
     let reproduces = |listed: &[(String, String)], world: &[Object]| {
         let world = FixtureWorld::from(cluster(listed, world));
         let (view, request) = (&recorded.view, &recorded.request);
-        let verdict = admit(
-            Context::preview(world.inventory(), &view.policies),
-            request,
-            recorded.now,
-        )
-        .verdict;
+        let verdict =
+            admit(Context::preview(world.inventory(), &view.policies), request, recorded.now)
+                .verdict;
         ActualVerdict::from(&verdict) == verdict_summary
     };
     if reproduces(&listed, &world) {
         world = minimize(world, |world| reproduces(&listed, world));
         listed = minimize(listed, |listed| reproduces(listed, &world));
     }
-    let setup = [
-        block("yaml policy", &policies)?,
-        block("yaml world", &world)?.with_empty_lists(&listed),
-    ];
+    let setup =
+        [block("yaml policy", &policies)?, block("yaml world", &world)?.with_empty_lists(&listed)];
     for request_block in request_blocks(recording, &recorded)? {
-        let text = render_test(
-            recording,
-            &recorded,
-            &setup,
-            &request_block,
-            &verdict_summary,
-        );
+        let text = render_test(recording, &recorded, &setup, &request_block, &verdict_summary);
         if passes(&text, &verdict_summary) {
             return Ok(text);
         }
@@ -167,10 +148,7 @@ struct Block {
 fn block(info: &str, objects: &[Object]) -> anyhow::Result<Block> {
     let documents = objects.iter().map(to_yaml);
     let documents = documents.collect::<Result<Vec<String>, _>>()?;
-    Ok(Block {
-        info: info.to_owned(),
-        text: documents.join("---\n"),
-    })
+    Ok(Block { info: info.to_owned(), text: documents.join("---\n") })
 }
 
 impl Block {
@@ -181,8 +159,7 @@ impl Block {
             if !self.text.is_empty() {
                 self.text.push_str("---\n");
             }
-            self.text
-                .push_str(&empty_list(&format!("{group}/v1"), kind));
+            self.text.push_str(&empty_list(&format!("{group}/v1"), kind));
         }
         self
     }
@@ -246,10 +223,7 @@ fn render_test(
 
 /// Whether `firebreak test` passes the generated test with the same reasons.
 fn passes(text: &str, verdict_summary: &ActualVerdict) -> bool {
-    let (cache, base) = (
-        ManifestCache::new(ManifestReader::default()),
-        Fixture::default(),
-    );
+    let (cache, base) = (ManifestCache::new(ManifestReader::default()), Fixture::default());
     let file = TestFile {
         path: PathBuf::from("case.md"),
         file: "case.md".to_owned(),

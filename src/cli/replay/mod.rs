@@ -38,13 +38,7 @@ pub struct ReplayArgs {
     #[arg(long, value_name = "UID", conflicts_with_all = ["policy", "format"])]
     case: Option<String>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
 }
 
@@ -78,15 +72,10 @@ impl ReplayArgs {
             Format::Text => write_sanitized(out, |out| report.write_text(out))?,
             Format::Json => crate::report::write(out, &report)?,
         }
-        let ReplaySummary {
-            same, different, ..
-        } = report.summary;
+        let ReplaySummary { same, different, .. } = report.summary;
         // If nothing was replayed, the absence of differences proves nothing, so fail.
         let nothing_replayed = usize::from(same + different == 0);
-        Ok(Outcome::from_counts(
-            different,
-            report.failures.len() + nothing_replayed,
-        ))
+        Ok(Outcome::from_counts(different, report.failures.len() + nothing_replayed))
     }
 
     /// Returns the recordings, oldest first within each directory.

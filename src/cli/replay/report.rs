@@ -120,10 +120,7 @@ fn decision(response: &Value) -> String {
         Some(true) => "Allow",
         Some(false) | None => "Deny",
     };
-    annotated
-        .and_then(Value::as_str)
-        .unwrap_or(fallback)
-        .to_owned()
+    annotated.and_then(Value::as_str).unwrap_or(fallback).to_owned()
 }
 
 /// Returns the lines in which two responses differ. If they differ only elsewhere, returns both
@@ -136,14 +133,8 @@ fn difference(before: &Value, after: &Value) -> Vec<String> {
     let removed = old.iter().filter(|line| !new.contains(line));
     let added = new.iter().filter(|line| !old.contains(line));
     let removed = removed.map(|line| format!("-{line}"));
-    let lines: Vec<String> = removed
-        .chain(added.map(|line| format!("+{line}")))
-        .collect();
-    if lines.is_empty() {
-        vec![format!("-{before}"), format!("+{after}")]
-    } else {
-        lines
-    }
+    let lines: Vec<String> = removed.chain(added.map(|line| format!("+{line}"))).collect();
+    if lines.is_empty() { vec![format!("-{before}"), format!("+{after}")] } else { lines }
 }
 
 /// Returns the human-readable lines of a response.
@@ -182,14 +173,7 @@ impl ReplayReport {
     /// Fails if the output cannot be written.
     pub fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in &self.results {
-            let ReplayResult {
-                uid,
-                now,
-                user,
-                object,
-                decision,
-                ..
-            } = result;
+            let ReplayResult { uid, now, user, object, decision, .. } = result;
             let line = escape_to_one_line(&format!("{now} {uid} {decision:<5} {object} by {user}"));
             if result.outcome == "Different" {
                 writeln!(out, "{}", Paint::failure(&line))?;
@@ -207,12 +191,7 @@ impl ReplayReport {
         for failure in &self.failures {
             writeln!(out, "{}", Paint::failure(&failure.to_string()))?;
         }
-        let ReplaySummary {
-            reviews,
-            same,
-            different,
-            not_replayed,
-        } = &self.summary;
+        let ReplaySummary { reviews, same, different, not_replayed } = &self.summary;
         let skipped_suffix = match not_replayed {
             0 => String::new(),
             count => format!(", {count} not replayed"),

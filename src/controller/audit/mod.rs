@@ -45,10 +45,8 @@ use crate::request::User;
 use status::LastAudit;
 use sync::DesiredReports;
 
-const PACE: Pace = Pace {
-    timeout: Duration::from_hours(1),
-    ..Pace::new("audit", Duration::from_secs(2))
-};
+const PACE: Pace =
+    Pace { timeout: Duration::from_hours(1), ..Pace::new("audit", Duration::from_secs(2)) };
 /// Quiet period after a policy change. A directory of policies is applied one object at a time.
 const DEBOUNCE: Duration = Duration::from_secs(5);
 /// Delay before a failed audit or cleanup is retried.
@@ -118,10 +116,7 @@ impl Auditor {
     /// Returns the leader task that runs the audits.
     #[must_use]
     pub fn leader_task(self: &Arc<Self>) -> LeaderTask {
-        task(
-            Arc::clone(self),
-            |auditor| async move { auditor.run().await },
-        )
+        task(Arc::clone(self), |auditor| async move { auditor.run().await })
     }
 
     /// Audits and writes reports until cancelled.
@@ -283,20 +278,14 @@ impl Auditor {
         all_results.dedup();
         // Admission requests compete for the same CPUs, so use at most half of one.
         sleep(started.elapsed()).await;
-        Ok(Some(AuditReport {
-            subject,
-            uid,
-            results: all_results,
-        }))
+        Ok(Some(AuditReport { subject, uid, results: all_results }))
     }
 }
 
 /// Hashes which objects have which findings. Their messages change more often.
 fn hash_findings(findings: &Findings) -> u64 {
     let each = findings.iter().flat_map(|(object, violations)| {
-        violations
-            .iter()
-            .map(move |it| (object, it.reason, &it.policy))
+        violations.iter().map(move |it| (object, it.reason, &it.policy))
     });
     hash_of(each.collect::<Vec<_>>())
 }

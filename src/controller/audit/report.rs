@@ -50,10 +50,7 @@ pub const REPORT_APIS: [ReportApi; 2] = [
     ReportApi {
         group: "wgpolicyk8s.io",
         version: "v1alpha2",
-        kinds: [
-            ("PolicyReport", "policyreports"),
-            ("ClusterPolicyReport", "clusterpolicyreports"),
-        ],
+        kinds: [("PolicyReport", "policyreports"), ("ClusterPolicyReport", "clusterpolicyreports")],
         has_source: false,
     },
 ];
@@ -69,11 +66,7 @@ impl ReportApi {
     #[must_use]
     pub fn kind_of(&self, subject: &ObjectRef) -> (&'static str, &'static str) {
         let [namespaced, cluster_scoped] = self.kinds;
-        if subject.namespace.is_empty() {
-            cluster_scoped
-        } else {
-            namespaced
-        }
+        if subject.namespace.is_empty() { cluster_scoped } else { namespaced }
     }
 }
 
@@ -253,11 +246,7 @@ mod tests {
             namespace: "shop".to_owned(),
             name: name.to_owned(),
         };
-        AuditReport {
-            subject,
-            uid: name.to_owned(),
-            results,
-        }
+        AuditReport { subject, uid: name.to_owned(), results }
     }
 
     #[test]

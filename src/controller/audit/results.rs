@@ -11,11 +11,8 @@ const BACKUPS_POLICY: &str = "backups";
 /// Policy name for violations that belong to no policy.
 const BUILT_IN_POLICY: &str = "firebreak";
 /// Reasons which mean that the evaluation failed, as opposed to finding a violation.
-const EVALUATION_ERRORS: [Reason; 3] = [
-    Reason::InventoryUnavailable,
-    Reason::PolicyInvalid,
-    Reason::RuleFailed,
-];
+const EVALUATION_ERRORS: [Reason; 3] =
+    [Reason::InventoryUnavailable, Reason::PolicyInvalid, Reason::RuleFailed];
 
 /// Outcome of evaluating a policy for an object, ordered worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,10 +68,7 @@ impl ResultKind {
 pub fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
     let violations = &audited.verdict.violations;
     let violated: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
-    let satisfied = audited
-        .asked
-        .iter()
-        .filter(|it| !violated.contains(it.as_str()));
+    let satisfied = audited.asked.iter().filter(|it| !violated.contains(it.as_str()));
     let satisfied = satisfied.map(|policy| PolicyResult {
         word: ResultKind::Pass,
         policy: policy.clone(),
@@ -83,11 +77,8 @@ pub fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
         message: "all limits and rules are satisfied".to_owned(),
         lifted_by: None,
     });
-    let mut all: Vec<PolicyResult> = violations
-        .iter()
-        .map(violation_result)
-        .chain(satisfied)
-        .collect();
+    let mut all: Vec<PolicyResult> =
+        violations.iter().map(violation_result).chain(satisfied).collect();
     all.sort();
     all.dedup();
     all
@@ -98,11 +89,9 @@ pub fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
 pub fn backup_result(coverage: &BackupCoverage) -> PolicyResult {
     let (kind, reason, message) = match coverage {
         BackupCoverage::Yes => (ResultKind::Pass, "", "the database has backups".to_owned()),
-        BackupCoverage::No(why) => (
-            ResultKind::Warn,
-            "NoBackups",
-            format!("the database has no backups: {why}"),
-        ),
+        BackupCoverage::No(why) => {
+            (ResultKind::Warn, "NoBackups", format!("the database has no backups: {why}"))
+        }
         BackupCoverage::Unknown(why) => (
             ResultKind::Error,
             Reason::BackupUnknown.name(),
@@ -149,15 +138,8 @@ mod tests {
     #[test]
     fn database_passes_only_if_known_to_have_backups() {
         let why = || "test reason".to_owned();
-        let each = [
-            BackupCoverage::Yes,
-            BackupCoverage::No(why()),
-            BackupCoverage::Unknown(why()),
-        ];
+        let each = [BackupCoverage::Yes, BackupCoverage::No(why()), BackupCoverage::Unknown(why())];
         let kinds = each.map(|coverage| backup_result(&coverage).word);
-        assert_eq!(
-            kinds,
-            [ResultKind::Pass, ResultKind::Warn, ResultKind::Error]
-        );
+        assert_eq!(kinds, [ResultKind::Pass, ResultKind::Warn, ResultKind::Error]);
     }
 }

@@ -84,17 +84,13 @@ impl LastAudit {
 pub(super) fn no_report_api_message() -> String {
     let api_versions = REPORT_APIS.iter().map(ReportApi::api_version);
     let api_versions: Vec<String> = api_versions.collect();
-    format!(
-        "no reports: neither {} is installed",
-        api_versions.join(" nor ")
-    )
+    format!("no reports: neither {} is installed", api_versions.join(" nor "))
 }
 
 fn summarize(counts: Option<&BTreeMap<ResultKind, u32>>) -> String {
     let counts = counts.into_iter().flatten();
-    let counts: Vec<String> = counts
-        .map(|(kind, count)| format!("{count} {}", kind.name()))
-        .collect();
+    let counts: Vec<String> =
+        counts.map(|(kind, count)| format!("{count} {}", kind.name())).collect();
     match counts.as_slice() {
         [] => "no object that may inject faults is in scope".to_owned(),
         [..] => counts.join(", "),

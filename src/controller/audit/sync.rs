@@ -144,10 +144,8 @@ impl<'a> ReportClient<'a> {
     }
 
     async fn delete(&self, old: ObjectMeta) -> Result<(), String> {
-        let params = DeleteParams::default().preconditions(Preconditions {
-            uid: old.uid,
-            resource_version: None,
-        });
+        let params = DeleteParams::default()
+            .preconditions(Preconditions { uid: old.uid, resource_version: None });
         let api = self.api(&old.namespace.unwrap_or_default());
         let name = old.name.unwrap_or_default();
         await_write(&name, api.delete(&name, &params)).await
@@ -166,11 +164,7 @@ async fn await_write<T>(
         // Nothing can be created in a terminating namespace.
         Ok(Err(Error::Api(status))) if status.message.contains("being terminated") => Ok(()),
         Ok(Err(Error::Api(status))) if [400, 422].contains(&status.code) => {
-            tracing::warn!(
-                report = name,
-                why = status.message,
-                "API server rejected audit report"
-            );
+            tracing::warn!(report = name, why = status.message, "API server rejected audit report");
             Ok(())
         }
         Ok(Err(error)) => Err(error_message(&error)),

@@ -56,35 +56,25 @@ pub async fn probe(
     let region = spec.region.as_deref().unwrap_or("us-east-1");
     let (endpoint, style) = match &spec.endpoint_url {
         Some(url) => (url.clone(), UrlStyle::Path),
-        None => (
-            format!("https://s3.{region}.amazonaws.com"),
-            UrlStyle::VirtualHost,
-        ),
+        None => (format!("https://s3.{region}.amazonaws.com"), UrlStyle::VirtualHost),
     };
-    let url = endpoint
-        .parse()
-        .map_err(|error| invalid(format!("storage.s3.endpointUrl: {error}")))?;
+    let url =
+        endpoint.parse().map_err(|error| invalid(format!("storage.s3.endpointUrl: {error}")))?;
     let bucket = Bucket::new(url, style, spec.bucket.clone(), region.to_owned())
         .map_err(|error| invalid(format!("storage.s3.bucket: {error}")))?;
     let credentials = Credentials::new(credentials.id, credentials.secret);
     let client = client(spec.verify_tls != Some(false))?;
     let object = probe_key(spec, name);
-    let put = bucket
-        .put_object(Some(&credentials), &object)
-        .sign(SIGNATURE_TTL);
+    let put = bucket.put_object(Some(&credentials), &object).sign(SIGNATURE_TTL);
     send(&client, Method::PUT, put.as_str(), "WriteRefused").await?;
-    let delete = bucket
-        .delete_object(Some(&credentials), &object)
-        .sign(SIGNATURE_TTL);
+    let delete = bucket.delete_object(Some(&credentials), &object).sign(SIGNATURE_TTL);
     send(&client, Method::DELETE, delete.as_str(), "DeleteRefused").await
 }
 
 /// Returns the key of the probe object: under the backup prefix, at a path that no database uses.
 fn probe_key(spec: &S3Spec, name: &str) -> String {
     let prefix = spec.prefix.as_deref().unwrap_or("{namespace}/{name}");
-    let path = prefix
-        .replace("{namespace}", "firebreak.dev")
-        .replace("{name}", name);
+    let path = prefix.replace("{namespace}", "firebreak.dev").replace("{name}", name);
     format!("{}/probe", path.trim_matches('/'))
 }
 
@@ -93,11 +83,8 @@ type HttpClient = Client<HttpsConnector<HttpConnector>, Full<Bytes>>;
 fn client(verify_tls: bool) -> Result<HttpClient, BucketError> {
     let tls = tls::public_client_config(verify_tls)
         .map_err(|error| bucket_error("Invalid", error.to_string()))?;
-    let connector = HttpsConnectorBuilder::new()
-        .with_tls_config(tls)
-        .https_or_http()
-        .enable_http1()
-        .build();
+    let connector =
+        HttpsConnectorBuilder::new().with_tls_config(tls).https_or_http().enable_http1().build();
     Ok(Client::builder(TokioExecutor::new()).build(connector))
 }
 
@@ -107,38 +94,25 @@ async fn send(
     url: &str,
     rejection_reason: &'static str,
 ) -> Result<(), BucketError> {
-    let body = if method == Method::PUT {
-        PROBE_BODY
-    } else {
-        ""
-    };
+    let body = if method == Method::PUT { PROBE_BODY } else { "" };
     let request = Request::builder()
         .method(&method)
         .uri(url)
         .body(Full::from(body))
         .map_err(|error| bucket_error("Invalid", error.to_string()))?;
     let exchange = async {
-        let response = client
-            .request(request)
-            .await
-            .map_err(|error| error_chain(&error))?;
+        let response = client.request(request).await.map_err(|error| error_chain(&error))?;
         let status = response.status();
-        let body = Limited::new(response.into_body(), MAX_RESPONSE_BYTES)
-            .collect()
-            .await;
+        let body = Limited::new(response.into_body(), MAX_RESPONSE_BYTES).collect().await;
         let body = body.map(Collected::to_bytes).unwrap_or_default();
         Ok::<_, String>((status, body))
     };
     let timed_out = |_| Err(format!("no response within {}s", REQUEST_TIMEOUT.as_secs()));
-    match timeout(REQUEST_TIMEOUT, exchange)
-        .await
-        .unwrap_or_else(timed_out)
-    {
+    match timeout(REQUEST_TIMEOUT, exchange).await.unwrap_or_else(timed_out) {
         Ok((status, _)) if status.is_success() => Ok(()),
-        Ok((status, body)) => Err(bucket_error(
-            rejection_reason,
-            describe_rejection(&method, status, &body),
-        )),
+        Ok((status, body)) => {
+            Err(bucket_error(rejection_reason, describe_rejection(&method, status, &body)))
+        }
         Err(message) => Err(bucket_error("NoAnswer", message)),
     }
 }
@@ -147,9 +121,7 @@ async fn send(
 /// dropped because it may quote the request, including the signature.
 fn describe_rejection(method: &Method, status: StatusCode, body: &[u8]) -> String {
     let text = String::from_utf8_lossy(body);
-    let code = text
-        .split_once("<Code>")
-        .and_then(|(_, rest)| rest.split_once("</Code>"));
+    let code = text.split_once("<Code>").and_then(|(_, rest)| rest.split_once("</Code>"));
     let code = code.map(|(code, _)| code).filter(|code| {
         code.len() <= 64 && code.chars().all(|letter| letter.is_ascii_alphanumeric())
     });
@@ -183,10 +155,7 @@ mod tests {
         let body = b"<Error><Code>AccessDenied</Code><Message>key AKIA</Message></Error>";
         let describe = |body: &[u8]| describe_rejection(&Method::PUT, StatusCode::FORBIDDEN, body);
         assert_eq!(describe(body), "PUT: 403 Forbidden, AccessDenied");
-        assert_eq!(
-            describe(b"<Code>no word at all</Code>"),
-            "PUT: 403 Forbidden"
-        );
+        assert_eq!(describe(b"<Code>no word at all</Code>"), "PUT: 403 Forbidden");
         assert_eq!(describe(b"\xff"), "PUT: 403 Forbidden");
     }
 

@@ -41,11 +41,7 @@ pub(super) fn plan_database(
     let lookup = QueryContext::new(cache, results);
     let namespace = lookup.namespace(&database.reference().namespace);
     let compiled = namespace.and_then(|it| cache.defaults().for_database(database, &it));
-    let context = InjectionContext {
-        schema: None,
-        around: &lookup,
-        operators,
-    };
+    let context = InjectionContext { schema: None, around: &lookup, operators };
     let existing = managed_objects(database, cache);
     let desired = match compiled {
         Some(compiled)
@@ -65,11 +61,7 @@ pub(super) fn plan_database(
     let uncertain = cache.has_broken()
         && !existing.is_empty()
         && skip_reason != Some(BackupSkipReason::OptedOut);
-    let steps = if uncertain {
-        Vec::new()
-    } else {
-        steps(desired.as_deref(), &existing)
-    };
+    let steps = if uncertain { Vec::new() } else { steps(desired.as_deref(), &existing) };
     let (coverage, more_pending) = coverage_of(database, cache, results);
     let unprotected = compiled.and_then(|_| unprotected_entry(database, coverage));
     let plan = DatabasePlan {
@@ -91,12 +83,8 @@ fn should_apply_defaults(
     cache: &BackupCache,
     database: &Object,
 ) -> bool {
-    let defaults = cache
-        .defaults_objects()
-        .find(|it| it.reference().name == compiled.name);
-    let is_newer = defaults
-        .and_then(creation_time)
-        .zip(creation_time(database));
+    let defaults = cache.defaults_objects().find(|it| it.reference().name == compiled.name);
+    let is_newer = defaults.and_then(creation_time).zip(creation_time(database));
     let is_newer = is_newer.is_some_and(|(defaults, database)| database >= defaults);
     is_newer
         || compiled.spec.on_update == OnUpdate::Inject
@@ -113,22 +101,16 @@ fn managed_objects(database: &Object, cache: &BackupCache) -> Vec<Object> {
     let it = database.reference();
     let kinds = COMPANIONS.iter().filter(|(group, _)| *group == it.group);
     let all = kinds.flat_map(|(group, kind)| {
-        cache
-            .objects_of_kind(group, kind, &it.namespace)
-            .unwrap_or_default()
+        cache.objects_of_kind(group, kind, &it.namespace).unwrap_or_default()
     });
-    all.filter(|object| is_managed_for(object, database))
-        .collect()
+    all.filter(|object| is_managed_for(object, database)).collect()
 }
 
 /// Whether firebreak created `object` for this instance (UID) of the database.
 fn is_managed_for(object: &Object, database: &Object) -> bool {
     let named = is_companion_name(&object.reference().name, &database.reference().name);
     let uid = |it: &Object| it.value().pointer("/metadata/uid").cloned();
-    let owner = object
-        .value()
-        .pointer("/metadata/ownerReferences/0/uid")
-        .cloned();
+    let owner = object.value().pointer("/metadata/ownerReferences/0/uid").cloned();
     named
         && object.label("app.kubernetes.io/managed-by") == Some("firebreak")
         && owner.is_some()
@@ -187,12 +169,8 @@ mod tests {
         for defaults in defaults {
             cluster.put(object(defaults.clone()));
         }
-        let (plan, _) = plan_database(
-            &object(database),
-            &[],
-            &BackupCache::from_cluster(&cluster),
-            &shop(),
-        );
+        let (plan, _) =
+            plan_database(&object(database), &[], &BackupCache::from_cluster(&cluster), &shop());
         plan
     }
 
@@ -207,11 +185,10 @@ mod tests {
         cluster.put(object(defaults));
         let cache = BackupCache::from_cluster(&cluster);
         let injected = |schedule: Value| {
-            let database = object(
-                json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
+            let database =
+                object(json!({"apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
                 "metadata": {"name": "db1", "namespace": "shop", "annotations": {ANNOTATION: "{}"}},
-                "spec": {"backup": {"schedule": schedule}}}),
-            );
+                "spec": {"backup": {"schedule": schedule}}}));
             let (plan, _) = plan_database(&database, &[], &cache, &shop());
             (plan.injected, plan.unprotected.is_some())
         };
@@ -233,18 +210,11 @@ mod tests {
         let mut cluster = ClusterCache::default();
         cluster.put(object(defaults));
         cluster.set_list_error(group, "ScheduledBackup", Some("forbidden".to_owned()));
-        let (plan, _) = plan_database(
-            &object(database),
-            &[],
-            &BackupCache::from_cluster(&cluster),
-            &shop(),
-        );
+        let (plan, _) =
+            plan_database(&object(database), &[], &BackupCache::from_cluster(&cluster), &shop());
         assert!(!plan.injected);
         let reason = plan.unprotected.unwrap().reason;
-        assert!(
-            reason.contains("ScheduledBackup cannot be listed"),
-            "{reason}"
-        );
+        assert!(reason.contains("ScheduledBackup cannot be listed"), "{reason}");
     }
 
     #[test]

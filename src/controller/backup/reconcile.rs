@@ -97,10 +97,7 @@ impl BackupReconciler {
             let plan_with = |results: &QueryResults| {
                 plan_database(database, &self.injector.operators, cache, results)
             };
-            let plan = self
-                .injector
-                .resolve(&mut results, deadline, plan_with)
-                .await;
+            let plan = self.injector.resolve(&mut results, deadline, plan_with).await;
             is_settled &= plan.steps.is_empty() && plan.unprotected.is_none();
             if plan.defaults_missing {
                 without_defaults.push((database.reference().clone(), plan.steps));
@@ -113,15 +110,10 @@ impl BackupReconciler {
                 coverage.unprotected.extend(plan.unprotected);
             }
         }
-        let due = self
-            .missing_defaults
-            .due_steps(without_defaults, Instant::now());
+        let due = self.missing_defaults.due_steps(without_defaults, Instant::now());
         self.apply_all(&due).await;
         // If a query failed, the counts would treat its objects as absent.
-        if results
-            .values()
-            .any(|it| matches!(it, QueryResult::Unknown))
-        {
+        if results.values().any(|it| matches!(it, QueryResult::Unknown)) {
             return false;
         }
         let per_defaults = cache.defaults_objects().map(|defaults| {
@@ -178,11 +170,7 @@ impl BackupReconciler {
             return true;
         }
         let name = &defaults.reference().name;
-        match self
-            .client
-            .merge_status(defaults, &json!(after), true)
-            .await
-        {
+        match self.client.merge_status(defaults, &json!(after), true).await {
             Ok(()) => return true,
             // Another writer updated part of the status. The next pass retries.
             Err(error) if error.is_conflict() => {}
@@ -202,11 +190,7 @@ fn coverage_samples((defaults, coverage): &(&Object, DefaultsCoverage)) -> [Samp
         labels: vec![defaults.reference().name.clone()],
         number: f64::from(count),
     };
-    [
-        (Family::Protected, coverage.injected),
-        (Family::Unprotected, unprotected),
-    ]
-    .map(sample)
+    [(Family::Protected, coverage.injected), (Family::Unprotected, unprotected)].map(sample)
 }
 
 #[cfg(test)]
@@ -238,16 +222,11 @@ mod tests {
             cluster.put(Object::new(defaults).unwrap());
         }
         let cache = BackupCache::from_cluster(&cluster);
-        timeout(Duration::from_secs(1), reconciler.reconcile(&cache))
-            .await
-            .unwrap_err();
+        timeout(Duration::from_secs(1), reconciler.reconcile(&cache)).await.unwrap_err();
         let exposition = metrics().encode();
         for name in ["one", "another"] {
             let line = format!("firebreak_unprotected_databases{{defaults=\"{name}\"}} 0");
-            assert!(
-                exposition.lines().any(|it| it == line),
-                "{line}\n{exposition}"
-            );
+            assert!(exposition.lines().any(|it| it == line), "{line}\n{exposition}");
         }
     }
 }

@@ -44,19 +44,10 @@ pub(super) fn status(
 fn ready_condition(defaults: &Object, cache: &BackupCache, now: Timestamp) -> Condition {
     let name = &defaults.reference().name;
     let problems = cache.problems(name);
-    let compiled = cache
-        .defaults()
-        .all()
-        .iter()
-        .find(|compiled| compiled.name == *name);
-    let notes = compiled
-        .map(|compiled| compiled.caveats().join("; "))
-        .unwrap_or_default();
+    let compiled = cache.defaults().all().iter().find(|compiled| compiled.name == *name);
+    let notes = compiled.map(|compiled| compiled.caveats().join("; ")).unwrap_or_default();
     let valid = problems.is_empty();
-    let (reason, message) = if valid {
-        ("Compiled", notes)
-    } else {
-        ("Invalid", problems.join("; "))
-    };
+    let (reason, message) =
+        if valid { ("Compiled", notes) } else { ("Invalid", problems.join("; ")) };
     Condition::with_status("Ready", valid, reason, &message, defaults.generation(), now)
 }

@@ -35,12 +35,9 @@ pub(super) fn steps(desired: Result<&[Value], &BackupSkip>, existing: &[Object])
         Err(_) => return Vec::new(),
     };
     let find_existing = |it: &Value| existing.iter().find(|existing| has_same_name(existing, it));
-    let updates = desired
-        .iter()
-        .flat_map(|it| converge(it, find_existing(it)));
-    let excess = existing
-        .iter()
-        .filter(|existing| !desired.iter().any(|it| has_same_name(existing, it)));
+    let updates = desired.iter().flat_map(|it| converge(it, find_existing(it)));
+    let excess =
+        existing.iter().filter(|existing| !desired.iter().any(|it| has_same_name(existing, it)));
     let removed = excess.filter(|it| is_untouched(it)).map(remove);
     updates.chain(removed).collect()
 }
@@ -84,10 +81,7 @@ fn converge(desired: &Value, existing: Option<&Object>) -> Vec<Step> {
         return Vec::new();
     }
     if needs_recreate(existing, &desired["spec"]) {
-        return [remove(existing)]
-            .into_iter()
-            .chain(create(desired))
-            .collect();
+        return [remove(existing)].into_iter().chain(create(desired)).collect();
     }
     let mut merged = removed_fields(existing, &desired["spec"]);
     let fields = desired["spec"].as_object().into_iter().flatten();
@@ -102,9 +96,7 @@ fn needs_recreate(existing: &Object, desired: &Value) -> bool {
     let (kind, fields) = IMMUTABLE_FIELDS;
     let applied = last_applied(existing).unwrap_or_default();
     existing.reference().kind == kind
-        && fields
-            .iter()
-            .any(|field| applied.pointer(field) != desired.pointer(field))
+        && fields.iter().any(|field| applied.pointer(field) != desired.pointer(field))
 }
 
 /// Returns a merge patch that removes the fields that were last applied but are no longer desired.
@@ -151,19 +143,13 @@ mod tests {
     }
 
     fn skip(reason: BackupSkipReason) -> BackupSkip {
-        BackupSkip {
-            why: reason,
-            message: String::new(),
-        }
+        BackupSkip { why: reason, message: String::new() }
     }
 
     #[test]
     fn up_to_date_object_is_left_alone() {
         let existing = managed_object("a", &json!({}));
-        assert_eq!(
-            steps(Ok(&[scheduled_backup("a", "daily")]), &[existing]),
-            []
-        );
+        assert_eq!(steps(Ok(&[scheduled_backup("a", "daily")]), &[existing]), []);
     }
 
     #[test]
@@ -187,10 +173,7 @@ mod tests {
         let [Step::Change(_, patch)] = &changed[..] else {
             panic!("expected one Change step");
         };
-        assert_eq!(
-            patch["spec"],
-            json!({"schedule": "weekly", "cluster": null})
-        );
+        assert_eq!(patch["spec"], json!({"schedule": "weekly", "cluster": null}));
     }
 
     #[test]
@@ -209,10 +192,7 @@ mod tests {
         object["metadata"]["uid"] = json!("u-1");
         let existing = [Object::new(object).unwrap()];
         let plain = json!({"endpoint": "minio:9000"});
-        for desired in [
-            desired("0 3 * * *", "24h", secure()),
-            desired("0 2 * * *", "24h", plain),
-        ] {
+        for desired in [desired("0 3 * * *", "24h", secure()), desired("0 2 * * *", "24h", plain)] {
             let spec = desired["spec"].clone();
             let recreated = steps(Ok(&[desired]), &existing);
             let [Step::Remove(of, uid), Step::Create(object)] = &recreated[..] else {
@@ -234,27 +214,15 @@ mod tests {
         assert_eq!(gone(BackupSkipReason::OptedOut, json!({})), 1);
         assert_eq!(gone(BackupSkipReason::Complete, json!({})), 1);
         assert_eq!(gone(BackupSkipReason::Off, json!({})), 0);
-        assert_eq!(
-            gone(
-                BackupSkipReason::OptedOut,
-                json!({"suspend": true, "schedule": "x"})
-            ),
-            0
-        );
-        for reason in BackupSkipReason::ALL
-            .into_iter()
-            .filter(|reason| !causes_deletion(*reason))
-        {
+        assert_eq!(gone(BackupSkipReason::OptedOut, json!({"suspend": true, "schedule": "x"})), 0);
+        for reason in BackupSkipReason::ALL.into_iter().filter(|reason| !causes_deletion(*reason)) {
             assert_eq!(gone(reason, json!({})), 0, "{reason:?}");
         }
     }
 
     #[test]
     fn only_surplus_objects_are_deleted() {
-        let existing = [
-            managed_object("a", &json!({})),
-            managed_object("b", &json!({})),
-        ];
+        let existing = [managed_object("a", &json!({})), managed_object("b", &json!({}))];
         let found = steps(Ok(&[scheduled_backup("a", "daily")]), &existing);
         let [Step::Remove(of, uid)] = &found[..] else {
             panic!("{found:?}");

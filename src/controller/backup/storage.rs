@@ -82,11 +82,7 @@ fn is_due(defaults: &Object, now: Timestamp) -> bool {
     let conditions = stored_status(defaults).conditions;
     let last = conditions.iter().find(|it| it.type_ == STORAGE_REACHABLE);
     last.is_none_or(|last| {
-        let ttl = if last.status == "True" {
-            SUCCESS_TTL
-        } else {
-            RETRY_DELAY
-        };
+        let ttl = if last.status == "True" { SUCCESS_TTL } else { RETRY_DELAY };
         let age = now.duration_since(last.last_transition_time.0);
         last.observed_generation != defaults.generation() || age > ttl || age.is_negative()
     })
@@ -104,12 +100,7 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Resu
         Ok(()) => tracing::info!(name, "verified storage of BackupDefaults"),
         Err(why) => {
             let (reason, why) = (why.reason, &why.message);
-            tracing::warn!(
-                name,
-                reason,
-                why,
-                "failed to verify storage of BackupDefaults"
-            );
+            tracing::warn!(name, reason, why, "failed to verify storage of BackupDefaults");
         }
     }
     let mut conditions = stored_status(defaults).conditions;
@@ -117,10 +108,7 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Resu
     conditions.push(condition(&result, defaults.generation(), Timestamp::now()));
     // The precondition keeps this write and the writer of the rest of the status from overwriting
     // each other.
-    let (client, status) = (
-        DynamicClient::new(client.clone()),
-        json!({"conditions": conditions}),
-    );
+    let (client, status) = (DynamicClient::new(client.clone()), json!({"conditions": conditions}));
     match client.merge_status(defaults, &status, true).await {
         // The next pass verifies the updated object.
         Err(error) if error.is_conflict() => Ok(()),
@@ -140,27 +128,18 @@ async fn probe_storage(
 ) -> Result<(), BucketError> {
     let s3 = &spec.storage.s3;
     let api = RawClient(client.clone());
-    let missing = |message: String| BucketError {
-        reason: "NoKeys",
-        message,
-    };
+    let missing = |message: String| BucketError { reason: "NoKeys", message };
     let secret_name = format!("Secret {namespace}/{}", s3.credentials_secret);
-    let secret = api
-        .storage_secret::<Secret>(namespace, &s3.credentials_secret, false)
-        .await;
+    let secret = api.storage_secret::<Secret>(namespace, &s3.credentials_secret, false).await;
     let secret = secret.map_err(|error| missing(format!("{secret_name}: {error}")))?;
     let secret = secret.ok_or_else(|| missing(format!("{secret_name} not found")))?;
     let data = secret.data.unwrap_or_default();
     let key = |key: &str| {
-        let value = data
-            .get(key)
-            .and_then(|it| String::from_utf8(it.0.clone()).ok());
+        let value = data.get(key).and_then(|it| String::from_utf8(it.0.clone()).ok());
         value.ok_or_else(|| missing(format!("{secret_name} has no UTF-8 value for key {key}")))
     };
-    let credentials = S3Credentials {
-        id: key("AWS_ACCESS_KEY_ID")?,
-        secret: key("AWS_SECRET_ACCESS_KEY")?,
-    };
+    let credentials =
+        S3Credentials { id: key("AWS_ACCESS_KEY_ID")?, secret: key("AWS_SECRET_ACCESS_KEY")? };
     probe(s3, credentials, &spec.storage.name).await
 }
 
@@ -175,14 +154,7 @@ fn condition(
         Ok(()) => ("WrittenAndDeleted", "wrote and deleted a test object"),
         Err(error) => (error.reason, error.message.as_str()),
     };
-    Condition::with_status(
-        STORAGE_REACHABLE,
-        result.is_ok(),
-        reason,
-        message,
-        generation,
-        now,
-    )
+    Condition::with_status(STORAGE_REACHABLE, result.is_ok(), reason, message, generation, now)
 }
 
 #[cfg(test)]
@@ -230,22 +202,10 @@ mod tests {
     #[test]
     fn condition_reports_result_with_time_of_check() {
         let now = "2026-11-21T12:00:00Z".parse().unwrap();
-        let why = BucketError {
-            reason: "WriteRefused",
-            message: "PUT: 403 Forbidden".to_owned(),
-        };
+        let why = BucketError { reason: "WriteRefused", message: "PUT: 403 Forbidden".to_owned() };
         let reported = condition(&Err(why), Some(2), now);
-        assert_eq!(
-            (reported.status.as_str(), reported.reason.as_str()),
-            ("False", "WriteRefused")
-        );
-        assert_eq!(
-            (
-                reported.observed_generation,
-                reported.last_transition_time.0
-            ),
-            (Some(2), now)
-        );
+        assert_eq!((reported.status.as_str(), reported.reason.as_str()), ("False", "WriteRefused"));
+        assert_eq!((reported.observed_generation, reported.last_transition_time.0), (Some(2), now));
         assert_eq!(condition(&Ok(()), None, now).status, "True");
     }
 }

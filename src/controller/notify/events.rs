@@ -84,10 +84,7 @@ impl Announcements {
     pub(crate) fn add(&self, notification: Notification) {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if all.len() >= MAX_ANNOUNCEMENTS && !all.contains_key(&notification.id) {
-            let oldest = all
-                .values()
-                .min_by_key(|it| it.time)
-                .map(|it| it.id.clone());
+            let oldest = all.values().min_by_key(|it| it.time).map(|it| it.id.clone());
             all.remove(&oldest.unwrap_or_default());
         }
         all.insert(notification.id.clone(), notification);
@@ -114,10 +111,7 @@ impl Sources {
     /// before the route was created are left out.
     pub(super) fn for_route(&self, route: &Route, created: Timestamp) -> Vec<Notification> {
         let runs = self.runs.iter().flat_map(|it| of_run(it, self.now));
-        let experiments = self
-            .experiments
-            .iter()
-            .flat_map(|it| self.of_experiment(it));
+        let experiments = self.experiments.iter().flat_map(|it| self.of_experiment(it));
         let mut all: Vec<Notification> = runs.chain(experiments).flatten().collect();
         all.extend(self.stops.iter().map(|it| self.of_stop(it)));
         all.extend(self.announcements.iter().cloned());
@@ -145,11 +139,7 @@ impl Sources {
         let mut conditions = status.conditions.into_iter();
         let stopped = conditions.find(|it| it.reason == STOPPED_AFTER_FAILURES);
         let stopped = stopped.map(|it| {
-            new(
-                NotificationEvent::ScheduleStopped,
-                &it.last_transition_time.0,
-                it.message,
-            )
+            new(NotificationEvent::ScheduleStopped, &it.last_transition_time.0, it.message)
         });
         [approval, stopped]
     }
@@ -170,17 +160,13 @@ impl Sources {
 
     fn stale_backups(&self, route: &NotificationRouteSpec) -> impl Iterator<Item = Notification> {
         let rule = BackupRule {
-            max_age: route
-                .backup_max_age
-                .or(Some(DurationString(DEFAULT_BACKUP_MAX_AGE))),
+            max_age: route.backup_max_age.or(Some(DurationString(DEFAULT_BACKUP_MAX_AGE))),
             ..BackupRule::default()
         };
         let inventory = &self.view.inventory;
         inventory.groups().filter_map(move |(_, group)| {
             let it = Freshness::of(inventory, group, self.now).filter(|it| !it.database.paused)?;
-            let problem = it
-                .check_age(rule)
-                .filter(|it| it.reason == Reason::BackupStale)?;
+            let problem = it.check_age(rule).filter(|it| it.reason == Reason::BackupStale)?;
             let last = it.last_backup().map_or(0, |(at, _)| at.as_second());
             let new = Notification::new(
                 NotificationEvent::BackupStale,
@@ -194,17 +180,11 @@ impl Sources {
     }
 
     fn of_exemptions(&self, route: &NotificationRouteSpec) -> Vec<Notification> {
-        let notice = route
-            .exemption_notice
-            .map_or(DEFAULT_EXEMPTION_NOTICE, |notice| notice.0);
+        let notice = route.exemption_notice.map_or(DEFAULT_EXEMPTION_NOTICE, |notice| notice.0);
         let mut all = Vec::new();
         for exemption in self.view.policies.exemptions() {
             let (spec, until) = (exemption.spec(), exemption.spec().until.0);
-            let permits: Vec<&str> = spec
-                .permits
-                .iter()
-                .map(|permit| permit.0.as_str())
-                .collect();
+            let permits: Vec<&str> = spec.permits.iter().map(|permit| permit.0.as_str()).collect();
             let message = format!(
                 "It expires at {until}.\nPermits: {}\nAuthor: {}\nApproved by: {}\nReason: {}",
                 permits.join(", "),
@@ -223,19 +203,11 @@ impl Sources {
                 )
                 .in_namespaces(spec.objects.namespaces.iter().flatten().map(String::as_str))
             };
-            all.extend(
-                exemption
-                    .created
-                    .map(|time| new(Event::ExemptionCreated, time, time)),
-            );
+            all.extend(exemption.created.map(|time| new(Event::ExemptionCreated, time, time)));
             if exemption.is_active(self.now)
                 && until.duration_since(self.now).unsigned_abs() <= notice
             {
-                all.push(new(
-                    NotificationEvent::ExemptionExpiring.into(),
-                    until,
-                    self.now,
-                ));
+                all.push(new(NotificationEvent::ExemptionExpiring.into(), until, self.now));
             }
         }
         all
@@ -244,13 +216,7 @@ impl Sources {
 
 /// Returns the notification for an EmergencyStop that was deleted.
 pub(super) fn released(stop: &Object, inventory: &Inventory, now: Timestamp) -> Notification {
-    about_stop(
-        Event::StopReleased,
-        stop,
-        "It no longer denies chaos.",
-        inventory,
-        now,
-    )
+    about_stop(Event::StopReleased, stop, "It no longer denies chaos.", inventory, now)
 }
 
 fn about_stop(
@@ -269,14 +235,8 @@ fn about_stop(
     );
     let namespaces = (inventory.namespaces().map(|(name, _)| name))
         .filter(|name| !stop.covers_everything() && stop.reaches(name, inventory));
-    Notification::new(
-        event,
-        object.reference(),
-        object.uid().unwrap_or_default(),
-        now,
-        message,
-    )
-    .in_namespaces(namespaces)
+    Notification::new(event, object.reference(), object.uid().unwrap_or_default(), now, message)
+        .in_namespaces(namespaces)
 }
 
 /// The spec of a NotificationRoute, whose struct cannot hold every [`Event`].
@@ -287,26 +247,15 @@ pub(super) struct Route {
 
 impl Route {
     pub(super) fn parse(mut spec: Value) -> serde_json::Result<Self> {
-        let events = spec
-            .as_object_mut()
-            .and_then(|fields| fields.remove("events"));
+        let events = spec.as_object_mut().and_then(|fields| fields.remove("events"));
         Ok(Self {
-            events: events
-                .map(serde_json::from_value)
-                .transpose()?
-                .unwrap_or_default(),
+            events: events.map(serde_json::from_value).transpose()?.unwrap_or_default(),
             spec: serde_json::from_value(spec)?,
         })
     }
 }
 
-fn selects(
-    Route {
-        spec: route,
-        events,
-    }: &Route,
-    it: &Notification,
-) -> bool {
+fn selects(Route { spec: route, events }: &Route, it: &Notification) -> bool {
     let is_everywhere = route.namespaces.is_empty() || it.namespaces.is_empty();
     (events.is_empty() && matches!(it.event, Event::Standard(_)) || events.contains(&it.event))
         && (route.outcomes.is_empty() || it.outcome.iter().all(|it| route.outcomes.contains(it)))
@@ -354,20 +303,13 @@ status:
             EXTRA,
         ];
         let documents = files.iter().flat_map(|it| yaml::read(it, usize::MAX));
-        let all: Vec<Object> = documents
-            .map(|it| Object::new(it.unwrap().value).unwrap())
-            .collect();
-        let of_kind = |kind| {
-            all.iter()
-                .filter(move |it| it.reference().kind == kind)
-                .cloned()
-        };
+        let all: Vec<Object> =
+            documents.map(|it| Object::new(it.unwrap().value).unwrap()).collect();
+        let of_kind = |kind| all.iter().filter(move |it| it.reference().kind == kind).cloned();
         let sources = Sources {
             view: View {
                 inventory: Arc::new(Inventory::from_objects(&all, Origin::Recorded)),
-                policies: Arc::new(PolicySet::in_force(
-                    &of_kind("Exemption").collect::<Vec<_>>(),
-                )),
+                policies: Arc::new(PolicySet::in_force(&of_kind("Exemption").collect::<Vec<_>>())),
             },
             runs: of_kind("ExperimentRun")
                 .map(|it| Arc::new(StoredRun::read(it).unwrap()))
@@ -380,10 +322,7 @@ status:
         let mut spec = route.clone();
         (spec["format"], spec["url"]) = (json!("Slack"), json!({"key": "url"}));
         let found = sources.for_route(&Route::parse(spec).unwrap(), created.parse().unwrap());
-        found
-            .iter()
-            .map(|it| format!("{} {}", it.event, it.subject))
-            .collect()
+        found.iter().map(|it| format!("{} {}", it.event, it.subject)).collect()
     }
 
     #[test]
@@ -408,16 +347,8 @@ status:
                 long_ago,
                 &[2],
             ),
-            (
-                json!({"events": ["RunFinished", "Breach"], "outcomes": ["Failed"]}),
-                long_ago,
-                &[0],
-            ),
-            (
-                json!({"events": ["RunFinished"], "outcomes": ["Aborted"]}),
-                long_ago,
-                &[1],
-            ),
+            (json!({"events": ["RunFinished", "Breach"], "outcomes": ["Failed"]}), long_ago, &[0]),
+            (json!({"events": ["RunFinished"], "outcomes": ["Aborted"]}), long_ago, &[1]),
         ] {
             let expected: Vec<&str> = expected.iter().map(|it| all[*it]).collect();
             assert_eq!(selected(&route, created), expected, "{route}");

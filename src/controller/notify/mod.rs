@@ -106,20 +106,16 @@ impl Notifier {
             return;
         };
         let now = (self.now)();
-        for stop in previous
-            .iter()
-            .filter(|stop| current.iter().all(|other| other.uid() != stop.uid()))
+        for stop in
+            previous.iter().filter(|stop| current.iter().all(|other| other.uid() != stop.uid()))
         {
-            self.announcements
-                .add(events::released(stop, &self.views.view(now).inventory, now));
+            self.announcements.add(events::released(stop, &self.views.view(now).inventory, now));
         }
         *previous = current;
     }
 
     async fn reconcile_all(&self, routes: &[Arc<Object>], sources: &Sources, is_complete: bool) {
-        let results = routes
-            .iter()
-            .map(|it| self.reconcile(it, sources, is_complete));
+        let results = routes.iter().map(|it| self.reconcile(it, sources, is_complete));
         for (route, result) in routes.iter().zip(join_all(results).await) {
             if let Err(error) = result {
                 let route = &route.reference().name;
@@ -158,11 +154,7 @@ impl Notifier {
             let stored: Outbox = stored_runs::status(route);
             let mut status = stored.clone();
             status.enqueue(&current, is_complete, sources.now);
-            (
-                status != stored,
-                next_to_send(route, &status, sources),
-                status,
-            )
+            (status != stored, next_to_send(route, &status, sources), status)
         };
         if matches!(plan(cached), (false, None, _)) {
             return Ok(());
@@ -215,10 +207,7 @@ impl Notifier {
             None => Ok(None),
         };
         let url = self.secret(&route.url).await?;
-        let (key, ca) = (
-            optional(&route.signing_key).await?,
-            optional(&route.ca).await?,
-        );
+        let (key, ca) = (optional(&route.signing_key).await?, optional(&route.ca).await?);
         let (request, body) =
             request::build(route, notification, &url, key.as_deref(), (self.now)())?;
         // Proxies usually tunnel only TLS, and a receiver without it is usually in the cluster.
@@ -231,11 +220,7 @@ impl Notifier {
         let response = timeout(REQUEST_TIMEOUT, Box::pin(sent)).await;
         let response = response
             .map_err(|_| format!("the receiver did not respond within {REQUEST_TIMEOUT:?}"))?;
-        let path = if proxy.is_some() {
-            " through HTTPS_PROXY"
-        } else {
-            ""
-        };
+        let path = if proxy.is_some() { " through HTTPS_PROXY" } else { "" };
         let response =
             response.map_err(|error| format!("failed to reach the receiver{path}: {error}"))?;
         request::check(&response, (self.now)())
@@ -268,17 +253,9 @@ fn failures(route: &Object) -> Sample {
 /// Returns the test that a user has asked for, or else the notification that is due.
 fn next_to_send(route: &Object, status: &Outbox, sources: &Sources) -> Option<Notification> {
     let asked = route.annotation(TEST_ANNOTATION);
-    let test = asked
-        .filter(|_| asked != status.tested.as_deref())
-        .map(|cause| {
-            let message = "This route works.".to_owned();
-            Notification::new(
-                NotificationEvent::Test,
-                route.reference(),
-                cause,
-                sources.now,
-                message,
-            )
-        });
+    let test = asked.filter(|_| asked != status.tested.as_deref()).map(|cause| {
+        let message = "This route works.".to_owned();
+        Notification::new(NotificationEvent::Test, route.reference(), cause, sources.now, message)
+    });
     test.or_else(|| status.due(sources.now).cloned())
 }

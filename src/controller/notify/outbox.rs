@@ -24,20 +24,14 @@ impl Outbox {
         self.pending.retain(|it| !it.is_expired(now));
         self.dropped += (before - self.pending.len()) as u64;
         if is_complete {
-            let ids: BTreeSet<&String> = current
-                .iter()
-                .chain(&self.pending)
-                .map(|it| &it.id)
-                .collect();
+            let ids: BTreeSet<&String> =
+                current.iter().chain(&self.pending).map(|it| &it.id).collect();
             self.queued.retain(|it| ids.contains(it));
         }
         let known: BTreeSet<&String> = self.queued.iter().collect();
         let room = MAX_PENDING.saturating_sub(self.pending.len());
         let room = room.min(MAX_QUEUED.saturating_sub(known.len()));
-        let new = current
-            .iter()
-            .filter(|it| !known.contains(&it.id))
-            .take(room);
+        let new = current.iter().filter(|it| !known.contains(&it.id)).take(room);
         let new: Vec<Notification> = new.cloned().collect();
         self.queued.extend(new.iter().map(|it| it.id.clone()));
         self.pending.extend(new);
@@ -113,10 +107,7 @@ mod tests {
             status.enqueue(&[], true, now);
         }
         assert!(delays[..10].is_sorted() && delays[0] == 2, "{delays:?}");
-        assert!(
-            delays[10..].iter().all(|it| (900..=1_125).contains(it)),
-            "{delays:?}"
-        );
+        assert!(delays[10..].iter().all(|it| (900..=1_125).contains(it)), "{delays:?}");
         assert_eq!((status.dropped, now.as_second() / 3_600), (1, 24));
     }
 
@@ -124,14 +115,8 @@ mod tests {
     fn rejected_notification_does_not_block_the_next() {
         let (current, mut status) = (events(2), Outbox::default());
         status.enqueue(&current, true, START);
-        let rejection = DeliveryError {
-            is_rejected: true,
-            .."too large".to_owned().into()
-        };
+        let rejection = DeliveryError { is_rejected: true, .."too large".to_owned().into() };
         status.record(&current[0].id, Err(rejection), START);
-        assert_eq!(
-            (status.dropped, status.due(START + MAX_RETRY)),
-            (1, current.get(1))
-        );
+        assert_eq!((status.dropped, status.due(START + MAX_RETRY)), (1, current.get(1)));
     }
 }

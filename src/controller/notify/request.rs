@@ -33,11 +33,7 @@ pub(super) struct DeliveryError {
 
 impl From<String> for DeliveryError {
     fn from(message: String) -> Self {
-        Self {
-            message,
-            is_rejected: false,
-            retry_after: None,
-        }
+        Self { message, is_rejected: false, retry_after: None }
     }
 }
 
@@ -62,16 +58,10 @@ pub(super) fn build(
             let body = cloud_event(notification, cluster).to_string();
             let signed = format!("{}.{}.{body}", notification.id, now.as_second());
             let request = request
-                .header(
-                    "content-type",
-                    "application/cloudevents+json; charset=utf-8",
-                )
+                .header("content-type", "application/cloudevents+json; charset=utf-8")
                 .header("webhook-id", &notification.id)
                 .header("webhook-timestamp", now.as_second())
-                .header(
-                    "webhook-signature",
-                    signature(key.unwrap_or_default(), &signed)?,
-                );
+                .header("webhook-signature", signature(key.unwrap_or_default(), &signed)?);
             (request, body)
         }
     })
@@ -100,35 +90,17 @@ fn names(event: Event) -> (&'static str, &'static str) {
 /// Puts all text from the cluster into a code block that it cannot close. Slack reads `<!channel>`
 /// even there, and Mattermost links `@channel` whatever the request says.
 fn slack_message(it: &Notification, cluster: Option<&str>) -> Value {
-    let cluster = cluster
-        .map(|it| format!("Cluster: {it}\n"))
-        .unwrap_or_default();
+    let cluster = cluster.map(|it| format!("Cluster: {it}\n")).unwrap_or_default();
     let target = it.run.as_ref().and_then(|run| {
         let target = run.target.as_ref()?;
         let (kind, namespace) = (target.kind_and_group().0, target.namespace.as_ref()?);
         Some(format!("Target: {kind} {namespace}/{}\n", target.name))
     });
-    let text = format!(
-        "{cluster}{}\n{}{}",
-        it.subject,
-        target.unwrap_or_default(),
-        it.message
-    );
+    let text = format!("{cluster}{}\n{}{}", it.subject, target.unwrap_or_default(), it.message);
     let text = escape_invisible(&text);
-    let replacements = [
-        ("&", "&amp;"),
-        ("<", "&lt;"),
-        (">", "&gt;"),
-        ("`", "'"),
-        ("@", "＠"),
-    ];
-    let text = replacements
-        .iter()
-        .fold(text, |text, (from, to)| text.replace(from, to));
-    let outcome = it
-        .outcome
-        .map(|it| format!(" ({it:?})"))
-        .unwrap_or_default();
+    let replacements = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"), ("`", "'"), ("@", "＠")];
+    let text = replacements.iter().fold(text, |text, (from, to)| text.replace(from, to));
+    let outcome = it.outcome.map(|it| format!(" ({it:?})")).unwrap_or_default();
     json!({
         "text": format!("firebreak: {}{outcome}\n```\n{text}\n```", names(it.event).0),
         "unfurl_links": false,
@@ -156,12 +128,9 @@ fn cloud_event(it: &Notification, cluster: Option<&str>) -> Value {
 /// Signs a message according to Standard Webhooks.
 fn signature(key: &str, message: &str) -> Result<String, String> {
     let key = BASE64_STANDARD.decode(key.trim().trim_start_matches("whsec_"));
-    let key = key
-        .ok()
-        .filter(|it| it.len() >= MIN_KEY_BYTES)
-        .ok_or_else(|| {
-            format!("the value of spec.signingKey is not at least {MIN_KEY_BYTES} bytes in base64")
-        })?;
+    let key = key.ok().filter(|it| it.len() >= MIN_KEY_BYTES).ok_or_else(|| {
+        format!("the value of spec.signingKey is not at least {MIN_KEY_BYTES} bytes in base64")
+    })?;
     let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &key), message.as_bytes());
     Ok(format!("v1,{}", BASE64_STANDARD.encode(tag)))
 }
@@ -176,16 +145,9 @@ pub(super) fn check(response: &HttpResponse, now: Timestamp) -> Result<(), Deliv
     let body = String::from_utf8_lossy(&response.body);
     let is_code = (1..=MAX_CODE_LEN).contains(&body.len())
         && body.bytes().all(|it| it.is_ascii_lowercase() || it == b'_');
-    let code = if is_code {
-        format!(": {body}")
-    } else {
-        String::new()
-    };
-    let rejections = [
-        StatusCode::BAD_REQUEST,
-        StatusCode::PAYLOAD_TOO_LARGE,
-        StatusCode::UNPROCESSABLE_ENTITY,
-    ];
+    let code = if is_code { format!(": {body}") } else { String::new() };
+    let rejections =
+        [StatusCode::BAD_REQUEST, StatusCode::PAYLOAD_TOO_LARGE, StatusCode::UNPROCESSABLE_ENTITY];
     Err(DeliveryError {
         message: format!("the receiver responded with {status}{code}"),
         is_rejected: rejections.contains(&status),
@@ -214,11 +176,7 @@ mod tests {
             assert_eq!(signature(&key, message).unwrap(), expected);
         }
         for weak in ["", "c2hvcnQ=", "not base64, although it is long enough"] {
-            assert!(
-                signature(weak, message)
-                    .unwrap_err()
-                    .contains("at least 24 bytes")
-            );
+            assert!(signature(weak, message).unwrap_err().contains("at least 24 bytes"));
         }
     }
 
@@ -236,10 +194,7 @@ mod tests {
         let text = message["text"].as_str().unwrap();
         let inside = text.strip_prefix("firebreak: Test\n```\n").unwrap();
         let inside = inside.strip_suffix("\n```").unwrap();
-        assert!(
-            !inside.contains(['<', '>', '@', '`', '\u{202e}']),
-            "{inside}"
-        );
+        assert!(!inside.contains(['<', '>', '@', '`', '\u{202e}']), "{inside}");
         assert!(inside.contains("&lt;!channel&gt;") && inside.contains("&amp;lt;"));
     }
 
@@ -253,11 +208,7 @@ mod tests {
             ("-1", None),
             ("soon", None),
         ] {
-            assert_eq!(
-                delay(header, now),
-                seconds.map(Duration::from_secs),
-                "{header}"
-            );
+            assert_eq!(delay(header, now), seconds.map(Duration::from_secs), "{header}");
         }
     }
 }

@@ -40,10 +40,7 @@ struct LastRuns(BTreeMap<String, ReportedRun>);
 impl LastRuns {
     fn extend(&mut self, runs: impl IntoIterator<Item = ReportedRun>) {
         for run in runs.into_iter().filter(|run| run.conclusive) {
-            let key = format!(
-                "{:?}",
-                (&run.namespace, &run.target, &run.fault, run.primary)
-            );
+            let key = format!("{:?}", (&run.namespace, &run.target, &run.fault, run.primary));
             if self.0.get(&key).is_none_or(|last| last.time <= run.time) {
                 self.0.insert(key, run);
             }
@@ -52,17 +49,11 @@ impl LastRuns {
 
     /// Adds the archived runs. Once is enough, because later ones pass through the cache.
     async fn load(&mut self, client: &Client) -> Result<(), ApiError> {
-        let (api, mut params) = (
-            Api::<HistoryPage>::all(client.clone()),
-            ListParams::default().limit(LIST_LIMIT),
-        );
+        let (api, mut params) =
+            (Api::<HistoryPage>::all(client.clone()), ListParams::default().limit(LIST_LIMIT));
         loop {
             let list = with_timeout(api.list(&params)).await?;
-            self.extend(
-                list.items
-                    .iter()
-                    .flat_map(|page| page.spec.reported_runs("")),
-            );
+            self.extend(list.items.iter().flat_map(|page| page.spec.reported_runs("")));
             params.continue_token = list.metadata.continue_.filter(|token| !token.is_empty());
             if params.continue_token.is_none() {
                 return Ok(());
@@ -76,12 +67,7 @@ impl RiskMonitor {
         let (mut last_runs, mut load_at) = (LastRuns::default(), Some(Instant::now()));
         loop {
             if load_at.is_some_and(|time| time <= Instant::now()) {
-                load_at = last_runs
-                    .load(&notifier.client)
-                    .await
-                    .err()
-                    .as_ref()
-                    .map(retry_time);
+                load_at = last_runs.load(&notifier.client).await.err().as_ref().map(retry_time);
             }
             let cached = notifier.caches.snapshot().map(|snapshot| snapshot.runs);
             let has_history = load_at.is_none() && cached.is_some();
@@ -114,10 +100,7 @@ impl RiskMonitor {
                 .map(|runs| runs.iter().collect())
                 .ok_or("the runs could not be listed");
             let findings = assess(&shared, runs, &copies, Limits::at(now));
-            let series: Vec<_> = findings
-                .iter()
-                .map(|finding| labels(finding, &shared))
-                .collect();
+            let series: Vec<_> = findings.iter().map(|finding| labels(finding, &shared)).collect();
             (findings, series)
         });
         match assessed.await {
@@ -136,9 +119,7 @@ impl RiskMonitor {
             .map(|finding| finding.group)
             .collect();
         let mut current = BTreeMap::<_, Vec<Notification>>::new();
-        for finding in findings
-            .iter()
-            .filter(|finding| finding.rank() <= (false, Severity::Medium))
+        for finding in findings.iter().filter(|finding| finding.rank() <= (false, Severity::Medium))
         {
             let (group, reason) = (inventory.group(finding.group), finding.reason);
             let message = format!(
@@ -157,14 +138,10 @@ impl RiskMonitor {
         }
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let mut previous = std::mem::take(&mut *all);
-        for (id, group) in inventory
-            .groups()
-            .filter(|(_, group)| group.database.is_some())
-        {
+        for (id, group) in inventory.groups().filter(|(_, group)| group.database.is_some()) {
             let (name, current) = (group.to_string(), current.remove(&id).unwrap_or_default());
-            let (complete_at, earlier) = previous
-                .remove(&name)
-                .unwrap_or_else(|| (Instant::now(), Vec::new()));
+            let (complete_at, earlier) =
+                previous.remove(&name).unwrap_or_else(|| (Instant::now(), Vec::new()));
             let entry = if !degraded.contains(&id) {
                 (Instant::now(), current)
             } else if complete_at.elapsed() < SETTLE_TIME {
@@ -181,10 +158,7 @@ impl RiskMonitor {
         let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         all.values()
             .flat_map(|(_, notifications)| notifications)
-            .map(|notification| Notification {
-                time: Rfc3339Time(now),
-                ..notification.clone()
-            })
+            .map(|notification| Notification { time: Rfc3339Time(now), ..notification.clone() })
             .collect()
     }
 }
@@ -192,11 +166,7 @@ impl RiskMonitor {
 /// Logs an error. A missing CRD or permission is retried rarely.
 fn retry_time(error: &ApiError) -> Instant {
     tracing::warn!(%error, "failed to list HistoryPages");
-    let delay = if error.is_permanent() {
-        HISTORY_RETRY
-    } else {
-        ASSESS_INTERVAL
-    };
+    let delay = if error.is_permanent() { HISTORY_RETRY } else { ASSESS_INTERVAL };
     Instant::now() + delay
 }
 

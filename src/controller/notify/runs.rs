@@ -54,10 +54,7 @@ pub(super) fn of_run(run: &StoredRun, now: Timestamp) -> [Option<Notification>; 
             describe_outcome(run, &summary),
             accountability(run)
         );
-        with_result(
-            new(NotificationEvent::RunFinished, since, message),
-            &summary,
-        )
+        with_result(new(NotificationEvent::RunFinished, since, message), &summary)
     });
     [approval, breach, finished]
 }
@@ -88,22 +85,10 @@ fn about_run(
 fn describe_outcome(run: &StoredRun, summary: &ReportedRun) -> String {
     let outcome = summary.outcome.map(|outcome| format!("{outcome:?}"));
     let message = availability::message(&run.spec, &run.status).unwrap_or_default();
-    let is_unverified = run
-        .status
-        .injection
-        .iter()
-        .any(|injection| !injection.verified)
+    let is_unverified = run.status.injection.iter().any(|injection| !injection.verified)
         || summary.outcome == Some(RunOutcome::Passed) && !summary.conclusive;
-    let doubt = if is_unverified {
-        ". The fault was not verified."
-    } else {
-        ""
-    };
-    format!(
-        "{} ({}): {message}{doubt}",
-        outcome.unwrap_or_default(),
-        summary.reason
-    )
+    let doubt = if is_unverified { ". The fault was not verified." } else { "" };
+    format!("{} ({}): {message}{doubt}", outcome.unwrap_or_default(), summary.reason)
 }
 
 fn with_result(mut notification: Notification, summary: &ReportedRun) -> Notification {
@@ -123,18 +108,8 @@ fn with_result(mut notification: Notification, summary: &ReportedRun) -> Notific
 
 /// Returns a line each for the requester, the approver and the Exemptions of a run, if it has them.
 fn accountability(run: &StoredRun) -> String {
-    let requester = run
-        .object
-        .annotation(REQUESTER)
-        .map(|user| format!("Requested by: {user}\n"));
+    let requester = run.object.annotation(REQUESTER).map(|user| format!("Requested by: {user}\n"));
     let approver = run.approver().map(|user| format!("Approved by: {user}\n"));
-    let exemptions = run
-        .exemptions()
-        .into_iter()
-        .map(|name| format!("Exemption: {name}\n"));
-    requester
-        .into_iter()
-        .chain(approver)
-        .chain(exemptions)
-        .collect()
+    let exemptions = run.exemptions().into_iter().map(|name| format!("Exemption: {name}\n"));
+    requester.into_iter().chain(approver).chain(exemptions).collect()
 }

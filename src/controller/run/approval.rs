@@ -68,10 +68,7 @@ impl Scheduler {
         let (run, status) = (&loaded.run, &loaded.run.status);
         let waits = run.unapproved && !run.spec.abort && !run.deleting;
         let message = waits.then(|| self.approval_request(loaded, policy, view));
-        let is_ours = status
-            .reason
-            .as_deref()
-            .is_none_or(|reason| reason == AWAITING_APPROVAL);
+        let is_ours = status.reason.as_deref().is_none_or(|reason| reason == AWAITING_APPROVAL);
         (is_ours && message != status.message).then(|| ExperimentRunStatus {
             reason: waits.then(|| AWAITING_APPROVAL.to_owned()),
             message,
@@ -84,10 +81,7 @@ impl Scheduler {
     fn approval_request(&self, loaded: &LoadedRun, policy: Option<&str>, view: &View) -> String {
         let spec = &loaded.spec;
         let target = spec.subject().map(|subject| {
-            let namespace = subject
-                .namespace
-                .as_deref()
-                .unwrap_or(&loaded.run.namespace);
+            let namespace = subject.namespace.as_deref().unwrap_or(&loaded.run.namespace);
             format!("{} {namespace}/{}", subject.kind, subject.name)
         });
         let mut lines = vec![
@@ -98,11 +92,7 @@ impl Scheduler {
             ),
             format!(
                 "Requested by: {}",
-                loaded
-                    .stored
-                    .object
-                    .annotation(REQUESTER)
-                    .unwrap_or("not recorded")
+                loaded.stored.object.annotation(REQUESTER).unwrap_or("not recorded")
             ),
         ];
         lines.extend(policy.map(|name| format!("Second person: required by policy {name}")));
@@ -137,13 +127,7 @@ impl Scheduler {
     /// Counts the uses by a native fault. The webhook counts those by a chaos object.
     pub(super) fn count_exemptions(&self, run: &StoredRun, after: &ExperimentRunStatus) {
         let names: BTreeSet<String> = exemptions_of(after).map(str::to_owned).collect();
-        if run
-            .spec
-            .frozen
-            .as_ref()
-            .is_none_or(|spec| spec.native.is_none())
-            || names.is_empty()
-        {
+        if run.spec.frozen.as_ref().is_none_or(|spec| spec.native.is_none()) || names.is_empty() {
             return;
         }
         let usage = self.exemption_usage.get_or_init(|| {
@@ -156,10 +140,7 @@ impl Scheduler {
 }
 
 fn worst_case(experiment: Object, view: &View, account: &str, now: Timestamp) -> Vec<String> {
-    let context = Context {
-        account,
-        ..Context::preview(&view.inventory, &view.policies)
-    };
+    let context = Context { account, ..Context::preview(&view.inventory, &view.policies) };
     let ruling = admit(context, &Request::create(experiment, User::default()), now);
     let verdict = &ruling.verdict;
     let Some(assessment) = &verdict.assessment else {
@@ -170,33 +151,13 @@ fn worst_case(experiment: Object, view: &View, account: &str, now: Timestamp) ->
     };
     let hits_primary = assessment.blast.impacts.iter().any(|impact| impact.primary);
     let exemptions = Vec::from_iter(verdict.exemptions()).join(", ");
-    let denials: BTreeSet<&str> = verdict
-        .enforced(Enforcement::Deny)
-        .map(crate::policy::Violation::reason_name)
-        .collect();
+    let denials: BTreeSet<&str> =
+        verdict.enforced(Enforcement::Deny).map(crate::policy::Violation::reason_name).collect();
     let mut lines = vec![
-        format!(
-            "Primary: {}",
-            if hits_primary {
-                "may be hit"
-            } else {
-                "not hit"
-            }
-        ),
-        format!(
-            "Exemption: {}",
-            if exemptions.is_empty() {
-                "none"
-            } else {
-                &exemptions
-            }
-        ),
+        format!("Primary: {}", if hits_primary { "may be hit" } else { "not hit" }),
+        format!("Exemption: {}", if exemptions.is_empty() { "none" } else { &exemptions }),
     ];
-    lines.extend(
-        denials
-            .iter()
-            .map(|reason| format!("Would be denied: {reason}")),
-    );
+    lines.extend(denials.iter().map(|reason| format!("Would be denied: {reason}")));
     lines.extend(
         (verdict.headline.iter().take(MAX_IMPACT_LINES))
             .map(|impact| format!("Worst case: {impact}")),
@@ -229,11 +190,9 @@ mod tests {
             inventory: Inventory::from_objects(&world, Origin::Recorded).into(),
             policies: PolicySet::default().into(),
         };
-        for (targets, expected) in [
-            ("Primary", "may be hit"),
-            ("Any", "may be hit"),
-            ("Replicas", "not hit"),
-        ] {
+        for (targets, expected) in
+            [("Primary", "may be hit"), ("Any", "may be hit"), ("Replicas", "not hit")]
+        {
             let experiment = parse(&FAILOVER.replace("Primary", targets)).remove(0);
             let lines = worst_case(experiment, &view, "firebreak", Timestamp::UNIX_EPOCH);
             assert_eq!(lines[0], format!("Primary: {expected}"), "{targets}");
@@ -242,11 +201,9 @@ mod tests {
 
     #[test]
     fn scheduled_run_has_a_second_person_only_if_another_user_approved_this_generation() {
-        for (approver, approved, expected) in [
-            ("bob", "2", true),
-            ("alice", "2", false),
-            ("bob", "1", false),
-        ] {
+        for (approver, approved, expected) in
+            [("bob", "2", true), ("alice", "2", false), ("bob", "1", false)]
+        {
             let mut value = parse(FAILOVER).remove(0).into_value();
             value["spec"]["approval"] = json!("Once");
             value["metadata"]["generation"] = json!(2);

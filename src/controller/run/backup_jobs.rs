@@ -38,14 +38,11 @@ pub(super) fn job_from_template(cron_job: &Object) -> Result<(Value, Value), Str
 
 /// Returns the state of the backup that a Job takes.
 pub(super) fn backup_state(job: &Object) -> BackupState {
-    let finished = job
-        .at(&["status", "completionTime"])
-        .and_then(Value::as_str);
+    let finished = job.at(&["status", "completionTime"]).and_then(Value::as_str);
     match finished.and_then(|it| it.parse().ok()) {
-        Some(finished) if job.has_condition(&["Complete"]) => BackupState::At {
-            finished,
-            own: true,
-        },
+        Some(finished) if job.has_condition(&["Complete"]) => {
+            BackupState::At { finished, own: true }
+        }
         _ if job.has_condition(&["Failed"]) => {
             BackupState::Failed("the backup Job failed".to_owned())
         }
@@ -67,10 +64,7 @@ mod tests {
             backup_state(&Object::new(value).unwrap())
         };
         let at = "2026-10-01T10:00:00Z";
-        assert!(matches!(
-            job("Complete", at),
-            BackupState::At { own: true, .. }
-        ));
+        assert!(matches!(job("Complete", at), BackupState::At { own: true, .. }));
         assert!(matches!(job("Failed", ""), BackupState::Failed(_)));
         assert_eq!(job("Suspended", ""), BackupState::Running);
     }

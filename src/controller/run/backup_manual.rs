@@ -44,20 +44,14 @@ pub(super) fn request_patch(database: &Object, name: &str) -> Result<Value, Stri
     if manual.is_none_or(Value::is_null) {
         let it = database.reference();
         let field = "spec.backups.pgbackrest.manual";
-        return Err(format!(
-            "{it} does not configure manual backups; set {field}"
-        ));
+        return Err(format!("{it} does not configure manual backups; set {field}"));
     }
     Ok(json!({"metadata": {"uid": database.uid(), "annotations": {BACKUP_ANNOTATION: name}}}))
 }
 
 /// Returns the state of the backup that was requested as `name`.
 pub(super) fn backup_state(database: &Object, name: &str) -> BackupState {
-    let backup = database
-        .root()
-        .get("status")
-        .get("pgbackrest")
-        .get("manualBackup");
+    let backup = database.root().get("status").get("pgbackrest").get("manualBackup");
     if backup.get("id").string() != Ok(Some(name)) {
         return match request_patch(database, name) {
             Err(message) => BackupState::Failed(message),
@@ -68,10 +62,7 @@ pub(super) fn backup_state(database: &Object, name: &str) -> BackupState {
     let count = |field: &str| backup.get(field).integer().ok().flatten().unwrap_or(0);
     let finished = backup.get("completionTime").string().ok().flatten();
     match finished.and_then(|it| it.parse().ok()) {
-        Some(finished) if count("succeeded") > 0 => BackupState::At {
-            finished,
-            own: true,
-        },
+        Some(finished) if count("succeeded") > 0 => BackupState::At { finished, own: true },
         // `failed` counts pods, and the Job retries until it is finished.
         _ if count("succeeded") == 0 && backup.get("finished").boolean() == Ok(Some(true)) => {
             BackupState::Failed(
@@ -99,10 +90,7 @@ mod tests {
         let at = "2026-10-01T10:00:00Z";
         let succeeded =
             |id: &str| json!({"id": id, "finished": true, "succeeded": 1, "completionTime": at});
-        assert_eq!(
-            backup_state(&cluster("other", &json!({})), "drill-1"),
-            BackupState::Never
-        );
+        assert_eq!(backup_state(&cluster("other", &json!({})), "drill-1"), BackupState::Never);
         assert_eq!(
             backup_state(&cluster("drill-1", &succeeded("other")), "drill-1"),
             BackupState::Running
@@ -111,15 +99,9 @@ mod tests {
         assert!(matches!(found, BackupState::At { own: true, .. }));
         let mut retried = succeeded("drill-1");
         retried["failed"] = json!(1);
-        assert_eq!(
-            backup_state(&cluster("drill-1", &retried), "drill-1"),
-            found
-        );
+        assert_eq!(backup_state(&cluster("drill-1", &retried), "drill-1"), found);
         let retrying = json!({"id": "drill-1", "finished": false, "failed": 1});
-        assert_eq!(
-            backup_state(&cluster("drill-1", &retrying), "drill-1"),
-            BackupState::Running
-        );
+        assert_eq!(backup_state(&cluster("drill-1", &retrying), "drill-1"), BackupState::Running);
         let failed = json!({"id": "drill-1", "finished": true, "failed": 1});
         assert!(matches!(
             backup_state(&cluster("drill-1", &failed), "drill-1"),

@@ -46,12 +46,9 @@ impl BackupResource {
     /// that produced data.
     pub(super) fn backup_state(&self, backup: &Object, newest: Option<Timestamp>) -> BackupState {
         match &self.completion {
-            Completion::StateField {
-                state,
-                succeeded,
-                failed,
-                finished,
-            } => from_state_field(backup, state, succeeded, failed, finished),
+            Completion::StateField { state, succeeded, failed, finished } => {
+                from_state_field(backup, state, succeeded, failed, finished)
+            }
             Completion::CompleteCondition => from_condition(backup, newest),
         }
     }
@@ -75,10 +72,7 @@ fn from_state_field(
     let state = text(state).unwrap_or_default();
     let finished: Option<Timestamp> = text(finished).and_then(|it| it.parse().ok());
     match finished {
-        Some(finished) if state == succeeded => BackupState::At {
-            finished,
-            own: true,
-        },
+        Some(finished) if state == succeeded => BackupState::At { finished, own: true },
         _ if failed.contains(&state) => {
             BackupState::Failed(format!("the backup is in state {state:?}"))
         }
@@ -90,18 +84,15 @@ fn from_condition(backup: &Object, newest: Option<Timestamp>) -> BackupState {
     const FAILED: &str = "JobFailed";
     let conditions = backup.root().get("status").get("conditions");
     let conditions = conditions.items().unwrap_or_default();
-    let failed = conditions
-        .iter()
-        .any(|it| it.get("reason").string() == Ok(Some(FAILED)));
+    let failed = conditions.iter().any(|it| it.get("reason").string() == Ok(Some(FAILED)));
     let since = created(backup);
     match newest.filter(|newest| since.is_some_and(|since| *newest >= since)) {
         _ if failed => {
             BackupState::Failed(format!("the backup has a condition with reason {FAILED}"))
         }
-        Some(finished) if backup.has_condition(&["Complete"]) => BackupState::At {
-            finished,
-            own: true,
-        },
+        Some(finished) if backup.has_condition(&["Complete"]) => {
+            BackupState::At { finished, own: true }
+        }
         Some(_) | None => BackupState::Running,
     }
 }
@@ -139,16 +130,8 @@ mod tests {
             spec_for("pxc", &storages),
             Some(json!({"pxcCluster": "main", "storageName": "a"}))
         );
-        for operator in DATABASE_OPERATORS
-            .iter()
-            .filter(|operator| operator.backup.is_some())
-        {
-            assert_eq!(
-                spec_for(operator.singular, &json!({})),
-                None,
-                "{}",
-                operator.kind
-            );
+        for operator in DATABASE_OPERATORS.iter().filter(|operator| operator.backup.is_some()) {
+            assert_eq!(spec_for(operator.singular, &json!({})), None, "{}", operator.kind);
         }
         let plugin = json!({"plugins": [{"name": "barman-cloud.cloudnative-pg.io"}]});
         assert_eq!(spec_for("cluster", &plugin).unwrap()["method"], "plugin");
@@ -164,10 +147,7 @@ mod tests {
         let named = json!({"storageName": "c"});
         assert_eq!(into("pxc", "schedule", named.clone(), json!({})), "c");
         assert_eq!(into("psmdb", "tasks", named, json!({"main": true})), "c");
-        assert_eq!(
-            into("psmdb", "tasks", json!({}), json!({"main": true})),
-            "b"
-        );
+        assert_eq!(into("psmdb", "tasks", json!({}), json!({"main": true})), "b");
         assert_eq!(into("pxc", "schedule", json!({}), json!({})), "b");
     }
 
@@ -202,10 +182,7 @@ mod tests {
         ));
         assert_eq!(backup(json!({"state": "Succeeded"})), BackupState::Running);
         assert_eq!(backup(json!({})), BackupState::Running);
-        assert!(matches!(
-            backup(json!({"state": "Failed"})),
-            BackupState::Failed(_)
-        ));
+        assert!(matches!(backup(json!({"state": "Failed"})), BackupState::Failed(_)));
     }
 
     #[test]
@@ -218,14 +195,8 @@ mod tests {
             resource("mariadb").backup_state(&Object::new(value).unwrap(), newest.parse().ok())
         };
         let after = "2026-10-01T10:05:00Z";
-        assert!(matches!(
-            state_of("JobFailed", after),
-            BackupState::Failed(_)
-        ));
-        assert!(matches!(
-            state_of("JobComplete", after),
-            BackupState::At { own: true, .. }
-        ));
+        assert!(matches!(state_of("JobFailed", after), BackupState::Failed(_)));
+        assert!(matches!(state_of("JobComplete", after), BackupState::At { own: true, .. }));
         let before = "2026-10-01T09:00:00Z";
         assert_eq!(state_of("JobComplete", before), BackupState::Running);
         assert_eq!(state_of("JobComplete", ""), BackupState::Running);

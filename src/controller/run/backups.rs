@@ -39,10 +39,7 @@ fn backup_method(group: &Group) -> Result<BackupMethod<'_>, String> {
     if backup_manual::applies_to(group) {
         return Ok(BackupMethod::Manual);
     }
-    let job = group
-        .database
-        .as_deref()
-        .and_then(|it| it.backed_up_by.as_ref());
+    let job = group.database.as_deref().and_then(|it| it.backed_up_by.as_ref());
     let job = job.map(|(namespace, name)| BackupMethod::Job(namespace, name));
     job.ok_or_else(|| format!("no supported backup method for {group}"))
 }
@@ -50,13 +47,9 @@ fn backup_method(group: &Group) -> Result<BackupMethod<'_>, String> {
 /// Returns the object that reports the state of the backup `name`.
 fn reference(method: &BackupMethod<'_>, group: &Group, name: &str) -> ObjectRef {
     match method {
-        BackupMethod::Object(kind) => named_ref(
-            &group.api_group,
-            kind.version,
-            kind.kind,
-            &group.namespace,
-            name,
-        ),
+        BackupMethod::Object(kind) => {
+            named_ref(&group.api_group, kind.version, kind.kind, &group.namespace, name)
+        }
         BackupMethod::Manual => backup_manual::reference(group),
         BackupMethod::Job(namespace, _) => named_ref("batch", "v1", "Job", namespace, name),
     }
@@ -80,10 +73,9 @@ pub(super) async fn observe(
         return observe_requested(client, group, name, loaded, cache).await;
     }
     match newest {
-        Some(inventory::LastBackup::At(finished)) => BackupState::At {
-            finished: *finished,
-            own: false,
-        },
+        Some(inventory::LastBackup::At(finished)) => {
+            BackupState::At { finished: *finished, own: false }
+        }
         Some(inventory::LastBackup::Never) => BackupState::Never,
         Some(inventory::LastBackup::Unknown(message)) => BackupState::Unknown(message.clone()),
         None => BackupState::Unknown(format!("{group} is not a recognized database")),
@@ -148,10 +140,7 @@ fn missing_backup_state(
             reason.map_or(BackupState::Never, BackupState::Failed)
         }
         (BackupMethod::Job(..), Some(finished)) if since.is_some_and(|since| finished >= since) => {
-            BackupState::At {
-                finished,
-                own: true,
-            }
+            BackupState::At { finished, own: true }
         }
         _ => BackupState::Never,
     }
@@ -411,10 +400,7 @@ mod tests {
             assert_eq!(running, BackupState::Running, "{kind}");
             let own = true;
             assert_eq!(completed, BackupState::At { finished, own }, "{kind}");
-            assert!(
-                matches!(failed, BackupState::Failed(_)),
-                "{kind}: {failed:?}"
-            );
+            assert!(matches!(failed, BackupState::Failed(_)), "{kind}: {failed:?}");
         }
     }
 
@@ -425,20 +411,12 @@ mod tests {
             let group = world.group();
             let state = match backup_method(group) {
                 Err(message) => BackupState::Failed(message),
-                Ok(BackupMethod::Manual) => backup_state(
-                    &BackupMethod::Manual,
-                    group,
-                    &world.objects[0],
-                    "drill-1",
-                    "u",
-                ),
+                Ok(BackupMethod::Manual) => {
+                    backup_state(&BackupMethod::Manual, group, &world.objects[0], "drill-1", "u")
+                }
                 Ok(method) => missing_backup_state(&method, group, None, &world.cache),
             };
-            assert!(
-                matches!(state, BackupState::Failed(_)),
-                "{}: {state:?}",
-                case.kind
-            );
+            assert!(matches!(state, BackupState::Failed(_)), "{}: {state:?}", case.kind);
         }
     }
 }

@@ -90,10 +90,7 @@ impl RunCaches {
     /// Lists the runs and stops from the API server.
     pub(super) async fn fresh_snapshot(&self) -> Result<RunSnapshot, String> {
         let (runs, stops) = tokio::try_join!(self.runs.refresh(), self.stops.refresh())?;
-        Ok(RunSnapshot {
-            runs: self.parse(runs),
-            stops: Ok(stops),
-        })
+        Ok(RunSnapshot { runs: self.parse(runs), stops: Ok(stops) })
     }
 
     fn parse(&self, objects: Objects) -> Vec<Arc<StoredRun>> {

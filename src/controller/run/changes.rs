@@ -57,9 +57,7 @@ fn reference(undo: &UndoStatus) -> ObjectRef {
 /// Returns a merge patch that sets the changed field of `kind` to `value`.
 fn patch(kind: &str, value: &Value) -> Value {
     let mut patch = json!({});
-    let at = field(kind)
-        .iter()
-        .fold(&mut patch, |at, name| &mut at[*name]);
+    let at = field(kind).iter().fold(&mut patch, |at, name| &mut at[*name]);
     *at = value.clone();
     patch
 }
@@ -75,9 +73,7 @@ fn change_patch(
 ) -> Option<Value> {
     let original = found.at(field(&undo.kind)).unwrap_or(&Value::Null);
     let desired = desired_value(undo, scale_down_by);
-    let was_rescaled = undo
-        .replicas
-        .is_some_and(|before| *original != json!(before));
+    let was_rescaled = undo.replicas.is_some_and(|before| *original != json!(before));
     if found.label(CHANGED_BY).is_some() || *original == desired || was_rescaled {
         return None;
     }
@@ -103,9 +99,7 @@ fn recorded_change(found: &Object) -> (Value, Option<Value>) {
 /// object, so the annotation alone counts too.
 fn is_marked(found: &Object, uid: &str) -> bool {
     let by = found.label(CHANGED_BY);
-    by.map_or(found.annotation(CHANGE_ANNOTATION).is_some(), |by| {
-        by == uid
-    })
+    by.map_or(found.annotation(CHANGE_ANNOTATION).is_some(), |by| by == uid)
 }
 
 /// Whether the field still has the value that a run set.
@@ -138,9 +132,7 @@ pub(super) async fn apply(client: &DynamicClient, loaded: &LoadedRun) -> Result<
     let scale_down_by = status.pinned.as_ref().map_or(0, Vec::len);
     for same_type in status.undo.chunk_by(|one, other| one.what == other.what) {
         for batch in same_type.chunks(MAX_CONCURRENT_CHANGES) {
-            let changes = batch
-                .iter()
-                .map(|undo| apply_one(client, undo, scale_down_by, loaded));
+            let changes = batch.iter().map(|undo| apply_one(client, undo, scale_down_by, loaded));
             try_join_all(changes).await?;
         }
     }
@@ -175,9 +167,7 @@ pub(super) async fn dry_run(
     for same_type in undo.chunk_by(|one, other| one.what == other.what) {
         let mut changes = Vec::new();
         for batch in same_type.chunks(MAX_CONCURRENT_CHANGES) {
-            let plans = batch
-                .iter()
-                .map(|undo| plan_change(client, undo, scale_down_by, run));
+            let plans = batch.iter().map(|undo| plan_change(client, undo, scale_down_by, run));
             changes.extend(try_join_all(plans).await?);
         }
         if let Some((it, patch)) = changes.first() {
@@ -240,12 +230,8 @@ mod tests {
     use super::*;
     use crate::run::spec::status::UndoAction;
 
-    const RUN_REF: RunRef<'_> = RunRef {
-        namespace: "drills",
-        name: "drill-1",
-        uid: "run",
-        fence: "f",
-    };
+    const RUN_REF: RunRef<'_> =
+        RunRef { namespace: "drills", name: "drill-1", uid: "run", fence: "f" };
 
     fn undo(kind: &str, replicas: Option<u32>) -> UndoStatus {
         UndoStatus {
@@ -270,12 +256,7 @@ mod tests {
     fn cases() -> [(&'static str, Option<u32>, Value, Value); 4] {
         let cost = |cost: &str| json!({"metadata": {"annotations": {DELETION_COST: cost}}});
         [
-            (
-                "Node",
-                None,
-                json!({}),
-                json!({"spec": {"unschedulable": true}}),
-            ),
+            ("Node", None, json!({}), json!({"spec": {"unschedulable": true}})),
             ("Pod", None, json!({}), cost("-2147483648")),
             ("Pod", None, cost("5"), cost("-2147483648")),
             (
@@ -296,20 +277,12 @@ mod tests {
 
     fn restored(changed: &Value) -> Value {
         let mut after = changed.clone();
-        json_patch::merge(
-            &mut after,
-            &restore_patch(&Object::new(changed.clone()).unwrap()),
-        );
+        json_patch::merge(&mut after, &restore_patch(&Object::new(changed.clone()).unwrap()));
         // Ignore empty maps that the patches leave behind.
         for path in ["/metadata/annotations", "/spec"] {
             if after.pointer(path) == Some(&json!({})) {
                 let (parent, name) = path.rsplit_once('/').unwrap();
-                after
-                    .pointer_mut(parent)
-                    .unwrap()
-                    .as_object_mut()
-                    .unwrap()
-                    .remove(name);
+                after.pointer_mut(parent).unwrap().as_object_mut().unwrap().remove(name);
             }
         }
         after
@@ -321,17 +294,12 @@ mod tests {
             let (before, undo) = (fixture(kind, &original), undo(kind, replicas));
             let during = changed(&before, &undo).unwrap();
             assert_eq!(during["metadata"]["labels"][CHANGED_BY], "run", "{kind}");
-            for path in [
-                "/spec",
-                &format!("/metadata/annotations/{}", DELETION_COST.replace('/', "~1")),
-            ] {
+            for path in
+                ["/spec", &format!("/metadata/annotations/{}", DELETION_COST.replace('/', "~1"))]
+            {
                 assert_eq!(during.pointer(path), desired.pointer(path), "{kind} {path}");
             }
-            assert_eq!(
-                changed(&during, &undo),
-                None,
-                "{kind}: the change must be idempotent"
-            );
+            assert_eq!(changed(&during, &undo), None, "{kind}: the change must be idempotent");
             assert_eq!(restored(&during), before, "{kind}");
         }
     }

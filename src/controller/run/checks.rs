@@ -16,9 +16,7 @@ type Tool = (&'static str, fn(&Pod) -> bool);
 
 const TOOLS: [Tool; 2] = [
     ("chaos-mesh.org", Pod::is_chaos_mesh_controller),
-    ("litmuschaos.io", |pod| {
-        pod.labels.get("name") == Some("chaos-operator")
-    }),
+    ("litmuschaos.io", |pod| pod.labels.get("name") == Some("chaos-operator")),
 ];
 
 pub(super) fn preflight_checks(
@@ -44,20 +42,13 @@ fn check_tool(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
     let template = loaded.sanctioned.as_ref().ok()?.template.as_ref()?;
     let group = template.reference().group.as_str();
     let (_, is_controller) = TOOLS.iter().find(|(of, _)| *of == group)?;
-    let pods = inventory
-        .pods()
-        .map(|(_, pod)| pod)
-        .filter(|pod| is_controller(pod));
+    let pods = inventory.pods().map(|(_, pod)| pod).filter(|pod| is_controller(pod));
     let (mut all, mut healthy) = (0, 0);
     for pod in pods {
         all += 1;
         healthy += usize::from(pod.healthy);
     }
-    let result = if healthy == 0 {
-        CheckOutcome::Waiting
-    } else {
-        CheckOutcome::Good
-    };
+    let result = if healthy == 0 { CheckOutcome::Waiting } else { CheckOutcome::Good };
     (all > 0).then(|| Check {
         name: "ToolAway".to_owned(),
         result,
@@ -80,31 +71,20 @@ fn check_daemons(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
     Some(Check {
         name: "ToolAway".to_owned(),
         result: CheckOutcome::Waiting,
-        seen: format!(
-            "no chaos-daemon of Chaos Mesh is ready on node {}",
-            nodes.first()?
-        ),
+        seen: format!("no chaos-daemon of Chaos Mesh is ready on node {}", nodes.first()?),
     })
 }
 
 /// Checks the clock skew. A wrong clock would make all timing of the run wrong.
 fn check_clock(ahead: SignedDuration) -> Check {
-    let result = if ahead.abs() > MAX_SKEW {
-        CheckOutcome::Bad
-    } else {
-        CheckOutcome::Good
-    };
+    let result = if ahead.abs() > MAX_SKEW { CheckOutcome::Bad } else { CheckOutcome::Good };
     Check {
         name: "ClockSkew".to_owned(),
         result,
         seen: format!(
             "the local clock is {} {} the API server's",
             format_age(ahead.unsigned_abs()),
-            if ahead.is_negative() {
-                "behind"
-            } else {
-                "ahead of"
-            }
+            if ahead.is_negative() { "behind" } else { "ahead of" }
         ),
     }
 }

@@ -44,10 +44,7 @@ pub(super) async fn choose(
     // The target or the policy may have appeared since the run was pending.
     if let Some(policy) = super::approval::lacks_second_person(loaded, context.view) {
         let message = format!("policy {policy} requires approval by a second person");
-        return Err(TargetingError {
-            reason: TargetingErrorReason::Denied,
-            message,
-        });
+        return Err(TargetingError { reason: TargetingErrorReason::Denied, message });
     }
     let fence = format!("{:032x}", fastrand::u128(..));
     let group = context.view.inventory.group(context.group);
@@ -60,10 +57,7 @@ pub(super) async fn choose(
         let reason = TargetingErrorReason::WouldBreachMinimum;
         return Err(TargetingError { reason, message });
     }
-    let run = RunRef {
-        fence: &fence,
-        ..loaded.run.identity()
-    };
+    let run = RunRef { fence: &fence, ..loaded.run.identity() };
     let (undo, object) = if let Some(spec) = &sanctioned.spec.native {
         let undo = if let Some((workload, size)) = selection.scaled {
             // The members of a database's other workloads are not replicas of this one.
@@ -103,31 +97,19 @@ fn pin_template(
     run: RunRef<'_>,
     context: SelectionContext<'_>,
 ) -> Result<Object, TargetingError> {
-    let refused = |message: String| TargetingError {
-        reason: TargetingErrorReason::NotPinned,
-        message,
-    };
+    let refused =
+        |message: String| TargetingError { reason: TargetingErrorReason::NotPinned, message };
     let template = sanctioned.template.as_ref();
     let template = template.ok_or_else(|| refused("the experiment has no template".to_owned()))?;
     let inventory = &context.view.inventory;
     let victims = as_victims(members);
-    let pinned_object = pin::pin_template(
-        template,
-        &victims,
-        run,
-        inventory,
-        inventory.referenced_objects(),
-    );
+    let pinned_object =
+        pin::pin_template(template, &victims, run, inventory, inventory.referenced_objects());
     pinned_object.map_err(|error| refused(error.to_string()))
 }
 
 fn chaos_object(object: &Object) -> ChaosObject {
-    let ObjectRef {
-        kind,
-        namespace,
-        name,
-        ..
-    } = object.reference().clone();
+    let ObjectRef { kind, namespace, name, .. } = object.reference().clone();
     ChaosObject {
         api_version: object.reference().api_version(),
         kind,
@@ -172,10 +154,7 @@ async fn dry_run_create(
         let message = format!(
             "a mutating webhook removes the label {RUN_UID_LABEL} or the annotation {FENCE_ANNOTATION} from {it}; configure the webhook to preserve both, because firebreak needs them to find and stop the object"
         );
-        return Err(TargetingError {
-            reason: TargetingErrorReason::Denied,
-            message,
-        });
+        return Err(TargetingError { reason: TargetingErrorReason::Denied, message });
     }
     Ok(with_spec(desired, &defaulted))
 }
@@ -211,9 +190,8 @@ fn check_policies(
     let denying = violations
         .iter()
         .filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());
-    let denying: Vec<String> = denying
-        .map(|it| format!("{}: {}", it.reason_name(), it.message))
-        .collect();
+    let denying: Vec<String> =
+        denying.map(|it| format!("{}: {}", it.reason_name(), it.message)).collect();
     if denying.is_empty() {
         Ok(())
     } else {

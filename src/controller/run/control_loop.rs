@@ -66,9 +66,7 @@ impl Scheduler {
                 let (view, objects) = (self.views.view((self.now)()), self.views.whole());
                 let inputs =
                     |run: &StoredRun| triggers::of_run(run, &snapshot.stops, &view, &objects);
-                let due = open
-                    .into_iter()
-                    .filter(|run| queue.start(run.uid(), inputs(run)));
+                let due = open.into_iter().filter(|run| queue.start(run.uid(), inputs(run)));
                 in_flight
                     .extend(due.map(|run| self.reconcile_as_leader(run, Arc::clone(&snapshot))));
                 self.forget_finished(&mut queue, &snapshot);
@@ -117,11 +115,7 @@ impl Scheduler {
         loop {
             sleep(STOP_POLL_INTERVAL / 4).await;
             let snapshot = self.caches.snapshot();
-            if snapshot
-                .iter()
-                .flat_map(|it| &it.runs)
-                .any(|it| is_live(it))
-            {
+            if snapshot.iter().flat_map(|it| &it.runs).any(|it| is_live(it)) {
                 self.caches.stops.refresh_if_older(STOP_POLL_INTERVAL).await;
             }
         }

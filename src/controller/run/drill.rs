@@ -95,10 +95,7 @@ impl Scheduler {
             return Ok(());
         };
         let spec = RestoreTestSpec {
-            database: TestedDatabase {
-                name: source.name.clone(),
-                uid: source.uid.clone(),
-            },
+            database: TestedDatabase { name: source.name.clone(), uid: source.uid.clone() },
             restored_at: revert.requested_at,
             run: run.name.clone(),
             restore_seconds: restore.restore_seconds,

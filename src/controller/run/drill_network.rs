@@ -24,9 +24,7 @@ impl Scheduler {
         &self,
         namespace: &str,
     ) -> Result<Vec<Object>, ApiError> {
-        let namespaced = NAMESPACED_PLUGIN_POLICIES
-            .into_iter()
-            .chain([NETWORK_POLICY]);
+        let namespaced = NAMESPACED_PLUGIN_POLICIES.into_iter().chain([NETWORK_POLICY]);
         let kinds = namespaced
             .map(|kind| (kind, namespace))
             .chain(CLUSTER_PLUGIN_POLICIES.map(|kind| (kind, "")));
@@ -47,10 +45,7 @@ pub(super) async fn review_isolation(
     is_verified: bool,
 ) -> (Vec<Object>, Option<Isolation>) {
     let policies = NamespacePolicies { scratch, all };
-    let labels: Vec<&Value> = pods
-        .iter()
-        .map(|pod| &pod.value()["metadata"]["labels"])
-        .collect();
+    let labels: Vec<&Value> = pods.iter().map(|pod| &pod.value()["metadata"]["labels"]).collect();
     let [egress, ingress] = Direction::BOTH.map(|direction| {
         let own = policies.own(direction)?;
         Some((own, policies.widened(direction, &labels)))
@@ -58,9 +53,9 @@ pub(super) async fn review_isolation(
     let isolation = match (egress, ingress) {
         (Some((_, Some(widened))), _) => Some(Isolation::widening(widened)),
         (Some(_), Some((_, None))) if !is_verified => test_enforcement(pods).await,
-        (None, _) if is_verified => Some(Isolation::NotInForce(
-            "the run's NetworkPolicy was deleted".to_owned(),
-        )),
+        (None, _) if is_verified => {
+            Some(Isolation::NotInForce("the run's NetworkPolicy was deleted".to_owned()))
+        }
         _ => None,
     };
     let widening = egress.into_iter().chain(ingress);
@@ -75,9 +70,7 @@ async fn test_enforcement(pods: &[Object]) -> Option<Isolation> {
     let ip: IpAddr = running["podIP"].as_str()?.parse().ok()?;
     let connect = |port| async move {
         let connected = timeout(CONNECT_TIMEOUT, TcpStream::connect((ip, port))).await;
-        connected.map_or(Some(ErrorKind::TimedOut), |result| {
-            result.err().map(|error| error.kind())
-        })
+        connected.map_or(Some(ErrorKind::TimedOut), |result| result.err().map(|error| error.kind()))
     };
     match join(connect(CONTROL_PORT), connect(BLOCKED_PORT)).await {
         (Some(ErrorKind::ConnectionRefused), Some(ErrorKind::TimedOut)) => {

@@ -33,11 +33,7 @@ const LOG_LINES: i64 = 500;
 const LOG_BYTES: i64 = 1 << 20;
 
 pub(super) fn scratch_of(loaded: &LoadedRun) -> Scratch<'_> {
-    Scratch {
-        namespace: &loaded.run.namespace,
-        run: &loaded.run.name,
-        uid: &loaded.run.uid,
-    }
+    Scratch { namespace: &loaded.run.namespace, run: &loaded.run.name, uid: &loaded.run.uid }
 }
 
 /// Returns the RestoreTest of a database, which is named after its UID.
@@ -123,11 +119,7 @@ impl Scheduler {
         scratch: Scratch<'_>,
         method: RestoreMethod,
     ) -> Result<Instance, ApiError> {
-        let references: Vec<_> = method
-            .kinds()
-            .iter()
-            .map(|it| scratch.reference(*it))
-            .collect();
+        let references: Vec<_> = method.kinds().iter().map(|it| scratch.reference(*it)).collect();
         let objects = try_join_all(references.iter().map(|it| self.client.get(it))).await?;
         Ok(Instance {
             objects: objects.into_iter().flatten().collect(),
@@ -201,11 +193,7 @@ impl Scheduler {
             Err(error) if error.has_code(403) => Vec::new(),
             events => events?.items,
         };
-        let latest_pod = instance
-            .pods
-            .iter()
-            .filter_map(crate::k8s::stored_runs::created)
-            .max();
+        let latest_pod = instance.pods.iter().filter_map(crate::k8s::stored_runs::created).max();
         let name = scratch.name();
         let refusal = |event: Event| {
             let since = event.first_timestamp?.0;
@@ -231,8 +219,7 @@ impl Scheduler {
         let endpoint = SqlEndpoint::resolve(&login, database, &run.namespace).ok();
         let endpoint = endpoint.filter(|_| !server.ip.is_empty());
         let endpoint = endpoint.ok_or("the scratch pod has no address")?;
-        self.prober
-            .query_answers(&run.uid, &run.namespace, endpoint, queries)
+        self.prober.query_answers(&run.uid, &run.namespace, endpoint, queries)
     }
 
     async fn scratch_probes(

@@ -42,10 +42,7 @@ impl Scheduler {
         if existing > 0 {
             manifests.policies.clear();
         }
-        let dry_runs = manifests
-            .policies
-            .iter()
-            .map(|policy| self.client.create(policy, true));
+        let dry_runs = manifests.policies.iter().map(|policy| self.client.create(policy, true));
         match try_join_all(dry_runs).await {
             Err(refusal) if refusal.is_permanent() => {
                 manifests.policies.clear();
@@ -88,10 +85,7 @@ impl Scheduler {
         };
         let method = loaded.spec.database.as_ref().and_then(|it| spec.method(it));
         let Some(method) = method.filter(|_| group.namespace == scratch.namespace) else {
-            return Ok(Err(Ending::new(
-                UNSUPPORTED,
-                format!("{group} cannot be restored"),
-            )));
+            return Ok(Err(Ending::new(UNSUPPORTED, format!("{group} cannot be restored"))));
         };
         let mut resource = None;
         if let Some((api_group, version, kind)) =
@@ -100,10 +94,7 @@ impl Scheduler {
             let it = named_ref(api_group, version, kind, scratch.namespace, &group.name);
             resource = self.client.find(&it).await?;
             if resource.is_none() {
-                return Ok(Err(Ending::new(
-                    TARGET_NOT_FOUND,
-                    format!("{it} does not exist"),
-                )));
+                return Ok(Err(Ending::new(TARGET_NOT_FOUND, format!("{it} does not exist"))));
             }
         }
         let backups = match method.backup_kind() {
@@ -118,10 +109,7 @@ impl Scheduler {
                 name: &group.name,
                 resource: resource.as_ref().map_or(&Value::Null, Object::value),
                 members: group.members.iter().map(|id| inventory.pod(*id)).collect(),
-                never_backed_up: group
-                    .database
-                    .iter()
-                    .any(|it| it.backup == LastBackup::Never),
+                never_backed_up: group.database.iter().any(|it| it.backup == LastBackup::Never),
                 backups: &backups,
                 services: &self.list(SERVICE, scratch, "").await?,
                 network_policies: &self.all_network_policies(scratch.namespace).await?,

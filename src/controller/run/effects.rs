@@ -32,10 +32,7 @@ impl Scheduler {
             tracing::warn!(%run, effect = effect_name(effect), %failure, "failed to execute effect of ExperimentRun");
             if failure.lacks_permission() {
                 let (name, message) = (effect_name(effect), failure.with_injection_hint());
-                drop(
-                    self.events
-                        .emit(&loaded.stored.object, "Forbidden", name, &message),
-                );
+                drop(self.events.emit(&loaded.stored.object, "Forbidden", name, &message));
             }
         }
     }
@@ -90,9 +87,7 @@ impl Scheduler {
     fn ensure_policies_valid(&self) -> Result<(), ApiError> {
         let view = self.views.view((self.now)());
         match view.policies.broken().first() {
-            Some(broken) => Err(ApiError::Unavailable(format!(
-                "a policy is invalid: {broken}"
-            ))),
+            Some(broken) => Err(ApiError::Unavailable(format!("a policy is invalid: {broken}"))),
             None => Ok(()),
         }
     }
@@ -156,8 +151,7 @@ impl Scheduler {
         let result = backups::request(&self.client, loaded, name, group, &cache).await;
         result.inspect_err(|error| {
             if error.is_permanent() {
-                self.backup_errors
-                    .record(&loaded.run.uid, error.with_injection_hint());
+                self.backup_errors.record(&loaded.run.uid, error.with_injection_hint());
             }
         })
     }
@@ -213,9 +207,7 @@ impl Scheduler {
 
     async fn delete(&self, object: &ChaosObject) -> Result<(), ApiError> {
         let uid = object.uid.as_deref().unwrap_or_default();
-        self.client
-            .delete(&chaos_object_ref(object), uid, None)
-            .await
+        self.client.delete(&chaos_object_ref(object), uid, None).await
     }
 
     /// Creates an EmergencyStop for the run's database, once. A user deletes it after

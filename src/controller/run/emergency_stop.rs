@@ -22,9 +22,7 @@ pub(super) fn stop_reason(
         Ok(stops) => stops,
         Err(error) => return Some(format!("failed to list EmergencyStops: {error}")),
     };
-    let found = stops
-        .iter()
-        .find(|stop| stop_covers(stop, spec, namespace, before, inventory))?;
+    let found = stops.iter().find(|stop| stop_covers(stop, spec, namespace, before, inventory))?;
     Some(ActiveStop::read(found).to_string())
 }
 
@@ -77,13 +75,8 @@ mod tests {
             assert_eq!(found, expected, "{scope}");
         }
         // An unknown namespace may have any labels.
-        let elsewhere = stop_covers(
-            &stop(&in_namespaces("staging")),
-            &spec(),
-            "new",
-            &[],
-            &world(),
-        );
+        let elsewhere =
+            stop_covers(&stop(&in_namespaces("staging")), &spec(), "new", &[], &world());
         assert!(elsewhere);
     }
 

@@ -42,11 +42,7 @@ pub(super) fn classify(run: &StoredRun) -> RunClass {
         Some(RunOutcome::Inconclusive | RunOutcome::Error) => stuck || !has_recovered(status),
         Some(RunOutcome::Failed | RunOutcome::Aborted) => true,
     };
-    if is_bad {
-        RunClass::Failure
-    } else {
-        RunClass::Neutral
-    }
+    if is_bad { RunClass::Failure } else { RunClass::Neutral }
 }
 
 /// Whether the database was healthy by the deadline when last observed. True if it was never hit.
@@ -68,18 +64,14 @@ fn decisive_runs<'r>(
     };
     let current = runs.iter().copied().filter(current);
     let classified = current.map(|run| (run, classify(run)));
-    classified
-        .filter(|(_, class)| *class != RunClass::Neutral)
-        .collect()
+    classified.filter(|(_, class)| *class != RunClass::Neutral).collect()
 }
 
 /// Counts the consecutive failed runs since the experiment last changed. `runs` is ordered newest
 /// first.
 pub(super) fn consecutive_failures(runs: &[&StoredRun], generation: Option<i64>) -> u32 {
     let decisive = decisive_runs(runs, generation);
-    let streak = decisive
-        .iter()
-        .take_while(|(_, class)| *class == RunClass::Failure);
+    let streak = decisive.iter().take_while(|(_, class)| *class == RunClass::Failure);
     u32::try_from(streak.count()).unwrap_or(u32::MAX)
 }
 
@@ -100,11 +92,7 @@ fn streak_runs<'r>(
 ) -> Vec<&'r StoredRun> {
     let streak = consecutive_failures(runs, generation).min(threshold);
     // Include the run that precedes the streak and so bounds it.
-    let needed = if threshold == 0 {
-        0
-    } else {
-        streak.saturating_add(1)
-    };
+    let needed = if threshold == 0 { 0 } else { streak.saturating_add(1) };
     let decisive = decisive_runs(runs, generation).into_iter();
     let needed = decisive.take(usize::try_from(needed).unwrap_or(usize::MAX));
     needed.map(|(run, _)| run).collect()
@@ -135,10 +123,7 @@ fn prunable_runs<'r>(
         Some(tick) => handled.is_some_and(|handled| tick.0 < handled),
         None => !is_applied(run),
     };
-    let finished = runs
-        .iter()
-        .filter(|run| run.is_finished())
-        .filter(is_handled);
+    let finished = runs.iter().filter(|run| run.is_finished()).filter(is_handled);
     let (passed, others): (Vec<&'r StoredRun>, Vec<&'r StoredRun>) =
         finished.copied().partition(|run| {
             let outcome = run.status.outcome;
@@ -149,9 +134,7 @@ fn prunable_runs<'r>(
         let limit = usize::try_from(limit.unwrap_or(DEFAULT_HISTORY_LIMIT)).unwrap_or(usize::MAX);
         list.into_iter().skip(limit)
     };
-    beyond(passed, limits.passed)
-        .chain(beyond(others, limits.failed))
-        .collect()
+    beyond(passed, limits.passed).chain(beyond(others, limits.failed)).collect()
 }
 
 impl Scheduler {
@@ -167,9 +150,8 @@ impl Scheduler {
         let protected = streak_runs(runs, generation, timetable.stop_after_failures);
         let prunable =
             prunable_runs(runs, &sanctioned.spec.history, handled.map(|it| it.0)).into_iter();
-        let surplus = prunable
-            .filter(|run| protected.iter().all(|other| other.uid() != run.uid()))
-            .collect();
+        let surplus =
+            prunable.filter(|run| protected.iter().all(|other| other.uid() != run.uid())).collect();
         self.archive_and_delete(surplus).await;
     }
 
@@ -260,34 +242,18 @@ mod tests {
             let class_of = |good: &Value, stuck: &Value| {
                 classify_run(outcome, reason, (good.clone(), stuck.clone()))
             };
-            assert_eq!(
-                class_of(&healthy, &Value::Null),
-                RunClass::Neutral,
-                "{reason}"
-            );
-            assert_eq!(
-                class_of(&unhealthy, &Value::Null),
-                RunClass::Failure,
-                "{reason}"
-            );
+            assert_eq!(class_of(&healthy, &Value::Null), RunClass::Neutral, "{reason}");
+            assert_eq!(class_of(&unhealthy, &Value::Null), RunClass::Failure, "{reason}");
             assert_eq!(class_of(&late, &Value::Null), RunClass::Failure, "{reason}");
             assert_eq!(class_of(&healthy, &stuck), RunClass::Failure, "{reason}");
         }
-        let breach = classify_run(
-            "Aborted",
-            "NoWritableMember",
-            (healthy.clone(), Value::Null),
-        );
+        let breach = classify_run("Aborted", "NoWritableMember", (healthy.clone(), Value::Null));
         assert_eq!(breach, RunClass::Failure);
         for reason in INTENDED_ABORTS {
             let class_of = |end: (&Value, &Value)| {
                 classify_run("Aborted", reason, (end.0.clone(), end.1.clone()))
             };
-            assert_eq!(
-                class_of((&unhealthy, &Value::Null)),
-                RunClass::Neutral,
-                "{reason}"
-            );
+            assert_eq!(class_of((&unhealthy, &Value::Null)), RunClass::Neutral, "{reason}");
             assert_eq!(class_of((&healthy, &stuck)), RunClass::Failure, "{reason}");
         }
     }
@@ -327,10 +293,7 @@ mod tests {
             StoredRun::read(Object::new(value).unwrap()).unwrap()
         });
         let runs: Vec<&StoredRun> = runs.iter().collect();
-        let limits = HistorySpec {
-            passed: Some(0),
-            failed: None,
-        };
+        let limits = HistorySpec { passed: Some(0), failed: None };
         let pruned = prunable_runs(&runs, &limits, None);
         assert_eq!((pruned.len(), is_applied(pruned[0])), (1, false));
     }
@@ -339,16 +302,11 @@ mod tests {
     fn pruning_respects_limit_and_unhandled_ticks() {
         let runs: Vec<StoredRun> = (0..5).map(|it| run(it, "Passed", "Recovered")).collect();
         let runs: Vec<&StoredRun> = runs.iter().collect();
-        let limits = HistorySpec {
-            passed: Some(2),
-            failed: None,
-        };
+        let limits = HistorySpec { passed: Some(2), failed: None };
         assert!(prunable_runs(&runs, &limits, None).is_empty());
         let handled = "2026-10-01T10:04:00Z".parse().ok();
-        let pruned: Vec<&str> = prunable_runs(&runs, &limits, handled)
-            .iter()
-            .map(|it| it.name())
-            .collect();
+        let pruned: Vec<&str> =
+            prunable_runs(&runs, &limits, handled).iter().map(|it| it.name()).collect();
         assert_eq!(pruned, ["drill-1", "drill-0"]);
     }
 }

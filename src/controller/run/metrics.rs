@@ -35,12 +35,8 @@ pub(super) fn record_transition(run: &StoredRun, after: &ExperimentRunStatus) {
         ("fault", labels.fault.as_str()),
     ];
     traces::trace_run(run.uid(), run.created(), &attributes, &run.status, after);
-    let change = RunStatusChange {
-        whose: &labels,
-        made: run.created(),
-        before: &run.status,
-        after,
-    };
+    let change =
+        RunStatusChange { whose: &labels, made: run.created(), before: &run.status, after };
     metrics().record(&change_samples(&change));
 }
 
@@ -107,9 +103,7 @@ impl Scheduler {
         samples.extend(emergency_stop_gauges(stop_times.as_deref()));
         metrics().replace(gauges::FAMILIES, &samples);
         metrics().retain_runs(|namespace, name| {
-            let mut open_runs = gauge_runs
-                .iter()
-                .filter(|it| it.status.phase != RunPhase::Closed);
+            let mut open_runs = gauge_runs.iter().filter(|it| it.status.phase != RunPhase::Closed);
             open_runs.any(|it| (it.namespace, it.name) == (namespace, name))
         });
     }

@@ -27,10 +27,7 @@ const POD_SECURITY_RESTRICTED: (&str, &str) = ("pod-security.kubernetes.io/enfor
 const NOBODY: u32 = 65534;
 
 fn refused(reason: TargetingErrorReason, message: impl Into<String>) -> TargetingError {
-    TargetingError {
-        reason,
-        message: message.into(),
-    }
+    TargetingError { reason, message: message.into() }
 }
 
 /// Builds the object that a native fault creates, if any.
@@ -118,19 +115,13 @@ fn unique_selector<'m>(
             let is_target = members
                 .iter()
                 .any(|it| pod.namespace == it.namespace.as_str() && pod.name == it.name.as_str());
-            let same_namespace = members
-                .iter()
-                .any(|it| pod.namespace == it.namespace.as_str());
+            let same_namespace = members.iter().any(|it| pod.namespace == it.namespace.as_str());
             let has_value = pod.labels.get(key).is_some_and(|it| values.contains(it));
             same_namespace && !is_target && has_value
         })
     };
     let mut keys = std::iter::once("statefulset.kubernetes.io/pod-name")
-        .chain(
-            DATABASE_OPERATORS
-                .iter()
-                .filter_map(|operator| operator.member_label),
-        )
+        .chain(DATABASE_OPERATORS.iter().filter_map(|operator| operator.member_label))
         .chain(["apps.kubernetes.io/pod-index"]);
     let found = keys.find_map(|key| {
         let values: Option<BTreeSet<String>> =
@@ -295,12 +286,8 @@ mod tests {
     use crate::fault::{self, ReferencedObjects};
     use crate::inventory::Origin;
 
-    const RUN_REF: RunRef<'_> = RunRef {
-        namespace: "drills",
-        name: "drill-1",
-        uid: "run",
-        fence: "f",
-    };
+    const RUN_REF: RunRef<'_> =
+        RunRef { namespace: "drills", name: "drill-1", uid: "run", fence: "f" };
 
     fn member(index: u32) -> Member {
         Member {
@@ -333,17 +320,11 @@ mod tests {
         let world = world("statefulset.kubernetes.io/pod-name");
         let partition = native(json!({"partition": {"duration": "60s"}}));
         let member = member(1);
-        let built = object(&partition, &[&member], RUN_REF, &world)
-            .unwrap()
-            .unwrap();
+        let built = object(&partition, &[&member], RUN_REF, &world).unwrap().unwrap();
         assert_eq!(built.reference().namespace, "db");
-        let chosen = built
-            .value()
-            .pointer("/spec/podSelector/matchExpressions/0/values");
+        let chosen = built.value().pointer("/spec/podSelector/matchExpressions/0/values");
         assert_eq!(chosen, Some(&json!(["ledger-1"])));
-        let read = fault::read(&built, ReferencedObjects::NONE)
-            .unwrap()
-            .unwrap();
+        let read = fault::read(&built, ReferencedObjects::NONE).unwrap().unwrap();
         assert!(read.declared);
         assert_eq!(built.annotation(RUN_NAMESPACE_ANNOTATION), Some("drills"));
     }
@@ -362,9 +343,7 @@ mod tests {
             "command": ["stress"], "limits": {"cpu": "1", "memory": "1Gi"}}}));
         let (one, two) = (member(0), member(1));
         let world = world("app");
-        let built = object(&stress, &[&one, &two], RUN_REF, &world)
-            .unwrap()
-            .unwrap();
+        let built = object(&stress, &[&one, &two], RUN_REF, &world).unwrap().unwrap();
         assert_eq!(built.value().pointer("/spec/parallelism"), Some(&json!(2)));
         let limits = "/spec/template/spec/containers/0/resources/limits/cpu";
         assert_eq!(built.value().pointer(limits), Some(&json!("1")));

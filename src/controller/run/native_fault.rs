@@ -36,11 +36,8 @@ impl NativeFault {
     /// Returns the run's native fault on its pinned pods.
     pub(super) fn pinned(loaded: &LoadedRun, account: &str) -> Option<Self> {
         let pinned = loaded.run.status.pinned.iter().flatten();
-        let victims = pinned.map(|it| Victim {
-            namespace: &it.namespace,
-            name: &it.name,
-            node: &it.node,
-        });
+        let victims =
+            pinned.map(|it| Victim { namespace: &it.namespace, name: &it.name, node: &it.node });
         Self::new(loaded, &victims.collect::<Vec<_>>(), account)
     }
 

@@ -33,11 +33,8 @@ use crate::run::target;
 use crate::run::tool;
 
 /// Kinds that a run may create, directly or indirectly, in addition to the objects of chaos tools.
-pub(super) const CREATED_KINDS: [(&str, &str, &str); 3] = [
-    ("networking.k8s.io", "v1", "NetworkPolicy"),
-    ("batch", "v1", "Job"),
-    ("", "v1", "Pod"),
-];
+pub(super) const CREATED_KINDS: [(&str, &str, &str); 3] =
+    [("networking.k8s.io", "v1", "NetworkPolicy"), ("batch", "v1", "Job"), ("", "v1", "Pod")];
 
 impl Scheduler {
     /// Observes everything that a run depends on.
@@ -165,10 +162,7 @@ impl Scheduler {
             return false;
         };
         let job_kind = kind_ref("batch", "v1", "Job", &object.reference().namespace);
-        let jobs = self
-            .client
-            .list(&job_kind, &label, Consistency::Cached)
-            .await;
+        let jobs = self.client.list(&job_kind, &label, Consistency::Cached).await;
         jobs.is_ok_and(|jobs| jobs.len() > 1)
     }
 
@@ -205,12 +199,7 @@ impl Scheduler {
         loaded: &LoadedRun,
     ) -> Result<Vec<(ObjectRef, String)>, ApiError> {
         let label = format!("{RUN_UID_LABEL}={}", loaded.run.uid);
-        let chaos_object = loaded
-            .run
-            .status
-            .chaos_object
-            .as_ref()
-            .map(chaos_object_ref);
+        let chaos_object = loaded.run.status.chaos_object.as_ref().map(chaos_object_ref);
         let pinned = loaded.run.status.pinned.iter().flatten();
         let namespaces = pinned.map(|it| it.namespace.as_str());
         let namespaces: BTreeSet<&str> =
@@ -255,10 +244,7 @@ impl Scheduler {
             Ok(sanctioned) => sanctioned.judged_object(&loaded.run.namespace, &loaded.run.name),
             Err(_) => loaded.stored.object.reference().clone(),
         };
-        let requester = Requester {
-            object: &object,
-            user: &User::named(&self.account),
-        };
+        let requester = Requester { object: &object, user: &User::named(&self.account) };
         let found = closed_windows(
             &view.policies,
             requester,
@@ -267,10 +253,7 @@ impl Scheduler {
             ((self.now)(), duration),
         );
         let window = found.into_iter().next()?;
-        (starting || window.now).then_some(WindowClosure {
-            why: window.why,
-            halts: window.halts,
-        })
+        (starting || window.now).then_some(WindowClosure { why: window.why, halts: window.halts })
     }
 
     /// Returns the results of the run's probes. Only the leader runs probes.
@@ -283,15 +266,13 @@ impl Scheduler {
         if role == ReplicaRole::Any {
             return Vec::new();
         }
-        self.prober
-            .enter_stage(&loaded.run.uid, stage(loaded.run.status.phase));
+        self.prober.enter_stage(&loaded.run.uid, stage(loaded.run.status.phase));
         let Some((probes, breakers)) = probes_for_phase(loaded) else {
             return Vec::new();
         };
         let primary_was_known = loaded.run.status.primary_told;
-        let members = subject
-            .value()
-            .map_or_else(Vec::new, |it| probe_members(it, primary_was_known));
+        let members =
+            subject.value().map_or_else(Vec::new, |it| probe_members(it, primary_was_known));
         let probed = RunProbes {
             uid: &loaded.run.uid,
             namespace: &loaded.run.namespace,
@@ -314,12 +295,8 @@ impl Scheduler {
         if status.phase != RunPhase::Reserving || status.pinned.is_some() {
             return None;
         }
-        let context = SelectionContext {
-            view,
-            group: group?,
-            now: (self.now)(),
-            account: &self.account,
-        };
+        let context =
+            SelectionContext { view, group: group?, now: (self.now)(), account: &self.account };
         Some(choose::choose(&self.client, loaded, subject.value()?, context).await)
     }
 }
@@ -330,10 +307,7 @@ impl Scheduler {
 fn probe_members(subject: &RunSubject, primary_was_known: bool) -> Vec<Member> {
     let primary_lost = primary_was_known && !subject.has_primary;
     let members = subject.members.iter().cloned();
-    let member = |it: Member| Member {
-        primary: it.primary && !primary_lost,
-        ..it
-    };
+    let member = |it: Member| Member { primary: it.primary && !primary_lost, ..it };
     members.map(member).collect()
 }
 
@@ -359,16 +333,9 @@ fn stage(phase: RunPhase) -> FaultStage {
 fn probes_for_phase(loaded: &LoadedRun) -> Option<(Vec<&ProbeSpec>, Vec<&BreakerSpec>)> {
     let spec = &loaded.spec;
     let (safety, breakers) = (&spec.safety.probes, &spec.safety.circuit_breakers);
-    let before = spec
-        .preflight
-        .probes
-        .iter()
-        .filter(|it| !safety.contains(it));
+    let before = spec.preflight.probes.iter().filter(|it| !safety.contains(it));
     Some(match loaded.run.status.phase {
-        RunPhase::Preflight => (
-            safety.iter().chain(before).collect(),
-            breakers.iter().collect(),
-        ),
+        RunPhase::Preflight => (safety.iter().chain(before).collect(), breakers.iter().collect()),
         RunPhase::BackingUp | RunPhase::Reserving | RunPhase::Injecting | RunPhase::Active => {
             (safety.iter().collect(), breakers.iter().collect())
         }
@@ -409,17 +376,10 @@ mod tests {
 
     #[test]
     fn replica_is_not_probed_in_place_of_a_lost_primary() {
-        let member = Member {
-            ready: true,
-            primary: true,
-            ..Member::default()
-        };
+        let member = Member { ready: true, primary: true, ..Member::default() };
         let primary = |has_primary, primary_was_known| {
-            let subject = RunSubject {
-                members: vec![member.clone()],
-                has_primary,
-                ..RunSubject::default()
-            };
+            let subject =
+                RunSubject { members: vec![member.clone()], has_primary, ..RunSubject::default() };
             probe_members(&subject, primary_was_known)[0].primary
         };
         assert!(primary(true, true) && !primary(false, true));
@@ -445,9 +405,6 @@ mod tests {
         assert_eq!(["Preflight", "Active"].map(probe_count), [Some(1), Some(1)]);
         // Write probes are verified in addition to the listed probes.
         assert_eq!(probe_count("Verifying"), Some(0));
-        assert_eq!(
-            ["Pending", "Reverting", "Closing"].map(probe_count),
-            [None; 3]
-        );
+        assert_eq!(["Pending", "Reverting", "Closing"].map(probe_count), [None; 3]);
     }
 }

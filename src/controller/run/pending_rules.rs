@@ -20,10 +20,7 @@ pub(super) async fn withdraw(client: &DynamicClient, chaos: &Object) -> Result<(
 
 /// Whether a chaos object was never injected, and no longer can be.
 pub(super) async fn are_withdrawn(client: &DynamicClient, chaos: &Object) -> bool {
-    has_only_pending_rules(chaos)
-        && removals(client, chaos)
-            .await
-            .is_ok_and(|left| left.is_empty())
+    has_only_pending_rules(chaos) && removals(client, chaos).await.is_ok_and(|left| left.is_empty())
 }
 
 /// Returns each object that still has such rules, with the patch that removes them.

@@ -70,17 +70,12 @@ impl Scheduler {
 
 fn needed(loaded: &LoadedRun) -> Vec<Permission> {
     let (own, subject) = (Some(loaded.run.namespace.as_str()), loaded.spec.subject());
-    let target = subject
-        .and_then(|subject| subject.namespace.as_deref())
-        .or(own);
+    let target = subject.and_then(|subject| subject.namespace.as_deref()).or(own);
     let lifecycle = |group: &str, resource: &str, namespace| {
         ["create", "delete"].map(|verb| Permission::new(verb, group, resource, namespace))
     };
     let Some(native) = &loaded.spec.native else {
-        let templates = loaded
-            .sanctioned
-            .iter()
-            .flat_map(|compiled| &compiled.template);
+        let templates = loaded.sanctioned.iter().flat_map(|compiled| &compiled.template);
         return templates
             .flat_map(|template| of_kind(&template.reference().group, &template.reference().kind))
             .filter(|resource| resource.plural != ANY)

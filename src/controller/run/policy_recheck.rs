@@ -53,9 +53,8 @@ pub(super) fn current_denial(
     let chaos_object = status.chaos_object.as_ref();
     let chaos_object = chaos_object.and_then(|it| Object::new(it.object.clone()).ok());
     let full_inventory = Cow::Borrowed(&*view.inventory);
-    let inventory_without = chaos_object.map_or(full_inventory, |chaos_object| {
-        view.inventory.without(&chaos_object)
-    });
+    let inventory_without =
+        chaos_object.map_or(full_inventory, |chaos_object| view.inventory.without(&chaos_object));
     let request = Request::create(ledger_object(loaded)?, User::named(account));
     let fault = NativeFault::pinned(loaded, account);
     let denied = |at: Timestamp| {
@@ -67,10 +66,7 @@ pub(super) fn current_denial(
         let violation = denying
             .find(|it| !it.reason.needs_no_policy() && !TRANSIENT_REASONS.contains(&it.reason))?;
         let (policy, reason) = (&violation.policy, violation.reason_name());
-        Some(format!(
-            "policy {policy} now denies the fault: {reason}, {}",
-            violation.message
-        ))
+        Some(format!("policy {policy} now denies the fault: {reason}, {}", violation.message))
     };
     // Judge at the injection time too: an exemption must last as long as the fault, whose end was
     // fixed when it started.

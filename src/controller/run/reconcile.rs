@@ -73,10 +73,7 @@ impl UnackedWrites {
         let writes = self.lock();
         let (before, after) = writes.get(stored.uid())?;
         let ends = after.phase == RunPhase::Reverting && before.status.phase < after.phase;
-        let early = after
-            .revert
-            .as_ref()
-            .is_some_and(|it| it.reason != DURATION_OVER);
+        let early = after.revert.as_ref().is_some_and(|it| it.reason != DURATION_OVER);
         (ends && early && before.status == stored.status).then(|| after.clone())
     }
 
@@ -112,10 +109,7 @@ impl Scheduler {
         role: ReplicaRole,
     ) -> Result<Requeue, ApiError> {
         let immediately = Requeue::After(Duration::ZERO);
-        let found = self
-            .client
-            .get(&firebreak_ref(RUN_KIND, namespace, name))
-            .await?;
+        let found = self.client.get(&firebreak_ref(RUN_KIND, namespace, name)).await?;
         let Some(found) = found else {
             return Ok(Requeue::Never);
         };
@@ -168,9 +162,7 @@ impl Scheduler {
         annotate(&mut step.status, &loaded, series.flatten(), view);
         self.record_exemptions(&loaded, &mut step.status, view);
         if role == ReplicaRole::Any && !ends
-            || !self
-                .store_status_or_end_fault(&mut loaded, &observed, &step)
-                .await?
+            || !self.store_status_or_end_fault(&mut loaded, &observed, &step).await?
         {
             return Ok(Requeue::After(Duration::ZERO));
         }
@@ -211,11 +203,7 @@ impl Scheduler {
     fn decide(&self, loaded: &LoadedRun, observed: &Observed) -> Step {
         let now = (self.now)();
         match self.unacked_writes.pending_abort(&loaded.stored) {
-            Some(status) => Step {
-                status,
-                effects: Vec::new(),
-                wake: Some(now),
-            },
+            Some(status) => Step { status, effects: Vec::new(), wake: Some(now) },
             None => advance(&loaded.run, observed, now),
         }
     }
@@ -300,9 +288,7 @@ impl Scheduler {
             Err(other) => {
                 // The write may have succeeded anyway.
                 let pending = (stored.clone(), after.clone());
-                self.unacked_writes
-                    .lock()
-                    .insert(stored.uid().to_owned(), pending);
+                self.unacked_writes.lock().insert(stored.uid().to_owned(), pending);
                 Err(other)
             }
         }

@@ -30,9 +30,7 @@ pub(super) async fn remove(client: &DynamicClient, loaded: &LoadedRun) -> Result
     let grace = grace.and_then(|it| u32::try_from(it.0.as_secs()).ok());
     let pinned = loaded.run.status.pinned.as_deref().unwrap_or_default();
     for batch in pinned.chunks(MAX_CONCURRENT_CHANGES) {
-        let removals = batch
-            .iter()
-            .map(|pod| remove_one(client, pod, method, grace));
+        let removals = batch.iter().map(|pod| remove_one(client, pod, method, grace));
         // One rejected request does not cancel the others in its batch.
         let removed = join_all(removals).await.into_iter();
         removed.collect::<Result<(), ApiError>>()?;
@@ -66,9 +64,7 @@ pub(super) async fn dry_run(
         return Ok(());
     };
     for batch in members.chunks(MAX_CONCURRENT_CHANGES) {
-        let dry_runs = batch
-            .iter()
-            .map(|member| dry_run_one(client, member, method));
+        let dry_runs = batch.iter().map(|member| dry_run_one(client, member, method));
         try_join_all(dry_runs).await?;
     }
     Ok(())
@@ -79,9 +75,7 @@ async fn dry_run_one(
     member: &Member,
     method: PodRemoval,
 ) -> Result<(), TargetingError> {
-    let Member {
-        namespace, name, ..
-    } = member;
+    let Member { namespace, name, .. } = member;
     let result = match method {
         PodRemoval::Delete => {
             let it = named_ref("", "v1", "Pod", namespace, name);
@@ -134,10 +128,7 @@ async fn post_eviction(
     let pods: Api<k8s_openapi::api::core::v1::Pod> = Api::namespaced(client.client(), namespace);
     let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction",
         "metadata": {"name": name, "namespace": namespace}, "deleteOptions": options});
-    let params = PostParams {
-        dry_run,
-        ..PostParams::default()
-    };
+    let params = PostParams { dry_run, ..PostParams::default() };
     let request = pods.create_subresource::<_, Value>("eviction", name, &params, &eviction);
     with_timeout(request).await.map(drop)
 }

@@ -29,10 +29,7 @@ impl Scheduler {
         // The lower bound of the recovery time must not be later than the sample that failed.
         let is_failing = !health.broken.is_empty()
             || !health.unsettled.is_empty()
-            || health
-                .lag
-                .as_ref()
-                .is_some_and(|it| it.1 > loaded.run.plan.max_lag);
+            || health.lag.as_ref().is_some_and(|it| it.1 > loaded.run.plan.max_lag);
         if is_failing && subject.ready() >= subject.size {
             into.started_at = into.started_at.into_iter().chain(health.sampled_at).min();
         }

@@ -77,19 +77,11 @@ impl RunReservations {
             all.any(|it| it.holder() == object.reference())
         };
         let entered = |name: &str| {
-            stored_ledgers
-                .iter()
-                .any(|(it, stored)| it == name && has_reservation(stored))
+            stored_ledgers.iter().any(|(it, stored)| it == name && has_reservation(stored))
         };
         if !reserving {
-            let any = stored_ledgers
-                .iter()
-                .any(|(_, stored)| has_reservation(stored));
-            return if any {
-                RunReservation::Held
-            } else {
-                RunReservation::None
-            };
+            let any = stored_ledgers.iter().any(|(_, stored)| has_reservation(stored));
+            return if any { RunReservation::Held } else { RunReservation::None };
         }
         if let Some(message) = self.denials.get(&loaded.run.uid) {
             return RunReservation::Refused(message);
@@ -172,8 +164,7 @@ impl RunReservations {
             return;
         }
         let result = if is_running {
-            self.renew_in_ledgers(loaded, object, view, group, now)
-                .await
+            self.renew_in_ledgers(loaded, object, view, group, now).await
         } else {
             self.mark_releasing(object.reference()).await
         };
@@ -202,9 +193,7 @@ impl RunReservations {
             uid: String::new(),
             state: State::Tentative,
             since: now.to_string(),
-            pods: pinned
-                .map(|pod| format!("{}/{}", pod.namespace, pod.name))
-                .collect(),
+            pods: pinned.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect(),
         };
         let hit = BTreeSet::from([group]);
         let mut entered = Ok(());
@@ -258,10 +247,7 @@ impl RunReservations {
         };
         for (name, mut stored) in with_timeout(self.store.all()).await? {
             let before = stored.ledger.reservations.len();
-            stored
-                .ledger
-                .reservations
-                .retain(|it| it.holder() != object.reference());
+            stored.ledger.reservations.retain(|it| it.holder() != object.reference());
             if stored.ledger.reservations.len() < before {
                 with_timeout(self.store.write(&name, &stored)).await?;
             }
@@ -276,9 +262,7 @@ impl RunReservations {
     }
 
     fn last_renewals(&self) -> MutexGuard<'_, BTreeMap<String, Instant>> {
-        self.last_renewals
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.last_renewals.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -290,12 +274,7 @@ pub(super) fn run_verdict(
     now: Timestamp,
 ) -> Option<Verdict> {
     let request = Request::create(ledger_object(loaded)?, User::named(account));
-    Some(verdict(
-        NativeFault::pinned(loaded, account).as_ref(),
-        &request,
-        view,
-        now,
-    ))
+    Some(verdict(NativeFault::pinned(loaded, account).as_ref(), &request, view, now))
 }
 
 /// Judges the object that represents a run in the ledger. A native fault is judged as itself, not
@@ -317,9 +296,7 @@ async fn with_timeout<T>(
 ) -> Result<T, StoreError> {
     let response = timeout(REQUEST_TIMEOUT, request).await;
     response.unwrap_or_else(|_| {
-        Err(StoreError::Failed(format!(
-            "no response within {REQUEST_TIMEOUT:?}"
-        )))
+        Err(StoreError::Failed(format!("no response within {REQUEST_TIMEOUT:?}")))
     })
 }
 
@@ -330,15 +307,9 @@ pub(super) fn ledger_object(loaded: &LoadedRun) -> Option<Object> {
     if let (false, Some(object)) = (is_native(loaded), &status.chaos_object) {
         return Object::new(object.object.clone()).ok();
     }
-    let pods: Vec<(&str, &str)> = pinned
-        .iter()
-        .map(|pod| (pod.namespace.as_str(), pod.name.as_str()))
-        .collect();
-    let seconds = loaded
-        .run
-        .plan
-        .lasts
-        .map_or(0, |duration| duration.as_secs());
+    let pods: Vec<(&str, &str)> =
+        pinned.iter().map(|pod| (pod.namespace.as_str(), pod.name.as_str())).collect();
+    let seconds = loaded.run.plan.lasts.map_or(0, |duration| duration.as_secs());
     stand_in(loaded.run.identity(), &pods, seconds)
 }
 

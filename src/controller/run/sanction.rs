@@ -52,10 +52,7 @@ impl Scheduler {
             return Ok(None);
         }
         let name = run.spec.experiment.as_str();
-        let found = self
-            .client
-            .get(&firebreak_ref(KIND, &run.namespace, name))
-            .await?;
+        let found = self.client.get(&firebreak_ref(KIND, &run.namespace, name)).await?;
         let same = found.is_some_and(|found| matches_frozen(&found, &loaded.spec));
         let message = || format!("spec.frozen does not match {KIND} {name:?}; create a new run");
         Ok((!same).then(message))
@@ -84,14 +81,8 @@ fn freeze_patch(
 
 /// Fields that control when ticks start runs and do not affect an existing run. For example,
 /// suspending an experiment does not end its runs.
-const SCHEDULING_FIELDS: [&str; 6] = [
-    "concurrency",
-    "history",
-    "minimumInterval",
-    "schedules",
-    "stopAfterFailures",
-    "suspend",
-];
+const SCHEDULING_FIELDS: [&str; 6] =
+    ["concurrency", "history", "minimumInterval", "schedules", "stopAfterFailures", "suspend"];
 
 /// Whether the spec of an experiment matches a frozen spec.
 fn matches_frozen(experiment: &Object, frozen: &SanctionedExperimentSpec) -> bool {

@@ -24,30 +24,15 @@ pub(super) fn observe<'a>(
 ) -> Observed<'a> {
     let index = snapshot.by_experiment();
     let experiments = owned.iter().map(|experiment| {
-        let runs = index
-            .of(experiment)
-            .iter()
-            .rev()
-            .filter(|run| !run.spec.dry_run);
-        (
-            key_of(experiment),
-            (
-                &**experiment,
-                runs.map(|run| fact(run, experiment)).collect(),
-            ),
-        )
+        let runs = index.of(experiment).iter().rev().filter(|run| !run.spec.dry_run);
+        (key_of(experiment), (&**experiment, runs.map(|run| fact(run, experiment)).collect()))
     });
     let mut last_runs = BTreeMap::new();
     for run in snapshot.runs.iter().filter(|run| !run.spec.dry_run) {
-        if let Some(Ok(id)) = run
-            .experiment()
-            .map(|spec| target::find(spec, run.namespace(), inventory))
+        if let Some(Ok(id)) =
+            run.experiment().map(|spec| target::find(spec, run.namespace(), inventory))
         {
-            let time = if run.is_finished() {
-                run.created()
-            } else {
-                Timestamp::MAX
-            };
+            let time = if run.is_finished() { run.created() } else { Timestamp::MAX };
             let last = last_runs.entry(id).or_insert(time);
             *last = time.max(*last);
         }
@@ -55,29 +40,18 @@ pub(super) fn observe<'a>(
     Observed {
         experiments: experiments.collect(),
         last_runs,
-        stops: snapshot
-            .stops
-            .iter()
-            .flatten()
-            .map(|stop| ActiveStop::read(stop))
-            .collect(),
+        stops: snapshot.stops.iter().flatten().map(|stop| ActiveStop::read(stop)).collect(),
         write_errors: BTreeMap::new(),
     }
 }
 
 fn fact(run: &StoredRun, experiment: &Object) -> RunFact {
     let (summary, status) = (run.summary(), &run.status);
-    let is_current = run
-        .object
-        .annotation(GENERATION)
-        .and_then(|text| text.parse().ok())
+    let is_current = run.object.annotation(GENERATION).and_then(|text| text.parse().ok())
         == experiment.generation()
         && Some(run.created()) >= created(experiment)
         && !since_resume(&[run], experiment).is_empty();
-    let mut cause = (
-        summary.reason.clone(),
-        status.message.clone().unwrap_or_default(),
-    );
+    let mut cause = (summary.reason.clone(), status.message.clone().unwrap_or_default());
     let result = match classify(run) {
         _ if !run.is_finished() => RunResult::Open,
         _ if !is_current => RunResult::Outdated,
@@ -92,12 +66,7 @@ fn fact(run: &StoredRun, experiment: &Object) -> RunFact {
         }
         RunClass::Neutral => RunResult::Skipped,
     };
-    RunFact {
-        created: run.created(),
-        closed: summary.time.0,
-        result,
-        cause,
-    }
+    RunFact { created: run.created(), closed: summary.time.0, result, cause }
 }
 
 /// Returns the runs to move to the history, oldest first, so that no failure outlives the pass after it.
@@ -107,11 +76,7 @@ pub(super) fn surplus_runs<'s>(
 ) -> Vec<&'s StoredRun> {
     let settled: BTreeSet<(&str, &str)> = (status.databases.iter())
         .filter(|row| row.state != ProofState::Failing)
-        .flat_map(|row| {
-            row.steps
-                .iter()
-                .map(|cell| (&*row.namespace, &*cell.experiment))
-        })
+        .flat_map(|row| row.steps.iter().map(|cell| (&*row.namespace, &*cell.experiment)))
         .collect();
     let mut runs: Vec<&StoredRun> = (snapshot.runs.iter().map(Arc::as_ref))
         .filter(|run| {

@@ -52,66 +52,46 @@ impl SuiteController {
         scheduler: Arc<Scheduler>,
         announcements: Arc<Announcements>,
     ) -> LeaderTask {
-        task(
-            (scheduler, announcements),
-            |(scheduler, announcements)| async move {
-                let suites = Mirror::new(scheduler.client.client(), KIND, "experimentsuites");
-                let this = Self {
-                    scheduler,
-                    announcements,
-                    suites,
-                };
-                tokio::join!(this.suites.run(), Box::pin(this.run()));
-            },
-        )
+        task((scheduler, announcements), |(scheduler, announcements)| async move {
+            let suites = Mirror::new(scheduler.client.client(), KIND, "experimentsuites");
+            let this = Self { scheduler, announcements, suites };
+            tokio::join!(this.suites.run(), Box::pin(this.run()));
+        })
     }
 
     async fn run(&self) {
         let caches = &self.scheduler.caches;
         let mut triggers = Vec::from(
-            [
-                &self.suites,
-                &caches.experiments,
-                &caches.runs,
-                &caches.stops,
-            ]
-            .map(Mirror::changes),
+            [&self.suites, &caches.experiments, &caches.runs, &caches.stops].map(Mirror::changes),
         );
         triggers.push(self.scheduler.views.changes());
         let mut passes = Passes::new(Pace::new("suites", PASS_INTERVAL), triggers);
         let mut rejections = BTreeMap::new();
         loop {
-            passes
-                .run(|| self.inputs(), self.pass(&mut rejections))
-                .await;
+            passes.run(|| self.inputs(), self.pass(&mut rejections)).await;
         }
     }
 
     /// Hashes what suites react to at once. Statuses and the health of pods change too often.
     fn inputs(&self) -> u64 {
-        let (suites, caches) = (
-            self.suites.last_known().unwrap_or_default(),
-            &self.scheduler.caches,
-        );
+        let (suites, caches) =
+            (self.suites.last_known().unwrap_or_default(), &self.scheduler.caches);
         if suites.is_empty() {
             return 0;
         }
-        let objects: Vec<u64> = [
-            Some(suites),
-            caches.experiments.last_known(),
-            caches.stops.last_known(),
-        ]
-        .iter()
-        .flatten()
-        .flatten()
-        .map(|object| {
-            hash_of((
-                object.uid(),
-                object.generation(),
-                object.at(&["metadata", "annotations"]),
-            ))
-        })
-        .collect();
+        let objects: Vec<u64> =
+            [Some(suites), caches.experiments.last_known(), caches.stops.last_known()]
+                .iter()
+                .flatten()
+                .flatten()
+                .map(|object| {
+                    hash_of((
+                        object.uid(),
+                        object.generation(),
+                        object.at(&["metadata", "annotations"]),
+                    ))
+                })
+                .collect();
         let runs: Vec<u64> = (caches.snapshot().iter())
             .flat_map(|snapshot| &snapshot.runs)
             .map(|run| hash_of((run.uid(), run.is_finished())))
@@ -137,9 +117,8 @@ impl SuiteController {
             if suite.is_terminating() {
                 continue;
             }
-            let rejected = rejections
-                .entry(suite.uid().unwrap_or_default().to_owned())
-                .or_default();
+            let rejected =
+                rejections.entry(suite.uid().unwrap_or_default().to_owned()).or_default();
             match Box::pin(self.reconcile(suite, rejected)).await {
                 Ok(wake) => delay = delay.min(wake.max(PASS_INTERVAL)),
                 Err(error) => {
@@ -150,11 +129,7 @@ impl SuiteController {
                 }
             }
         }
-        if has_failed {
-            Requeue::Backoff
-        } else {
-            Requeue::After(delay)
-        }
+        if has_failed { Requeue::Backoff } else { Requeue::After(delay) }
     }
 
     /// Returns the time until the next reconcile.
@@ -163,12 +138,7 @@ impl SuiteController {
         suite: &Arc<Object>,
         rejections: &mut Rejections,
     ) -> Result<Duration, ApiError> {
-        let Scheduler {
-            caches,
-            client,
-            now,
-            ..
-        } = &*self.scheduler;
+        let Scheduler { caches, client, now, .. } = &*self.scheduler;
         let (Some(mut owned), Some(snapshot)) =
             (caches.experiments.last_known(), caches.snapshot())
         else {
@@ -176,20 +146,11 @@ impl SuiteController {
         };
         owned.retain(|experiment| owner_of(experiment) == suite.uid());
         let mut snapshot = Arc::new(snapshot);
-        let mut plan = self
-            .plan(suite, owned.clone(), &snapshot, rejections)
-            .await?;
+        let mut plan = self.plan(suite, owned.clone(), &snapshot, rejections).await?;
         if plan.start.is_some() {
             // Behind a silent watch, the cache may lack a stop, an open run or a failure.
-            snapshot = Arc::new(
-                caches
-                    .fresh_snapshot()
-                    .await
-                    .map_err(ApiError::Unavailable)?,
-            );
-            plan = self
-                .plan(suite, owned.clone(), &snapshot, rejections)
-                .await?;
+            snapshot = Arc::new(caches.fresh_snapshot().await.map_err(ApiError::Unavailable)?);
+            plan = self.plan(suite, owned.clone(), &snapshot, rejections).await?;
         }
         if plan.status != stored_runs::status(suite) {
             let written = client.write_status(suite, &json!(plan.status)).await?;
@@ -197,9 +158,7 @@ impl SuiteController {
         }
         self.announce(suite, &plan.status);
         self.start_and_delete(&plan, owned).await?;
-        self.scheduler
-            .archive_and_delete(surplus_runs(&plan.status, &snapshot))
-            .await;
+        self.scheduler.archive_and_delete(surplus_runs(&plan.status, &snapshot)).await;
         if self.write(plan.writes, rejections).await? {
             return Ok(PASS_INTERVAL);
         }
@@ -210,26 +169,18 @@ impl SuiteController {
 
     async fn start_and_delete(&self, plan: &SuitePlan, owned: Objects) -> Result<(), ApiError> {
         let client = &self.scheduler.client;
-        let owned: BTreeMap<ExperimentKey, Arc<Object>> = owned
-            .into_iter()
-            .map(|experiment| (key_of(&experiment), experiment))
-            .collect();
+        let owned: BTreeMap<ExperimentKey, Arc<Object>> =
+            owned.into_iter().map(|experiment| (key_of(&experiment), experiment)).collect();
         if let (Some((name, compiled)), Some(tick)) = (&plan.start, plan.status.last_start)
             && let Some(experiment) =
                 owned.get(&(compiled.namespace.clone(), compiled.name.clone()))
         {
-            self.scheduler
-                .create_run(experiment, compiled, name, tick.0)
-                .await?;
+            self.scheduler.create_run(experiment, compiled, name, tick.0).await?;
         }
         for key in &plan.deletions {
             if let Some(experiment) = owned.get(key) {
                 client
-                    .delete(
-                        experiment.reference(),
-                        experiment.uid().unwrap_or_default(),
-                        None,
-                    )
+                    .delete(experiment.reference(), experiment.uid().unwrap_or_default(), None)
                     .await?;
             }
         }
@@ -245,18 +196,13 @@ impl SuiteController {
         rejections: &Rejections,
     ) -> Result<SuitePlan, ApiError> {
         let now = (self.scheduler.now)();
-        let (view, account) = (
-            self.scheduler.views.view(now),
-            self.scheduler.account.clone(),
-        );
+        let (view, account) = (self.scheduler.views.view(now), self.scheduler.account.clone());
         if let Some(cause) = view.inventory.unavailable() {
             return Err(ApiError::Unavailable(cause.to_owned()));
         }
         let (object, snapshot) = (Arc::clone(object), Arc::clone(snapshot));
-        let write_errors = rejections
-            .iter()
-            .map(|(key, (cause, _))| (key.clone(), cause.clone()))
-            .collect();
+        let write_errors =
+            rejections.iter().map(|(key, (cause, _))| (key.clone(), cause.clone())).collect();
         let now = Timestamp::from_second(now.as_second()).unwrap_or(now);
         let planned = tokio::task::spawn_blocking(move || {
             let mut status: ExperimentSuiteStatus = stored_runs::status(&object);
@@ -266,13 +212,9 @@ impl SuiteController {
                         account: &account,
                         ..Context::preview(&view.inventory, &view.policies)
                     };
-                    let observed = Observed {
-                        write_errors,
-                        ..observe(&owned, &snapshot, &view.inventory)
-                    };
-                    StepJudge { context, now }
-                        .planner(&suite, &observed)
-                        .plan(&status)
+                    let observed =
+                        Observed { write_errors, ..observe(&owned, &snapshot, &view.inventory) };
+                    StepJudge { context, now }.planner(&suite, &observed).plan(&status)
                 }
                 Err(errors) => {
                     status.set_ready(
@@ -280,16 +222,11 @@ impl SuiteController {
                         object.generation(),
                         now,
                     );
-                    SuitePlan {
-                        status,
-                        ..SuitePlan::default()
-                    }
+                    SuitePlan { status, ..SuitePlan::default() }
                 }
             }
         });
-        planned
-            .await
-            .map_err(|error| ApiError::Unavailable(error.to_string()))
+        planned.await.map_err(|error| ApiError::Unavailable(error.to_string()))
     }
 
     /// Writes the experiments that were not rejected recently. Returns whether there were any.
@@ -319,10 +256,8 @@ impl SuiteController {
                                 .to_string()
                                 .contains("resource \"sanctionedexperiments\" in API group") =>
                     {
-                        let rejection = (
-                            ("NotPermitted".to_owned(), RBAC_HINT.to_owned()),
-                            Instant::now(),
-                        );
+                        let rejection =
+                            (("NotPermitted".to_owned(), RBAC_HINT.to_owned()), Instant::now());
                         rejections
                             .extend(wanted.iter().map(|key| (key.clone(), rejection.clone())));
                         return Ok(true);
@@ -363,11 +298,7 @@ impl SuiteController {
             )
         };
         for row in &status.databases {
-            if let Some(cell) = row
-                .steps
-                .iter()
-                .find(|cell| cell.state == ProofState::Failing)
-            {
+            if let Some(cell) = row.steps.iter().find(|cell| cell.state == ProofState::Failing) {
                 let [reason, message] =
                     [&row.reason, &row.message].map(|text| text.as_deref().unwrap_or_default());
                 let message = format!(
@@ -375,8 +306,7 @@ impl SuiteController {
                     row.kind, row.namespace, row.name
                 );
                 let cause = format!("{} {}", cell.experiment, json!(cell.tried_at));
-                self.announcements
-                    .add(new(cause, message).in_namespaces([&*row.namespace]));
+                self.announcements.add(new(cause, message).in_namespaces([&*row.namespace]));
             }
         }
         for halt in status
@@ -385,10 +315,8 @@ impl SuiteController {
             .filter(|ready| ready.status != "True" && ready.reason != SUSPENDED)
         {
             let cause = format!("{} {}", halt.reason, halt.last_transition_time.0);
-            let message = format!(
-                "The suite starts no more runs ({}): {}",
-                halt.reason, halt.message
-            );
+            let message =
+                format!("The suite starts no more runs ({}): {}", halt.reason, halt.message);
             self.announcements.add(
                 new(cause, message)
                     .in_namespaces(status.databases.iter().map(|row| &*row.namespace)),

@@ -57,14 +57,11 @@ impl Scheduler {
                 if let Some((restore, patch)) = orphaned_job(object) {
                     self.release_job(it, &restore, &patch, &mut leftovers).await;
                 } else if is_created && object.label(RUN_UID_LABEL).is_some() {
-                    self.sweep_one(object, RUN_UID_LABEL, &snapshot, &mut leftovers)
-                        .await;
+                    self.sweep_one(object, RUN_UID_LABEL, &snapshot, &mut leftovers).await;
                 } else if Scratch::of_object(object).is_some() {
-                    self.sweep_one(object, RESTORE_DRILL_LABEL, &snapshot, &mut leftovers)
-                        .await;
+                    self.sweep_one(object, RESTORE_DRILL_LABEL, &snapshot, &mut leftovers).await;
                 } else if is_in(&CHANGED_KINDS) && object.label(CHANGED_BY).is_some() {
-                    self.sweep_one(object, CHANGED_BY, &snapshot, &mut leftovers)
-                        .await;
+                    self.sweep_one(object, CHANGED_BY, &snapshot, &mut leftovers).await;
                 } else if ["NetworkPolicy", "Job"].contains(&it.kind.as_str())
                     && is_in(&CREATED_KINDS)
                 {
@@ -152,14 +149,9 @@ impl Scheduler {
     /// Whether the run that owns an object is currently open.
     async fn is_open(&self, object: &Object, uid: &str) -> Result<bool, ApiError> {
         let it = object.reference();
-        let namespace = object
-            .annotation(RUN_NAMESPACE_ANNOTATION)
-            .unwrap_or(&it.namespace);
+        let namespace = object.annotation(RUN_NAMESPACE_ANNOTATION).unwrap_or(&it.namespace);
         let name = object.label(pin::RUN_LABEL).unwrap_or(&it.name);
-        let found = self
-            .client
-            .get(&firebreak_ref(RUN_KIND, namespace, name))
-            .await?;
+        let found = self.client.get(&firebreak_ref(RUN_KIND, namespace, name)).await?;
         let Some(found) = found.filter(|it| it.uid() == Some(uid)) else {
             return Ok(false);
         };
@@ -184,9 +176,7 @@ impl Scheduler {
         let age = now.duration_since(created(object).unwrap_or(now));
         let age = Duration::try_from(age).unwrap_or_default();
         if let Some(label) = label.filter(|_| age >= FOREIGN_LEFTOVER_AGE) {
-            *leftovers
-                .entry(object.reference().kind.clone())
-                .or_default() += 1;
+            *leftovers.entry(object.reference().kind.clone()).or_default() += 1;
             let age = format_age(age);
             let message = format!("labelled as chaos by {label} and still present after {age}");
             let emitting = self.events.emit(object, "ChaosLeftBehind", (), &message);

@@ -95,12 +95,9 @@ impl Scheduler {
             }
         }
         for batch in due.chunks(MAX_CONCURRENT_RECONCILES) {
-            let results = join_all(
-                batch
-                    .iter()
-                    .map(|object| self.reconcile_experiment(object, snapshot)),
-            )
-            .await;
+            let results =
+                join_all(batch.iter().map(|object| self.reconcile_experiment(object, snapshot)))
+                    .await;
             for (object, requeue) in batch.iter().zip(results) {
                 queue.finish(object.uid().unwrap_or_default(), requeue);
             }
@@ -121,9 +118,7 @@ impl Scheduler {
             let Some(current) = self.client.get(object.reference()).await? else {
                 return Ok(Requeue::Never);
             };
-            let requeue = self
-                .try_reconcile_experiment(&current, &snapshot, true)
-                .await?;
+            let requeue = self.try_reconcile_experiment(&current, &snapshot, true).await?;
             Ok(requeue.unwrap_or(Requeue::Backoff))
         };
         Box::pin(reconcile).await.unwrap_or_else(|failure: ApiError| {
@@ -192,12 +187,10 @@ impl Scheduler {
         let handled = after.last_handled_tick;
         let readiness = self.readiness(object, &sanctioned, &after);
         let readiness = readiness.and_then(|()| can_run(&sanctioned, inventory));
-        self.update_experiment_status(object, after, readiness, now)
-            .await?;
+        self.update_experiment_status(object, after, readiness, now).await?;
         self.prune_history(&runs, &sanctioned, handled).await;
-        let wake = decision
-            .wake
-            .map(|at| Duration::try_from(at.duration_since(now)).unwrap_or_default());
+        let wake =
+            decision.wake.map(|at| Duration::try_from(at.duration_since(now)).unwrap_or_default());
         let delay = wake.map_or(RESYNC_INTERVAL, |it| it.min(RESYNC_INTERVAL));
         Ok(Some(Requeue::After(delay)))
     }
@@ -214,10 +207,7 @@ impl Scheduler {
             return Ok(());
         };
         let key = (object.generation(), object.annotation(RESUMED_AFTER));
-        drop(
-            self.events
-                .emit(object, STOPPED_AFTER_FAILURES, key, &message),
-        );
+        drop(self.events.emit(object, STOPPED_AFTER_FAILURES, key, &message));
         Err((STOPPED_AFTER_FAILURES, message))
     }
 
@@ -241,11 +231,9 @@ impl Scheduler {
             Err(other) => return Err(other),
         };
         let found = self.client.get(new_run.reference()).await?;
-        let same = found
-            .and_then(|it| StoredRun::read(it).ok())
-            .is_some_and(|it| {
-                it.spec.experiment == sanctioned.name && it.spec.tick == Some(Rfc3339Time(tick))
-            });
+        let same = found.and_then(|it| StoredRun::read(it).ok()).is_some_and(|it| {
+            it.spec.experiment == sanctioned.name && it.spec.tick == Some(Rfc3339Time(tick))
+        });
         if same { Ok(()) } else { Err(failure) }
     }
 
@@ -259,12 +247,8 @@ impl Scheduler {
     ) -> Result<(), ApiError> {
         let before: SanctionedExperimentStatus = stored_runs::status(object);
         let ready = ready_condition(&readiness, object.generation(), now);
-        after
-            .conditions
-            .retain(|condition| condition.type_ != ready.type_);
-        after
-            .conditions
-            .insert(0, ready.preserve_transition_time(&before.conditions));
+        after.conditions.retain(|condition| condition.type_ != ready.type_);
+        after.conditions.insert(0, ready.preserve_transition_time(&before.conditions));
         if after == before {
             return Ok(());
         }
@@ -272,10 +256,7 @@ impl Scheduler {
         let value = value.map_err(|error| ApiError::Unavailable(error.to_string()))?;
         let written = self.client.write_status(object, &value).await;
         written?;
-        if let Some(skip) = after
-            .last_skip
-            .as_ref()
-            .filter(|_| after.last_skip != before.last_skip)
+        if let Some(skip) = after.last_skip.as_ref().filter(|_| after.last_skip != before.last_skip)
         {
             let (experiment, reason, message) = (object.reference(), &skip.reason, &skip.message);
             tracing::info!(%experiment, reason, message, "skipped tick of SanctionedExperiment");
@@ -309,10 +290,7 @@ fn build_tick_context(
         .map(|run| run.name().to_owned())
         .collect();
     if sanctioned.timetable.schedules.is_empty() {
-        return TickContext {
-            open,
-            ..TickContext::default()
-        };
+        return TickContext { open, ..TickContext::default() };
     }
     let inventory = &*view.inventory;
     let namespace = sanctioned.namespace.as_str();
@@ -335,9 +313,7 @@ fn build_tick_context(
         closed: windows.into_iter().next().map(|it| it.why),
         there: runs.iter().map(|run| run.name().to_owned()).collect(),
         open,
-        last_on_subject: on_same_target
-            .map(|run| due(&run.spec, run.created()))
-            .max(),
+        last_on_subject: on_same_target.map(|run| due(&run.spec, run.created())).max(),
         unapproved: !sanctioned.approved,
     }
 }
@@ -346,9 +322,7 @@ fn build_tick_context(
 fn can_run(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Readiness {
     let all = obstacles(sanctioned, inventory);
     let messages: Vec<&str> = all.iter().map(|it| it.message.as_str()).collect();
-    all.first().map_or(Ok(()), |first| {
-        Err((first.kind.name(), messages.join("; also, ")))
-    })
+    all.first().map_or(Ok(()), |first| Err((first.kind.name(), messages.join("; also, "))))
 }
 
 /// Returns the display name of an experiment's target, or the reason why it was not found.
@@ -439,9 +413,6 @@ mod tests {
         let now = Timestamp::UNIX_EPOCH;
         assert_eq!(ready_condition(&Ok(()), Some(3), now).status, "True");
         let broken = ready_condition(&Err(("Invalid", "spec: neither".to_owned())), Some(3), now);
-        assert_eq!(
-            (broken.status.as_str(), broken.message.as_str()),
-            ("False", "spec: neither")
-        );
+        assert_eq!((broken.status.as_str(), broken.message.as_str()), ("False", "spec: neither"));
     }
 }

@@ -50,8 +50,6 @@ fn of_group(group: &Group, inventory: &Inventory) -> u64 {
 
 /// Hashes what an experiment reacts to: the object itself, and the phases of its runs.
 pub(super) fn of_experiment(experiment: &Object, runs: &[&StoredRun]) -> u64 {
-    let runs = runs
-        .iter()
-        .map(|it| (it.uid(), it.status.phase as u8, it.is_finished()));
+    let runs = runs.iter().map(|it| (it.uid(), it.status.phase as u8, it.is_finished()));
     hash_of((resource_version(experiment), runs.collect::<Vec<_>>()))
 }

@@ -85,16 +85,8 @@ impl Supervisor {
             sleep(pause.min(LIVE_INTERVAL)).await;
         }
         let is_idle = view.inventory.active().is_empty();
-        let interval = if is_idle {
-            IDLE_INTERVAL
-        } else {
-            LIVE_INTERVAL
-        };
-        Requeue::After(
-            interval
-                .saturating_sub(started.elapsed())
-                .max(Duration::from_millis(1)),
-        )
+        let interval = if is_idle { IDLE_INTERVAL } else { LIVE_INTERVAL };
+        Requeue::After(interval.saturating_sub(started.elapsed()).max(Duration::from_millis(1)))
     }
 
     async fn act(&self, mut pass: Pass, view: &View, memory: &mut Memory) {
@@ -103,37 +95,23 @@ impl Supervisor {
         for breach in &pass.breaches {
             if let Some(it) = existing.get(&breach.object) {
                 let reason = breach.violation.built_in_reason();
-                self.announce(
-                    breach,
-                    existing.root(it).object,
-                    view,
-                    reason,
-                    describe(breach),
-                );
+                self.announce(breach, existing.root(it).object, view, reason, describe(breach));
             }
         }
         let mut handled = BTreeSet::new();
-        for breach in pass
-            .breaches
-            .iter()
-            .filter(|it| it.action == BreachAction::Abort)
-        {
+        for breach in pass.breaches.iter().filter(|it| it.action == BreachAction::Abort) {
             let Some(it) = existing.get(&breach.object) else {
                 continue;
             };
             if !memory.retry_at.contains_key(&breach.object) && handled.insert(&breach.object) {
                 let delay = self.abort(breach, it, &existing, view).await;
-                memory
-                    .retry_at
-                    .insert(breach.object.clone(), Instant::now() + delay);
+                memory.retry_at.insert(breach.object.clone(), Instant::now() + delay);
             }
         }
         let since = &mut memory.stalled_since;
         since.retain(|schedule, _| pass.stalls.iter().any(|it| it.schedule == *schedule));
         pass.stalls.retain(|it| {
-            let first = since
-                .entry(it.schedule.clone())
-                .or_insert_with(Instant::now);
+            let first = since.entry(it.schedule.clone()).or_insert_with(Instant::now);
             first.elapsed() >= STALL_CONFIRMATION
         });
         self.report(&pass.breaches, &pass.stalls, &existing);
@@ -174,13 +152,7 @@ impl Supervisor {
             let Some((reason, message)) = abort_event(&cause, progress, &attempt, restart) else {
                 continue;
             };
-            self.announce(
-                breach,
-                target.object,
-                view,
-                reason,
-                format!("{reason}: {message}"),
-            );
+            self.announce(breach, target.object, view, reason, format!("{reason}: {message}"));
             let key = (&cause.reason, target.object.annotation(STOPPED_BY));
             drop(self.events.emit(target.object, reason, key, &message));
         }
@@ -198,13 +170,9 @@ impl Supervisor {
     ) {
         let (it, uid) = (object.reference(), object.uid().unwrap_or_default());
         let cause = format!("{uid} {} {reason}", breach.violation.policy);
-        let targets = breach
-            .groups
-            .iter()
-            .map(|id| &*view.inventory.group(*id).namespace);
+        let targets = breach.groups.iter().map(|id| &*view.inventory.group(*id).namespace);
         let event = Notification::new(NotificationEvent::Breach, it, cause, (self.now)(), message);
-        self.announcements
-            .add(event.in_namespaces(targets.chain([it.namespace.as_str()])));
+        self.announcements.add(event.in_namespaces(targets.chain([it.namespace.as_str()])));
     }
 
     fn report(&self, breaches: &[Breach], stalls: &[Stall], existing: &ExistingChaos<'_>) {
@@ -217,8 +185,7 @@ impl Supervisor {
             let (policy, reason) = (violation.policy.as_str(), violation.built_in_reason());
             let labels = [&it.namespace, &it.kind, &it.name, policy, reason];
             if let Some(emitting) =
-                self.events
-                    .emit(found.object, "PolicyBreached", labels, &describe(breach))
+                self.events.emit(found.object, "PolicyBreached", labels, &describe(breach))
             {
                 drop(emitting);
                 metrics().count(
@@ -230,11 +197,7 @@ impl Supervisor {
             let root = existing.root(found).reference().clone();
             findings.entry(root).or_default().push(violation.clone());
         }
-        for Stall {
-            schedule,
-            violation,
-        } in stalls
-        {
+        for Stall { schedule, violation } in stalls {
             if let Some(found) = existing.get(schedule) {
                 let message = format!("{}; {}", violation.message, violation.remedy);
                 drop(self.events.emit(
@@ -244,14 +207,8 @@ impl Supervisor {
                     &message,
                 ));
             }
-            samples.push(sample(
-                Family::StalledSchedules,
-                &[&schedule.namespace, &schedule.name],
-            ));
-            findings
-                .entry(schedule.clone())
-                .or_default()
-                .push(violation.clone());
+            samples.push(sample(Family::StalledSchedules, &[&schedule.namespace, &schedule.name]));
+            findings.entry(schedule.clone()).or_default().push(violation.clone());
         }
         samples.dedup();
         metrics().replace(&[Family::LiveBreaches, Family::StalledSchedules], &samples);
@@ -270,13 +227,8 @@ fn abort_event(
         Attempt::LeftToParent => return None,
         Attempt::Failed(error) if error.kind == StopErrorKind::Transient => return None,
         Attempt::Failed(_) | Attempt::NotSent => {
-            let advice = progress
-                .command
-                .map(|command| format!("stop it with `{command}`: "));
-            return Some((
-                "AbortFailed",
-                advice.unwrap_or_default() + &progress.message,
-            ));
+            let advice = progress.command.map(|command| format!("stop it with `{command}`: "));
+            return Some(("AbortFailed", advice.unwrap_or_default() + &progress.message));
         }
         Attempt::DeletedInstead => {
             "; deleted, because Chaos Mesh does not let firebreak pause it".to_owned()
@@ -296,37 +248,22 @@ fn examine(view: &View, objects: &[Arc<Object>], now: jiff::Timestamp) -> Pass {
     let existing = ExistingChaos::find(objects.iter().map(Arc::as_ref), &view.inventory);
     let breaches = breaches(&existing, &view.inventory, &view.policies, now);
     let stalls = stalls(&existing, now);
-    let concerned = breaches
-        .iter()
-        .map(|it| &it.object)
-        .chain(stalls.iter().map(|it| &it.schedule));
+    let concerned =
+        breaches.iter().map(|it| &it.object).chain(stalls.iter().map(|it| &it.schedule));
     let roots = concerned.filter_map(|it| Some(existing.root(existing.get(it)?).reference()));
     let roots: BTreeSet<&ObjectRef> = roots.collect();
     let is_related = |it: &&Arc<Object>| {
         let found = existing.get(it.reference());
         found.is_some_and(|it| roots.contains(existing.root(it).reference()))
     };
-    Pass {
-        objects: objects.iter().filter(is_related).cloned().collect(),
-        breaches,
-        stalls,
-    }
+    Pass { objects: objects.iter().filter(is_related).cloned().collect(), breaches, stalls }
 }
 
 fn describe(breach: &Breach) -> String {
     let it = &breach.violation;
-    format!(
-        "{} (policy {}): {}",
-        it.built_in_reason(),
-        it.policy,
-        it.message
-    )
+    format!("{} (policy {}): {}", it.built_in_reason(), it.policy, it.message)
 }
 
 fn sample(family: Family, labels: &[&str]) -> Sample {
-    Sample {
-        family,
-        labels: labels.iter().map(|it| (*it).to_owned()).collect(),
-        number: 1.0,
-    }
+    Sample { family, labels: labels.iter().map(|it| (*it).to_owned()).collect(), number: 1.0 }
 }

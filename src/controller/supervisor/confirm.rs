@@ -29,11 +29,7 @@ impl Supervisor {
             let resource = [&it.group, &it.kind, &it.namespace, &it.name].map(String::as_str);
             groups().any(|group| group.resource() == resource)
         };
-        let databases: Vec<&Object> = objects
-            .iter()
-            .filter(is_database)
-            .map(Arc::as_ref)
-            .collect();
+        let databases: Vec<&Object> = objects.iter().filter(is_database).map(Arc::as_ref).collect();
         let namespaces: BTreeSet<&str> = groups().map(|it| it.namespace.as_str()).collect();
         let objects = async {
             for cached in databases.iter().copied().chain([chaos]) {
@@ -91,14 +87,10 @@ fn compare_pods(
 ) -> Result<(), String> {
     let current = Inventory::from_objects(pods, crate::inventory::Origin::Recorded);
     let groups = groups.iter().map(|id| cached.group(*id));
-    let members = groups
-        .filter(|it| it.namespace == namespace)
-        .flat_map(|it| &it.members);
+    let members = groups.filter(|it| it.namespace == namespace).flat_map(|it| &it.members);
     let mut owners = BTreeSet::new();
     for member in members.map(|id| cached.pod(*id)) {
-        let found = current
-            .find_pod(namespace, &member.name)
-            .map(|id| current.pod(id));
+        let found = current.find_pod(namespace, &member.name).map(|id| current.pod(id));
         let found =
             found.filter(|it| it.labels == member.labels && it.is_ready() == member.is_ready());
         let found = found.ok_or_else(|| format!("Pod {namespace}/{} has changed", member.name))?;
@@ -110,7 +102,5 @@ fn compare_pods(
         let is_sibling = it.owner.iter().any(|owner| owners.contains(owner));
         is_sibling && it.is_ready() && cached.find_pod(namespace, &it.name).is_none()
     });
-    unknown.map_or(Ok(()), |it| {
-        Err(format!("Pod {namespace}/{} is new", it.name))
-    })
+    unknown.map_or(Ok(()), |it| Err(format!("Pod {namespace}/{} is new", it.name)))
 }

@@ -25,10 +25,8 @@ use crate::supervise::stop::StopCause;
 /// Maximum number of objects in a status, which must fit into etcd.
 const MAX_LISTED_OBJECTS: usize = 500;
 /// Each pass lists all chaos, and may have to patch a lot of it.
-const PACE: Pace = Pace {
-    timeout: Duration::from_mins(10),
-    ..Pace::new("stops", Duration::from_millis(500))
-};
+const PACE: Pace =
+    Pace { timeout: Duration::from_mins(10), ..Pace::new("stops", Duration::from_millis(500)) };
 /// Interval between passes once everything has stopped. Argo Workflows are not watched.
 const RESYNC_INTERVAL: Duration = Duration::from_mins(1);
 
@@ -73,18 +71,12 @@ impl Supervisor {
         let objects = self.views.whole();
         let is_chaos =
             |it: &&Arc<Object>| fault::is_tool_object(it) || fault::is_labelled_as_chaos(it);
-        let versions: Vec<_> = objects
-            .iter()
-            .filter(is_chaos)
-            .map(|it| resource_version(it))
-            .collect();
+        let versions: Vec<_> =
+            objects.iter().filter(is_chaos).map(|it| resource_version(it)).collect();
         // The status of a workload such as chaoskube changes too often, so only its spec counts.
         let workloads = objects.iter().filter(|it| fault::is_workload(it));
         let generations: Vec<_> = workloads.map(|it| it.generation()).collect();
-        let stops: Vec<_> = stops
-            .iter()
-            .map(|it| (it.uid(), it.at(&["spec"])))
-            .collect();
+        let stops: Vec<_> = stops.iter().map(|it| (it.uid(), it.at(&["spec"]))).collect();
         let phases: Vec<_> = runs.iter().map(|it| it.status.phase as u8).collect();
         let live = self.views.view((self.now)()).inventory.active().len();
         hash_of((stops, phases, versions, generations, live))
@@ -102,13 +94,8 @@ impl Supervisor {
                 is_settled = false;
                 continue;
             }
-            let status = self
-                .enforce_one(stop, runs, &listing, &view.inventory)
-                .await;
-            is_settled &= status
-                .objects
-                .iter()
-                .all(|it| it.state != StopState::Stopping);
+            let status = self.enforce_one(stop, runs, &listing, &view.inventory).await;
+            is_settled &= status.objects.iter().all(|it| it.state != StopState::Stopping);
             is_settled &= self.update_status(stop, &status).await;
         }
         is_settled
@@ -128,10 +115,7 @@ impl Supervisor {
         let current = current.into_iter().map(|(progress, _)| progress).collect();
         for it in &targets {
             let message = format!("this chaos is in the scope of {}", ActiveStop::read(stop));
-            drop(
-                self.events
-                    .emit(it.object, "EmergencyStop", stop.uid(), &message),
-            );
+            drop(self.events.emit(it.object, "EmergencyStop", stop.uid(), &message));
         }
         let mut earlier = stored_runs::status::<EmergencyStopStatus>(stop).objects;
         earlier.retain(|it| it.kind != RUN_KIND);
@@ -150,9 +134,8 @@ impl Supervisor {
                 })
         };
         let runs: Vec<_> = runs.iter().filter(is_affected).collect();
-        let of_runs = runs
-            .iter()
-            .map(|it| runs::progress(it.object.reference(), &it.status, &objects));
+        let of_runs =
+            runs.iter().map(|it| runs::progress(it.object.reference(), &it.status, &objects));
         objects.extend(of_runs.collect::<Vec<_>>());
         objects.sort_by_key(|it| (it.state, it.reference()));
         let [stopping, stopped] = count_progress(&objects, &runs);
@@ -174,10 +157,7 @@ impl Supervisor {
         if before.as_ref() == Some(status) {
             return true;
         }
-        let written = self
-            .client
-            .write_status(stop, &serde_json::json!(status))
-            .await;
+        let written = self.client.write_status(stop, &serde_json::json!(status)).await;
         if let Err(failure) = &written {
             tracing::debug!(stop = %stop.reference(), %failure, "failed to update EmergencyStop status");
         }
@@ -190,11 +170,7 @@ fn count_progress(objects: &[StoppedObject], runs: &[&Arc<StoredRun>]) -> [u32; 
     let of_tools = objects
         .iter()
         .filter(|entry| entry.kind != RUN_KIND)
-        .filter(|entry| {
-            !runs
-                .iter()
-                .any(|run| runs::is_object_of(&run.status, entry))
-        })
+        .filter(|entry| !runs.iter().any(|run| runs::is_object_of(&run.status, entry)))
         .map(|entry| entry.state == StopState::Stopped);
     let of_runs = runs.iter().map(|run| run.status.phase == RunPhase::Closed);
     let mut counts = [0, 0];

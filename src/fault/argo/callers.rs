@@ -30,16 +30,12 @@ pub(super) fn add_faults(
             experiment.faults.clear();
         }
         experiment.declared |= caller.declared;
-        experiment
-            .faults
-            .extend(caller.faults.into_iter().map(|mut fault| {
-                nest_fault(&cron_name, &mut fault);
-                fault
-            }));
+        experiment.faults.extend(caller.faults.into_iter().map(|mut fault| {
+            nest_fault(&cron_name, &mut fault);
+            fault
+        }));
         let notes = caller.notes.into_iter();
-        experiment
-            .notes
-            .extend(notes.map(|note| nest_note(&cron_name, note)));
+        experiment.notes.extend(notes.map(|note| nest_note(&cron_name, note)));
         let refusals = caller.refusals.into_iter();
         let refusals = refusals.map(|error| nest_error(&cron_name, error));
         experiment.refusals.extend(refusals);
@@ -59,9 +55,7 @@ fn references(cron: &Object, template: &Object, referenced: &ReferencedObjects) 
     }
     let workflow = cron.spec().get("workflowSpec");
     let expanded = expand(cron, &workflow, referenced);
-    expanded
-        .sources
-        .contains(&(cluster, template_ref.name.clone()))
+    expanded.sources.contains(&(cluster, template_ref.name.clone()))
 }
 
 #[cfg(test)]

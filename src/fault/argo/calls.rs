@@ -67,11 +67,7 @@ impl TemplateRef {
 
     /// Returns the kind of the referenced object.
     pub(super) fn kind(&self) -> &'static str {
-        if self.cluster {
-            "ClusterWorkflowTemplate"
-        } else {
-            "WorkflowTemplate"
-        }
+        if self.cluster { "ClusterWorkflowTemplate" } else { "WorkflowTemplate" }
     }
 }
 
@@ -210,11 +206,7 @@ impl Iteration {
     }
 
     fn repeated(scope: Scope, number: Overlap) -> Self {
-        Self {
-            suffix: String::new(),
-            scope,
-            count: number,
-        }
+        Self { suffix: String::new(), scope, count: number }
     }
 }
 
@@ -286,9 +278,7 @@ fn sequence_iterations(sequence: &Value, scope: &Scope, budget: &mut ByteBudget)
         return vec![Iteration::repeated(scope.clone(), Overlap::Unbounded)];
     };
     let length = end.abs_diff(start).saturating_add(1);
-    let formatted = sequence
-        .get("format")
-        .is_some_and(|format| !format.is_null());
+    let formatted = sequence.get("format").is_some_and(|format| !format.is_null());
     if formatted || length > MAX_ITEMS as u64 {
         let number = u32::try_from(length).map_or(Overlap::Unbounded, Overlap::AtMost);
         return vec![Iteration::repeated(scope.clone(), number)];

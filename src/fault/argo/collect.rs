@@ -151,10 +151,7 @@ impl EmbeddedObjects {
         let belongs_to_tool = is_tool_object(&object) || is_argo_kind(&object);
         // Objects nested in a tool's object are left to that tool's reader.
         if context.verb == Verb::Apply && !belongs_to_tool {
-            let deeper = FragmentContext {
-                depth: context.depth.saturating_add(1),
-                ..context
-            };
+            let deeper = FragmentContext { depth: context.depth.saturating_add(1), ..context };
             for (inner, value) in nested_objects(object.value()) {
                 self.add_object(format!("{path}: {inner}"), value.clone(), deeper)?;
             }
@@ -182,18 +179,13 @@ impl EmbeddedObjects {
             let used = self.objects.iter().filter(|it| !it.is_parameter);
             used.map(|it| it.object.clone()).collect()
         };
-        self.objects
-            .retain(|it| !it.is_parameter || !used.contains(&it.object));
+        self.objects.retain(|it| !it.is_parameter || !used.contains(&it.object));
     }
 }
 
 fn too_deep(path: &str) -> Unreadable {
     let expected = "chaos objects that are nested less deeply, in a string of less than 1 MiB";
-    Unreadable::new(
-        path,
-        "a chaos object in a deeply nested or oversized string",
-        expected,
-    )
+    Unreadable::new(path, "a chaos object in a deeply nested or oversized string", expected)
 }
 
 /// Returns the outermost objects that are nested in a value as structured data, not as strings.
@@ -213,11 +205,7 @@ fn nested_objects(value: &Value) -> Vec<(String, &Value)> {
 }
 
 fn join(path: &str, key: &str) -> String {
-    if key.starts_with('[') {
-        format!("{path}{key}")
-    } else {
-        format!("{path}.{key}")
-    }
+    if key.starts_with('[') { format!("{path}{key}") } else { format!("{path}.{key}") }
 }
 
 fn children(value: &Value) -> Vec<(String, &Value)> {
@@ -225,9 +213,7 @@ fn children(value: &Value) -> Vec<(String, &Value)> {
         Value::Object(map) => map.iter().map(|(key, it)| (key.clone(), it)).collect(),
         Value::Array(items) => {
             let items = items.iter().enumerate();
-            items
-                .map(|(index, it)| (format!("[{index}]"), it))
-                .collect()
+            items.map(|(index, it)| (format!("[{index}]"), it)).collect()
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Vec::new(),
     }
@@ -300,9 +286,6 @@ mod tests {
         let chaos = "{apiVersion: chaos-mesh.org/v1alpha1, kind: PodChaos}".to_owned();
         let wrapped = (0..=MAX_DEPTH).fold(chaos, |text, _| json!([text]).to_string());
         assert!(count_objects(wrapped).is_err());
-        assert_eq!(
-            count_objects("{apiVersion: v1, kind: ''}".to_owned()),
-            Ok(0)
-        );
+        assert_eq!(count_objects("{apiVersion: v1, kind: ''}".to_owned()), Ok(0));
     }
 }

@@ -86,12 +86,7 @@ fn strings(list: Option<&Value>) -> impl Iterator<Item = String> {
 fn calls(container: &Value) -> Vec<Vec<String>> {
     let keys = ["command", "args"].into_iter();
     let mut words: Vec<String> = keys.flat_map(|key| strings(container.get(key))).collect();
-    words.extend(
-        container
-            .get("source")
-            .and_then(Value::as_str)
-            .map(str::to_owned),
-    );
+    words.extend(container.get("source").and_then(Value::as_str).map(str::to_owned));
     let mut found = Vec::new();
     find_calls(&words, MAX_QUOTE_DEPTH, &mut found);
     found
@@ -131,9 +126,7 @@ pub(super) fn containers(template: &Value) -> Vec<(String, &Value)> {
     for key in ["containerSet.containers", "initContainers", "sidecars"] {
         let list = template.pointer(&format!("/{}", key.replace('.', "/")));
         let list = list.and_then(Value::as_array).into_iter().flatten();
-        let indexed = list
-            .enumerate()
-            .map(|(index, it)| (format!("{key}[{index}]"), it));
+        let indexed = list.enumerate().map(|(index, it)| (format!("{key}[{index}]"), it));
         found.extend(indexed);
     }
     found
@@ -142,9 +135,8 @@ pub(super) fn containers(template: &Value) -> Vec<(String, &Value)> {
 /// Returns the namespace in which a template applies objects that specify none; `None` if it is
 /// only known at run time.
 pub(super) fn namespace(template: &Value, workflow_namespace: &str) -> Option<String> {
-    let mut namespaces: Vec<Option<String>> = apply_commands(template)
-        .map(|words| namespace_flag(&words))
-        .collect();
+    let mut namespaces: Vec<Option<String>> =
+        apply_commands(template).map(|words| namespace_flag(&words)).collect();
     namespaces.sort();
     namespaces.dedup();
     let chosen = match namespaces.as_slice() {
@@ -164,9 +156,7 @@ fn namespace_flag(args: &[String]) -> Option<String> {
             return args.get(index.saturating_add(1)).cloned();
         }
         let prefixes = ["--namespace=", "-n=", "-n"];
-        let value = prefixes
-            .iter()
-            .find_map(|prefix| arg.strip_prefix(prefix))?;
+        let value = prefixes.iter().find_map(|prefix| arg.strip_prefix(prefix))?;
         Some(value.to_owned())
     })
 }
@@ -187,9 +177,7 @@ pub(super) fn url(template: &Value) -> Option<String> {
 /// Returns the commands that apply manifests.
 fn apply_commands(template: &Value) -> impl Iterator<Item = Vec<String>> {
     commands(template).into_iter().filter(|words| {
-        let verb = positional_args(words.iter().map(String::as_str))
-            .first()
-            .copied();
+        let verb = positional_args(words.iter().map(String::as_str)).first().copied();
         verb.is_some_and(|verb| APPLY_VERBS.contains(&verb))
     })
 }
@@ -209,9 +197,7 @@ pub(super) fn is_disruptive(container: &Value) -> bool {
 
 /// Returns true if a template modifies existing chaos objects other than to stop them.
 pub(super) fn modifies_chaos(template: &Value) -> bool {
-    let manifest = template
-        .pointer("/resource/manifest")
-        .and_then(Value::as_str);
+    let manifest = template.pointer("/resource/manifest").and_then(Value::as_str);
     let manifest = manifest.unwrap_or_default();
     // A manifest that identifies its object is read as an embedded object.
     let identifies_object = manifest.contains("apiVersion");
@@ -250,26 +236,14 @@ mod tests {
     #[test]
     fn namespace_is_known_only_if_all_commands_agree() {
         let sh = |text: &str| namespace_of(&json!({"command": ["sh", "-c"], "args": [text]}));
-        assert_eq!(
-            sh("kubectl apply -f /tmp/ -n db && sleep 30").as_deref(),
-            Some("db")
-        );
-        assert_eq!(
-            sh("kubectl --namespace=db create -f x").as_deref(),
-            Some("db")
-        );
-        assert_eq!(
-            sh("kubectl get pods -n web; kubectl apply -f x").as_deref(),
-            Some("own")
-        );
+        assert_eq!(sh("kubectl apply -f /tmp/ -n db && sleep 30").as_deref(), Some("db"));
+        assert_eq!(sh("kubectl --namespace=db create -f x").as_deref(), Some("db"));
+        assert_eq!(sh("kubectl get pods -n web; kubectl apply -f x").as_deref(), Some("own"));
         assert_eq!(sh("kubectl apply -f x -n $NS"), None);
         assert_eq!(sh("kubectl apply -f x -n db; kubectl apply -f y"), None);
         let args = json!({"command": ["kubectl", "apply"], "args": ["-n", "db", "-f", "x"]});
         assert_eq!(namespace_of(&args).as_deref(), Some("db"));
-        assert_eq!(
-            namespace_of(&json!({"args": ["-file=/tmp/x"]})).as_deref(),
-            Some("own")
-        );
+        assert_eq!(namespace_of(&json!({"args": ["-file=/tmp/x"]})).as_deref(), Some("own"));
     }
 
     #[test]
@@ -277,15 +251,9 @@ mod tests {
         let runs = |text: &str| {
             modifies_chaos(&json!({"container": {"command": ["sh", "-c"], "args": [text]}}))
         };
-        assert!(runs(
-            "kubectl patch chaosengine/x -p '{\"spec\":{\"engineState\":\"active\"}}'"
-        ));
-        assert!(runs(
-            "kubectl annotate podchaos x experiment.chaos-mesh.org/pause-"
-        ));
-        assert!(!runs(
-            "kubectl patch chaosengine x -p '{\"spec\":{\"engineState\":\"stop\"}}'"
-        ));
+        assert!(runs("kubectl patch chaosengine/x -p '{\"spec\":{\"engineState\":\"active\"}}'"));
+        assert!(runs("kubectl annotate podchaos x experiment.chaos-mesh.org/pause-"));
+        assert!(!runs("kubectl patch chaosengine x -p '{\"spec\":{\"engineState\":\"stop\"}}'"));
         assert!(!runs("kubectl patch deployment x -p '{}'"));
         let patch = json!({"resource": {
             "action": "patch", "mergeStrategy": "json", "flags": ["chaosengine/x"],
@@ -298,9 +266,7 @@ mod tests {
     fn deleting_chaos_is_not_disruptive() {
         let disrupts = |text: &str| is_disruptive(&json!({"args": [text]}));
         assert!(!disrupts("kubectl delete chaosengine -l run=1 -n db"));
-        assert!(!disrupts(
-            "kubectl delete podchaos,networkchaos.chaos-mesh.org x"
-        ));
+        assert!(!disrupts("kubectl delete podchaos,networkchaos.chaos-mesh.org x"));
         assert!(!disrupts("kubectl get pods && kubectl -n db apply -f x"));
         assert!(disrupts("kubectl -n db delete pods --all"));
         assert!(disrupts("cat victims | xargs kubectl delete"));
@@ -313,9 +279,7 @@ mod tests {
     #[test]
     fn manifests_are_applied_by_kubectl_or_litmus_checker() {
         let applies = |container: Value| applies(&json!({"container": container}));
-        assert!(applies(
-            json!({"image": "litmuschaos/litmus-checker:2.11.0"})
-        ));
+        assert!(applies(json!({"image": "litmuschaos/litmus-checker:2.11.0"})));
         assert!(applies(json!({"args": ["kubectl apply -f /tmp/x"]})));
         assert!(!applies(json!({"args": ["kubectl get -f /tmp/x"]})));
     }

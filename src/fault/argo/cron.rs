@@ -65,20 +65,12 @@ fn max_start_delay(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Dura
 fn recurrence(spec: &Field<'_>) -> Result<Recurrence, Unreadable> {
     let (single, list) = (spec.get("schedule"), spec.get("schedules"));
     let mut schedules = list.strings()?.unwrap_or_default();
-    schedules.extend(
-        single
-            .string()?
-            .filter(|text| !text.is_empty())
-            .map(str::to_owned),
-    );
+    schedules.extend(single.string()?.filter(|text| !text.is_empty()).map(str::to_owned));
     if schedules.is_empty() {
         return Err(list.unreadable("at least one schedule"));
     }
     let field = if list.is_set() { list } else { single };
-    let zone = spec
-        .get("timezone")
-        .string()?
-        .filter(|zone| !zone.is_empty());
+    let zone = spec.get("timezone").string()?.filter(|zone| !zone.is_empty());
     let path = field.path().to_owned();
     recurrence::parse_recurrence(schedules, path, zone.map(str::to_owned), Dialect::Standard)
 }

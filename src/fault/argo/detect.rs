@@ -17,17 +17,10 @@ const REFERENCE_FIELDS: &[&str] = &["templateRef", "workflowTemplateRef"];
 
 /// Returns true if a label declares the workflow as chaos, or a step runs Litmus' launcher of experiments.
 pub(super) fn is_declared(object: &Object, workflow: &Field<'_>) -> bool {
-    let metadata = [
-        object.at(&["metadata"]),
-        object.at(&["spec", "workflowMetadata"]),
-    ];
+    let metadata = [object.at(&["metadata"]), object.at(&["spec", "workflowMetadata"])];
     let is_launcher = |name: &String| name.contains("/litmus-checker");
-    metadata
-        .into_iter()
-        .any(|it| declares_chaos(it, PROGRAM_LABELS))
-        || workflow
-            .value()
-            .is_some_and(|it| names(it).iter().any(is_launcher))
+    metadata.into_iter().any(|it| declares_chaos(it, PROGRAM_LABELS))
+        || workflow.value().is_some_and(|it| names(it).iter().any(is_launcher))
 }
 
 /// Returns true if a name in the workflow or in its spec suggests chaos.

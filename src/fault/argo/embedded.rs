@@ -14,11 +14,8 @@ use crate::fault::{
 use crate::object::Object;
 
 /// Kinds that other objects in the same workflow may reference.
-const REFERENCED_KINDS: &[(&str, &str)] = &[
-    (LITMUS, "ChaosExperiment"),
-    (GROUP, "WorkflowTemplate"),
-    (GROUP, "ClusterWorkflowTemplate"),
-];
+const REFERENCED_KINDS: &[(&str, &str)] =
+    &[(LITMUS, "ChaosExperiment"), (GROUP, "WorkflowTemplate"), (GROUP, "ClusterWorkflowTemplate")];
 
 /// A fault of a step.
 pub(super) struct StepFault {
@@ -57,9 +54,7 @@ impl EmbeddedReader {
     ) -> Self {
         let applied = objects.objects.iter().filter(|it| it.verb == Verb::Apply);
         let is_referenceable = |it: &&EmbeddedObject| {
-            REFERENCED_KINDS
-                .iter()
-                .any(|(group, kind)| it.object.is(group, kind))
+            REFERENCED_KINDS.iter().any(|(group, kind)| it.object.is(group, kind))
         };
         let referenceable: Vec<&EmbeddedObject> = applied.filter(is_referenceable).collect();
         let key = |it: &EmbeddedObject| {
@@ -102,9 +97,7 @@ impl EmbeddedReader {
         let unresolved = embedded.unresolved || self.runs_unresolved_experiment(&embedded.object);
         let reference = embedded.object.reference();
         let kind_unresolved = [&reference.group, &reference.kind];
-        let kind_unresolved = kind_unresolved
-            .iter()
-            .any(|name| name.contains(RUNTIME_VALUE));
+        let kind_unresolved = kind_unresolved.iter().any(|name| name.contains(RUNTIME_VALUE));
         match (self.read(embedded), unresolved) {
             (Ok(None), _) if self.suspicious && kind_unresolved => {
                 findings.add_unresolved(embedded);
@@ -126,11 +119,7 @@ impl EmbeddedReader {
 
     fn read(&self, embedded: &EmbeddedObject) -> ReadResult {
         if is_argo_kind(&embedded.object) {
-            read_nested(
-                &embedded.object,
-                &self.referenced,
-                embedded.depth.saturating_add(1),
-            )
+            read_nested(&embedded.object, &self.referenced, embedded.depth.saturating_add(1))
         } else {
             fault::read(&embedded.object, &self.referenced)
         }
@@ -194,10 +183,7 @@ impl EmbeddedReader {
 impl WorkflowFindings {
     /// Adds a fault of the workflow itself.
     pub(super) fn push(&mut self, fault: Fault) {
-        self.faults.push(StepFault {
-            fault,
-            waits: false,
-        });
+        self.faults.push(StepFault { fault, waits: false });
     }
 
     fn add_unknown(&mut self, embedded: &EmbeddedObject, reason: &str) {
@@ -229,8 +215,7 @@ impl WorkflowFindings {
         let notes = experiment.notes.into_iter();
         self.notes.extend(notes.map(|note| nest_note(path, note)));
         let refusals = experiment.refusals.into_iter();
-        self.refusals
-            .extend(refusals.map(|error| nest_error(path, error)));
+        self.refusals.extend(refusals.map(|error| nest_error(path, error)));
         let gap = |recurrence: &Recurrence| recurrence.shortest_gap;
         let schedules = [self.schedule.take(), experiment.schedule];
         self.schedule = schedules.into_iter().flatten().min_by_key(gap);
@@ -252,16 +237,9 @@ impl WorkflowFindings {
             (without_paths.action, without_paths.aim)
         };
         let prefix = format!("{path}.");
-        let existing = self
-            .faults
-            .iter()
-            .filter(|it| it.fault.field.starts_with(&prefix));
+        let existing = self.faults.iter().filter(|it| it.fault.field.starts_with(&prefix));
         let existing: Vec<_> = existing.map(|it| target(&it.fault)).collect();
-        for fault in experiment
-            .faults
-            .into_iter()
-            .filter(|it| !existing.contains(&target(it)))
-        {
+        for fault in experiment.faults.into_iter().filter(|it| !existing.contains(&target(it))) {
             self.add(fault, runs, true);
         }
         self.notes.extend(experiment.notes);
@@ -276,17 +254,11 @@ fn nested_path(path: &str, field: &str) -> String {
 }
 
 pub(super) fn nest_note(path: &str, note: Note) -> Note {
-    Note {
-        field: nested_path(path, &note.field),
-        ..note
-    }
+    Note { field: nested_path(path, &note.field), ..note }
 }
 
 pub(super) fn nest_error(path: &str, error: Unreadable) -> Unreadable {
-    Unreadable {
-        field: nested_path(path, &error.field),
-        ..error
-    }
+    Unreadable { field: nested_path(path, &error.field), ..error }
 }
 
 pub(super) fn nest_fault(path: &str, fault: &mut Fault) {
@@ -340,13 +312,10 @@ mod tests {
             let objects = collect_objects(&[fragment], "db", 0).unwrap();
             let mut findings = WorkflowFindings::default();
             let reader = EmbeddedReader::new(&objects, ReferencedObjects::NONE, true);
-            reader
-                .add_faults(&objects.objects[0], &mut findings)
-                .unwrap();
+            reader.add_faults(&objects.objects[0], &mut findings).unwrap();
             let targets = findings.faults.iter().map(|it| &it.fault.aim);
-            let unknown: Vec<bool> = targets
-                .map(|target| matches!(target, FaultTarget::Unknown(_)))
-                .collect();
+            let unknown: Vec<bool> =
+                targets.map(|target| matches!(target, FaultTarget::Unknown(_))).collect();
             assert_eq!(unknown, *expected, "{action} {kind} {name}");
         }
     }

@@ -16,9 +16,7 @@ pub(super) fn decode_all(text: &str) -> Vec<String> {
     {
         return vec![plain];
     }
-    text.split(|c| !is_base64_char(c))
-        .filter_map(decode)
-        .collect()
+    text.split(|c| !is_base64_char(c)).filter_map(decode).collect()
 }
 
 fn is_base64_char(c: char) -> bool {

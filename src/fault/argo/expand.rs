@@ -98,23 +98,13 @@ impl Expander<'_> {
         let lists =
             [0, 1].map(|origin: usize| specs[origin].get("arguments").unwrap_or(&Value::Null));
         self.globals = Scope::of_workflow(namespace, lists, &mut self.budget);
-        let arguments = self
-            .globals
-            .substitute_all(&merge_arguments(lists), &mut self.budget);
-        let mut locations = vec![FragmentLocation {
-            library: own,
-            chain: String::new(),
-            path: path.to_owned(),
-        }];
-        locations.extend(base.map(|library| {
-            FragmentLocation {
-                library,
-                chain: format!("{origin}: "),
-                path: self
-                    .libraries
-                    .library(library)
-                    .map_or_else(String::new, |it| it.path.clone()),
-            }
+        let arguments = self.globals.substitute_all(&merge_arguments(lists), &mut self.budget);
+        let mut locations =
+            vec![FragmentLocation { library: own, chain: String::new(), path: path.to_owned() }];
+        locations.extend(base.map(|library| FragmentLocation {
+            library,
+            chain: format!("{origin}: "),
+            path: self.libraries.library(library).map_or_else(String::new, |it| it.path.clone()),
         }));
         self.has_base = base.is_some();
         for (location, spec) in locations.iter().zip(&specs) {
@@ -160,11 +150,7 @@ impl Expander<'_> {
     /// `workflowTemplateRef` count as one.
     fn same_workflow(&self, from: usize) -> Vec<usize> {
         let last_spec = usize::from(self.has_base);
-        if from == 0 {
-            (0..=last_spec).collect()
-        } else {
-            vec![from]
-        }
+        if from == 0 { (0..=last_spec).collect() } else { vec![from] }
     }
 
     /// Expands the templates that have no caller.
@@ -222,10 +208,7 @@ impl Expander<'_> {
             return;
         }
         let fragment = self.push(PartialFragment {
-            location: FragmentLocation {
-                path: format!("{}.arguments", call.site),
-                ..location
-            },
+            location: FragmentLocation { path: format!("{}.arguments", call.site), ..location },
             site: self.fragments[from].site.clone(),
             template: None,
             scope: Scope::default(),
@@ -260,10 +243,7 @@ impl Expander<'_> {
 
     /// Calls a template of another object.
     fn call_external(&mut self, from: usize, call: &Call, reference: &TemplateRef) {
-        let ref_path = format!(
-            "{}{}.templateRef",
-            self.fragments[from].location.chain, call.site
-        );
+        let ref_path = format!("{}{}.templateRef", self.fragments[from].location.chain, call.site);
         let Some(library) = self.find(reference, ref_path.clone()) else {
             return;
         };
@@ -298,9 +278,7 @@ impl Expander<'_> {
     }
 
     fn call_inline(&mut self, from: usize, call: &Call, template: &Value, outer: &Scope) {
-        let inner = self
-            .globals
-            .for_template(template, &call.arguments, &mut self.budget);
+        let inner = self.globals.for_template(template, &call.arguments, &mut self.budget);
         let location = FragmentLocation {
             path: format!("{}.inline", call.site),
             ..self.fragments[from].location.clone()
@@ -335,14 +313,8 @@ impl Expander<'_> {
         };
         let path = format!("{}.templates[{index}]", library.path);
         let same_library = location.library == self.fragments[from].location.library;
-        let site = if same_library {
-            call.site.clone()
-        } else {
-            String::new()
-        };
-        let scope = self
-            .globals
-            .for_template(&template, &call.arguments, &mut self.budget);
+        let site = if same_library { call.site.clone() } else { String::new() };
+        let scope = self.globals.for_template(&template, &call.arguments, &mut self.budget);
         self.add_edge(
             from,
             call.copies,
@@ -359,11 +331,8 @@ impl Expander<'_> {
     /// Adds a call edge to a template, and expands the template unless it was already expanded with
     /// the same variables.
     fn add_edge(&mut self, from: usize, copies: Overlap, partial: PartialFragment) {
-        let key = (
-            partial.location.library,
-            partial.location.path.clone(),
-            partial.scope.local.clone(),
-        );
+        let key =
+            (partial.location.library, partial.location.path.clone(), partial.scope.local.clone());
         let existing = self.indices.get(&key).copied();
         let fragment = existing.unwrap_or_else(|| {
             let template = partial.template.as_deref().unwrap_or(&Value::Null);
@@ -390,10 +359,7 @@ impl Expander<'_> {
 
     /// Assigns each fragment its path and counts its runs.
     fn finish(self) -> ExpandedWorkflow {
-        let retries = self
-            .fragments
-            .iter()
-            .map(|partial| runs::attempts(&partial.content));
+        let retries = self.fragments.iter().map(|partial| runs::attempts(&partial.content));
         let runs = runs::count(&retries.collect::<Vec<_>>(), &self.edges);
         ExpandedWorkflow {
             fragments: assign_paths(self.fragments, runs),
@@ -418,11 +384,7 @@ fn merge_arguments(lists: [&Value; 2]) -> Value {
 pub(super) fn without(value: &Value, keys: &[&str]) -> Value {
     let members = value.as_object().into_iter().flatten();
     let retained = members.filter(|(key, _)| !keys.contains(&key.as_str()));
-    Value::Object(
-        retained
-            .map(|(key, it)| (key.clone(), it.clone()))
-            .collect(),
-    )
+    Value::Object(retained.map(|(key, it)| (key.clone(), it.clone())).collect())
 }
 
 #[cfg(test)]

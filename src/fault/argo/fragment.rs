@@ -50,14 +50,8 @@ pub(super) fn assign_paths(fragments: Vec<PartialFragment>, runs: Vec<Overlap>) 
     }
     let mut names: BTreeMap<String, usize> = BTreeMap::new();
     let fragment = |(partial, runs): (PartialFragment, Overlap)| {
-        let FragmentLocation {
-            library,
-            chain,
-            path,
-        } = partial.location;
-        let is_shared = locations
-            .get(&(library, path.clone()))
-            .is_some_and(|it| *it > 1);
+        let FragmentLocation { library, chain, path } = partial.location;
+        let is_shared = locations.get(&(library, path.clone())).is_some_and(|it| *it > 1);
         let name = if is_shared && !partial.site.is_empty() {
             format!("{chain}{}: {path}", partial.site)
         } else {
@@ -70,11 +64,7 @@ pub(super) fn assign_paths(fragments: Vec<PartialFragment>, runs: Vec<Overlap>) 
             ordinal => format!("{name} ({ordinal})"),
         };
         let content = partial.content;
-        Fragment {
-            path,
-            content,
-            runs,
-        }
+        Fragment { path, content, runs }
     };
     fragments.into_iter().zip(runs).map(fragment).collect()
 }

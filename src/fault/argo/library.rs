@@ -34,9 +34,7 @@ impl TemplateLibrary {
             source,
             path: path.to_owned(),
             settings: without(spec, &["templates", "templateDefaults", "retryStrategy"]),
-            templates: templates
-                .map(|it| Rc::new(merge_defaults(it, &defaults)))
-                .collect(),
+            templates: templates.map(|it| Rc::new(merge_defaults(it, &defaults))).collect(),
         }
     }
 
@@ -56,11 +54,7 @@ pub(super) struct LibraryCache<'a> {
 
 impl<'a> LibraryCache<'a> {
     pub(super) fn new(referenced: &'a ReferencedObjects, workflow: &'a Object) -> Self {
-        Self {
-            referenced,
-            workflow,
-            libraries: Vec::new(),
-        }
+        Self { referenced, workflow, libraries: Vec::new() }
     }
 
     pub(super) fn add(&mut self, library: TemplateLibrary) -> usize {
@@ -119,11 +113,7 @@ impl LibraryCache<'_> {
             let path = "status.storedWorkflowTemplateSpec";
             return spec.is_object().then(|| (spec.clone(), path));
         }
-        let scope = if reference.cluster {
-            "cluster"
-        } else {
-            "namespaced"
-        };
+        let scope = if reference.cluster { "cluster" } else { "namespaced" };
         let prefix = format!("{scope}/{}/", reference.name);
         let stored = status.get("storedTemplates")?.as_object()?.iter();
         let templates = stored.filter_map(|(key, template)| {
@@ -205,18 +195,11 @@ mod tests {
             ("", true, "t", false),
         ] {
             let workflow = workflow(namespace);
-            let reference = TemplateRef {
-                cluster,
-                name: name.to_owned(),
-                template: "kill".to_owned(),
-            };
+            let reference =
+                TemplateRef { cluster, name: name.to_owned(), template: "kill".to_owned() };
             let mut cache = LibraryCache::new(ReferencedObjects::NONE, &workflow);
             let reason = cache.find(&reference).unwrap_err();
-            assert_eq!(
-                reason.contains("cannot be resolved"),
-                unresolved,
-                "{reason}"
-            );
+            assert_eq!(reason.contains("cannot be resolved"), unresolved, "{reason}");
         }
     }
 
@@ -230,9 +213,6 @@ mod tests {
         let expected = json!({
             "retryStrategy": {"limit": 2}, "sidecars": [{"name": "a"}, {"name": "b"}]
         });
-        assert_eq!(
-            *TemplateLibrary::new(None, &spec, "spec").templates[0],
-            expected
-        );
+        assert_eq!(*TemplateLibrary::new(None, &spec, "spec").templates[0], expected);
     }
 }

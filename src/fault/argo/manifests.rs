@@ -99,11 +99,7 @@ impl ManifestScan {
             script.strings.into_iter().partition(is_quoted);
         for quoted in &quoted {
             let lines = quoted.replace("\\n", "\n");
-            let quoted = if quoted.contains('\n') {
-                quoted
-            } else {
-                &lines
-            };
+            let quoted = if quoted.contains('\n') { quoted } else { &lines };
             self.scan_string(quoted, depth);
         }
         if may_contain_object(&[unquoted, script.unparsed].concat().join(" ")) {
@@ -128,18 +124,14 @@ impl ManifestScan {
 }
 
 fn is_object(map: &serde_json::Map<String, Value>) -> bool {
-    OBJECT_KEYS
-        .iter()
-        .all(|key| map.get(*key).is_some_and(Value::is_string))
+    OBJECT_KEYS.iter().all(|key| map.get(*key).is_some_and(Value::is_string))
 }
 
 /// Parses a string that is entirely YAML or JSON. Returns `None` if a document is invalid, or if
 /// none is a map or a list.
 fn documents(text: &str) -> Option<Vec<Value>> {
     let read = yaml::read(text, MAX_STRING_BYTES).into_iter();
-    let values: Vec<Value> = read
-        .map(|it| it.ok().map(|it| it.value))
-        .collect::<Option<_>>()?;
+    let values: Vec<Value> = read.map(|it| it.ok().map(|it| it.value)).collect::<Option<_>>()?;
     let structured = |value: &Value| value.is_object() || value.is_array();
     values.iter().any(structured).then_some(values)
 }
@@ -149,9 +141,8 @@ fn documents(text: &str) -> Option<Vec<Value>> {
 fn parse_braced(text: &str) -> Option<Vec<Value>> {
     let (before, rest) = text.split_at_checked(text.find('{')?)?;
     let (inside, after) = rest.split_at_checked(rest.rfind('}')?.saturating_add(1))?;
-    let has_keys_outside = OBJECT_KEYS
-        .iter()
-        .any(|key| before.contains(key) || after.contains(key));
+    let has_keys_outside =
+        OBJECT_KEYS.iter().any(|key| before.contains(key) || after.contains(key));
     (!has_keys_outside).then(|| documents(inside)).flatten()
 }
 
@@ -164,9 +155,7 @@ fn parse_indented_blocks(text: &str) -> Option<Vec<Value>> {
     for line in text.lines() {
         let trimmed = line.trim_start();
         let indent = line.len().saturating_sub(trimmed.len());
-        let starts_manifest = OBJECT_KEYS
-            .iter()
-            .any(|key| trimmed.starts_with(&format!("{key}:")));
+        let starts_manifest = OBJECT_KEYS.iter().any(|key| trimmed.starts_with(&format!("{key}:")));
         match margin {
             None if starts_manifest => margin = Some(indent),
             Some(min_indent) if !trimmed.is_empty() && indent < min_indent => {
@@ -246,10 +235,7 @@ mod tests {
     #[test]
     fn string_is_scanned_only_if_it_fits_the_budget() {
         let scan_with = |budget: usize| {
-            let mut scan = ManifestScan {
-                budget,
-                ..ManifestScan::default()
-            };
+            let mut scan = ManifestScan { budget, ..ManifestScan::default() };
             scan.scan_string(CHAOS, 0);
             (scan.objects.len(), scan.too_deep)
         };

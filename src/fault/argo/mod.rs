@@ -99,11 +99,7 @@ fn read_as(
 ) -> ReadResult {
     let spec = object.spec();
     let cron = object.reference().kind == "CronWorkflow";
-    let workflow = if cron {
-        spec.get("workflowSpec")
-    } else {
-        spec.clone()
-    };
+    let workflow = if cron { spec.get("workflowSpec") } else { spec.clone() };
     let labelled = is_declared(object, &workflow);
     let pass = if labelled { Pass::Declared } else { pass };
     let raw = RawWorkflow {
@@ -139,9 +135,7 @@ fn read_as(
 /// they create.
 pub(super) fn is_argo_kind(object: &Object) -> bool {
     let workflows = ["CronWorkflow", "Workflow"].iter();
-    workflows
-        .chain(TEMPLATES)
-        .any(|kind| object.is(GROUP, kind))
+    workflows.chain(TEMPLATES).any(|kind| object.is(GROUP, kind))
 }
 
 /// Returns true for a WorkflowTemplate or ClusterWorkflowTemplate, which does nothing by itself.
@@ -182,9 +176,7 @@ impl RawWorkflow<'_> {
             }
         }
         if self.pass == Pass::Evidence && !findings.declared {
-            findings
-                .faults
-                .retain(|it| !matches!(it.fault.aim, FaultTarget::Unknown(_)));
+            findings.faults.retain(|it| !matches!(it.fault.aim, FaultTarget::Unknown(_)));
         }
         if findings.faults.is_empty() && findings.refusals.is_empty() {
             return Ok(None);
@@ -212,9 +204,7 @@ impl RawWorkflow<'_> {
     /// Returns true if any string in the spec mentions the API group of a chaos tool.
     fn mentions_chaos(&self) -> bool {
         let spec = self.workflow.value().unwrap_or(&Value::Null);
-        all_strings(spec, "")
-            .iter()
-            .any(|(_, text)| mentions_chaos_group(text))
+        all_strings(spec, "").iter().any(|(_, text)| mentions_chaos_group(text))
     }
 
     /// Reads the faults of the embedded objects and containers of all fragments.
@@ -234,11 +224,7 @@ impl RawWorkflow<'_> {
             findings.declared = true;
             findings.push(Fault::unresolved(path, reason));
         }
-        for fragment in expanded
-            .fragments
-            .iter()
-            .filter(|it| modifies_chaos(&it.content))
-        {
+        for fragment in expanded.fragments.iter().filter(|it| modifies_chaos(&it.content)) {
             let reason = "this step modifies an existing chaos object; the change is judged when it is applied";
             findings.declared = true;
             findings.push(Fault::unresolved(fragment.path.clone(), reason));

@@ -6,18 +6,8 @@ use super::commands::{applies, url};
 use super::fragment::Fragment;
 
 /// Artifact sources whose content is not in the workflow.
-const EXTERNAL_SOURCES: &[&str] = &[
-    "artifactory",
-    "azure",
-    "from",
-    "fromExpression",
-    "gcs",
-    "git",
-    "hdfs",
-    "http",
-    "oss",
-    "s3",
-];
+const EXTERNAL_SOURCES: &[&str] =
+    &["artifactory", "azure", "from", "fromExpression", "gcs", "git", "hdfs", "http", "oss", "s3"];
 
 /// Read-only HTTP methods.
 const READ_ONLY_METHODS: &[&str] = &["", "GET", "HEAD", "OPTIONS"];
@@ -46,13 +36,9 @@ pub(super) fn opaque_parts(fragment: &Fragment) -> Vec<(String, String)> {
         let reason = "this manifest is fetched when the workflow runs";
         found.push((format!("{path}.resource.manifestFrom"), reason.to_owned()));
     }
-    let artifacts = template
-        .pointer("/inputs/artifacts")
-        .and_then(Value::as_array);
+    let artifacts = template.pointer("/inputs/artifacts").and_then(Value::as_array);
     for (index, artifact) in artifacts.into_iter().flatten().enumerate() {
-        let key = EXTERNAL_SOURCES
-            .iter()
-            .find(|key| artifact.get(**key).is_some());
+        let key = EXTERNAL_SOURCES.iter().find(|key| artifact.get(**key).is_some());
         if let (Some(key), true) = (key, applies(template)) {
             let field = format!("{path}.inputs.artifacts[{index}].{key}");
             let reason = "the manifests that this step applies are fetched when the workflow runs";
@@ -65,10 +51,7 @@ pub(super) fn opaque_parts(fragment: &Fragment) -> Vec<(String, String)> {
     }
     found.extend(mutating_request(template).map(|reason| (format!("{path}.http"), reason)));
     let add_suffix = |(field, reason)| {
-        (
-            field,
-            format!("{reason}; the chaos in it is judged when it is created"),
-        )
+        (field, format!("{reason}; the chaos in it is judged when it is created"))
     };
     found.into_iter().map(add_suffix).collect()
 }
@@ -91,9 +74,7 @@ fn is_external_url(url: &str) -> bool {
         return false;
     };
     let (host, path) = rest.split_once('/').unwrap_or((rest, ""));
-    let is_name = host
-        .chars()
-        .all(|it| it.is_ascii_alphanumeric() || "-.".contains(it));
+    let is_name = host.chars().all(|it| it.is_ascii_alphanumeric() || "-.".contains(it));
     let tld = host.rsplit_once('.').map(|it| it.1);
     let is_domain = tld.is_some_and(|it| it.starts_with(char::is_alphabetic));
     let mut segments = host.split('.').chain(path.split(['/', '?', '#']));
@@ -115,11 +96,7 @@ mod tests {
             ("post", "https://kubernetes.default.svc/api", true),
             ("GET", "https://kubernetes.default.svc/api", false),
             ("POST", "https://chat.example/hook", false),
-            (
-                "POST",
-                "https://My-Chat.example/{{inputs.parameters.hook}}",
-                false,
-            ),
+            ("POST", "https://My-Chat.example/{{inputs.parameters.hook}}", false),
             ("POST", "https://chat.example", false),
             ("POST", "https://kubernetes.default/api", true),
             ("POST", "http://pg-0.db/config", true),
@@ -129,18 +106,10 @@ mod tests {
             ("POST", "https://10.96.0.1/api", true),
             ("POST", "https://{{inputs.parameters.host}}/", true),
             ("POST", "https://pg.example/switchover?now", true),
-            (
-                "DELETE",
-                "https://api.example/api/v1/namespaces/db/pods",
-                true,
-            ),
+            ("DELETE", "https://api.example/api/v1/namespaces/db/pods", true),
         ] {
             let template = json!({"http": {"method": method, "url": url}});
-            assert_eq!(
-                mutating_request(&template).is_some(),
-                changes,
-                "{method} {url}"
-            );
+            assert_eq!(mutating_request(&template).is_some(), changes, "{method} {url}");
         }
     }
 }

@@ -65,10 +65,9 @@ impl PodReader<'_> {
         let pod = self.pod(&fragment.content);
         for step in self.step_containers(fragment) {
             let to_template_path = |field: &str| template_path(field, &fragment.path, &step.path);
-            let reading = self.read_as_pod(&pod, &step).map_err(|error| Unreadable {
-                field: to_template_path(&error.field),
-                ..error
-            })?;
+            let reading = self
+                .read_as_pod(&pod, &step)
+                .map_err(|error| Unreadable { field: to_template_path(&error.field), ..error })?;
             let is_chaos = |it: &Experiment| it.declared || self.pass == Pass::Declared;
             let injects =
                 |it: &Experiment| is_chaos(it) && it.faults.iter().any(fault::is_active_fault);
@@ -101,9 +100,7 @@ impl PodReader<'_> {
             .collect();
         if !found.is_empty() {
             for patch in self.patches(template) {
-                let lists = CONTAINER_LISTS
-                    .iter()
-                    .filter_map(|key| patch.get(*key)?.as_array());
+                let lists = CONTAINER_LISTS.iter().filter_map(|key| patch.get(*key)?.as_array());
                 let path = format!("{}.podSpecPatch", fragment.path);
                 let patched = lists.flatten().cloned();
                 found.extend(patched.map(|container| self.step_container(path.clone(), container)));
@@ -146,11 +143,7 @@ impl PodReader<'_> {
     }
 
     fn step_container(&self, path: String, container: Value) -> StepContainer {
-        StepContainer {
-            path,
-            marked: self.suspicious && is_disruptive(&container),
-            container,
-        }
+        StepContainer { path, marked: self.suspicious && is_disruptive(&container), container }
     }
 
     /// Returns the pod spec of a template, without containers.
@@ -191,11 +184,7 @@ impl PodReader<'_> {
     ) -> Result<Option<Experiment>, Unreadable> {
         let mut spec = pod.clone();
         spec.insert("containers".to_owned(), json!([step.container]));
-        let labels = if step.marked {
-            json!({CHAOS_LABEL: "argo"})
-        } else {
-            json!({})
-        };
+        let labels = if step.marked { json!({CHAOS_LABEL: "argo"}) } else { json!({}) };
         let metadata = json!({"name": "argo", "namespace": self.namespace, "labels": labels});
         let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec});
         let Ok(pod) = Object::new(pod) else {
@@ -203,15 +192,10 @@ impl PodReader<'_> {
         };
         let read = fault::read(&pod, self.referenced)?;
         let worst_case = || fault::read_suspicion(&pod, self.referenced);
-        Ok(
-            match (
-                (self.pass != Pass::Evidence).then(worst_case).flatten(),
-                read,
-            ) {
-                (Some(worst_case), Some(read)) if read.declared => Some(merge(worst_case, read)),
-                (worst_case, read) => worst_case.or(read),
-            },
-        )
+        Ok(match ((self.pass != Pass::Evidence).then(worst_case).flatten(), read) {
+            (Some(worst_case), Some(read)) if read.declared => Some(merge(worst_case, read)),
+            (worst_case, read) => worst_case.or(read),
+        })
     }
 }
 
@@ -230,11 +214,8 @@ fn volumes<'v>(lists: impl Iterator<Item = &'v Value>) -> Value {
 /// Returns true if a container's command, image or pod spec is only known at run time.
 fn has_runtime_value(pod: &Map<String, Value>, container: &Value) -> bool {
     let own = ["command", "args", "image"].map(|key| container.get(key));
-    let mut texts = own
-        .into_iter()
-        .flatten()
-        .chain(pod.values())
-        .flat_map(|it| all_strings(it, ""));
+    let mut texts =
+        own.into_iter().flatten().chain(pod.values()).flat_map(|it| all_strings(it, ""));
     texts.any(|(_, text)| text.contains(RUNTIME_VALUE))
 }
 
@@ -256,17 +237,11 @@ fn as_container(container: &Value) -> Value {
 /// Returns the kubectl arguments that name the object of a manifest. Pods and chaos objects are
 /// left to `EmbeddedReader`.
 fn workload(manifest: &str) -> Option<Vec<String>> {
-    let document = yaml::read(manifest, yaml::MAX_DOCUMENT_BYTES)
-        .into_iter()
-        .next()?;
+    let document = yaml::read(manifest, yaml::MAX_DOCUMENT_BYTES).into_iter().next()?;
     let object = Object::new(document.ok()?.value).ok()?;
     let reference = object.reference();
     let resource = format!("{}.{}", reference.kind.to_lowercase(), reference.group);
-    let mut words = vec![format!(
-        "{}/{}",
-        resource.trim_end_matches('.'),
-        reference.name
-    )];
+    let mut words = vec![format!("{}/{}", resource.trim_end_matches('.'), reference.name)];
     if !reference.namespace.is_empty() {
         words.extend(["-n".to_owned(), reference.namespace.clone()]);
     }

@@ -18,9 +18,7 @@ pub(super) fn attempts(template: &Value) -> Overlap {
         Some(Value::Number(number)) => number.as_u64().and_then(|it| u32::try_from(it).ok()),
         _ => None,
     };
-    limit.map_or(Overlap::Unbounded, |limit: u32| {
-        Overlap::AtMost(limit.saturating_add(1))
-    })
+    limit.map_or(Overlap::Unbounded, |limit: u32| Overlap::AtMost(limit.saturating_add(1)))
 }
 
 /// Returns the number of runs of each fragment. A fragment without callers runs once, and each run
@@ -35,14 +33,11 @@ pub(super) fn count(attempts: &[Overlap], edges: &[Edge]) -> Vec<Overlap> {
             *in_degree = in_degree.saturating_add(1);
         }
     }
-    let mut ready: Vec<usize> = (0..in_degree.len())
-        .filter(|index| in_degree[*index] == 0)
-        .collect();
+    let mut ready: Vec<usize> =
+        (0..in_degree.len()).filter(|index| in_degree[*index] == 0).collect();
     let mut totals = vec![Overlap::Unbounded; attempts.len()];
     while let Some(index) = ready.pop() {
-        let total = runs[index]
-            .unwrap_or(Overlap::AtMost(1))
-            .times(attempts[index]);
+        let total = runs[index].unwrap_or(Overlap::AtMost(1)).times(attempts[index]);
         totals[index] = total;
         for (to, copies) in &calls[index] {
             let added = total.times(*copies);
@@ -82,10 +77,7 @@ mod tests {
     fn retry_strategy_without_a_limit_is_unbounded() {
         let attempts = |text: &str| super::attempts(&serde_json::from_str(text).unwrap());
         assert_eq!(attempts("{}"), ONCE);
-        assert_eq!(
-            attempts(r#"{"retryStrategy": {"limit": "2"}}"#),
-            Overlap::AtMost(3)
-        );
+        assert_eq!(attempts(r#"{"retryStrategy": {"limit": "2"}}"#), Overlap::AtMost(3));
         assert_eq!(attempts(r#"{"retryStrategy": {}}"#), Overlap::Unbounded);
     }
 }

@@ -58,10 +58,7 @@ impl Scope {
                 scope.local.insert(name, value);
             }
         }
-        Self {
-            global: Rc::new(scope.local),
-            local: Values::new(),
-        }
+        Self { global: Rc::new(scope.local), local: Values::new() }
     }
 
     /// Returns the scope of a template: the workflow's variables and the arguments of the call.
@@ -75,9 +72,7 @@ impl Scope {
         let inputs = template.get("inputs").unwrap_or(&Value::Null);
         let mut passed: BTreeMap<&str, &Value> = BTreeMap::new();
         for argument in parameters(arguments).filter(|it| has_value(it)) {
-            passed
-                .entry(name_of(argument).unwrap_or_default())
-                .or_insert(argument);
+            passed.entry(name_of(argument).unwrap_or_default()).or_insert(argument);
         }
         for declared in parameters(inputs) {
             let Some(name) = name_of(declared) else {
@@ -87,9 +82,7 @@ impl Scope {
                 break;
             }
             let passed = passed.get(name).copied();
-            let value = self
-                .globals_only()
-                .parameter_value(passed.unwrap_or(declared), budget);
+            let value = self.globals_only().parameter_value(passed.unwrap_or(declared), budget);
             inner.local.insert(input_variable(name), value);
         }
         inner
@@ -109,11 +102,7 @@ impl Scope {
     /// Returns this scope with the variables of one loop item added.
     pub(super) fn with_item(&self, item: &Value, budget: &mut ByteBudget) -> Self {
         let mut scope = self.clone();
-        let text = |value: &Value| {
-            value
-                .as_str()
-                .map_or_else(|| value.to_string(), str::to_owned)
-        };
+        let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
         for (key, value) in item.as_object().into_iter().flatten() {
             if !budget.take(ENTRY_COST) {
                 break;
@@ -128,10 +117,7 @@ impl Scope {
 
     /// Returns a scope with only the workflow's variables.
     fn globals_only(&self) -> Self {
-        Self {
-            global: Rc::clone(&self.global),
-            local: Values::new(),
-        }
+        Self { global: Rc::clone(&self.global), local: Values::new() }
     }
 
     fn set(&mut self, name: &str, value: Option<String>) {
@@ -233,10 +219,7 @@ mod tests {
         let base = json!({"parameters": [{"name": "app", "value": "pg"}]});
         let mut budget = ByteBudget(1 << 20);
         let scope = Scope::of_workflow("db", [&own, &base], &mut budget);
-        assert_eq!(
-            scope.substitute("{{workflow.parameters.app}}", &mut budget),
-            "pg"
-        );
+        assert_eq!(scope.substitute("{{workflow.parameters.app}}", &mut budget), "pg");
     }
 
     #[test]
@@ -268,11 +251,7 @@ mod tests {
                 Scope::default().for_template(&template, &Value::Null, &mut ByteBudget(budget));
             let scope = called.with_item(&json!({"app": "pg"}), &mut ByteBudget(budget));
             for name in ["{{inputs.parameters.app}}", "{{item.app}}"] {
-                assert_eq!(
-                    scope.substitute(name, &mut ByteBudget(1 << 20)),
-                    expected,
-                    "{name}"
-                );
+                assert_eq!(scope.substitute(name, &mut ByteBudget(1 << 20)), expected, "{name}");
             }
         }
     }

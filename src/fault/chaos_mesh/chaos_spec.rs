@@ -41,12 +41,7 @@ pub(super) struct Impact {
 impl Impact {
     /// Creates an impact that lasts for the duration of the spec.
     pub(super) fn new(action: Action, effect: Effect, intensity: Intensity) -> Self {
-        Self {
-            action,
-            effect,
-            intensity,
-            one_shot: false,
-        }
+        Self { action, effect, intensity, one_shot: false }
     }
 }
 
@@ -66,19 +61,13 @@ impl SpecFindings {
     /// Creates empty findings with capacity for one fault. Most specs have exactly one, and faults
     /// are large.
     pub(super) fn for_single_fault() -> Self {
-        Self {
-            faults: Vec::with_capacity(1),
-            ..Self::default()
-        }
+        Self { faults: Vec::with_capacity(1), ..Self::default() }
     }
 
     /// Adds a note for the author about the field at `path`.
     pub(super) fn note(&mut self, path: &str, message: impl Into<String>) {
         if self.notes.len() < MAX_NOTES {
-            self.notes.push(Note {
-                field: path.to_owned(),
-                message: message.into(),
-            });
+            self.notes.push(Note { field: path.to_owned(), message: message.into() });
         }
     }
 
@@ -146,10 +135,7 @@ impl SpecFindings {
         let metadata = || object.root().get("metadata");
         if forced {
             let field = metadata().get("annotations").get(FORCED_CLEANUP);
-            self.note(
-                field.path(),
-                "recovery is skipped, so injected faults stay in effect",
-            );
+            self.note(field.path(), "recovery is skipped, so injected faults stay in effect");
         }
         if let Some(name) = object.label(SCHEDULE_LABEL)
             && object.controller().is_none()
@@ -166,11 +152,7 @@ impl SpecFindings {
         let Some(name) = object.label(SCHEDULE_LABEL) else {
             return;
         };
-        let field = object
-            .root()
-            .get("metadata")
-            .get("labels")
-            .get(SCHEDULE_LABEL);
+        let field = object.root().get("metadata").get("labels").get(SCHEDULE_LABEL);
         self.reject(Unreadable::new(
             field.path(),
             format!("a label that lets a Schedule named \"{name}\" resume this experiment without review"),
@@ -187,20 +169,13 @@ impl<'a> ChaosSpec<'a> {
         namespace: Option<&'a str>,
     ) -> Result<Self, Unreadable> {
         let lifetime = lifetime(kind, &spec.get("duration"))?;
-        Ok(Self {
-            kind,
-            spec,
-            namespace,
-            lifetime,
-        })
+        Ok(Self { kind, spec, namespace, lifetime })
     }
 
     /// Reads the spec.
     pub(super) fn read(&self, findings: &mut SpecFindings) -> Result<(), Unreadable> {
         if !self.spec.is_set() {
-            return Err(self
-                .spec
-                .unreadable(format!("the spec of a {}", self.kind.name)));
+            return Err(self.spec.unreadable(format!("the spec of a {}", self.kind.name)));
         }
         lint::check_spec(self, findings)?;
         let first = findings.faults.len();
@@ -225,11 +200,7 @@ impl<'a> ChaosSpec<'a> {
             action: impact.action,
             effect: impact.effect,
             aim: target,
-            lifetime: if impact.one_shot {
-                Lifetime::Instant
-            } else {
-                self.lifetime
-            },
+            lifetime: if impact.one_shot { Lifetime::Instant } else { self.lifetime },
             overlap: Overlap::AtMost(1),
             intensity: impact.intensity,
             field: self.spec.path().to_owned(),

@@ -35,10 +35,7 @@ pub(super) fn read_cloud(
         intensity: Intensity::default(),
         one_shot: row.one_shot,
     };
-    let nodes = NodeQuery {
-        machines: vec![provider_id_suffix(chaos)?],
-        ..NodeQuery::default()
-    };
+    let nodes = NodeQuery { machines: vec![provider_id_suffix(chaos)?], ..NodeQuery::default() };
     let target = NodeTarget {
         nodes: Some(nodes),
         hosting: None,
@@ -51,9 +48,7 @@ pub(super) fn read_cloud(
 
 /// Returns the provider ID suffix of the instance that `chaos` targets.
 fn provider_id_suffix(chaos: &ChaosSpec<'_>) -> Result<String, Unreadable> {
-    let rows = PROVIDER_ID_PATTERNS
-        .iter()
-        .filter(|(kind, _)| *kind == chaos.kind.name);
+    let rows = PROVIDER_ID_PATTERNS.iter().filter(|(kind, _)| *kind == chaos.kind.name);
     let pattern = rows.map(|(_, pattern)| *pattern).collect::<String>();
     let mut name = String::new();
     for (index, part) in pattern.split(['{', '}']).enumerate() {
@@ -79,10 +74,7 @@ pub(super) fn read_machine(
 ) -> Result<(), Unreadable> {
     let action = chaos.spec.get("action").required_string()?;
     let selector = chaos.spec.get("selector");
-    let description = match (
-        format_addresses(&chaos.spec.get("address")),
-        selector.is_set(),
-    ) {
+    let description = match (format_addresses(&chaos.spec.get("address")), selector.is_set()) {
         (Some(address), _) => format!("{action} targets the machines at {address}"),
         (None, true) => format!("{action} targets machines by selector"),
         (None, false) => return Err(selector.unreadable("a selector or addresses")),
@@ -104,9 +96,7 @@ pub(super) fn remote_cluster(spec: &Field<'_>) -> Result<Option<FaultTarget>, Un
     let field = spec.get("remoteCluster");
     let name = field.string()?.filter(|name| !name.is_empty());
     Ok(name.map(|name| {
-        FaultTarget::Unknown(format!(
-            "the experiment runs in the remote cluster \"{name}\""
-        ))
+        FaultTarget::Unknown(format!("the experiment runs in the remote cluster \"{name}\""))
     }))
 }
 
@@ -127,9 +117,7 @@ pub(in crate::fault) fn read_cluster(object: &Object) -> ReadResult {
         "the RemoteCluster lets experiments run in another cluster, from its namespace \"{namespace}\""
     );
     let mut findings = SpecFindings::default();
-    findings
-        .faults
-        .push(Fault::unresolved(spec.path(), description));
+    findings.faults.push(Fault::unresolved(spec.path(), description));
     Ok(Some(findings.into_experiment(object)))
 }
 

@@ -20,10 +20,7 @@ pub(in crate::fault) fn read_network(object: &Object) -> ReadResult {
     read_pod_rules(object, |spec| {
         let mut impacts = Vec::new();
         for rule in spec.get("iptables").items()? {
-            impacts.push((
-                rule.path().to_owned(),
-                isolation_impact(Action::NetworkPartition),
-            ));
+            impacts.push((rule.path().to_owned(), isolation_impact(Action::NetworkPartition)));
         }
         for rule in spec.get("tcs").items()? {
             let bandwidth = rule.get("bandwidth");
@@ -31,11 +28,7 @@ pub(in crate::fault) fn read_network(object: &Object) -> ReadResult {
             if bandwidth.is_set() {
                 shaping.push(bandwidth_impact(Action::NetworkBandwidth, &bandwidth));
             }
-            impacts.extend(
-                shaping
-                    .into_iter()
-                    .map(|impact| (rule.path().to_owned(), impact)),
-            );
+            impacts.extend(shaping.into_iter().map(|impact| (rule.path().to_owned(), impact)));
         }
         Ok(impacts)
     })
@@ -54,10 +47,7 @@ pub(in crate::fault) fn read_io(object: &Object) -> ReadResult {
 
 fn io_impact(rule: &Field<'_>) -> Result<Impact, Unreadable> {
     let latency = duration_at(&rule.get("latency"))?;
-    let intensity = Intensity {
-        latency,
-        ..Intensity::default()
-    };
+    let intensity = Intensity { latency, ..Intensity::default() };
     Ok(match rule.get("type").required_string()? {
         "latency" if latency.is_some_and(|latency| latency >= EXTREME_DELAY) => {
             Impact::new(Action::IoDelay, Effect::Down, intensity)
@@ -91,11 +81,7 @@ pub(in crate::fault) fn read_node(object: &Object) -> ReadResult {
     if starts > 0 {
         let workflow = spec.get("workflowName").string()?.unwrap_or_default();
         let description = format!("the WorkflowNode starts templates of Workflow \"{workflow}\"");
-        let impact = Impact::new(
-            Action::ArbitraryCode,
-            Effect::Corrupting,
-            Intensity::default(),
-        );
+        let impact = Impact::new(Action::ArbitraryCode, Effect::Corrupting, Intensity::default());
         findings.faults.push(permanent_fault(
             &spec.get("children"),
             impact,
@@ -117,10 +103,7 @@ fn read_pod_rules(
     let mut findings = SpecFindings::default();
     for (path, impact) in read_rules(&spec)? {
         let fault = permanent_fault(&spec, impact, FaultTarget::Pods(own_pod_target(object)));
-        findings.faults.push(Fault {
-            field: path,
-            ..fault
-        });
+        findings.faults.push(Fault { field: path, ..fault });
     }
     Ok(Some(findings.into_experiment(object)))
 }

@@ -174,21 +174,12 @@ const fn lasting(
     action: Action,
     effect: Effect,
 ) -> ActionInfo {
-    ActionInfo {
-        kind,
-        name,
-        action,
-        effect,
-        one_shot: false,
-    }
+    ActionInfo { kind, name, action, effect, one_shot: false }
 }
 
 /// Defines an instantaneous action.
 const fn one_shot(kind: &'static str, name: &'static str, action: Action) -> ActionInfo {
-    ActionInfo {
-        one_shot: true,
-        ..lasting(kind, name, action, Effect::Down)
-    }
+    ActionInfo { one_shot: true, ..lasting(kind, name, action, Effect::Down) }
 }
 
 /// Actions of all kinds except NetworkChaos, StressChaos and PhysicalMachineChaos, which combine
@@ -199,18 +190,8 @@ const ACTIONS: &[ActionInfo] = &[
     one_shot("PodChaos", "container-kill", Action::ContainerKill),
     lasting("IOChaos", "latency", Action::IoDelay, Effect::Degraded),
     lasting("IOChaos", "fault", Action::IoFault, Effect::Down),
-    lasting(
-        "IOChaos",
-        "attrOverride",
-        Action::DiskCorruption,
-        Effect::Corrupting,
-    ),
-    lasting(
-        "IOChaos",
-        "mistake",
-        Action::DiskCorruption,
-        Effect::Corrupting,
-    ),
+    lasting("IOChaos", "attrOverride", Action::DiskCorruption, Effect::Corrupting),
+    lasting("IOChaos", "mistake", Action::DiskCorruption, Effect::Corrupting),
     lasting("TimeChaos", "", Action::ClockSkew, Effect::Degraded),
     lasting("DNSChaos", "error", Action::DnsError, Effect::Degraded),
     lasting("DNSChaos", "random", Action::DnsRandom, Effect::Degraded),
@@ -226,20 +207,10 @@ const ACTIONS: &[ActionInfo] = &[
     lasting("BlockChaos", "delay", Action::BlockDelay, Effect::Degraded),
     lasting("AWSChaos", "ec2-stop", Action::NodeStop, Effect::Down),
     one_shot("AWSChaos", "ec2-restart", Action::NodeRestart),
-    lasting(
-        "AWSChaos",
-        "detach-volume",
-        Action::VolumeLoss,
-        Effect::Down,
-    ),
+    lasting("AWSChaos", "detach-volume", Action::VolumeLoss, Effect::Down),
     lasting("AzureChaos", "vm-stop", Action::NodeStop, Effect::Down),
     one_shot("AzureChaos", "vm-restart", Action::NodeRestart),
-    lasting(
-        "AzureChaos",
-        "disk-detach",
-        Action::VolumeLoss,
-        Effect::Down,
-    ),
+    lasting("AzureChaos", "disk-detach", Action::VolumeLoss, Effect::Down),
     lasting("GCPChaos", "node-stop", Action::NodeStop, Effect::Down),
     one_shot("GCPChaos", "node-reset", Action::NodeRestart),
     lasting("GCPChaos", "disk-loss", Action::VolumeLoss, Effect::Down),
@@ -249,11 +220,7 @@ const ACTIONS: &[ActionInfo] = &[
 pub(super) fn lookup_action(chaos: &ChaosSpec<'_>) -> Result<&'static ActionInfo, Unreadable> {
     let rows = || ACTIONS.iter().filter(|row| row.kind == chaos.kind.name);
     let field = chaos.spec.get("action");
-    let name = if rows().all(|row| row.name.is_empty()) {
-        ""
-    } else {
-        field.required_string()?
-    };
+    let name = if rows().all(|row| row.name.is_empty()) { "" } else { field.required_string()? };
     rows().find(|row| row.name == name).ok_or_else(|| {
         let accepted: Vec<&str> = rows().map(|row| row.name).collect();
         field.unreadable(format!("one of {}", accepted.join(", ")))

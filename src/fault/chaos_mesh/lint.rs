@@ -109,11 +109,7 @@ fn embedded_specs<'a>(spec: &Field<'a>) -> Vec<(&'static ChaosKind, Field<'a>)> 
     let mut specs = Vec::new();
     let mut parents = vec![spec.clone()];
     while let Some(parent) = parents.pop() {
-        specs.extend(
-            KINDS
-                .iter()
-                .map(|kind| (kind, parent.get(kind.embedded_field))),
-        );
+        specs.extend(KINDS.iter().map(|kind| (kind, parent.get(kind.embedded_field))));
         parents.extend(parent.get("templates").items().unwrap_or_default());
         let nested = ["schedule", "workflow"].map(|key| parent.get(key));
         let objects = nested.into_iter().filter(is_object);
@@ -130,25 +126,17 @@ fn is_object(field: &Field<'_>) -> bool {
 /// Returns the current name of a kind from an older version or another API group.
 pub(super) fn current_kind(kind: &str) -> Option<&'static str> {
     let renamed = RENAMED.iter().find(|(old, _)| *old == kind);
-    renamed
-        .map(|(_, new)| *new)
-        .or_else(|| Some(ChaosKind::named(kind)?.name))
+    renamed.map(|(_, new)| *new).or_else(|| Some(ChaosKind::named(kind)?.name))
 }
 
 /// Adds a note for each spec under `parent` other than the one in use.
 pub(super) fn note_unused_specs(parent: &Field<'_>, used: &str, findings: &mut SpecFindings) {
-    let embeds = KINDS
-        .iter()
-        .map(|kind| kind.embedded_field)
-        .chain(["workflow", "schedule"]);
+    let embeds = KINDS.iter().map(|kind| kind.embedded_field).chain(["workflow", "schedule"]);
     for embed in embeds.filter(|embed| *embed != used) {
         let field = parent.get(embed);
         // In a Schedule, `schedule` is the cron expression.
         if is_object(&field) {
-            findings.note(
-                field.path(),
-                "ignored, because the type selects a different spec",
-            );
+            findings.note(field.path(), "ignored, because the type selects a different spec");
         }
     }
 }
@@ -166,10 +154,8 @@ fn note_duplicates(selector: &Field<'_>, findings: &mut SpecFindings) {
         let mut names = entries.into_iter().flatten().filter_map(Value::as_str);
         let mut seen = BTreeSet::new();
         if names.any(|name| !seen.insert(name)) {
-            findings.note(
-                list.path(),
-                "duplicate entry: its pods count twice and may be hit twice",
-            );
+            findings
+                .note(list.path(), "duplicate entry: its pods count twice and may be hit twice");
         }
     }
 }

@@ -65,8 +65,6 @@ pub(in crate::fault) fn read_unknown(object: &Object) -> ReadResult {
     let mut findings = SpecFindings::default();
     findings.reject(renamed.clone());
     let chaos = ChaosSpec::new(kind, object.spec(), default_namespace(object));
-    chaos
-        .and_then(|chaos| chaos.read(&mut findings))
-        .map_err(|_| renamed)?;
+    chaos.and_then(|chaos| chaos.read(&mut findings)).map_err(|_| renamed)?;
     Ok(Some(findings.into_experiment(object)))
 }

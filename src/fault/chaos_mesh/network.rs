@@ -26,10 +26,7 @@ impl Endpoints {
         let (Some(targets), Some(externals)) = (&self.targets, &self.externals) else {
             return self.targets.as_ref().or(self.externals.as_ref()).cloned();
         };
-        let mut both = Target {
-            mode: Mode::All,
-            ..targets.clone()
-        };
+        let mut both = Target { mode: Mode::All, ..targets.clone() };
         let addresses = externals.selection.queries.iter().cloned();
         both.selection.queries.extend(addresses);
         Some(both)
@@ -93,11 +90,7 @@ fn add_faults(
 
 fn read_endpoints(chaos: &ChaosSpec<'_>) -> Result<Endpoints, Unreadable> {
     let field = chaos.spec.get("target");
-    let targets = if field.is_set() {
-        Some(target(&field, chaos.namespace)?)
-    } else {
-        None
-    };
+    let targets = if field.is_set() { Some(target(&field, chaos.namespace)?) } else { None };
     Ok(Endpoints {
         sources: target(&chaos.spec, chaos.namespace)?,
         targets,
@@ -113,10 +106,7 @@ fn read_external_targets(field: &Field<'_>) -> Result<Option<Target>, Unreadable
         return Ok(None);
     }
     let addresses = listed.iter().map(|entry| without_port(entry).to_owned());
-    let query = PodQuery {
-        addresses: Some(addresses.collect()),
-        ..PodQuery::default()
-    };
+    let query = PodQuery { addresses: Some(addresses.collect()), ..PodQuery::default() };
     Ok(Some(Target::all_of(query, field.path())))
 }
 
@@ -176,26 +166,16 @@ pub(super) fn tc_impacts(parent: &Field<'_>) -> Result<Vec<Impact>, Unreadable> 
     if delay.is_set() {
         impacts.push(delay_impact(delay_at(&delay)?));
     }
-    for (block, action) in [
-        ("loss", Action::NetworkLoss),
-        ("corrupt", Action::NetworkCorrupt),
-    ] {
+    for (block, action) in [("loss", Action::NetworkLoss), ("corrupt", Action::NetworkCorrupt)] {
         if parent.get(block).is_set() {
             impacts.push(loss_impact(action, percent(&parent.get(block).get(block))?));
         }
     }
     if parent.get("duplicate").is_set() {
-        impacts.push(Impact::new(
-            Action::NetworkDuplicate,
-            Effect::Degraded,
-            Intensity::default(),
-        ));
+        impacts.push(Impact::new(Action::NetworkDuplicate, Effect::Degraded, Intensity::default()));
     }
     if parent.get("rate").is_set() {
-        impacts.push(bandwidth_impact(
-            Action::NetworkBandwidth,
-            &parent.get("rate"),
-        ));
+        impacts.push(bandwidth_impact(Action::NetworkBandwidth, &parent.get("rate")));
     }
     Ok(impacts)
 }
@@ -207,18 +187,12 @@ pub(super) fn isolation_impact(action: Action) -> Impact {
 
 fn delay_impact(latency: Option<std::time::Duration>) -> Impact {
     let isolated = latency.is_some_and(|latency| latency >= EXTREME_DELAY);
-    let intensity = Intensity {
-        latency,
-        ..Intensity::default()
-    };
+    let intensity = Intensity { latency, ..Intensity::default() };
     Impact::new(Action::NetworkDelay, isolated_if(isolated), intensity)
 }
 
 fn loss_impact(action: Action, percent: u32) -> Impact {
-    let intensity = Intensity {
-        loss_percent: Some(percent),
-        ..Intensity::default()
-    };
+    let intensity = Intensity { loss_percent: Some(percent), ..Intensity::default() };
     Impact::new(action, isolated_if(percent >= EXTREME_LOSS), intensity)
 }
 
@@ -242,18 +216,12 @@ fn short_queue<'a>(block: &Field<'a>) -> Option<Field<'a>> {
 }
 
 fn isolated_if(isolated: bool) -> Effect {
-    if isolated {
-        Effect::Isolated
-    } else {
-        Effect::Degraded
-    }
+    if isolated { Effect::Isolated } else { Effect::Degraded }
 }
 
 fn percent(field: &Field<'_>) -> Result<u32, Unreadable> {
     let number = field.required_string()?.parse::<f64>();
-    number
-        .map(round_up_percent)
-        .map_err(|_| field.unreadable("a quoted percentage such as \"25\""))
+    number.map(round_up_percent).map_err(|_| field.unreadable("a quoted percentage such as \"25\""))
 }
 
 #[cfg(test)]

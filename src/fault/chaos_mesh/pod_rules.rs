@@ -8,11 +8,8 @@ use crate::fault::writes::RULE_FIELDS;
 use crate::object::{Object, ObjectRef};
 
 /// Each kind of experiment that acts through rules, with the kind that holds them.
-pub(crate) const POD_RULE_KINDS: [(&str, &str); 3] = [
-    ("NetworkChaos", "PodNetworkChaos"),
-    ("IOChaos", "PodIOChaos"),
-    ("HTTPChaos", "PodHttpChaos"),
-];
+pub(crate) const POD_RULE_KINDS: [(&str, &str); 3] =
+    [("NetworkChaos", "PodNetworkChaos"), ("IOChaos", "PodIOChaos"), ("HTTPChaos", "PodHttpChaos")];
 
 /// A PodNetworkChaos, PodIOChaos or PodHttpChaos. It has the namespace and name of its pod.
 #[derive(Debug, Clone, Copy)]
@@ -25,10 +22,7 @@ impl<'a> PodRules<'a> {
     pub(crate) fn of(object: &'a Object) -> Option<Self> {
         let mut kinds = POD_RULE_KINDS.into_iter();
         let (experiment_kind, _) = kinds.find(|(_, kind)| object.is(CHAOS_MESH, kind))?;
-        Some(Self {
-            object,
-            experiment_kind,
-        })
+        Some(Self { object, experiment_kind })
     }
 
     /// Returns the object that holds the rules of an experiment for a pod, if its kind has rules.

@@ -23,20 +23,15 @@ const NOTES: &[(Action, &str, &str)] = &[
 ];
 
 /// Ports of database protocols, which are not HTTP.
-const DATABASE_PORTS: &[i64] = &[
-    3306, 4444, 4567, 4568, 5432, 6379, 6432, 9042, 26257, 26379, 27017, 33060, 33061,
-];
+const DATABASE_PORTS: &[i64] =
+    &[3306, 4444, 4567, 4568, 5432, 6379, 6432, 9042, 26257, 26379, 27017, 33060, 33061];
 
 /// Returns the effect of an HTTP fault on `port`. The injected proxy blocks all traffic that is not
 /// HTTP.
 pub(super) fn http_effect(port: &Field<'_>) -> Result<Effect, Unreadable> {
     let port = port.integer()?;
     let is_database_port = port.is_some_and(|port| DATABASE_PORTS.contains(&port));
-    Ok(if is_database_port {
-        Effect::Isolated
-    } else {
-        Effect::Degraded
-    })
+    Ok(if is_database_port { Effect::Isolated } else { Effect::Degraded })
 }
 
 /// Reads any of these kinds. The action table gives the base effect, and this function handles the
@@ -99,9 +94,7 @@ fn grace_period(chaos: &ChaosSpec<'_>, action: Action) -> Result<Option<Duration
         return Ok(None);
     }
     let seconds = chaos.spec.get("gracePeriod").integer()?.unwrap_or(0);
-    Ok(Some(Duration::from_secs(
-        u64::try_from(seconds).unwrap_or(0),
-    )))
+    Ok(Some(Duration::from_secs(u64::try_from(seconds).unwrap_or(0))))
 }
 
 /// Returns the added delay, which each kind specifies in its own field.

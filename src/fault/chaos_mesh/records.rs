@@ -26,9 +26,8 @@ pub(super) fn retarget(faults: &mut [Fault], object: &Object) {
         let value = record.get(key).and_then(Value::as_str);
         value.unwrap_or_default().to_owned()
     };
-    let (targets, sources): (Vec<&Value>, Vec<&Value>) = records
-        .iter()
-        .partition(|record| text(record, "selectorKey") == TARGET_SELECTOR_KEY);
+    let (targets, sources): (Vec<&Value>, Vec<&Value>) =
+        records.iter().partition(|record| text(record, "selectorKey") == TARGET_SELECTOR_KEY);
     let ids = |records: &[&Value]| records.iter().map(|it| text(it, "id")).collect::<Vec<_>>();
     let (mut sources, mut targets) = (ids(&sources), ids(&targets));
     // If one side has no records, Chaos Mesh disrupts all traffic of the other.
@@ -63,16 +62,8 @@ fn has_addresses(query: &PodQuery) -> bool {
 fn select_recorded_pods(target: &mut Target, [sources, targets]: [&[String]; 2]) {
     let is_target_side = target.selector_field == TARGET_SELECTOR_PATH;
     let queries = &target.selection.queries;
-    let addresses: Vec<PodQuery> = queries
-        .iter()
-        .filter(|it| has_addresses(it))
-        .cloned()
-        .collect();
-    let ids = if is_target_side || !addresses.is_empty() {
-        targets
-    } else {
-        sources
-    };
+    let addresses: Vec<PodQuery> = queries.iter().filter(|it| has_addresses(it)).cloned().collect();
+    let ids = if is_target_side || !addresses.is_empty() { targets } else { sources };
     if ids.is_empty() {
         return;
     }
@@ -88,11 +79,7 @@ fn select_recorded_pods(target: &mut Target, [sources, targets]: [&[String]; 2])
         names: Some(names),
         ..PodQuery::default()
     };
-    for field in [
-        &mut target.mode_field,
-        &mut target.value_field,
-        &mut target.selector_field,
-    ] {
+    for field in [&mut target.mode_field, &mut target.value_field, &mut target.selector_field] {
         *field = RECORDS.join(".");
     }
     target.mode = Mode::All;

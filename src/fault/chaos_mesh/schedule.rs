@@ -41,11 +41,7 @@ pub(super) fn read_schedule_spec(
     for fault in findings.faults.iter_mut().skip(first) {
         fault.later = true;
         let one_shot = fault.lifetime == Lifetime::Instant;
-        let lifetime = if one_shot {
-            Lifetime::Instant
-        } else {
-            run_lifetime
-        };
+        let lifetime = if one_shot { Lifetime::Instant } else { run_lifetime };
         let overlap = runs.max_overlap(lifetime, fault.effect);
         fault.overlap = fault.overlap.times(overlap);
     }
@@ -69,19 +65,11 @@ pub(super) fn apply_legacy_scheduler(
     let Ok(schedule) = Schedule::parse(cron, Dialect::ChaosMesh, &jiff::tz::TimeZone::UTC) else {
         return;
     };
-    let cadence = Cadence {
-        gap: shortest_gap(&schedule),
-        allows_overlap: false,
-    };
-    let runs = RunPolicy {
-        cadence,
-        history_limit: None,
-    };
+    let cadence = Cadence { gap: shortest_gap(&schedule), allows_overlap: false };
+    let runs = RunPolicy { cadence, history_limit: None };
     for fault in findings.faults.iter_mut().skip(first) {
         fault.later = true;
-        fault.overlap = fault
-            .overlap
-            .times(runs.max_overlap(fault.lifetime, fault.effect));
+        fault.overlap = fault.overlap.times(runs.max_overlap(fault.lifetime, fault.effect));
     }
 }
 
@@ -117,15 +105,9 @@ impl RunPolicy {
             Lifetime::Instant => overlap_of(cadence.runs_in_effect(Duration::ZERO, Effect::Down)),
             Lifetime::For(duration) => {
                 let concurrent = duration.as_nanos() / cadence.gap.as_nanos().max(1);
-                let concurrent = if cadence.allows_overlap {
-                    concurrent
-                } else {
-                    0
-                };
+                let concurrent = if cadence.allows_overlap { concurrent } else { 0 };
                 overlap_of(
-                    cadence
-                        .runs_in_effect(duration, effect)
-                        .max(concurrent.saturating_add(1)),
+                    cadence.runs_in_effect(duration, effect).max(concurrent.saturating_add(1)),
                 )
             }
             Lifetime::Forever => match self.history_limit {
@@ -172,10 +154,7 @@ fn read_run_policy(spec: &Field<'_>, gap: Duration) -> Result<RunPolicy, Unreada
     let collected = spec.get("type").string()? != Some("Workflow");
     let history = spec.get("historyLimit").integer()?.unwrap_or(0).max(0);
     Ok(RunPolicy {
-        cadence: Cadence {
-            gap,
-            allows_overlap,
-        },
+        cadence: Cadence { gap, allows_overlap },
         history_limit: collected.then(|| u32::try_from(history).unwrap_or(u32::MAX)),
     })
 }
@@ -189,10 +168,7 @@ fn read_recurrence(
     let schedule = Schedule::parse(text, Dialect::ChaosMesh, &jiff::tz::TimeZone::UTC)
         .map_err(|error| Unreadable::new(field.path(), error.to_string(), ACCEPTED))?;
     if !schedule.is_possible() {
-        findings.note(
-            field.path(),
-            "the schedule matches no date, so it never fires",
-        );
+        findings.note(field.path(), "the schedule matches no date, so it never fires");
     }
     let shortest_gap = shortest_gap(&schedule);
     let deadline = spec.get("startingDeadlineSeconds").integer()?;
@@ -212,9 +188,7 @@ fn read_recurrence(
 }
 
 fn time_zone(text: &str) -> Option<String> {
-    let zoned = text
-        .strip_prefix("CRON_TZ=")
-        .or_else(|| text.strip_prefix("TZ="))?;
+    let zoned = text.strip_prefix("CRON_TZ=").or_else(|| text.strip_prefix("TZ="))?;
     zoned.split_whitespace().next().map(str::to_owned)
 }
 
@@ -256,14 +230,8 @@ mod tests {
     #[test]
     fn endless_workflows_overlap_only_if_concurrency_is_allowed() {
         let overlap = |allows_overlap| {
-            let cadence = Cadence {
-                gap: Duration::from_mins(10),
-                allows_overlap,
-            };
-            let runs = RunPolicy {
-                cadence,
-                history_limit: None,
-            };
+            let cadence = Cadence { gap: Duration::from_mins(10), allows_overlap };
+            let runs = RunPolicy { cadence, history_limit: None };
             runs.max_overlap(Lifetime::Forever, Effect::Down)
         };
         assert_eq!(overlap(false), Overlap::AtMost(1));

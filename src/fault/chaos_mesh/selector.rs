@@ -82,10 +82,7 @@ pub fn selection(
         let query = |(namespace, names)| pods_by_name(namespace, &names, installation);
         by_name.into_iter().map(query).collect::<Result<_, _>>()?
     };
-    Ok(Selection {
-        queries,
-        ..Selection::default()
-    })
+    Ok(Selection { queries, ..Selection::default() })
 }
 
 /// Reads `mode` and `value` from `parent`.
@@ -122,9 +119,7 @@ fn parse_value(value: &Field<'_>, max: u64) -> Result<u64, Unreadable> {
         return Err(value.unreadable(accepted));
     };
     let number = text.parse::<i64>().ok().and_then(|n| u64::try_from(n).ok());
-    number
-        .filter(|number| (1..=max).contains(number))
-        .ok_or_else(|| value.unreadable(accepted))
+    number.filter(|number| (1..=max).contains(number)).ok_or_else(|| value.unreadable(accepted))
 }
 
 /// Returns an error for each unknown selector field. The API server drops these silently, which
@@ -134,9 +129,7 @@ pub(super) fn unknown_fields(selector: &Field<'_>) -> Vec<Unreadable> {
     let unknown = keys.filter(|key| !FIELDS.contains(key));
     let dropped = "an unknown field (the API server drops it, so more pods match)";
     let accepted = || format!("one of {}", FIELDS.join(", "));
-    unknown
-        .map(|key| Unreadable::new(selector.get(key).path(), dropped, accepted()))
-        .collect()
+    unknown.map(|key| Unreadable::new(selector.get(key).path(), dropped, accepted())).collect()
 }
 
 /// Selects pods by name. All other fields of the selector are then ignored.
@@ -188,11 +181,7 @@ fn expand_empty_namespace(listed: Vec<String>) -> Vec<String> {
     others.sort();
     others.dedup();
     let entries = |entry: String| {
-        if entry.is_empty() {
-            others.clone()
-        } else {
-            vec![entry]
-        }
+        if entry.is_empty() { others.clone() } else { vec![entry] }
     };
     listed.into_iter().flat_map(entries).collect()
 }
@@ -229,11 +218,7 @@ fn validate_requirement(
 ) -> Result<Requirement, Unreadable> {
     match selector_text::validate(&requirement) {
         Ok(()) => Ok(requirement),
-        Err(error) => Err(Unreadable::new(
-            field.path(),
-            error.to_string(),
-            LABEL_RULES,
-        )),
+        Err(error) => Err(Unreadable::new(field.path(), error.to_string(), LABEL_RULES)),
     }
 }
 
@@ -262,11 +247,7 @@ fn fields(field: &Field<'_>) -> Result<Vec<(PodField, String)>, Unreadable> {
         let Some((_, pod_field)) = POD_FIELDS.iter().find(|(name, _)| *name == key) else {
             let names: Vec<&str> = POD_FIELDS.iter().map(|(name, _)| *name).collect();
             let accepted = format!("one of {}", names.join(", "));
-            return Err(Unreadable::new(
-                value.path(),
-                "an unsupported field",
-                accepted,
-            ));
+            return Err(Unreadable::new(value.path(), "an unsupported field", accepted));
         };
         fields.push((*pod_field, value.required_string()?.to_owned()));
     }
@@ -276,19 +257,12 @@ fn fields(field: &Field<'_>) -> Result<Vec<(PodField, String)>, Unreadable> {
 /// Reads `nodes` and `nodeSelectors`. A node that matches either one is selected.
 fn nodes(selector: &Field<'_>) -> Result<Option<NodeQuery>, Unreadable> {
     let names = selector.get("nodes").strings()?.unwrap_or_default();
-    let labels = selector
-        .get("nodeSelectors")
-        .string_map()?
-        .unwrap_or_default();
+    let labels = selector.get("nodeSelectors").string_map()?.unwrap_or_default();
     if names.is_empty() && labels.is_empty() {
         return Ok(None);
     }
     let labels = (!labels.is_empty()).then(|| LabelSelector::equalities(&labels));
-    Ok(Some(NodeQuery {
-        names,
-        labels,
-        ..NodeQuery::default()
-    }))
+    Ok(Some(NodeQuery { names, labels, ..NodeQuery::default() }))
 }
 
 /// Phases are joined with commas and parsed as a label selector: `Running`, `!Succeeded`.
@@ -325,11 +299,7 @@ mod tests {
 
     #[test]
     fn selector_defaults_to_the_object_namespace() {
-        for selector in [
-            json!({}),
-            json!({"namespaces": []}),
-            json!({"namespaces": null}),
-        ] {
+        for selector in [json!({}), json!({"namespaces": []}), json!({"namespaces": null})] {
             let expected = Namespaces::Named(vec!["db".to_owned()]);
             assert_eq!(first_query(&selector).namespaces, expected);
         }
@@ -341,10 +311,7 @@ mod tests {
         assert_eq!(query.names, Some(vec!["a".to_owned(), "a".to_owned()]));
         assert!(query.labels.is_empty());
         let query = first_query(&json!({"pods": {}, "labelSelectors": {"app": "a"}}));
-        assert_eq!(
-            (query.names, query.labels.to_string()),
-            (None, "app=a".to_owned())
-        );
+        assert_eq!((query.names, query.labels.to_string()), (None, "app=a".to_owned()));
     }
 
     #[test]

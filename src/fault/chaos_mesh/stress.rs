@@ -43,27 +43,14 @@ fn cpu_impacts(field: &Field<'_>, findings: &mut SpecFindings) -> Result<Vec<Imp
         return Ok(Vec::new());
     }
     let load = field.get("load").integer()?;
-    let load = load.map_or(FULL_PERCENT, |load| {
-        u32::try_from(load).unwrap_or(FULL_PERCENT)
-    });
+    let load = load.map_or(FULL_PERCENT, |load| u32::try_from(load).unwrap_or(FULL_PERCENT));
     let workers = field.get("workers");
-    let set_by_option = option_names(field)?
-        .iter()
-        .any(|name| CPU_WORKER_OPTIONS.contains(&name.as_str()));
+    let set_by_option =
+        option_names(field)?.iter().any(|name| CPU_WORKER_OPTIONS.contains(&name.as_str()));
     // Zero workers means one per CPU. Options override the field, and their values are not parsed.
-    let worker_count = if set_by_option {
-        0
-    } else {
-        u32::try_from(workers.integer()?.unwrap_or(1)).unwrap_or(0)
-    };
-    let total_load = cpu_load(
-        if worker_count == 0 {
-            u32::MAX
-        } else {
-            worker_count
-        },
-        load,
-    );
+    let worker_count =
+        if set_by_option { 0 } else { u32::try_from(workers.integer()?.unwrap_or(1)).unwrap_or(0) };
+    let total_load = cpu_load(if worker_count == 0 { u32::MAX } else { worker_count }, load);
     if total_load > load {
         let message = format!(
             "each worker uses {load}% of a CPU, in total {total_load}% for a pod with one CPU"
@@ -71,11 +58,7 @@ fn cpu_impacts(field: &Field<'_>, findings: &mut SpecFindings) -> Result<Vec<Imp
         findings.note(workers.path(), message);
     }
     let mut impacts = option_impacts(field, CPU_WORKER_OPTIONS)?;
-    impacts.push(Impact::new(
-        Action::CpuStress,
-        Effect::Degraded,
-        cpu_intensity(total_load),
-    ));
+    impacts.push(Impact::new(Action::CpuStress, Effect::Degraded, cpu_intensity(total_load)));
     Ok(impacts)
 }
 
@@ -135,36 +118,22 @@ fn option_names(field: &Field<'_>) -> Result<Vec<String>, Unreadable> {
 
 /// Returns the worst case of stress-ng.
 fn worst_case() -> [Impact; 3] {
-    let memory = Intensity {
-        memory_percent: Some(FULL_PERCENT),
-        ..Intensity::default()
-    };
+    let memory = Intensity { memory_percent: Some(FULL_PERCENT), ..Intensity::default() };
     [
-        Impact::new(
-            Action::CpuStress,
-            Effect::Degraded,
-            cpu_intensity(FULL_PERCENT),
-        ),
+        Impact::new(Action::CpuStress, Effect::Degraded, cpu_intensity(FULL_PERCENT)),
         Impact::new(Action::MemoryStress, Effect::Down, memory),
         Impact::new(Action::IoStress, Effect::Degraded, Intensity::default()),
     ]
 }
 
 fn cpu_intensity(percent: u32) -> Intensity {
-    Intensity {
-        cpu_percent: Some(percent),
-        ..Intensity::default()
-    }
+    Intensity { cpu_percent: Some(percent), ..Intensity::default() }
 }
 
 /// Keeps only the strongest impact of each action.
 fn strongest_per_action(mut impacts: Vec<Impact>) -> Vec<Impact> {
-    let intensity_key = |impact: &Impact| {
-        (
-            impact.intensity.cpu_percent,
-            impact.intensity.memory_percent,
-        )
-    };
+    let intensity_key =
+        |impact: &Impact| (impact.intensity.cpu_percent, impact.intensity.memory_percent);
     impacts.sort_by_key(|impact| (impact.action, std::cmp::Reverse(intensity_key(impact))));
     impacts.dedup_by_key(|impact| impact.action);
     impacts

@@ -86,10 +86,7 @@ fn merge_recurrences(all: Vec<Recurrence>) -> Result<Option<Recurrence>, Unreada
         return Ok(None);
     };
     let joined = recurrence::parse_recurrence(schedules, fastest.field, None, Dialect::ChaosMesh)?;
-    Ok(Some(Recurrence {
-        time_zone: fastest.time_zone,
-        ..joined
-    }))
+    Ok(Some(Recurrence { time_zone: fastest.time_zone, ..joined }))
 }
 
 /// Reads one template or WorkflowNode, without its children. `type_key` is the field that holds its
@@ -117,10 +114,7 @@ pub(super) fn read_step(
         "Schedule" => read_nested_schedule(&field.get("schedule"), namespace, findings),
         name => {
             let accepted = || {
-                kind.unreadable(format!(
-                    "one of {CONTROL_TEMPLATE_TYPES}, {}",
-                    ChaosKind::names()
-                ))
+                kind.unreadable(format!("one of {CONTROL_TEMPLATE_TYPES}, {}", ChaosKind::names()))
             };
             let kind = ChaosKind::named(name).ok_or_else(accepted)?;
             read_experiment_step(kind, field, namespace, findings)
@@ -145,10 +139,7 @@ fn read_experiment_step(
     let first = findings.faults.len();
     ChaosSpec::new(kind, spec, namespace)?.read(findings)?;
     for fault in findings.faults.iter_mut().skip(first) {
-        field
-            .get("deadline")
-            .path()
-            .clone_into(&mut fault.duration_field);
+        field.get("deadline").path().clone_into(&mut fault.duration_field);
     }
     Ok(())
 }
@@ -231,18 +222,12 @@ pub(in crate::fault) fn recurs(fault: &Fault) -> bool {
 /// Returns the fault of a Task template, which runs an arbitrary pod.
 fn task_fault(field: &Field<'_>) -> Fault {
     let description = "the Task runs an arbitrary container";
-    with_template_deadline(
-        field,
-        Fault::unresolved(field.get("task").path(), description),
-    )
+    with_template_deadline(field, Fault::unresolved(field.get("task").path(), description))
 }
 
 /// Attributes the duration of a fault to its template's deadline.
 fn with_template_deadline(field: &Field<'_>, fault: Fault) -> Fault {
-    Fault {
-        duration_field: field.get("deadline").path().to_owned(),
-        ..fault
-    }
+    Fault { duration_field: field.get("deadline").path().to_owned(), ..fault }
 }
 
 impl TemplateVisits {
@@ -307,11 +292,7 @@ impl<'a> Templates<'a> {
             steps += children.len();
             if steps > MAX_STEPS {
                 let actual = format!("more than {MAX_STEPS} steps");
-                return Err(Unreadable::new(
-                    field.path(),
-                    actual,
-                    "a Workflow with fewer steps",
-                ));
+                return Err(Unreadable::new(field.path(), actual, "a Workflow with fewer steps"));
             }
             let path: Vec<usize> = ancestors.into_iter().chain([index]).collect();
             for child in children {
@@ -324,12 +305,8 @@ impl<'a> Templates<'a> {
         }
         let total = leaves
             .into_iter()
-            .try_fold(Duration::ZERO, |sum, deadline| {
-                Some(sum.saturating_add(deadline?))
-            });
-        let own = reached
-            .get(&entry)
-            .and_then(|template_visits| template_visits.deadline);
+            .try_fold(Duration::ZERO, |sum, deadline| Some(sum.saturating_add(deadline?)));
+        let own = reached.get(&entry).and_then(|template_visits| template_visits.deadline);
         let lifetime = min_deadline(total, own).map_or(Lifetime::Forever, Lifetime::For);
         Ok((reached, lifetime))
     }

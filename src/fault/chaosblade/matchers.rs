@@ -33,10 +33,8 @@ impl Matchers {
         for matcher in list.items()? {
             let (name, value) = (matcher.get("name"), matcher.get("value"));
             let text = value.strings()?.unwrap_or_default().join(",");
-            let previous = by_name.insert(
-                name.required_string()?.to_owned(),
-                (text, value.path().to_owned()),
-            );
+            let previous =
+                by_name.insert(name.required_string()?.to_owned(), (text, value.path().to_owned()));
             if previous.is_some() {
                 return Err(name.unreadable("a unique matcher name"));
             }
@@ -125,17 +123,14 @@ impl Matchers {
         let has_selector = ["names", "labels"].iter().any(|it| self.text(it).is_some());
         let max = count.map_or(u64::MAX, u64::from);
         match (count, percent) {
-            (None, None) if !has_selector => Err(Unreadable::new(
-                &*self.field,
-                "no such matcher",
-                EXPECTED_SELECTOR,
-            )),
+            (None, None) if !has_selector => {
+                Err(Unreadable::new(&*self.field, "no such matcher", EXPECTED_SELECTOR))
+            }
             (None, None) => Ok((Mode::All, self.field.clone())),
             (Some(_), None) => Ok((Mode::Fixed(max), self.path("evict-count"))),
-            (_, Some(percent)) => Ok((
-                Mode::Nearest { percent, most: max },
-                self.path("evict-percent"),
-            )),
+            (_, Some(percent)) => {
+                Ok((Mode::Nearest { percent, most: max }, self.path("evict-percent")))
+            }
         }
     }
 
@@ -170,25 +165,14 @@ impl Matchers {
             let Some((key, value)) = part.split_once('=') else {
                 return Err(self.unreadable("labels", "comma-separated key=value pairs"));
             };
-            values
-                .entry(key.to_owned())
-                .or_default()
-                .push(value.to_owned());
+            values.entry(key.to_owned()).or_default().push(value.to_owned());
         }
-        let requirement = |(key, values)| Requirement {
-            key,
-            operator: Operator::In,
-            values,
-        };
+        let requirement = |(key, values)| Requirement { key, operator: Operator::In, values };
         Ok(values.into_iter().map(requirement).collect())
     }
 
     fn selector_path(&self) -> String {
-        let named = if self.text("names").is_some() {
-            "names"
-        } else {
-            "labels"
-        };
+        let named = if self.text("names").is_some() { "names" } else { "labels" };
         self.path(named)
     }
 
@@ -196,10 +180,7 @@ impl Matchers {
     pub(super) fn pods(&self) -> Result<FaultTarget, Unreadable> {
         let (mode, amount_field) = self.mode()?;
         let target = Target {
-            selection: Selection {
-                queries: self.queries()?,
-                list: Listing::WithRepeats,
-            },
+            selection: Selection { queries: self.queries()?, list: Listing::WithRepeats },
             mode,
             mode_field: amount_field.clone(),
             value_field: amount_field,
@@ -209,27 +190,15 @@ impl Matchers {
         if keys.is_empty() {
             return Ok(FaultTarget::Pods(target));
         }
-        Ok(FaultTarget::Each {
-            target,
-            sets: SetGrouping::Labels(keys),
-            most: u32::MAX,
-        })
+        Ok(FaultTarget::Each { target, sets: SetGrouping::Labels(keys), most: u32::MAX })
     }
 
     /// Narrows a network fault to the traffic with some addresses. Other matchers only narrow it
     /// further.
     pub(super) fn limit_traffic(&self, aim: FaultTarget, action: Action) -> FaultTarget {
         let by_source = action == Action::NetworkPartition && self.text("destination-ip").is_none();
-        let name = if by_source {
-            "source-ip"
-        } else {
-            "destination-ip"
-        };
-        if action.affects_traffic() {
-            aim.towards(self.parts(name), &self.path(name))
-        } else {
-            aim
-        }
+        let name = if by_source { "source-ip" } else { "destination-ip" };
+        if action.affects_traffic() { aim.towards(self.parts(name), &self.path(name)) } else { aim }
     }
 
     /// Builds the pod queries. All labels must match, unless pods are named, in which case any one
@@ -241,24 +210,19 @@ impl Matchers {
             [only] => only.clone(),
             _ => return Err(self.unreadable("namespace", "exactly one namespace")),
         };
-        let query = PodQuery {
-            namespaces: Namespaces::Named(vec![namespace]),
-            ..PodQuery::default()
-        };
+        let query =
+            PodQuery { namespaces: Namespaces::Named(vec![namespace]), ..PodQuery::default() };
         let labels = self.labels()?;
         if self.text("names").is_none() {
-            let labels = LabelSelector {
-                requirements: labels,
-            };
+            let labels = LabelSelector { requirements: labels };
             return Ok(vec![PodQuery { labels, ..query }]);
         }
         let names = Some(self.parts("names"));
         if labels.is_empty() {
             return Ok(vec![PodQuery { names, ..query }]);
         }
-        let one = |requirement: &Requirement| LabelSelector {
-            requirements: vec![requirement.clone()],
-        };
+        let one =
+            |requirement: &Requirement| LabelSelector { requirements: vec![requirement.clone()] };
         // A pod that matches an earlier query is not listed again.
         let any = |(at, requirement)| PodQuery {
             names: names.clone(),
@@ -278,11 +242,7 @@ impl Matchers {
         let labels = (names.is_empty() && !requirements.is_empty())
             .then_some(LabelSelector { requirements });
         let any = names.is_empty() && labels.is_none();
-        let query = NodeQuery {
-            names,
-            labels,
-            ..NodeQuery::default()
-        };
+        let query = NodeQuery { names, labels, ..NodeQuery::default() };
         let grouped = self.text("evict-group").is_some();
         Ok(FaultTarget::Nodes(NodeTarget {
             nodes: (!any).then_some(query),

@@ -39,94 +39,59 @@ struct BladeAction {
 /// Stores an intensity value, and returns whether it is high enough to isolate a pod.
 type SetIntensity = fn(&mut Intensity, u32) -> bool;
 
-const ACTIONS: &[BladeAction] = &[
-    blade_action("pod", &["delete"], Action::PodKill, Effect::Down).one_shot(),
-    // The operator injects these two itself, and only the blade binary reads `timeout`.
-    blade_action("pod", &["fail"], Action::PodFailure, Effect::Down).endless(),
-    blade_action("pod", &["IO"], Action::IoFault, Effect::Down).endless(),
-    blade_action(
-        "container",
-        &["remove"],
-        Action::ContainerKill,
-        Effect::Down,
-    )
-    .one_shot(),
-    blade_action(
-        "cpu",
-        &["fullload", "load"],
-        Action::CpuStress,
-        Effect::Degraded,
-    )
-    .with_intensity("cpu-percent", Some(100), |intensity, percent| {
-        intensity.cpu_percent = Some(percent);
-        false
-    }),
-    // An absolute amount instead of a percentage may be all of the memory.
-    blade_action("mem", &["load"], Action::MemoryStress, Effect::Down).with_intensity(
-        "mem-percent",
-        Some(100),
-        |intensity, percent| {
-            intensity.memory_percent = Some(percent);
-            false
-        },
-    ),
-    blade_action("disk", &["fill"], Action::DiskFill, Effect::Down).with_intensity(
-        "percent",
-        Some(100),
-        |intensity, percent| {
-            intensity.disk_fill_percent = Some(percent);
-            // The path may be on a volume instead, but that cannot be determined.
-            intensity.node_disk = percent >= EVICTION_DISK_PERCENT;
-            false
-        },
-    ),
-    blade_action("disk", &["burn"], Action::IoStress, Effect::Down),
-    blade_action(
-        "network",
-        &["delay"],
-        Action::NetworkDelay,
-        Effect::Degraded,
-    )
-    .with_intensity("time", None, set_delay),
-    blade_action(
-        "network",
-        &["reorder"],
-        Action::NetworkDelay,
-        Effect::Degraded,
-    ),
-    blade_action("network", &["loss"], Action::NetworkLoss, Effect::Degraded)
-        .with_intensity("percent", None, set_loss),
-    blade_action(
-        "network",
-        &["corrupt"],
-        Action::NetworkCorrupt,
-        Effect::Degraded,
-    )
-    .with_intensity("percent", None, set_loss),
-    blade_action(
-        "network",
-        &["duplicate"],
-        Action::NetworkDuplicate,
-        Effect::Degraded,
-    ),
-    blade_action(
-        "network",
-        &["drop"],
-        Action::NetworkPartition,
-        Effect::Isolated,
-    ),
-    blade_action("network", &["dns"], Action::DnsError, Effect::Degraded),
-    // A port that is in use is taken from the process that uses it.
-    blade_action("network", &["occupy"], Action::PodFailure, Effect::Down),
-    blade_action("process", &["kill"], Action::ContainerKill, Effect::Down).one_shot(),
-    blade_action("process", &["stop"], Action::PodFailure, Effect::Down),
-    blade_action(
-        "file",
-        &["add", "append", "chmod", "delete", "move"],
-        Action::DiskCorruption,
-        Effect::Corrupting,
-    ),
-];
+const ACTIONS: &[BladeAction] =
+    &[
+        blade_action("pod", &["delete"], Action::PodKill, Effect::Down).one_shot(),
+        // The operator injects these two itself, and only the blade binary reads `timeout`.
+        blade_action("pod", &["fail"], Action::PodFailure, Effect::Down).endless(),
+        blade_action("pod", &["IO"], Action::IoFault, Effect::Down).endless(),
+        blade_action("container", &["remove"], Action::ContainerKill, Effect::Down).one_shot(),
+        blade_action("cpu", &["fullload", "load"], Action::CpuStress, Effect::Degraded)
+            .with_intensity("cpu-percent", Some(100), |intensity, percent| {
+                intensity.cpu_percent = Some(percent);
+                false
+            }),
+        // An absolute amount instead of a percentage may be all of the memory.
+        blade_action("mem", &["load"], Action::MemoryStress, Effect::Down).with_intensity(
+            "mem-percent",
+            Some(100),
+            |intensity, percent| {
+                intensity.memory_percent = Some(percent);
+                false
+            },
+        ),
+        blade_action("disk", &["fill"], Action::DiskFill, Effect::Down).with_intensity(
+            "percent",
+            Some(100),
+            |intensity, percent| {
+                intensity.disk_fill_percent = Some(percent);
+                // The path may be on a volume instead, but that cannot be determined.
+                intensity.node_disk = percent >= EVICTION_DISK_PERCENT;
+                false
+            },
+        ),
+        blade_action("disk", &["burn"], Action::IoStress, Effect::Down),
+        blade_action("network", &["delay"], Action::NetworkDelay, Effect::Degraded)
+            .with_intensity("time", None, set_delay),
+        blade_action("network", &["reorder"], Action::NetworkDelay, Effect::Degraded),
+        blade_action("network", &["loss"], Action::NetworkLoss, Effect::Degraded)
+            .with_intensity("percent", None, set_loss),
+        blade_action("network", &["corrupt"], Action::NetworkCorrupt, Effect::Degraded)
+            .with_intensity("percent", None, set_loss),
+        blade_action("network", &["duplicate"], Action::NetworkDuplicate, Effect::Degraded),
+        blade_action("network", &["drop"], Action::NetworkPartition, Effect::Isolated),
+        blade_action("network", &["dns"], Action::DnsError, Effect::Degraded),
+        // A port that is in use is taken from the process that uses it.
+        blade_action("network", &["occupy"], Action::PodFailure, Effect::Down),
+        blade_action("process", &["kill"], Action::ContainerKill, Effect::Down).one_shot(),
+        blade_action("process", &["stop"], Action::PodFailure, Effect::Down),
+        blade_action(
+            "file",
+            &["add", "append", "chmod", "delete", "move"],
+            Action::DiskCorruption,
+            Effect::Corrupting,
+        ),
+    ];
 
 /// Targets that exist only in the scope of the same name.
 const SCOPED_TARGETS: &[&str] = &["pod", "container"];
@@ -140,29 +105,16 @@ const fn blade_action(
     action: Action,
     effect: Effect,
 ) -> BladeAction {
-    BladeAction {
-        target,
-        actions,
-        action,
-        effect,
-        lifetime: None,
-        intensity_matcher: None,
-    }
+    BladeAction { target, actions, action, effect, lifetime: None, intensity_matcher: None }
 }
 
 impl BladeAction {
     const fn one_shot(self) -> Self {
-        Self {
-            lifetime: Some(Lifetime::Instant),
-            ..self
-        }
+        Self { lifetime: Some(Lifetime::Instant), ..self }
     }
 
     const fn endless(self) -> Self {
-        Self {
-            lifetime: Some(Lifetime::Forever),
-            ..self
-        }
+        Self { lifetime: Some(Lifetime::Forever), ..self }
     }
 
     const fn with_intensity(
@@ -172,10 +124,7 @@ impl BladeAction {
         set: SetIntensity,
     ) -> Self {
         let intensity_matcher = Some((matcher, default, set));
-        Self {
-            intensity_matcher,
-            ..self
-        }
+        Self { intensity_matcher, ..self }
     }
 
     fn lookup(scope: &str, target: &str, action: &str) -> Option<&'static Self> {
@@ -233,10 +182,7 @@ fn read_experiment(experiment: &Field<'_>, read: &mut Experiment) -> Result<Faul
     let on_node = matches!(aim, FaultTarget::Nodes(_));
     let (scope, target) = (scope.required_string()?, target.required_string()?);
     let Some(entry) = BladeAction::lookup(scope, target, action) else {
-        return Ok(Fault::unresolved(
-            experiment.path(),
-            describe_unknown(scope, target, action),
-        ));
+        return Ok(Fault::unresolved(experiment.path(), describe_unknown(scope, target, action)));
     };
     let (intensity, isolates) = matchers.intensity(entry)?;
     let timeout = matchers.lifetime()?;
@@ -253,16 +199,8 @@ fn read_experiment(experiment: &Field<'_>, read: &mut Experiment) -> Result<Faul
         });
     }
     Ok(Fault {
-        action: if on_node {
-            node_action(entry.action)
-        } else {
-            entry.action
-        },
-        effect: if isolates {
-            Effect::Isolated
-        } else {
-            entry.effect
-        },
+        action: if on_node { node_action(entry.action) } else { entry.action },
+        effect: if isolates { Effect::Isolated } else { entry.effect },
         aim: matchers.limit_traffic(aim, entry.action),
         lifetime: entry.lifetime.unwrap_or(timeout),
         overlap: Overlap::AtMost(1),
@@ -294,17 +232,9 @@ fn describe_unknown(scope: &str, target: &str, action: &str) -> String {
 
 /// Maps resource stress to `NodeStress` for experiments in the node scope.
 fn node_action(action: Action) -> Action {
-    let stress_actions = [
-        Action::CpuStress,
-        Action::MemoryStress,
-        Action::IoStress,
-        Action::DiskFill,
-    ];
-    if stress_actions.contains(&action) {
-        Action::NodeStress
-    } else {
-        action
-    }
+    let stress_actions =
+        [Action::CpuStress, Action::MemoryStress, Action::IoStress, Action::DiskFill];
+    if stress_actions.contains(&action) { Action::NodeStress } else { action }
 }
 
 #[cfg(test)]

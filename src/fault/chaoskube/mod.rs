@@ -59,20 +59,12 @@ fn read_flags(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unre
     flags.require_resolved()?;
     let interval = interval(flags)?;
     let mut fault = kill_fault(flags)?;
-    let cadence = Cadence {
-        gap: interval,
-        allows_overlap: true,
-    };
+    let cadence = Cadence { gap: interval, allows_overlap: true };
     cadence.multiply_overlap(std::slice::from_mut(&mut fault));
     let instances = instance_count(object)?;
     fault.overlap = fault.overlap.times(instances);
-    let note = |message: String| Note {
-        field: flags.path("dry-run"),
-        message,
-    };
-    let ignored_filters = IGNORED_FILTERS
-        .iter()
-        .filter(|name| flags.text(name).is_some());
+    let note = |message: String| Note { field: flags.path("dry-run"), message };
+    let ignored_filters = IGNORED_FILTERS.iter().filter(|name| flags.text(name).is_some());
     let ignored = |name: &&str| {
         format!("--{name} is not evaluated, so pods that it excludes still count as candidates")
     };
@@ -86,19 +78,11 @@ fn read_flags(object: &Object, flags: &Flags) -> Result<Option<Experiment>, Unre
             time_zone: None,
             shortest_gap: interval,
         }),
-        notes: ignored_filters
-            .map(ignored)
-            .chain(force_note)
-            .map(note)
-            .collect(),
+        notes: ignored_filters.map(ignored).chain(force_note).map(note).collect(),
         ..experiment(object, Tool::Chaoskube, vec![fault])
     };
     let is_single = matches!(instances, Overlap::AtMost(0 | 1));
-    Ok(Some(if is_single {
-        experiment
-    } else {
-        with_zero_gap(experiment)
-    }))
+    Ok(Some(if is_single { experiment } else { with_zero_gap(experiment) }))
 }
 
 /// Sets the shortest gap to zero. Each of several instances counts from its own start, so the time
@@ -140,10 +124,7 @@ fn kill_fault(flags: &Flags) -> Result<Fault, Unreadable> {
     };
     let labels = flags.path("labels");
     let target = Target {
-        selection: Selection {
-            queries: queries(flags)?,
-            list: Listing::WithRepeats,
-        },
+        selection: Selection { queries: queries(flags)?, list: Listing::WithRepeats },
         mode: Mode::One,
         mode_field: flags.path("max-kill"),
         value_field: flags.path("max-kill"),
@@ -152,18 +133,12 @@ fn kill_fault(flags: &Flags) -> Result<Fault, Unreadable> {
     Ok(Fault {
         action: Action::PodKill,
         effect: Effect::Down,
-        aim: FaultTarget::Each {
-            target,
-            sets: SetGrouping::Owners,
-            most: max_kill,
-        },
+        aim: FaultTarget::Each { target, sets: SetGrouping::Owners, most: max_kill },
         lifetime: Lifetime::Instant,
         overlap: Overlap::AtMost(1),
         intensity: Intensity {
             // With a negative value, each pod's own grace period applies.
-            grace: flags
-                .text("grace-period")
-                .and_then(|text| parse_duration(text).ok()),
+            grace: flags.text("grace-period").and_then(|text| parse_duration(text).ok()),
             ..Intensity::default()
         },
         field: labels,
@@ -179,10 +154,7 @@ fn queries(flags: &Flags) -> Result<Vec<PodQuery>, Unreadable> {
         namespaces: namespaces(flags)?,
         labels: selector(flags, "labels")?,
         annotations: selector(flags, "annotations")?,
-        not_owned_by: excluded
-            .iter()
-            .flat_map(|kind| excluded_owners(kind))
-            .collect(),
+        not_owned_by: excluded.iter().flat_map(|kind| excluded_owners(kind)).collect(),
         ..PodQuery::default()
     };
     if kinds.is_empty() {
@@ -190,11 +162,7 @@ fn queries(flags: &Flags) -> Result<Vec<PodQuery>, Unreadable> {
     }
     let kinds = kinds.iter().flat_map(|kind| included_owners(kind));
     let of = |kind| PodQuery {
-        owner: Some(OwnerQuery {
-            kind,
-            names: None,
-            scaled: None,
-        }),
+        owner: Some(OwnerQuery { kind, names: None, scaled: None }),
         ..all.clone()
     };
     Ok(kinds.map(of).collect())
@@ -242,11 +210,7 @@ fn namespaces(flags: &Flags) -> Result<Namespaces, Unreadable> {
     let mut labels = selector(flags, "namespace-labels")?;
     let (included, excluded) = split_list(flags, "namespaces");
     if labels.is_empty() && excluded.is_empty() {
-        return Ok(if included.is_empty() {
-            Namespaces::All
-        } else {
-            Namespaces::Named(included)
-        });
+        return Ok(if included.is_empty() { Namespaces::All } else { Namespaces::Named(included) });
     }
     let mut by_name = |operator, values: Vec<String>| {
         if !values.is_empty() {
@@ -288,10 +252,7 @@ mod tests {
 
     #[test]
     fn including_replica_sets_selects_deployment_pods() {
-        assert_eq!(
-            included_owners("ReplicaSet"),
-            ["replicaset", "deployment", "rollout"]
-        );
+        assert_eq!(included_owners("ReplicaSet"), ["replicaset", "deployment", "rollout"]);
         assert_eq!(included_owners("StatefulSet"), ["statefulset"]);
     }
 

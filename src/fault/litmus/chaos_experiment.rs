@@ -15,17 +15,8 @@ const KIND: (&str, &str) = ("litmuschaos.io", "ChaosExperiment");
 const DEFAULT_FAULT: &str = "pod-delete";
 
 /// Tokens that occur in the commands of published ChaosExperiments, apart from the fault name.
-const COMMAND_TOKENS: &[&str] = &[
-    "-c",
-    "-u",
-    "./experiments",
-    "/bin/bash",
-    "/bin/sh",
-    "bash",
-    "experiment",
-    "python3",
-    "sh",
-];
+const COMMAND_TOKENS: &[&str] =
+    &["-c", "-u", "./experiments", "/bin/bash", "/bin/sh", "bash", "experiment", "python3", "sh"];
 
 /// Result of looking up a ChaosExperiment by name.
 pub(super) enum ExperimentLookup<'a> {
@@ -137,10 +128,7 @@ mod tests {
             "spec": {"definition": {"command": command, "args": args}}
         }))
         .unwrap();
-        match ExperimentDefinition::from_object(&object)
-            .command()
-            .unwrap()
-        {
+        match ExperimentDefinition::from_object(&object).command().unwrap() {
             ExperimentCommand::Fault(name) => Some(name.to_owned()),
             ExperimentCommand::Custom => None,
         }
@@ -150,14 +138,8 @@ mod tests {
     fn fault_name_is_parsed_from_arguments() {
         let bash = json!(["/bin/bash"]);
         let named = |text: &str| fault_name(&bash, &json!(["-c", text]));
-        assert_eq!(
-            named("./experiments -name node-drain").as_deref(),
-            Some("node-drain")
-        );
-        assert_eq!(
-            named("./experiments --name=disk-fill").as_deref(),
-            Some("disk-fill")
-        );
+        assert_eq!(named("./experiments -name node-drain").as_deref(), Some("node-drain"));
+        assert_eq!(named("./experiments --name=disk-fill").as_deref(), Some("disk-fill"));
         assert_eq!(named("./experiments").as_deref(), Some("pod-delete"));
         assert_eq!(named("./experiments -name").as_deref(), Some(""));
         assert_eq!(named("./experiments -name pod-delete; reboot"), None);

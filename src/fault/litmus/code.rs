@@ -96,11 +96,7 @@ fn check_prom_probe(inputs: &Field<'_>, findings: &mut EngineFindings) -> Result
     for (name, is_quoted) in fields {
         let field = inputs.get(name);
         let text = field.string()?.unwrap_or_default();
-        let harmless = if is_quoted {
-            stays_quoted
-        } else {
-            is_single_argument
-        };
+        let harmless = if is_quoted { stays_quoted } else { is_single_argument };
         if !harmless(text) {
             findings.add_arbitrary_code(&field, "a value that a shell may execute as a command");
         }
@@ -118,10 +114,7 @@ fn check_delete_probe(inputs: &Field<'_>, findings: &mut EngineFindings) -> Resu
         return Ok(());
     }
     let names = text("resourceNames")?.split(',').map(str::trim);
-    let names: Vec<String> = names
-        .filter(|it| !it.is_empty())
-        .map(str::to_owned)
-        .collect();
+    let names: Vec<String> = names.filter(|it| !it.is_empty()).map(str::to_owned).collect();
     let query = PodQuery {
         namespaces: Namespaces::of(text("namespace")?),
         labels: parse_labels(&inputs.get("labelSelector"))?,

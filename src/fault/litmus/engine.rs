@@ -58,10 +58,7 @@ impl EngineFindings {
 
     /// Adds a fault whose effect cannot be determined in advance. It ends with the engine.
     pub(super) fn add_unknown_fault(&mut self, field: String, reason: &str) {
-        self.faults.push(Fault {
-            later: false,
-            ..Fault::unresolved(field, reason)
-        });
+        self.faults.push(Fault { later: false, ..Fault::unresolved(field, reason) });
     }
 
     pub(super) fn into_experiment(self, object: &Object) -> Experiment {
@@ -133,10 +130,7 @@ pub(in crate::fault) fn read_unknown(object: &Object) -> ReadResult {
 }
 
 /// Reads a ChaosResult, which only records an outcome.
-#[expect(
-    clippy::unnecessary_wraps,
-    reason = "must match the signature of a reader"
-)]
+#[expect(clippy::unnecessary_wraps, reason = "must match the signature of a reader")]
 pub(in crate::fault) fn read_result(_: &Object) -> ReadResult {
     Ok(None)
 }
@@ -147,10 +141,7 @@ pub(super) fn read_engine_spec(
     namespace: &str,
     referenced: &ReferencedObjects,
 ) -> Result<EngineFindings, Unreadable> {
-    let mut findings = EngineFindings {
-        stopped: is_stopped(spec)?,
-        ..EngineFindings::default()
-    };
+    let mut findings = EngineFindings { stopped: is_stopped(spec)?, ..EngineFindings::default() };
     let experiments = spec.get("experiments");
     let items = experiments.items()?;
     if items.is_empty() {
@@ -167,11 +158,9 @@ pub(super) fn read_engine_spec(
     for item in &items {
         durations.push(read_experiment(item, &context, &mut findings)?);
     }
-    findings.duration = durations
-        .into_iter()
-        .try_fold(Duration::ZERO, |sum, duration| {
-            duration.map(|duration| sum.saturating_add(duration))
-        });
+    findings.duration = durations.into_iter().try_fold(Duration::ZERO, |sum, duration| {
+        duration.map(|duration| sum.saturating_add(duration))
+    });
     code::check_engine(spec, &mut findings)?;
     check_runner_labels(spec, &mut findings);
     extend_lifetimes(&mut findings, items.len());
@@ -269,10 +258,7 @@ mod tests {
     #[test]
     fn single_experiment_keeps_its_lifetime() {
         let own = Lifetime::For(Duration::from_mins(1));
-        let fault = Fault {
-            lifetime: own,
-            ..Fault::unresolved("spec", "a machine elsewhere")
-        };
+        let fault = Fault { lifetime: own, ..Fault::unresolved("spec", "a machine elsewhere") };
         let mut findings = EngineFindings {
             faults: vec![fault],
             duration: Some(Duration::from_mins(2)),

@@ -110,13 +110,8 @@ impl EngineExperiment {
                 duration_field: self.env.path(self.hub.duration.name),
                 later: findings.stopped || rounds.count > 1,
             };
-            let secondary = impact.secondary_action.map(|action| Fault {
-                action,
-                ..fault.clone()
-            });
-            findings
-                .faults
-                .extend([Some(fault), secondary].into_iter().flatten());
+            let secondary = impact.secondary_action.map(|action| Fault { action, ..fault.clone() });
+            findings.faults.extend([Some(fault), secondary].into_iter().flatten());
         }
         let elapsed = match lifetime {
             Lifetime::For(elapsed) => Some(elapsed),
@@ -169,9 +164,7 @@ impl EngineExperiment {
         } else {
             0
         };
-        Ok(Duration::from_secs(
-            ramp.saturating_add(check).saturating_mul(2),
-        ))
+        Ok(Duration::from_secs(ramp.saturating_add(check).saturating_mul(2)))
     }
 
     /// Whether the engine waits for its targets to be healthy. The published ChaosExperiments do
@@ -184,11 +177,7 @@ impl EngineExperiment {
         if self.env.is_set(NAME) {
             return Ok(self.env.text(NAME)? != "false");
         }
-        Ok(context
-            .spec
-            .get("defaultHealthCheck")
-            .boolean()?
-            .unwrap_or(false))
+        Ok(context.spec.get("defaultHealthCheck").boolean()?.unwrap_or(false))
     }
 
     fn impact(&self) -> Result<FaultImpact, Unreadable> {
@@ -249,10 +238,7 @@ impl EngineExperiment {
             TargetSelection::Machines(list) => {
                 let targets = resolver.machines(list)?;
                 let count = u32::try_from(targets.len()).ok();
-                (
-                    targets.into_iter().map(|aim| (aim, effect)).collect(),
-                    count,
-                )
+                (targets.into_iter().map(|aim| (aim, effect)).collect(), count)
             }
             TargetSelection::Partition => one(FaultTarget::Pods(resolver.partition()?)),
             TargetSelection::Workloads => (resolver.workloads()?, Some(1)),
@@ -373,10 +359,8 @@ fn resolve_fault(
         }
     };
     if definition.litmus_image()?.is_none() {
-        findings.add_arbitrary_code(
-            &definition.image(),
-            "an image that is not a Litmus fault image",
-        );
+        findings
+            .add_arbitrary_code(&definition.image(), "an image that is not a Litmus fault image");
     }
     match definition.command()? {
         ExperimentCommand::Fault(argument) => {
@@ -470,18 +454,11 @@ mod tests {
             ("Serial", Sequence::Serial),
             ("random", Sequence::Unknown),
         ] {
-            assert_eq!(
-                sequence_of("pod-delete", &with_sequence(text)),
-                Ok(expected),
-                "{text}"
-            );
+            assert_eq!(sequence_of("pod-delete", &with_sequence(text)), Ok(expected), "{text}");
         }
         assert!(sequence_of("pod-delete", &with_sequence("twice")).is_err());
         let serial_fault = "spring-boot-faults";
-        assert_eq!(
-            sequence_of(serial_fault, &with_sequence("")),
-            Ok(Sequence::Serial)
-        );
+        assert_eq!(sequence_of(serial_fault, &with_sequence("")), Ok(Sequence::Serial));
         assert_eq!(sequence_of(serial_fault, &json!([])), Ok(Sequence::Unknown));
     }
 }

@@ -77,10 +77,7 @@ impl NumericVar {
 
     /// Creates a percentage of a list, from which at least one item is selected.
     pub(super) const fn percentage(name: &'static str, default: u32) -> Self {
-        Self {
-            at_least_one: true,
-            ..Self::new(name, default)
-        }
+        Self { at_least_one: true, ..Self::new(name, default) }
     }
 
     /// Sets a default for the binary that differs from the chart's.
@@ -177,20 +174,10 @@ impl Env {
             if setting.inherited || is_empty {
                 continue;
             }
-            let latest = ReleasedFault {
-                release: Release::LATEST,
-                ..fault
-            };
-            let scope = if latest.reads(&name) {
-                " in the release of this image"
-            } else {
-                ""
-            };
+            let latest = ReleasedFault { release: Release::LATEST, ..fault };
+            let scope = if latest.reads(&name) { " in the release of this image" } else { "" };
             let fault = fault.hub.name;
-            self.note(
-                &name,
-                &format!("{fault} does not read this variable{scope}"),
-            );
+            self.note(&name, &format!("{fault} does not read this variable{scope}"));
         }
     }
 
@@ -230,9 +217,7 @@ impl Env {
 
     fn set_diagnostic(&self, name: &str, note: Option<String>, error: Option<Unreadable>) {
         let diagnostic = Diagnostic { note, error };
-        self.diagnostics
-            .borrow_mut()
-            .insert(name.to_owned(), diagnostic);
+        self.diagnostics.borrow_mut().insert(name.to_owned(), diagnostic);
     }
 
     /// Records an error for a variable without stopping the read.
@@ -246,10 +231,12 @@ impl Env {
     pub(super) fn diagnostics(&self) -> (Vec<Note>, Vec<Unreadable>) {
         let (mut notes, mut errors) = (Vec::new(), Vec::new());
         for (name, diagnostic) in self.diagnostics.borrow().iter() {
-            notes.extend(diagnostic.note.as_ref().map(|message| Note {
-                field: self.path(name),
-                message: message.clone(),
-            }));
+            notes.extend(
+                diagnostic
+                    .note
+                    .as_ref()
+                    .map(|message| Note { field: self.path(name), message: message.clone() }),
+            );
             errors.extend(diagnostic.error.clone());
         }
         (notes, errors)
@@ -312,10 +299,7 @@ impl Env {
     /// Returns the trimmed, non-empty items of a comma-separated list.
     pub(super) fn list(&self, name: &str) -> Result<Vec<String>, Unreadable> {
         let items = self.text(name)?.split(',').map(str::trim);
-        Ok(items
-            .filter(|item| !item.is_empty())
-            .map(str::to_owned)
-            .collect())
+        Ok(items.filter(|item| !item.is_empty()).map(str::to_owned).collect())
     }
 
     /// Returns the range of numbers that Litmus may parse from a variable. Adds a diagnostic if

@@ -38,10 +38,7 @@ pub(in crate::fault) fn read(object: &Object, referenced: &ReferencedObjects) ->
     let fault = hub.zip(release);
     let fault = fault.map(|(hub, release)| ReleasedFault { hub, release });
     check_env(&definition.env(), fault, &mut findings);
-    let dependents = Dependents {
-        object,
-        referenced: &referenced.with([object]),
-    };
+    let dependents = Dependents { object, referenced: &referenced.with([object]) };
     for dependent in referenced.within(ENGINE, &object.reference().namespace) {
         dependents.add_engine(dependent, &mut findings);
     }
@@ -65,9 +62,7 @@ fn check_command(
 ) -> Result<Option<&'static HubFault>, Unreadable> {
     if definition.litmus_image()?.is_none() {
         let accepted = "the Litmus go-runner or py-runner image, from any registry: other images can run arbitrary code";
-        findings
-            .errors
-            .push(definition.image().unreadable(accepted));
+        findings.errors.push(definition.image().unreadable(accepted));
     }
     let accepted = match definition.command()? {
         ExperimentCommand::Fault(name) => match HubFault::by_argument(name) {
@@ -102,9 +97,7 @@ fn check_env(list: &Field<'_>, fault: Option<ReleasedFault>, findings: &mut Engi
             let accepted = "an integer of up to 9 digits without a unit, or a range such as 20-40";
             findings.errors.push(env.unreadable(name, accepted));
         } else if name == DURATION && number::parse_digits(text) == Some(0) {
-            findings
-                .errors
-                .push(env.unreadable(name, "at least 1 second"));
+            findings.errors.push(env.unreadable(name, "at least 1 second"));
         }
     }
 }
@@ -120,10 +113,7 @@ impl Dependents<'_> {
     fn add_engine(&self, dependent: &Object, findings: &mut EngineFindings) {
         let spec = referenced_spec(dependent);
         if self.refers_to_experiment(&spec) {
-            merge(
-                read_engine_spec(&spec, self.namespace(), self.referenced),
-                findings,
-            );
+            merge(read_engine_spec(&spec, self.namespace(), self.referenced), findings);
         }
     }
 
@@ -131,10 +121,7 @@ impl Dependents<'_> {
     fn add_schedule(&self, dependent: &Object, findings: &mut EngineFindings) {
         let spec = referenced_spec(dependent);
         if self.refers_to_experiment(&spec.get("engineTemplateSpec")) {
-            merge(
-                schedule::read_schedule_spec(&spec, self.namespace(), self.referenced),
-                findings,
-            );
+            merge(schedule::read_schedule_spec(&spec, self.namespace(), self.referenced), findings);
         }
     }
 
@@ -148,11 +135,8 @@ impl Dependents<'_> {
         let Ok(items) = spec.get("experiments").items() else {
             return true;
         };
-        let is_wanted = |item: &Field<'_>| {
-            item.get("name")
-                .string()
-                .is_ok_and(|name| name == Some(wanted))
-        };
+        let is_wanted =
+            |item: &Field<'_>| item.get("name").string().is_ok_and(|name| name == Some(wanted));
         items.iter().any(is_wanted)
     }
 }
@@ -203,10 +187,7 @@ mod tests {
             "metadata": {"name": "pod-delete", "namespace": "db"}
         }))
         .unwrap();
-        let dependents = Dependents {
-            object: &object,
-            referenced: ReferencedObjects::NONE,
-        };
+        let dependents = Dependents { object: &object, referenced: ReferencedObjects::NONE };
         let is_named = |experiments: &Value| {
             let spec = json!({"experiments": experiments});
             dependents.refers_to_experiment(&Field::at("spec", &spec))

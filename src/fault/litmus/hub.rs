@@ -73,18 +73,10 @@ pub(super) struct InstanceList {
     pub(super) prefix: &'static str,
 }
 
-const EC2: InstanceList = InstanceList {
-    variable: "EC2_INSTANCE_ID",
-    prefix: "/",
-};
-const AZURE: InstanceList = InstanceList {
-    variable: "AZURE_INSTANCE_NAMES",
-    prefix: "/virtualmachines/",
-};
-const GCP: InstanceList = InstanceList {
-    variable: "VM_INSTANCE_NAMES",
-    prefix: "/",
-};
+const EC2: InstanceList = InstanceList { variable: "EC2_INSTANCE_ID", prefix: "/" };
+const AZURE: InstanceList =
+    InstanceList { variable: "AZURE_INSTANCE_NAMES", prefix: "/virtualmachines/" };
+const GCP: InstanceList = InstanceList { variable: "VM_INSTANCE_NAMES", prefix: "/" };
 
 impl HubFault {
     /// Looks up a fault by the name of its published ChaosExperiment.
@@ -102,12 +94,8 @@ impl HubFault {
 }
 
 /// Names of published ChaosExperiments that no binary recognizes.
-const PUBLISHED_ONLY: &[&str] = &[
-    "ec2-stop-by-id",
-    "ec2-stop-by-tag",
-    "node-poweroff",
-    "vmware-vm-poweroff",
-];
+const PUBLISHED_ONLY: &[&str] =
+    &["ec2-stop-by-id", "ec2-stop-by-tag", "node-poweroff", "vmware-vm-poweroff"];
 
 /// ChaosExperiments published under a name other than that of their fault, where the fault has no
 /// row of its own.
@@ -139,10 +127,7 @@ const ALIASES: &[(&str, &str)] = &[
     ("dns-chaos", "pod-dns-error or pod-dns-spoof"),
     ("node-reboot", "node-restart or node-poweroff"),
     ("pod-kill", "pod-delete"),
-    (
-        "pod-failure",
-        "pod-delete: Litmus has no equivalent of pod-failure",
-    ),
+    ("pod-failure", "pod-delete: Litmus has no equivalent of pod-failure"),
     ("cpu-hog", "pod-cpu-hog or node-cpu-hog"),
     ("memory-hog", "pod-memory-hog or node-memory-hog"),
     ("io-chaos", "pod-io-stress or node-io-stress"),
@@ -170,13 +155,8 @@ const HUB: &[HubFault] = &[
     },
     HubFault {
         redraws: true,
-        ..row(
-            "kafka-broker-pod-failure",
-            TargetSelection::Broker,
-            Action::PodKill,
-            Effect::Down,
-        )
-        .with_reader(intensity::broker_deletion)
+        ..row("kafka-broker-pod-failure", TargetSelection::Broker, Action::PodKill, Effect::Down)
+            .with_reader(intensity::broker_deletion)
     },
     pods("container-kill", Action::ContainerKill, Effect::Down).with_duration(20, 20),
     pods("pod-cpu-hog", Action::CpuStress, Effect::Degraded).with_reader(intensity::pod_cpu),
@@ -193,29 +173,13 @@ const HUB: &[HubFault] = &[
         .with_sequence(Sequence::Rejected),
     pods("disk-fill", Action::DiskFill, Effect::Down).with_reader(intensity::disk_fill),
     pods("pod-network-loss", Action::NetworkLoss, Effect::Isolated).with_reader(intensity::loss),
-    pods(
-        "pod-network-latency",
-        Action::NetworkDelay,
-        Effect::Degraded,
-    )
-    .with_reader(intensity::latency),
-    pods(
-        "pod-network-corruption",
-        Action::NetworkCorrupt,
-        Effect::Isolated,
-    )
-    .with_reader(intensity::corruption),
-    pods(
-        "pod-network-duplication",
-        Action::NetworkDuplicate,
-        Effect::Degraded,
-    ),
-    pods(
-        "pod-network-rate-limit",
-        Action::NetworkBandwidth,
-        Effect::Degraded,
-    )
-    .with_reader(intensity::bandwidth),
+    pods("pod-network-latency", Action::NetworkDelay, Effect::Degraded)
+        .with_reader(intensity::latency),
+    pods("pod-network-corruption", Action::NetworkCorrupt, Effect::Isolated)
+        .with_reader(intensity::corruption),
+    pods("pod-network-duplication", Action::NetworkDuplicate, Effect::Degraded),
+    pods("pod-network-rate-limit", Action::NetworkBandwidth, Effect::Degraded)
+        .with_reader(intensity::bandwidth),
     row(
         "pod-network-partition",
         TargetSelection::Partition,
@@ -231,38 +195,17 @@ const HUB: &[HubFault] = &[
     pods("pod-http-reset-peer", Action::HttpFault, Effect::Isolated),
     pods("pod-http-status-code", Action::HttpFault, Effect::Isolated),
     pods("pod-http-modify-body", Action::HttpFault, Effect::Isolated),
-    pods(
-        "pod-http-modify-header",
-        Action::HttpFault,
-        Effect::Isolated,
-    ),
-    row(
-        "pod-autoscaler",
-        TargetSelection::Workloads,
-        Action::Scale,
-        Effect::Down,
-    ),
-    nodes("node-cpu-hog", Effect::Degraded)
-        .with_duration(60, 30)
-        .with_reader(intensity::node_cpu),
+    pods("pod-http-modify-header", Action::HttpFault, Effect::Isolated),
+    row("pod-autoscaler", TargetSelection::Workloads, Action::Scale, Effect::Down),
+    nodes("node-cpu-hog", Effect::Degraded).with_duration(60, 30).with_reader(intensity::node_cpu),
     nodes("node-memory-hog", Effect::Down)
         .with_duration(120, 60)
         .with_reader(intensity::node_memory),
-    nodes("node-io-stress", Effect::Down)
-        .with_duration(120, 120)
-        .with_reader(intensity::node_io),
-    HubFault {
-        duration_factor: Some(2),
-        ..node("node-drain", Action::NodeDrain)
-    },
+    nodes("node-io-stress", Effect::Down).with_duration(120, 120).with_reader(intensity::node_io),
+    HubFault { duration_factor: Some(2), ..node("node-drain", Action::NodeDrain) },
     node("node-taint", Action::NodeDrain),
-    node("node-restart", Action::NodeRestart)
-        .with_duration(60, 30)
-        .with_reader(intensity::reboot),
-    HubFault {
-        duration_factor: None,
-        ..node("node-poweroff", Action::NodeStop)
-    },
+    node("node-restart", Action::NodeRestart).with_duration(60, 30).with_reader(intensity::reboot),
+    HubFault { duration_factor: None, ..node("node-poweroff", Action::NodeStop) },
     node("kubelet-service-kill", Action::NodeRestart).with_duration(60, 90),
     node("docker-service-kill", Action::NodeRestart).with_duration(90, 90),
     spring("spring-boot-app-kill", Effect::Down),
@@ -286,18 +229,10 @@ const HUB: &[HubFault] = &[
     cloud("gcp-vm-disk-loss-by-label", Action::VolumeLoss, VOLUMES),
     machines("gcp-vm-instance-stop", Action::NodeStop, &GCP),
     cloud("gcp-vm-instance-stop-by-label", Action::NodeStop, INSTANCES),
-    cloud(
-        "rds-instance-stop",
-        Action::MachineFault,
-        "the fault stops cloud databases",
-    ),
+    cloud("rds-instance-stop", Action::MachineFault, "the fault stops cloud databases"),
     cloud("vmware-vm-poweroff", Action::NodeStop, INSTANCES),
     cloud("redfish-node-restart", Action::NodeRestart, INSTANCES),
-    cloud(
-        "k6-loadgen",
-        Action::ArbitraryCode,
-        "the fault runs a script from a Secret",
-    ),
+    cloud("k6-loadgen", Action::ArbitraryCode, "the fault runs a script from a Secret"),
 ];
 
 const fn row(
@@ -337,9 +272,7 @@ const fn node(name: &'static str, action: Action) -> HubFault {
 }
 
 const fn spring(name: &'static str, effect: Effect) -> HubFault {
-    plain(name, Action::JvmFault, effect)
-        .with_duration(30, 30)
-        .with_sequence(Sequence::Serial)
+    plain(name, Action::JvmFault, effect).with_duration(30, 30).with_sequence(Sequence::Serial)
 }
 
 const fn machines(name: &'static str, action: Action, list: &'static InstanceList) -> HubFault {
@@ -347,13 +280,7 @@ const fn machines(name: &'static str, action: Action, list: &'static InstanceLis
 }
 
 const fn cloud(name: &'static str, action: Action, description: &'static str) -> HubFault {
-    row(
-        name,
-        TargetSelection::External(description),
-        action,
-        Effect::Down,
-    )
-    .with_duration(30, 30)
+    row(name, TargetSelection::External(description), action, Effect::Down).with_duration(30, 30)
 }
 
 impl HubFault {

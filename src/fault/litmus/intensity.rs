@@ -32,16 +32,10 @@ pub(super) const UNSPECIFIED: Intensity = Intensity {
 };
 
 /// Full CPU load.
-pub(super) const FULL_CPU: Intensity = Intensity {
-    cpu_percent: Some(100),
-    ..UNSPECIFIED
-};
+pub(super) const FULL_CPU: Intensity = Intensity { cpu_percent: Some(100), ..UNSPECIFIED };
 
 /// A completely filled disk.
-pub(super) const FULL_DISK: Intensity = Intensity {
-    disk_fill_percent: Some(100),
-    ..UNSPECIFIED
-};
+pub(super) const FULL_DISK: Intensity = Intensity { disk_fill_percent: Some(100), ..UNSPECIFIED };
 
 /// Updates an impact from the environment variables.
 pub(super) type IntensityReader = fn(&Env, &mut FaultImpact) -> Result<(), Unreadable>;
@@ -78,11 +72,7 @@ fn read_force(env: &Env, impact: &mut FaultImpact, default: bool) -> Result<(), 
 /// Reads the CPU load on a pod. Zero cores means all cores of the node, while the pod may be
 /// limited to one.
 pub(super) fn pod_cpu(env: &Env, impact: &mut FaultImpact) -> Result<(), Unreadable> {
-    let cores = env.number(
-        NumericVar::new("CPU_CORES", 1)
-            .with_binary_default(0)
-            .ranged(),
-    )?;
+    let cores = env.number(NumericVar::new("CPU_CORES", 1).with_binary_default(0).ranged())?;
     // Every published ChaosExperiment sets the variable, so only an empty value selects all cores.
     let all = cores.min == 0 && !env.may_be_published("CPU_CORES");
     cpu(env, impact, if all { u32::MAX } else { cores.max })
@@ -106,11 +96,7 @@ fn cpu(env: &Env, impact: &mut FaultImpact, workers: u32) -> Result<(), Unreadab
 /// unknown, so no percentage is set.
 pub(super) fn pod_memory(env: &Env, _: &mut FaultImpact) -> Result<(), Unreadable> {
     env.number(NumericVar::new("MEMORY_CONSUMPTION", 500).ranged())?;
-    env.number(
-        NumericVar::new("NUMBER_OF_WORKERS", 1)
-            .with_binary_default(4)
-            .ranged(),
-    )?;
+    env.number(NumericVar::new("NUMBER_OF_WORKERS", 1).with_binary_default(4).ranged())?;
     Ok(())
 }
 
@@ -140,11 +126,7 @@ fn read_loss_percent(
 ) -> Result<(), Unreadable> {
     let percent = env.number(NumericVar::new(name, 100).ranged())?.max;
     impact.intensity.loss_percent = Some(percent);
-    impact.effect = if percent >= EXTREME_LOSS {
-        Effect::Isolated
-    } else {
-        Effect::Degraded
-    };
+    impact.effect = if percent >= EXTREME_LOSS { Effect::Isolated } else { Effect::Degraded };
     Ok(())
 }
 
@@ -162,9 +144,7 @@ pub(super) fn latency(env: &Env, impact: &mut FaultImpact) -> Result<(), Unreada
 
 /// Reads the delay per request.
 pub(super) fn http_latency(env: &Env, impact: &mut FaultImpact) -> Result<(), Unreadable> {
-    let latency = env
-        .number(NumericVar::new("LATENCY", 2000).with_binary_default(6000))?
-        .max;
+    let latency = env.number(NumericVar::new("LATENCY", 2000).with_binary_default(6000))?.max;
     impact.intensity.latency = Some(Duration::from_millis(u64::from(latency)));
     Ok(())
 }
@@ -187,9 +167,7 @@ pub(super) fn bandwidth(env: &Env, impact: &mut FaultImpact) -> Result<(), Unrea
 /// the container has no limit, and then fills the node's disk. A pod that reaches its limit is
 /// evicted, and the evicted pod is deleted.
 pub(super) fn disk_fill(env: &Env, impact: &mut FaultImpact) -> Result<(), Unreadable> {
-    let percent = env
-        .number(NumericVar::new("FILL_PERCENTAGE", 80).ranged())?
-        .max;
+    let percent = env.number(NumericVar::new("FILL_PERCENTAGE", 80).ranged())?.max;
     let amount = !env.text(STORAGE_AMOUNT_VAR)?.is_empty();
     if amount {
         env.note(STORAGE_AMOUNT_VAR, FILLS_NODE_NOTE);

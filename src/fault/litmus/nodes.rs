@@ -19,15 +19,9 @@ impl TargetResolver<'_> {
         if text.is_empty() {
             return Ok(None);
         }
-        let labels = selector_text::parse(text).map_err(|error| {
-            self.env
-                .unreadable(NAME, format!("a label selector ({error})"))
-        })?;
-        Ok(Some(NodeQuery {
-            names: Vec::new(),
-            labels: Some(labels),
-            ..NodeQuery::default()
-        }))
+        let labels = selector_text::parse(text)
+            .map_err(|error| self.env.unreadable(NAME, format!("a label selector ({error})")))?;
+        Ok(Some(NodeQuery { names: Vec::new(), labels: Some(labels), ..NodeQuery::default() }))
     }
 
     /// Returns a separate target for each cloud instance. An instance that is not a node of this
@@ -93,10 +87,7 @@ impl TargetResolver<'_> {
                 ..PodQuery::default()
             }
         };
-        let hosting = Selection {
-            queries: vec![query],
-            list: Listing::ByName,
-        };
+        let hosting = Selection { queries: vec![query], list: Listing::ByName };
         Ok(NodeTarget {
             hosting: Some(hosting),
             ..self.node_target(None, Mode::One, "TARGET_NODE")
@@ -115,19 +106,10 @@ impl TargetResolver<'_> {
     }
 
     fn node_target(&self, nodes: Option<NodeQuery>, mode: Mode, field: &str) -> NodeTarget {
-        NodeTarget {
-            nodes,
-            hosting: None,
-            mode,
-            field: self.env.path(field),
-        }
+        NodeTarget { nodes, hosting: None, mode, field: self.env.path(field) }
     }
 }
 
 fn by_name(names: Vec<String>) -> NodeQuery {
-    NodeQuery {
-        names,
-        labels: None,
-        ..NodeQuery::default()
-    }
+    NodeQuery { names, labels: None, ..NodeQuery::default() }
 }

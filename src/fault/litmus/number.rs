@@ -14,10 +14,7 @@ pub(super) struct NumberRange {
 impl NumberRange {
     /// Creates a range of one value.
     pub(super) const fn exact(number: u32) -> Self {
-        Self {
-            min: number,
-            max: number,
-        }
+        Self { min: number, max: number }
     }
 }
 
@@ -46,19 +43,11 @@ pub(super) fn parse(text: &str, ranged: bool) -> ParsedNumber {
 
 impl ParsedNumber {
     const fn well_formed(range: NumberRange) -> Self {
-        Self {
-            range,
-            well_formed: true,
-            crashes: false,
-        }
+        Self { range, well_formed: true, crashes: false }
     }
 
     const fn malformed(range: NumberRange) -> Self {
-        Self {
-            range,
-            well_formed: false,
-            crashes: false,
-        }
+        Self { range, well_formed: false, crashes: false }
     }
 
     /// Describes how the value is parsed, for an author who meant something else.
@@ -141,16 +130,8 @@ mod tests {
         ("40-20", (0, 0), (20, 40)),
         ("1-2-3", (0, 0), (0, 0)),
         ("x-7", (0, 0), (0, 7)),
-        (
-            "99999999999999999999",
-            (u32::MAX, u32::MAX),
-            (u32::MAX, u32::MAX),
-        ),
-        (
-            "1234567890",
-            (1_234_567_890, 1_234_567_890),
-            (1_234_567_890, 1_234_567_890),
-        ),
+        ("99999999999999999999", (u32::MAX, u32::MAX), (u32::MAX, u32::MAX)),
+        ("1234567890", (1_234_567_890, 1_234_567_890), (1_234_567_890, 1_234_567_890)),
     ];
 
     fn bounds(text: &str, ranged: bool) -> (u32, u32) {
@@ -174,14 +155,8 @@ mod tests {
     #[test]
     fn well_formed_values_are_parsed_as_written() {
         for (text, number) in [("60", 60), ("+60", 60), ("007", 7)] {
-            assert_eq!(
-                parse(text, false),
-                ParsedNumber::well_formed(NumberRange::exact(number))
-            );
-            assert_eq!(
-                parse(text, true),
-                ParsedNumber::well_formed(NumberRange::exact(number))
-            );
+            assert_eq!(parse(text, false), ParsedNumber::well_formed(NumberRange::exact(number)));
+            assert_eq!(parse(text, true), ParsedNumber::well_formed(NumberRange::exact(number)));
         }
         assert_eq!(bounds("20-40", true), (20, 40));
         assert!(parse("20-40", true).well_formed);
@@ -193,10 +168,7 @@ mod tests {
     #[test]
     fn describe_reports_the_parsed_value() {
         assert_eq!(parse("50%", true).describe(), "is read as 0");
-        assert_eq!(
-            parse("-5", true).describe(),
-            "is read as any number from 0 to 5"
-        );
+        assert_eq!(parse("-5", true).describe(), "is read as any number from 0 to 5");
         let long = parse("99999999999999999999", false).describe();
         assert_eq!(long, "is read as the maximum integer");
     }

@@ -23,9 +23,7 @@ pub(in crate::fault) fn is_owned_by_engine(
     if label.is_empty() || !has_litmus_label(policy) {
         return false;
     }
-    let mut engines = referenced
-        .all(ENGINE)
-        .filter(|engine| engine.uid() == Some(label));
+    let mut engines = referenced.all(ENGINE).filter(|engine| engine.uid() == Some(label));
     engines.any(|engine| engine_matches_policy(engine, policy, referenced))
 }
 
@@ -33,11 +31,7 @@ fn engine_matches_policy(engine: &Object, policy: &Object, referenced: &Referenc
     let Ok(Some(read)) = engine::read(engine, referenced) else {
         return false;
     };
-    !read.dormant
-        && read
-            .faults
-            .iter()
-            .any(|fault| fault_matches_policy(fault, policy))
+    !read.dormant && read.faults.iter().any(|fault| fault_matches_policy(fault, policy))
 }
 
 /// Whether a fault partitions the pods that the policy selects.

@@ -26,10 +26,7 @@ pub(crate) struct StatusCheck {
 }
 
 impl StatusCheck {
-    const DEFAULT: Self = Self {
-        timeout: 180,
-        delay: 2,
-    };
+    const DEFAULT: Self = Self { timeout: 180, delay: 2 };
 
     /// Reads the timeouts of the first experiment in the manifest of an engine.
     pub(crate) fn of_engine(engine: &Value) -> Self {
@@ -78,10 +75,7 @@ pub(super) struct Rounds {
 
 impl Rounds {
     /// The rounds of a fault that selects once.
-    pub(super) const ONE: Self = Self {
-        count: 1,
-        waits: false,
-    };
+    pub(super) const ONE: Self = Self { count: 1, waits: false };
 
     /// Reads the rounds that start within `duration`.
     pub(super) fn read(

@@ -34,10 +34,7 @@ pub(super) fn read_schedule_spec(
     findings.schedule = read_recurrence(&schedule, &mut findings)?;
     if let Some(recurrence) = &findings.schedule {
         // The controller starts no engine while another runs.
-        let cadence = Cadence {
-            gap: recurrence.shortest_gap,
-            allows_overlap: false,
-        };
+        let cadence = Cadence { gap: recurrence.shortest_gap, allows_overlap: false };
         let single_run: Vec<Overlap> = findings.faults.iter().map(|fault| fault.overlap).collect();
         cadence.multiply_overlap(&mut findings.faults);
         for (index, (fault, single_run)) in findings.faults.iter_mut().zip(single_run).enumerate() {
@@ -48,9 +45,8 @@ pub(super) fn read_schedule_spec(
             // The first run starts when the schedule is created, and the first tick may follow soon
             // after that run ends.
             if fault.effect >= Effect::Down {
-                fault.overlap = single_run
-                    .times(cadence.runs_during_recovery(fault.lifetime))
-                    .plus(single_run);
+                fault.overlap =
+                    single_run.times(cadence.runs_during_recovery(fault.lifetime)).plus(single_run);
             }
         }
     }
@@ -93,10 +89,8 @@ fn read_recurrence(
     }
     let properties = repeat.get("properties").get("minChaosInterval");
     let text = cron(&properties)?;
-    findings.note(
-        properties.path(),
-        "the first run starts immediately if the hour and day allow it",
-    );
+    findings
+        .note(properties.path(), "the first run starts immediately if the hour and day allow it");
     let field = properties.path().to_owned();
     recurrence::parse_recurrence(vec![text], field, None, Dialect::Standard).map(Some)
 }
@@ -105,10 +99,7 @@ fn read_recurrence(
 fn cron(properties: &Field<'_>) -> Result<String, Unreadable> {
     let minutes = properties.get("minute").get("everyNthMinute");
     if let Some(every) = minutes.integer()? {
-        return Ok(format!(
-            "*/{} * * * *",
-            require_in_range(every, 59, &minutes)?
-        ));
+        return Ok(format!("*/{} * * * *", require_in_range(every, 59, &minutes)?));
     }
     let hour = properties.get("hour");
     let hours = hour.get("everyNthHour");
@@ -121,10 +112,7 @@ fn cron(properties: &Field<'_>) -> Result<String, Unreadable> {
         None => 0,
         Some(_) => return Err(minute.unreadable("a minute from 0 to 59")),
     };
-    Ok(format!(
-        "{at} */{} * * *",
-        require_in_range(every, 23, &hours)?
-    ))
+    Ok(format!("{at} */{} * * *", require_in_range(every, 23, &hours)?))
 }
 
 fn require_in_range(every: i64, max: i64, field: &Field<'_>) -> Result<i64, Unreadable> {

@@ -32,16 +32,7 @@ const GRAMMARS: &[(&Grammar, &[&str])] = &[
     (&ADDRESSES, &["DESTINATION_IPS", "TARGET_NODE_IP"]),
     (&HOSTS, &["DESTINATION_HOSTS", "TARGET_HOSTNAMES"]),
     (&PORTS, &["DESTINATION_PORTS", "SOURCE_PORTS"]),
-    (
-        &RATE,
-        &[
-            "NETWORK_BANDWIDTH",
-            "BURST",
-            "LIMIT",
-            "MIN_BURST",
-            "PEAK_RATE",
-        ],
-    ),
+    (&RATE, &["NETWORK_BANDWIDTH", "BURST", "LIMIT", "MIN_BURST", "PEAK_RATE"]),
     (&MAP, &["SPOOF_MAP", "HEADERS_MAP"]),
     (
         &SINGLE_ARGUMENT,
@@ -73,15 +64,7 @@ const GRAMMARS: &[(&Grammar, &[&str])] = &[
             "MODIFY_RESPONSE_BODY",
         ],
     ),
-    (
-        &COMMAND,
-        &[
-            "BASH_ENV",
-            "CHAOS_INJECT_COMMAND",
-            "CHAOS_KILL_COMMAND",
-            "REBOOT_COMMAND",
-        ],
-    ),
+    (&COMMAND, &["BASH_ENV", "CHAOS_INJECT_COMMAND", "CHAOS_KILL_COMMAND", "REBOOT_COMMAND"]),
     (&IMAGE, &["LIB_IMAGE", "STRESS_IMAGE", "TC_IMAGE"]),
 ];
 
@@ -186,9 +169,7 @@ const MAP: Grammar = Grammar {
     accepts: |text| match serde_json::from_str::<Value>(text) {
         Ok(Value::Object(map)) => map.iter().all(|(key, value)| {
             is_alphanumeric_or(key, ".-_")
-                && value
-                    .as_str()
-                    .is_some_and(|value| is_alphanumeric_or(value, ".-_/ "))
+                && value.as_str().is_some_and(|value| is_alphanumeric_or(value, ".-_/ "))
         }),
         _ => false,
     },
@@ -225,9 +206,7 @@ const FAULT_IMAGES: &[&str] = &["go-runner", "py-runner"];
 /// Returns the name of an image without registry and path, and its tag or digest.
 pub(super) fn image_parts(image: &str) -> (&str, Option<&str>) {
     let name = image.rsplit('/').next().unwrap_or(image);
-    let (name, digest) = name
-        .split_once('@')
-        .map_or((name, None), |(n, d)| (n, Some(d)));
+    let (name, digest) = name.split_once('@').map_or((name, None), |(n, d)| (n, Some(d)));
     match name.split_once(':') {
         Some((name, tag)) => (name, Some(tag)),
         None => (name, digest),
@@ -255,8 +234,7 @@ pub(super) fn is_single_argument(text: &str) -> bool {
 }
 
 fn is_alphanumeric_or(text: &str, extra: &str) -> bool {
-    text.chars()
-        .all(|c| c.is_ascii_alphanumeric() || extra.contains(c))
+    text.chars().all(|c| c.is_ascii_alphanumeric() || extra.contains(c))
 }
 
 fn all_items(text: &str, accepts: impl Fn(&str) -> bool) -> bool {
@@ -345,12 +323,7 @@ mod tests {
         ] {
             assert!(stays_quoted(query), "{query}");
         }
-        for query in [
-            "up\"; reboot; echo \"",
-            "up{job=~\"a|b\"}",
-            "$(reboot)",
-            "`a`",
-        ] {
+        for query in ["up\"; reboot; echo \"", "up{job=~\"a|b\"}", "$(reboot)", "`a`"] {
             assert!(!stays_quoted(query), "{query}");
         }
     }
@@ -359,14 +332,8 @@ mod tests {
     fn mirrored_fault_image_is_recognized_by_name() {
         assert!(is_fault_image("mirror.example/x/go-runner:3.1.0"));
         assert!(!is_fault_image("mirror.example/go-runner/x"));
-        assert_eq!(
-            image_parts("a:5000/go-runner:3.1@sha256:0"),
-            ("go-runner", Some("3.1"))
-        );
-        assert_eq!(
-            image_parts("a:5000/go-runner@sha256:0"),
-            ("go-runner", Some("sha256:0"))
-        );
+        assert_eq!(image_parts("a:5000/go-runner:3.1@sha256:0"), ("go-runner", Some("3.1")));
+        assert_eq!(image_parts("a:5000/go-runner@sha256:0"), ("go-runner", Some("sha256:0")));
         assert_eq!(image_parts("go-runner"), ("go-runner", None));
     }
 

@@ -25,10 +25,7 @@ fn is_created_by_engine(object: &Object, referenced: &ReferencedObjects) -> bool
     let Some(label) = object.label(STOP_LABEL).filter(|it| !it.is_empty()) else {
         return false;
     };
-    !referenced.knows(ENGINE)
-        || referenced
-            .all(ENGINE)
-            .any(|engine| sets_label(engine, label))
+    !referenced.knows(ENGINE) || referenced.all(ENGINE).any(|engine| sets_label(engine, label))
 }
 
 /// Whether an engine sets this label value on the objects it creates.

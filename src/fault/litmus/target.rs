@@ -105,11 +105,7 @@ impl<'a> TargetResolver<'a> {
     /// Returns the selection by the engine's targets.
     fn drawn_pods(&self, plain: bool) -> Result<CountedTarget<Target>, Unreadable> {
         let node_label = if plain { None } else { self.node_label()? };
-        let var = if plain {
-            PODS_PERCENT_PLAIN
-        } else {
-            PODS_PERCENT
-        };
+        let var = if plain { PODS_PERCENT_PLAIN } else { PODS_PERCENT };
         let percent = self.env.number(var)?.max;
         let mut queries = self.queries()?;
         for query in &mut queries {
@@ -118,22 +114,14 @@ impl<'a> TargetResolver<'a> {
         // All named pods are hit, unless a node label is also set.
         let explicit = self.entries.iter().any(|entry| entry.kind == POD_KIND);
         let all = explicit && node_label.is_none();
-        let amount_field = if all {
-            self.field.clone()
-        } else {
-            self.env.path(PODS_PERCENT.name)
-        };
+        let amount_field = if all { self.field.clone() } else { self.env.path(PODS_PERCENT.name) };
         let mut target = self.target(queries, amount_field);
         if !all {
             target.mode = Mode::AtLeastOne(percent);
             target.selection.list = Listing::ByName;
         }
         Ok(CountedTarget {
-            count: if all {
-                self.named_pod_count()
-            } else {
-                fixed_count(percent)
-            },
+            count: if all { self.named_pod_count() } else { fixed_count(percent) },
             target,
         })
     }
@@ -149,10 +137,7 @@ impl<'a> TargetResolver<'a> {
             names: Some(names),
             ..PodQuery::default()
         };
-        let target = Target {
-            selector_field: path.clone(),
-            ..self.target(vec![query], path)
-        };
+        let target = Target { selector_field: path.clone(), ..self.target(vec![query], path) };
         CountedTarget { target, count }
     }
 
@@ -164,10 +149,7 @@ impl<'a> TargetResolver<'a> {
 
     fn target(&self, queries: Vec<PodQuery>, amount_field: String) -> Target {
         Target {
-            selection: Selection {
-                queries,
-                list: Listing::WithRepeats,
-            },
+            selection: Selection { queries, list: Listing::WithRepeats },
             mode: Mode::All,
             mode_field: amount_field.clone(),
             value_field: amount_field,
@@ -208,10 +190,8 @@ impl<'a> TargetResolver<'a> {
     }
 
     fn entry_queries(&self, entry: &TargetEntry) -> Result<Vec<PodQuery>, Unreadable> {
-        let query = || PodQuery {
-            namespaces: Namespaces::of(&entry.namespace),
-            ..PodQuery::default()
-        };
+        let query =
+            || PodQuery { namespaces: Namespaces::of(&entry.namespace), ..PodQuery::default() };
         let owner = |names: Option<Vec<String>>| {
             (self.release >= Release::OWNER_KIND || names.is_some()).then(|| OwnerQuery {
                 kind: entry.kind.clone(),
@@ -221,15 +201,11 @@ impl<'a> TargetResolver<'a> {
         };
         match &entry.selector {
             NamesOrLabels::Names(names) if names.is_empty() => Err(self.no_target()),
-            NamesOrLabels::Names(names) if entry.kind == POD_KIND => Ok(vec![PodQuery {
-                names: Some(names.clone()),
-                ..query()
-            }]),
+            NamesOrLabels::Names(names) if entry.kind == POD_KIND => {
+                Ok(vec![PodQuery { names: Some(names.clone()), ..query() }])
+            }
             NamesOrLabels::Names(names) => {
-                let mut queries = vec![PodQuery {
-                    owner: owner(Some(names.clone())),
-                    ..query()
-                }];
+                let mut queries = vec![PodQuery { owner: owner(Some(names.clone())), ..query() }];
                 if self.release < Release::TARGETS {
                     let labels = self.labels(&names.join(","))?;
                     queries.push(PodQuery { labels, ..query() });
@@ -239,11 +215,7 @@ impl<'a> TargetResolver<'a> {
             NamesOrLabels::Labels(elements) => elements
                 .iter()
                 .map(|element| {
-                    Ok(PodQuery {
-                        labels: self.labels(element)?,
-                        owner: owner(None),
-                        ..query()
-                    })
+                    Ok(PodQuery { labels: self.labels(element)?, owner: owner(None), ..query() })
                 })
                 .collect(),
         }
@@ -307,11 +279,7 @@ impl<'a> TargetResolver<'a> {
         let percent = self.env.number(WORKLOADS_PERCENT)?.max;
         let labels = self.labels(element)?;
         let scaled_target = |remaining: Option<u32>| {
-            let scaled = Scaling {
-                labels: labels.clone(),
-                percent,
-                keeps: remaining,
-            };
+            let scaled = Scaling { labels: labels.clone(), percent, keeps: remaining };
             let owner = OwnerQuery {
                 kind: entry.kind.clone(),
                 scaled: Some(scaled),
@@ -373,26 +341,16 @@ pub(super) fn fixed_count(percent: u32) -> Option<u32> {
 
 /// Selects every pod in the namespace except Litmus's own.
 fn all_pods(entry: &TargetEntry) -> PodQuery {
-    let chaos = Requirement {
-        key: STOP_LABEL.to_owned(),
-        operator: Operator::Exists,
-        values: Vec::new(),
-    };
-    let empty = Requirement {
-        operator: Operator::NotIn,
-        values: vec![String::new()],
-        ..chaos.clone()
-    };
+    let chaos =
+        Requirement { key: STOP_LABEL.to_owned(), operator: Operator::Exists, values: Vec::new() };
+    let empty =
+        Requirement { operator: Operator::NotIn, values: vec![String::new()], ..chaos.clone() };
     let operator = Requirement::equals("name", "chaos-operator");
     PodQuery {
         namespaces: Namespaces::of(&entry.namespace),
         except: vec![
-            LabelSelector {
-                requirements: vec![chaos, empty],
-            },
-            LabelSelector {
-                requirements: vec![operator],
-            },
+            LabelSelector { requirements: vec![chaos, empty] },
+            LabelSelector { requirements: vec![operator] },
         ],
         ..PodQuery::default()
     }
@@ -449,10 +407,7 @@ mod tests {
             names: Some(vec!["kafka-0".to_owned()]),
             ..PodQuery::default()
         };
-        let of_engine = PodQuery {
-            namespaces: Namespaces::of("db"),
-            ..query.clone()
-        };
+        let of_engine = PodQuery { namespaces: Namespaces::of("db"), ..query.clone() };
         let both = vec![query, of_engine];
         assert_eq!(broker(&json!([kafka_namespace, name])), Ok(both));
     }

@@ -33,10 +33,7 @@ pub(super) fn build_target_string(
     let workloads = selectors.get("workloads");
     let pods = selectors.get("pods");
     if workloads.is_set() {
-        return Ok((
-            join(&workloads, format_workload)?,
-            workloads.path().to_owned(),
-        ));
+        return Ok((join(&workloads, format_workload)?, workloads.path().to_owned()));
     }
     if pods.is_set() {
         return Ok((join(&pods, format_pods)?, pods.path().to_owned()));
@@ -48,18 +45,11 @@ pub(super) fn build_target_string(
     let text = |name: &'static str| Ok(info.get(name).string()?.unwrap_or_default());
     let (kind, app_namespace, labels) = (text("appkind")?, text("appns")?, text("applabel")?);
     let path = info.path().to_owned();
-    if [kind, app_namespace, labels]
-        .iter()
-        .all(|part| part.is_empty())
-    {
+    if [kind, app_namespace, labels].iter().all(|part| part.is_empty()) {
         return Ok((String::new(), path));
     }
     let kind = if kind.is_empty() { ANY_KIND } else { kind };
-    let app_namespace = if app_namespace.is_empty() {
-        namespace
-    } else {
-        app_namespace
-    };
+    let app_namespace = if app_namespace.is_empty() { namespace } else { app_namespace };
     Ok((format!("{kind}:{app_namespace}:[{labels}]"), path))
 }
 
@@ -75,20 +65,12 @@ fn format_workload(entry: &Field<'_>) -> Result<String, Unreadable> {
     let text = |name: &'static str| Ok(entry.get(name).string()?.unwrap_or_default());
     let (names, labels) = (text("names")?, text("labels")?);
     let members = if names.is_empty() { labels } else { names };
-    Ok(format!(
-        "{}:{}:[{members}]",
-        text("kind")?,
-        text("namespace")?
-    ))
+    Ok(format!("{}:{}:[{members}]", text("kind")?, text("namespace")?))
 }
 
 fn format_pods(entry: &Field<'_>) -> Result<String, Unreadable> {
     let text = |name: &'static str| Ok(entry.get(name).string()?.unwrap_or_default());
-    Ok(format!(
-        "{POD_KIND}:{}:[{}]",
-        text("namespace")?,
-        text("names")?
-    ))
+    Ok(format!("{POD_KIND}:{}:[{}]", text("namespace")?, text("names")?))
 }
 
 /// Parses a target string as the faults do. An entry with too many or too few parts crashes them.

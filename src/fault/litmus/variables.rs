@@ -30,37 +30,22 @@ const ROWS: &[(&str, &str)] = &[
          pod-cpu-hog pod-memory-hog pod-io-stress",
         "CONTAINER_RUNTIME LIB_IMAGE SOCKET_PATH",
     ),
-    (
-        "container-kill pod-delete",
-        "INTER_POD_KILL_INTERVAL_SECONDS POD_TERMINATION_ORDER",
-    ),
+    ("container-kill pod-delete", "INTER_POD_KILL_INTERVAL_SECONDS POD_TERMINATION_ORDER"),
     ("container-kill", "CONTAINER_API_TIMEOUT SIGNAL"),
     ("pod-delete", "FORCE"),
     (
         "cassandra-pod-delete",
         "CASSANDRA_* FORCE KEYSPACE_* LIVENESS_SVC_PORT PODS_AFFECTED_PERC RunID",
     ),
-    (
-        "kafka-broker-pod-failure",
-        "FORCE KAFKA_* PODS_AFFECTED_PERC RunID ZOOKEEPER_*",
-    ),
-    (
-        "disk-fill",
-        "CONTAINER_PATH DATA_BLOCK_SIZE EPHEMERAL_STORAGE_MEBIBYTES FILL_PERCENTAGE",
-    ),
+    ("kafka-broker-pod-failure", "FORCE KAFKA_* PODS_AFFECTED_PERC RunID ZOOKEEPER_*"),
+    ("disk-fill", "CONTAINER_PATH DATA_BLOCK_SIZE EPHEMERAL_STORAGE_MEBIBYTES FILL_PERCENTAGE"),
     (
         "pod-cpu-hog pod-memory-hog pod-io-stress",
         "CPU_CORES CPU_LOAD FILESYSTEM_UTILIZATION_* MEMORY_CONSUMPTION NUMBER_OF_WORKERS \
          STRESS_IMAGE VOLUME_MOUNT_PATH",
     ),
-    (
-        "pod-cpu-hog-exec",
-        "CHAOS_INJECT_COMMAND CHAOS_KILL_COMMAND CPU_CORES",
-    ),
-    (
-        "pod-memory-hog-exec",
-        "CHAOS_KILL_COMMAND MEMORY_CONSUMPTION",
-    ),
+    ("pod-cpu-hog-exec", "CHAOS_INJECT_COMMAND CHAOS_KILL_COMMAND CPU_CORES"),
+    ("pod-memory-hog-exec", "CHAOS_KILL_COMMAND MEMORY_CONSUMPTION"),
     (
         "pod-fio-stress",
         "BLOCK_SIZE CHAOS_KILL_COMMAND GROUP_REPORTING IO_DEPTH IO_ENGINE NUMBER_OF_JOBS \
@@ -78,10 +63,7 @@ const ROWS: &[(&str, &str)] = &[
         "pod-network-partition",
         "DESTINATION_HOSTS DESTINATION_IPS NAMESPACE_SELECTOR POD_SELECTOR POLICY_TYPES PORTS",
     ),
-    (
-        "pod-dns-*",
-        "CHAOS_TYPE MATCH_SCHEME SPOOF_MAP TARGET_HOSTNAMES",
-    ),
+    ("pod-dns-*", "CHAOS_TYPE MATCH_SCHEME SPOOF_MAP TARGET_HOSTNAMES"),
     (
         "pod-http-*",
         "CONTENT_ENCODING CONTENT_TYPE HEADERS_MAP HEADER_MODE LATENCY MODIFY_RESPONSE_BODY \
@@ -89,29 +71,20 @@ const ROWS: &[(&str, &str)] = &[
          TARGET_SERVICE_PORT TOXICITY",
     ),
     ("pod-autoscaler", "APP_AFFECT_PERC REPLICA_COUNT"),
-    (
-        "spring-boot-*",
-        "CM_* CPU_LOAD_FRACTION LATENCY MEMORY_FILL_FRACTION",
-    ),
+    ("spring-boot-*", "CM_* CPU_LOAD_FRACTION LATENCY MEMORY_FILL_FRACTION"),
     (
         "node-cpu-hog node-io-stress node-memory-hog",
         "LIB_IMAGE NODES_AFFECTED_PERC NODE_LABEL TARGET_NODES",
     ),
     ("node-cpu-hog", "CPU_LOAD NODE_CPU_CORE"),
-    (
-        "node-io-stress",
-        "CPU FILESYSTEM_UTILIZATION_* NUMBER_OF_WORKERS VM_WORKERS",
-    ),
+    ("node-io-stress", "CPU FILESYSTEM_UTILIZATION_* NUMBER_OF_WORKERS VM_WORKERS"),
     (
         "node-memory-hog",
         "MEMORY_CONSUMPTION_MEBIBYTES MEMORY_CONSUMPTION_PERCENTAGE NUMBER_OF_WORKERS",
     ),
     ("node-drain", "NODE_LABEL TARGET_NODE"),
     ("node-taint", "NODE_LABEL TAINTS TARGET_NODE"),
-    (
-        "docker-service-kill kubelet-service-kill",
-        "LIB_IMAGE NODE_LABEL TARGET_NODE",
-    ),
+    ("docker-service-kill kubelet-service-kill", "LIB_IMAGE NODE_LABEL TARGET_NODE"),
     (
         "node-poweroff node-restart",
         "LIB_IMAGE NODE_LABEL REBOOT_COMMAND SSH_USER TARGET_NODE TARGET_NODE_IP",

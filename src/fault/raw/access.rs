@@ -42,8 +42,6 @@ impl ApiAccess {
 
     /// Whether any permission could serve to inject this fault into pods of a namespace.
     pub(crate) fn permits(&self, fault: &Fault, namespace: &str) -> bool {
-        self.grants
-            .in_namespace(namespace)
-            .any(|permission| permission.may_cause(fault.action))
+        self.grants.in_namespace(namespace).any(|permission| permission.may_cause(fault.action))
     }
 }

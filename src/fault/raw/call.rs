@@ -41,14 +41,8 @@ const IGNORED_VALUE_FLAGS: &[&str] = &[
     "-v",
 ];
 /// Value flags that select another cluster, or an identity other than the pod's ServiceAccount.
-const KUBECONFIG_FLAGS: &[&str] = &[
-    "--cluster",
-    "--context",
-    "--kubeconfig",
-    "--server",
-    "--token",
-    "--user",
-];
+const KUBECONFIG_FLAGS: &[&str] =
+    &["--cluster", "--context", "--kubeconfig", "--server", "--token", "--user"];
 /// Boolean flags that do not affect the outcome.
 const IGNORED_BOOL_FLAGS: &[&str] = &[
     "--delete-emptydir-data",
@@ -220,11 +214,8 @@ impl GracePeriodFlags {
     /// otherwise turns 0 into 1.
     pub(super) fn for_delete(&self) -> Option<Duration> {
         let requested = self.seconds.or(self.now.then_some(1));
-        let seconds = if self.force {
-            Some(requested.unwrap_or(0))
-        } else {
-            requested.map(|it| it.max(1))
-        };
+        let seconds =
+            if self.force { Some(requested.unwrap_or(0)) } else { requested.map(|it| it.max(1)) };
         seconds.map(Duration::from_secs)
     }
 
@@ -306,11 +297,8 @@ mod tests {
 
     #[test]
     fn invalid_flag_value_marks_the_call_as_not_understood() {
-        let is_understood = |text: &str| {
-            KubectlCall::parse("db", &words(text), "")
-                .unwrap()
-                .understood
-        };
+        let is_understood =
+            |text: &str| KubectlCall::parse("db", &words(text), "").unwrap().understood;
         assert!(is_understood("scale --replicas 0"));
         assert!(!is_understood("scale --replicas none"));
         assert!(is_understood("delete pod pg-0 -n db"));
@@ -368,11 +356,7 @@ mod tests {
         ] {
             let call =
                 KubectlCall::parse("db", &words(&format!("delete pod pg-0 {flags}")), "").unwrap();
-            assert_eq!(
-                call.grace.for_delete(),
-                seconds.map(Duration::from_secs),
-                "{flags}"
-            );
+            assert_eq!(call.grace.for_delete(), seconds.map(Duration::from_secs), "{flags}");
             assert_eq!(call.positional, ["delete", "pod", "pg-0"], "{flags}");
             assert!(call.understood, "{flags}");
         }
@@ -390,10 +374,7 @@ mod tests {
 
     #[test]
     fn logs_blocks_only_with_follow() {
-        assert_eq!(
-            blocking_time(&words("kubectl logs pg-0")),
-            Some(Duration::ZERO)
-        );
+        assert_eq!(blocking_time(&words("kubectl logs pg-0")), Some(Duration::ZERO));
         assert_eq!(blocking_time(&words("kubectl logs -f pg-0")), None);
         assert_eq!(blocking_time(&words("kubectl logs pg-0 -f")), None);
         assert_eq!(blocking_time(&words("kubectl logs pg-0 -f=true")), None);

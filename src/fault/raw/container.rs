@@ -27,10 +27,7 @@ impl<'a> ParsedContainer<'a> {
         let mut script = Script::from_argv(args);
         // The entrypoint of the image may do anything with the arguments.
         script.indirect |= !is_known;
-        Self {
-            field: field.clone(),
-            script,
-        }
+        Self { field: field.clone(), script }
     }
 }
 

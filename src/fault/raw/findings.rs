@@ -18,10 +18,7 @@ pub(super) struct Findings {
 impl Findings {
     /// Creates findings that have a worst case but no evidence.
     pub(super) fn possible(faults: Vec<Fault>) -> Self {
-        Self {
-            faults,
-            ..Self::default()
-        }
+        Self { faults, ..Self::default() }
     }
 
     /// Creates findings whose faults also count as evidence if `is_evidence`.

@@ -4,34 +4,16 @@
 const KINDS: &[(&[&str], ResourceKind)] = &[
     (&["all"], ResourceKind::All),
     (&["pod", "pods", "po"], ResourceKind::Pod),
-    (
-        &["deployment", "deployments", "deploy"],
-        ResourceKind::Workload("deployment"),
-    ),
-    (
-        &["statefulset", "statefulsets", "sts"],
-        ResourceKind::Workload("statefulset"),
-    ),
-    (
-        &["daemonset", "daemonsets", "ds"],
-        ResourceKind::Workload("daemonset"),
-    ),
-    (
-        &["replicaset", "replicasets", "rs"],
-        ResourceKind::Workload("replicaset"),
-    ),
+    (&["deployment", "deployments", "deploy"], ResourceKind::Workload("deployment")),
+    (&["statefulset", "statefulsets", "sts"], ResourceKind::Workload("statefulset")),
+    (&["daemonset", "daemonsets", "ds"], ResourceKind::Workload("daemonset")),
+    (&["replicaset", "replicasets", "rs"], ResourceKind::Workload("replicaset")),
     (&["job", "jobs"], ResourceKind::Workload("job")),
     (&["cronjob", "cronjobs", "cj"], ResourceKind::Harmless),
     (&["namespace", "namespaces", "ns"], ResourceKind::Namespace),
     (&["node", "nodes", "no"], ResourceKind::Node),
-    (
-        &["persistentvolumeclaim", "persistentvolumeclaims", "pvc"],
-        ResourceKind::Pvc,
-    ),
-    (
-        &["networkpolicy", "networkpolicies", "netpol"],
-        ResourceKind::NetworkPolicy,
-    ),
+    (&["persistentvolumeclaim", "persistentvolumeclaims", "pvc"], ResourceKind::Pvc),
+    (&["networkpolicy", "networkpolicies", "netpol"], ResourceKind::NetworkPolicy),
 ];
 
 /// Resource kinds, grouped by what deleting an object removes.
@@ -68,10 +50,6 @@ pub(super) fn kind_of(resource: &str) -> Option<ResourceKind> {
 
 /// Returns true if a resource name refers to CRDs.
 pub(super) fn is_crd(resource: &str) -> bool {
-    let name = resource
-        .split('.')
-        .next()
-        .unwrap_or_default()
-        .to_ascii_lowercase();
+    let name = resource.split('.').next().unwrap_or_default().to_ascii_lowercase();
     ["crd", "customresourcedefinition"].contains(&name.trim_end_matches('s'))
 }

@@ -100,10 +100,7 @@ pub(super) fn read(
 
 impl KubectlCall<'_> {
     fn query(&self) -> PodQuery {
-        PodQuery {
-            namespaces: self.namespaces.clone(),
-            ..PodQuery::default()
-        }
+        PodQuery { namespaces: self.namespaces.clone(), ..PodQuery::default() }
     }
 
     fn pod_fault(&self, query: PodQuery, kind: FaultKind, lifetime: Lifetime) -> Fault {
@@ -117,10 +114,7 @@ impl KubectlCall<'_> {
         let mut faults = Vec::new();
         for (resource, names) in objects {
             let supported = DATABASE_OPERATORS.iter();
-            let databases: Vec<_> = supported
-                .clone()
-                .filter(|it| it.is_called(resource))
-                .collect();
+            let databases: Vec<_> = supported.clone().filter(|it| it.is_called(resource)).collect();
             if !databases.is_empty() {
                 self.is_unfiltered().then_some(())?;
                 let deleted = |it| self.delete_database(it, names.clone(), self.query());
@@ -164,15 +158,9 @@ impl KubectlCall<'_> {
 
     /// Returns the pods that the label and field selectors choose.
     fn selected_pods(&self, names: Option<Vec<String>>) -> Option<PodQuery> {
-        let mut query = PodQuery {
-            names,
-            labels: self.selector.clone().unwrap_or_default(),
-            ..self.query()
-        };
-        let fields = self
-            .field_selector
-            .iter()
-            .filter(|_| self.certainty == Certainty::Certain);
+        let mut query =
+            PodQuery { names, labels: self.selector.clone().unwrap_or_default(), ..self.query() };
+        let fields = self.field_selector.iter().filter(|_| self.certainty == Certainty::Certain);
         for field in fields.flat_map(|text| text.split(',')) {
             match field.replace("==", "=").split_once('=')? {
                 ("status.phase", "Running") => {}
@@ -218,17 +206,11 @@ impl KubectlCall<'_> {
                 (self.is_unfiltered() || self.field_selector.is_none()).then_some(())?;
                 let unnamed = labels.map_or(Namespaces::All, Namespaces::Labelled);
                 let namespaces = names.map_or(unnamed, Namespaces::Named);
-                let query = PodQuery {
-                    namespaces,
-                    ..PodQuery::default()
-                };
+                let query = PodQuery { namespaces, ..PodQuery::default() };
                 (query, VOLUME_LOSS, Lifetime::Forever)
             }
             ResourceKind::Pvc => {
-                let query = PodQuery {
-                    claims: names,
-                    ..self.indirectly_selected_pods()?
-                };
+                let query = PodQuery { claims: names, ..self.indirectly_selected_pods()? };
                 (query, VOLUME_LOSS, Lifetime::Forever)
             }
         };
@@ -243,21 +225,10 @@ impl KubectlCall<'_> {
         if !self.is_unfiltered() {
             let has_labels = ["deployment", "statefulset"].contains(&kind);
             (has_labels && self.field_selector.is_none()).then_some(())?;
-            scaled = Some(Scaling {
-                labels: self.selector.clone()?,
-                percent: 100,
-                keeps: None,
-            });
+            scaled = Some(Scaling { labels: self.selector.clone()?, percent: 100, keeps: None });
         }
-        let owner = Some(OwnerQuery {
-            kind: kind.to_owned(),
-            names,
-            scaled,
-        });
-        Some(PodQuery {
-            owner,
-            ..self.query()
-        })
+        let owner = Some(OwnerQuery { kind: kind.to_owned(), names, scaled });
+        Some(PodQuery { owner, ..self.query() })
     }
 
     /// Returns true if the field selector matches only terminated pods. Any other field may match
@@ -276,9 +247,7 @@ impl KubectlCall<'_> {
     fn ends_chaos(&self) -> bool {
         let requirements = self.selector.iter().flat_map(|it| &it.requirements);
         requirements.clone().count() > 0
-            && requirements
-                .into_iter()
-                .all(|it| POLICY_LABELS.contains(&it.key.as_str()))
+            && requirements.into_iter().all(|it| POLICY_LABELS.contains(&it.key.as_str()))
     }
 
     /// Returns the faults of `rollout restart`.
@@ -360,11 +329,7 @@ impl KubectlCall<'_> {
             is_name(name).then(|| name.to_owned())
         };
         let names: Vec<String> = names.iter().map(node_name).collect::<Option<_>>()?;
-        let query = NodeQuery {
-            names,
-            labels: self.selector.clone(),
-            ..NodeQuery::default()
-        };
+        let query = NodeQuery { names, labels: self.selector.clone(), ..NodeQuery::default() };
         let is_narrowed = !query.names.is_empty() || query.labels.is_some();
         (is_narrowed || self.all).then_some(())?;
         (self.certainty == Certainty::Possible || self.field_selector.is_none()).then_some(())?;
@@ -398,11 +363,7 @@ impl KubectlCall<'_> {
         }
         // Other taints only affect scheduling and evict no pods.
         let evicts = taints.iter().any(|it| it.ends_with(":NoExecute"));
-        if evicts {
-            self.node_faults(&nodes, DRAIN)
-        } else {
-            Some(Vec::new())
-        }
+        if evicts { self.node_faults(&nodes, DRAIN) } else { Some(Vec::new()) }
     }
 }
 
@@ -410,11 +371,7 @@ impl KubectlCall<'_> {
 /// `replicas` is unknown.
 fn surplus_pods(pods: PodQuery, replicas: Option<u32>) -> PodQuery {
     let owner = pods.owner.map(|it| OwnerQuery {
-        scaled: Some(Scaling {
-            percent: 100,
-            keeps: replicas,
-            ..it.scaled.unwrap_or_default()
-        }),
+        scaled: Some(Scaling { percent: 100, keeps: replicas, ..it.scaled.unwrap_or_default() }),
         ..it
     });
     PodQuery { owner, ..pods }

@@ -47,31 +47,14 @@ const LOAD_KINDS: &[LoadKind] = &[
         set: |intensity, percent| intensity.cpu_percent = Some(percent),
     },
     LoadKind {
-        options: &[
-            "--vm",
-            "-m",
-            "--bigheap",
-            "--brk",
-            "--malloc",
-            "--all",
-            "--sequential",
-        ],
+        options: &["--vm", "-m", "--bigheap", "--brk", "--malloc", "--all", "--sequential"],
         amount_option: "--vm-bytes",
         effect: Effect::Down,
         resource: "memory",
         set: |intensity, percent| intensity.memory_percent = Some(percent),
     },
     LoadKind {
-        options: &[
-            "--hdd",
-            "-d",
-            "--io",
-            "-i",
-            "--iomix",
-            "--fallocate",
-            "--all",
-            "--sequential",
-        ],
+        options: &["--hdd", "-d", "--io", "-i", "--iomix", "--fallocate", "--all", "--sequential"],
         amount_option: "--hdd-bytes",
         effect: Effect::Down,
         resource: "ephemeral-storage",
@@ -80,15 +63,8 @@ const LOAD_KINDS: &[LoadKind] = &[
 ];
 
 /// Units of a time limit, in seconds.
-const UNITS: &[(&str, u64)] = &[
-    ("", 1),
-    ("s", 1),
-    ("m", 60),
-    ("h", 3_600),
-    ("d", 86_400),
-    ("w", 604_800),
-    ("y", 31_556_926),
-];
+const UNITS: &[(&str, u64)] =
+    &[("", 1), ("s", 1), ("m", 60), ("h", 3_600), ("d", 86_400), ("w", 604_800), ("y", 31_556_926)];
 
 /// Reads the load that a container generates.
 ///
@@ -126,17 +102,11 @@ pub(super) fn load_faults(
     command: &Command,
 ) -> Result<Vec<Fault>, Unreadable> {
     let args = &command.words;
-    let requested: Vec<&LoadKind> = LOAD_KINDS
-        .iter()
-        .filter(|load| load.is_requested(args))
-        .collect();
+    let requested: Vec<&LoadKind> =
+        LOAD_KINDS.iter().filter(|load| load.is_requested(args)).collect();
     // Unrecognized options may load any resource.
     let is_assumed = requested.is_empty();
-    let loads = if is_assumed {
-        LOAD_KINDS.iter().collect()
-    } else {
-        requested
-    };
+    let loads = if is_assumed { LOAD_KINDS.iter().collect() } else { requested };
     let lifetime = workload.lifetime(time_limit(command))?;
     let target = placement::nodes(workload)?;
     let fault = |load: &LoadKind| {
@@ -147,11 +117,7 @@ pub(super) fn load_faults(
         Fault {
             action: Action::NodeStress,
             // A container that exceeds its limit only takes itself down, and slows the other pods.
-            effect: if bounded {
-                Effect::Degraded
-            } else {
-                load.effect
-            },
+            effect: if bounded { Effect::Degraded } else { load.effect },
             aim: FaultTarget::Nodes(target.clone()),
             lifetime,
             overlap: Overlap::AtMost(1),
@@ -167,43 +133,26 @@ pub(super) fn load_faults(
 /// Returns the commands that generate load. Options and time limits that cannot be trusted are removed.
 fn stress_commands(container: &ParsedContainer<'_>) -> Vec<Command> {
     let (field, script) = (&container.field, &container.script);
-    let bare = |name: &str| Command {
-        words: vec![name.to_owned()],
-        ..Command::default()
-    };
+    let bare = |name: &str| Command { words: vec![name.to_owned()], ..Command::default() };
     let trusted = |command: &Command| {
         let is_literal = command.words.iter().all(|arg| is_literal(arg));
         let runs_once = !command.repeats && (script.is_complete() || script.commands.len() == 1);
-        if is_literal && runs_once {
-            command.clone()
-        } else {
-            bare(command.program())
-        }
+        if is_literal && runs_once { command.clone() } else { bare(command.program()) }
     };
-    let called = script
-        .commands
-        .iter()
-        .filter(|it| is_stressor(it.program()));
+    let called = script.commands.iter().filter(|it| is_stressor(it.program()));
     let mut called: Vec<Command> = called.map(trusted).collect();
     let mut arguments = argv(field);
-    let starts_shell = arguments
-        .first()
-        .is_some_and(|it| SHELLS.contains(&basename(it)));
+    let starts_shell = arguments.first().is_some_and(|it| SHELLS.contains(&basename(it)));
     let is_hidden = |it: &Command| !is_literal(it.program());
     if called.is_empty() && is_stressor_image(image(field)) {
         if !has_command(field) && !starts_shell {
             arguments.insert(0, image(field).to_owned());
-            called.push(Command {
-                words: arguments,
-                ..Command::default()
-            });
+            called.push(Command { words: arguments, ..Command::default() });
         } else if !script.is_complete() || script.commands.iter().any(is_hidden) {
             called.push(bare(image(field)));
         }
     }
-    let unparsed = UNAMBIGUOUS_STRESSORS
-        .iter()
-        .filter(|it| mentions(&script.unparsed, &[it]));
+    let unparsed = UNAMBIGUOUS_STRESSORS.iter().filter(|it| mentions(&script.unparsed, &[it]));
     called.extend(unparsed.map(|it| bare(it)));
     called.retain(|it| !is_sql_client(it));
     called
@@ -238,15 +187,11 @@ fn time_limit(command: &Command) -> Option<u64> {
 
 /// Returns the value of an option written as `--name value` or `--name=value`.
 fn option_value<'a>(args: &'a [String], names: &[&str]) -> Option<&'a str> {
-    args.iter()
-        .enumerate()
-        .find_map(|(index, arg)| match arg.split_once('=') {
-            Some((name, value)) if names.contains(&name) => Some(value),
-            _ if names.contains(&arg.as_str()) => {
-                args.get(index.saturating_add(1)).map(String::as_str)
-            }
-            _ => None,
-        })
+    args.iter().enumerate().find_map(|(index, arg)| match arg.split_once('=') {
+        Some((name, value)) if names.contains(&name) => Some(value),
+        _ if names.contains(&arg.as_str()) => args.get(index.saturating_add(1)).map(String::as_str),
+        _ => None,
+    })
 }
 
 impl LoadKind {

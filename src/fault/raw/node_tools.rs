@@ -12,14 +12,8 @@ use crate::object::Field;
 
 /// Network tools, each with the arguments that make it read-only.
 const NETWORK_TOOLS: &[(&str, &[&str])] = &[
-    (
-        "ip6tables",
-        &["-L", "-S", "--list", "--list-rules", "--version"],
-    ),
-    (
-        "iptables",
-        &["-L", "-S", "--list", "--list-rules", "--version"],
-    ),
+    ("ip6tables", &["-L", "-S", "--list", "--list-rules", "--version"]),
+    ("iptables", &["-L", "-S", "--list", "--list-rules", "--version"]),
     ("nft", &["list"]),
     ("tc", &["show", "ls", "list"]),
 ];
@@ -74,10 +68,7 @@ pub(super) fn read(
     if workload.long_running {
         return Ok(findings);
     }
-    let context = ContainerContext {
-        workload,
-        container,
-    };
+    let context = ContainerContext { workload, container };
     for command in commands {
         let runs_once = !command.repeats && parsed.script.is_complete();
         let faults = context.faults(&Command {
@@ -109,14 +100,11 @@ fn pumba(
     container: &Field<'_>,
     args: &[String],
 ) -> Result<Findings, Unreadable> {
-    let mut subcommands = args
-        .iter()
-        .filter_map(|arg| PUMBA_COMMANDS.iter().find(|row| row.0 == arg));
+    let mut subcommands =
+        args.iter().filter_map(|arg| PUMBA_COMMANDS.iter().find(|row| row.0 == arg));
     let kind = subcommands
         .next()
-        .map_or(ARBITRARY_CODE, |&(_, action, effect)| {
-            FaultKind::new(action, effect)
-        });
+        .map_or(ARBITRARY_CODE, |&(_, action, effect)| FaultKind::new(action, effect));
     let target = FaultTarget::Nodes(placement::nodes(workload)?);
     let lifetime = workload.lifetime(None)?;
     Ok(Findings {
@@ -152,16 +140,9 @@ impl ContainerContext<'_> {
         read_only_args: &[&str],
         command: &Command,
     ) -> Result<Vec<Fault>, Unreadable> {
-        let is_read_only = command
-            .words
-            .iter()
-            .any(|it| read_only_args.contains(&it.as_str()));
+        let is_read_only = command.words.iter().any(|it| read_only_args.contains(&it.as_str()));
         // The rules persist after the command exits.
-        if is_read_only {
-            Ok(Vec::new())
-        } else {
-            self.node_faults(PARTITION, Lifetime::Forever)
-        }
+        if is_read_only { Ok(Vec::new()) } else { self.node_faults(PARTITION, Lifetime::Forever) }
     }
 
     /// Reads `nsenter`, which runs a command in the namespaces of another process, possibly one of
@@ -178,11 +159,7 @@ impl ContainerContext<'_> {
         if !command.words.iter().all(|arg| is_literal(arg)) || command.repeats {
             return self.node_faults(ARBITRARY_CODE, Lifetime::Forever);
         }
-        let inner = Command {
-            words: inner,
-            limit: command.limit.clone(),
-            ..Command::default()
-        };
+        let inner = Command { words: inner, limit: command.limit.clone(), ..Command::default() };
         if is_stressor(inner.program()) {
             return load_faults(self.workload, self.container, &inner);
         }
@@ -215,9 +192,7 @@ impl ContainerContext<'_> {
         let limit = command.limit.as_deref().and_then(parse_seconds);
         let lifetime = self.workload.lifetime(limit)?;
         let FaultKind { action, effect } = if SINKS.contains(&to) { LOAD } else { FILL };
-        let bounded = self
-            .workload
-            .is_bounded(self.container, "ephemeral-storage");
+        let bounded = self.workload.is_bounded(self.container, "ephemeral-storage");
         let effect = if bounded { Effect::Degraded } else { effect };
         self.node_faults(FaultKind { action, effect }, lifetime)
     }
@@ -225,10 +200,7 @@ impl ContainerContext<'_> {
     fn node_faults(&self, kind: FaultKind, lifetime: Lifetime) -> Result<Vec<Fault>, Unreadable> {
         let target = FaultTarget::Nodes(placement::nodes(self.workload)?);
         let mut fault = fault(self.container.path(), kind, target, lifetime);
-        self.workload
-            .deadline()
-            .path()
-            .clone_into(&mut fault.duration_field);
+        self.workload.deadline().path().clone_into(&mut fault.duration_field);
         fault.later = self.workload.job.is_some();
         Ok(vec![fault])
     }

@@ -11,10 +11,8 @@ use crate::fault::{
 use crate::object::Object;
 
 /// Peers that a NetworkPolicy without a chaos label may cut off, and the effect on a member.
-const PEER_EFFECTS: &[(DependencyClass, Effect)] = &[
-    (DependencyClass::Vital, Effect::Isolated),
-    (DependencyClass::Helpful, Effect::Degraded),
-];
+const PEER_EFFECTS: &[(DependencyClass, Effect)] =
+    &[(DependencyClass::Vital, Effect::Isolated), (DependencyClass::Helpful, Effect::Degraded)];
 
 /// Reads a NetworkPolicy. If it declares itself as chaos, its rules are ignored and every pod that
 /// it selects counts as isolated. Any other policy is judged by the peers that it newly cuts off.
@@ -50,19 +48,12 @@ pub fn read_opened(object: &Object) -> ReadResult {
 /// Returns the experiment of a policy that does not declare itself as chaos.
 fn undeclared_experiment(object: &Object, policy: &NetworkPolicy) -> Experiment {
     let fault = |(peers, effect): &(DependencyClass, Effect)| {
-        let isolation = Isolation {
-            policy: policy.clone(),
-            ties: *peers,
-        };
+        let isolation = Isolation { policy: policy.clone(), ties: *peers };
         fault(object, *effect, FaultTarget::Isolation(Box::new(isolation)))
     };
     Experiment {
         declared: false,
-        ..experiment(
-            object,
-            Tool::Kubernetes,
-            PEER_EFFECTS.iter().map(fault).collect(),
-        )
+        ..experiment(object, Tool::Kubernetes, PEER_EFFECTS.iter().map(fault).collect())
     }
 }
 

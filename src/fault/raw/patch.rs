@@ -22,9 +22,7 @@ pub(super) struct WorkloadPatch {
 impl WorkloadPatch {
     /// Parses a merge patch or a JSON Patch. Returns `None` if the string is neither.
     pub(super) fn parse(text: &str) -> Option<Self> {
-        let document = yaml::read(text, yaml::MAX_DOCUMENT_BYTES)
-            .into_iter()
-            .next()?;
+        let document = yaml::read(text, yaml::MAX_DOCUMENT_BYTES).into_iter().next()?;
         let mut patch = Self::default();
         match document.ok()?.value {
             Value::Object(parts) => {
@@ -89,10 +87,7 @@ mod tests {
                 "[{\"op\": \"test\", \"path\": \"/spec/replicas\", \"value\": 0}]",
                 Some((None, false)),
             ),
-            (
-                "[{\"op\": \"replace\", \"path\": \"/spec\", \"value\": {}}]",
-                None,
-            ),
+            ("[{\"op\": \"replace\", \"path\": \"/spec\", \"value\": {}}]", None),
             ("x", None),
             ("", None),
         ];

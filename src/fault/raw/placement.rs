@@ -17,12 +17,7 @@ pub(super) fn nodes(workload: &WorkloadSpec<'_>) -> Result<NodeTarget, Unreadabl
         Some(name) if !name.is_empty() => (Some(query_by_names(vec![name.to_owned()])), None),
         Some(_) | None => (selected_nodes(workload)?, colocated_pods(workload)?),
     };
-    Ok(NodeTarget {
-        nodes,
-        hosting,
-        mode: workload.mode,
-        field: name.path().to_owned(),
-    })
+    Ok(NodeTarget { nodes, hosting, mode: workload.mode, field: name.path().to_owned() })
 }
 
 /// Returns true if the pods are tied to particular nodes: by name, by hostname label, or by affinity to other pods.
@@ -37,10 +32,7 @@ pub(super) fn is_pinned(workload: &WorkloadSpec<'_>) -> Result<bool, Unreadable>
 }
 
 fn query_by_names(names: Vec<String>) -> NodeQuery {
-    NodeQuery {
-        names,
-        ..NodeQuery::default()
-    }
+    NodeQuery { names, ..NodeQuery::default() }
 }
 
 /// Returns the nodes allowed by `nodeSelector` and node affinity; `None` if any node is allowed.
@@ -57,10 +49,7 @@ fn selected_nodes(workload: &WorkloadSpec<'_>) -> Result<Option<NodeQuery>, Unre
         }
         labels.requirements.extend(requirements(term)?);
     }
-    Ok((!labels.is_empty()).then(|| NodeQuery {
-        labels: Some(labels),
-        ..NodeQuery::default()
-    }))
+    Ok((!labels.is_empty()).then(|| NodeQuery { labels: Some(labels), ..NodeQuery::default() }))
 }
 
 /// Returns the label requirements of a term, except the numeric `Gt` and `Lt`.
@@ -107,10 +96,7 @@ fn colocated_pods(workload: &WorkloadSpec<'_>) -> Result<Option<Selection>, Unre
             labels: LabelSelector::read(&term.get("labelSelector"))?,
             ..PodQuery::default()
         };
-        return Ok(Some(Selection {
-            queries: vec![query],
-            list: Listing::WithRepeats,
-        }));
+        return Ok(Some(Selection { queries: vec![query], list: Listing::WithRepeats }));
     }
     Ok(None)
 }
@@ -125,10 +111,8 @@ mod tests {
     #[test]
     fn empty_node_name_falls_back_to_the_node_selector() {
         let pod = json!({"nodeName": "", "nodeSelector": {"disk": "ssd"}});
-        let chosen = nodes(&WorkloadSpec::of_pod(&pod, ReferencedObjects::NONE))
-            .unwrap()
-            .nodes
-            .unwrap();
+        let chosen =
+            nodes(&WorkloadSpec::of_pod(&pod, ReferencedObjects::NONE)).unwrap().nodes.unwrap();
         assert!(chosen.names.is_empty() && chosen.labels.is_some());
     }
 
@@ -153,9 +137,7 @@ mod tests {
         };
         let query = PodQuery {
             namespaces: Namespaces::of("db"),
-            labels: LabelSelector {
-                requirements: vec![Requirement::equals("app", "pg")],
-            },
+            labels: LabelSelector { requirements: vec![Requirement::equals("app", "pg")] },
             ..PodQuery::default()
         };
         let found = colocated("kubernetes.io/hostname").unwrap();

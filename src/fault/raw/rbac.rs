@@ -42,19 +42,14 @@ pub(super) fn grants_of(
     let referenced = workload.referenced;
     let known = referenced.knows(ROLE_BINDING) && referenced.knows(CLUSTER_ROLE_BINDING);
     (known && !workload.namespace.is_empty()).then_some(())?;
-    let account = ServiceAccountRef {
-        namespace: workload.namespace,
-        name: workload.service_account(),
-    };
+    let account =
+        ServiceAccountRef { namespace: workload.namespace, name: workload.service_account() };
     let grants = if mounts_own_token(workload) || receives_secrets(workload, container) {
         account.grants(referenced)
     } else {
         BTreeSet::new()
     };
-    Some(AccountGrants {
-        account: account.user().name,
-        grants,
-    })
+    Some(AccountGrants { account: account.user().name, grants })
 }
 
 /// Returns whether the known RBAC objects grant a permission to a ServiceAccount; `None` if no binding is known.
@@ -81,10 +76,7 @@ pub(crate) fn is_granted_on(
     let mut bindings = referenced.all(CLUSTER_ROLE_BINDING).chain(local);
     Some(bindings.any(|binding| {
         let rules = || bound_rules(binding, referenced).unwrap_or_default();
-        account.is_bound(binding)
-            && rules()
-                .iter()
-                .any(|rule| rule.grants(permission, object_name))
+        account.is_bound(binding) && rules().iter().any(|rule| rule.grants(permission, object_name))
     }))
 }
 
@@ -111,9 +103,7 @@ fn receives_secrets(workload: &WorkloadSpec<'_>, container: &Field<'_>) -> bool 
     let may_hold_secret = |it: &Field<'_>| it.get("secret").is_set() || it.get("csi").is_set();
     volumes.iter().any(may_hold_secret)
         || projected_sources(workload).any(|it| it.get("secret").is_set())
-        || env
-            .iter()
-            .any(|it| it.get("valueFrom").get("secretKeyRef").is_set())
+        || env.iter().any(|it| it.get("valueFrom").get("secretKeyRef").is_set())
         || env_from.iter().any(|it| it.get("secretRef").is_set())
 }
 
@@ -192,14 +182,7 @@ impl ServiceAccountRef<'_> {
 /// built-in roles are recognized by name.
 fn bound_rules(binding: &Object, referenced: &ReferencedObjects) -> Option<Vec<RbacRule>> {
     let reference = binding.root().get("roleRef");
-    let text = |key: &'static str| {
-        reference
-            .get(key)
-            .string()
-            .ok()
-            .flatten()
-            .unwrap_or_default()
-    };
+    let text = |key: &'static str| reference.get(key).string().ok().flatten().unwrap_or_default();
     let name = text("name");
     if text("kind") == "Role" {
         let namespace = &binding.reference().namespace;
@@ -258,30 +241,19 @@ fn add_grants(rules: &[RbacRule], namespace: Option<&str>, grants: &mut BTreeSet
 impl AccountGrants {
     pub(super) fn of(namespace: &str, name: &str, referenced: &ReferencedObjects) -> Self {
         let account = ServiceAccountRef { namespace, name };
-        Self {
-            account: account.user().name,
-            grants: account.grants(referenced),
-        }
+        Self { account: account.user().name, grants: account.grants(referenced) }
     }
 
     /// Returns the permissions that hold in a namespace.
     pub(super) fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &RiskyPermission> {
         (self.grants.iter())
-            .filter(move |grant| {
-                grant
-                    .namespace
-                    .as_deref()
-                    .is_none_or(|own| own == namespace)
-            })
+            .filter(move |grant| grant.namespace.as_deref().is_none_or(|own| own == namespace))
             .map(|grant| &grant.permission)
     }
 
     /// Returns the worst case: one fault for each distinct risk and target.
     pub(super) fn faults(&self, field: &str, lifetime: Lifetime) -> Vec<Fault> {
-        if let Some(grant) = self
-            .grants
-            .iter()
-            .find(|it| it.permission.risk == RbacRisk::Anything)
+        if let Some(grant) = self.grants.iter().find(|it| it.permission.risk == RbacRisk::Anything)
         {
             let reason = format!(
                 "the effect of this container cannot be determined from the object, and the \
@@ -317,11 +289,7 @@ impl AccountGrants {
             format!("{} {namespace}", grant.permission)
         };
         let grants: Vec<String> = self.grants.iter().take(MAX_LISTED).map(grant).collect();
-        let more = if self.grants.len() > MAX_LISTED {
-            ", ..."
-        } else {
-            ""
-        };
+        let more = if self.grants.len() > MAX_LISTED { ", ..." } else { "" };
         format!(
             "the effect of this container cannot be determined, so it is judged by the RBAC permissions of {account}: {}{more}",
             grants.join(", ")
@@ -341,10 +309,7 @@ impl Grant {
             RbacRisk::Nodes => {
                 // A RoleBinding grants nothing on cluster-scoped resources.
                 namespace.is_none().then_some(())?;
-                let nodes = names.map(|names| NodeQuery {
-                    names,
-                    ..NodeQuery::default()
-                });
+                let nodes = names.map(|names| NodeQuery { names, ..NodeQuery::default() });
                 Some(FaultTarget::Nodes(NodeTarget {
                     nodes,
                     hosting: None,
@@ -386,11 +351,8 @@ mod tests {
         let (namespaced, cluster_wide) = (binding("RoleBinding"), binding("ClusterRoleBinding"));
         let is_known = |bindings: &[Object]| {
             let (referenced, nothing) = (ReferencedObjects::of(bindings), json!({}));
-            grants_of(
-                &WorkloadSpec::of_pod(&nothing, &referenced),
-                &Field::at("", &nothing),
-            )
-            .is_some()
+            grants_of(&WorkloadSpec::of_pod(&nothing, &referenced), &Field::at("", &nothing))
+                .is_some()
         };
         assert!(is_known(&[namespaced.clone(), cluster_wide.clone()]));
         assert!(!is_known(&[namespaced]));
@@ -450,10 +412,7 @@ mod tests {
 
     #[test]
     fn binding_with_malformed_subjects_matches_every_account() {
-        let account = ServiceAccountRef {
-            namespace: "db",
-            name: "x",
-        };
+        let account = ServiceAccountRef { namespace: "db", name: "x" };
         for (more, expected) in [
             (json!({"subjects": "y"}), true),
             (json!({"subjects": [{"kind": "Robot", "name": "y"}]}), true),

@@ -74,12 +74,7 @@ const fn entry(
     verbs: &'static [&'static str],
     risk: RbacRisk,
 ) -> RiskEntry {
-    RiskEntry {
-        group,
-        resources,
-        verbs,
-        risk,
-    }
+    RiskEntry { group, resources, verbs, risk }
 }
 
 /// Read-only verbs.
@@ -90,11 +85,8 @@ const CREATE_UPDATE_VERBS: &[&str] = &["create", "update", "patch"];
 const DELETE_VERBS: &[&str] = &["delete", "deletecollection"];
 
 const WORKLOADS: &[&str] = &["daemonsets", "deployments", "replicasets", "statefulsets"];
-const SCALE_SUBRESOURCES: &[&str] = &[
-    "deployments/scale",
-    "replicasets/scale",
-    "statefulsets/scale",
-];
+const SCALE_SUBRESOURCES: &[&str] =
+    &["deployments/scale", "replicasets/scale", "statefulsets/scale"];
 
 /// Risk of each known permission. A user who can create a workload chooses its ServiceAccount,
 /// volumes and node, and so can do anything. Writing to a resource that is not in this table may
@@ -106,81 +98,25 @@ const RISK_TABLE: &[RiskEntry] = &[
     // With the older protocol, these are requested with a read verb.
     entry(
         "",
-        &[
-            "pods/attach",
-            "pods/exec",
-            "pods/portforward",
-            "pods/proxy",
-            "services/proxy",
-        ],
+        &["pods/attach", "pods/exec", "pods/portforward", "pods/proxy", "services/proxy"],
         ANY,
         RbacRisk::Data,
     ),
-    entry(
-        "",
-        &["nodes/proxy", "serviceaccounts/token"],
-        ANY,
-        RbacRisk::Anything,
-    ),
-    entry(
-        "",
-        &["pods/log", "pods/status", "events"],
-        WRITE_VERBS,
-        RbacRisk::None,
-    ),
+    entry("", &["nodes/proxy", "serviceaccounts/token"], ANY, RbacRisk::Anything),
+    entry("", &["pods/log", "pods/status", "events"], WRITE_VERBS, RbacRisk::None),
     entry("events.k8s.io", &["events"], WRITE_VERBS, RbacRisk::None),
-    entry(
-        "",
-        &["replicationcontrollers"],
-        CREATE_UPDATE_VERBS,
-        RbacRisk::Anything,
-    ),
-    entry(
-        "",
-        &["replicationcontrollers"],
-        DELETE_VERBS,
-        RbacRisk::Pods,
-    ),
-    entry(
-        "",
-        &["replicationcontrollers/scale"],
-        CREATE_UPDATE_VERBS,
-        RbacRisk::Pods,
-    ),
+    entry("", &["replicationcontrollers"], CREATE_UPDATE_VERBS, RbacRisk::Anything),
+    entry("", &["replicationcontrollers"], DELETE_VERBS, RbacRisk::Pods),
+    entry("", &["replicationcontrollers/scale"], CREATE_UPDATE_VERBS, RbacRisk::Pods),
     entry("apps", WORKLOADS, CREATE_UPDATE_VERBS, RbacRisk::Anything),
     entry("apps", WORKLOADS, DELETE_VERBS, RbacRisk::Pods),
-    entry(
-        "apps",
-        SCALE_SUBRESOURCES,
-        CREATE_UPDATE_VERBS,
-        RbacRisk::Pods,
-    ),
-    entry(
-        "batch",
-        &["cronjobs", "jobs"],
-        CREATE_UPDATE_VERBS,
-        RbacRisk::Anything,
-    ),
+    entry("apps", SCALE_SUBRESOURCES, CREATE_UPDATE_VERBS, RbacRisk::Pods),
+    entry("batch", &["cronjobs", "jobs"], CREATE_UPDATE_VERBS, RbacRisk::Anything),
     entry("batch", &["cronjobs", "jobs"], DELETE_VERBS, RbacRisk::None),
     entry("", &["nodes", "nodes/status"], WRITE_VERBS, RbacRisk::Nodes),
-    entry(
-        "",
-        &["endpoints", "services"],
-        WRITE_VERBS,
-        RbacRisk::Network,
-    ),
-    entry(
-        "discovery.k8s.io",
-        &["endpointslices"],
-        WRITE_VERBS,
-        RbacRisk::Network,
-    ),
-    entry(
-        "networking.k8s.io",
-        &["networkpolicies"],
-        WRITE_VERBS,
-        RbacRisk::Network,
-    ),
+    entry("", &["endpoints", "services"], WRITE_VERBS, RbacRisk::Network),
+    entry("discovery.k8s.io", &["endpointslices"], WRITE_VERBS, RbacRisk::Network),
+    entry("networking.k8s.io", &["networkpolicies"], WRITE_VERBS, RbacRisk::Network),
     entry("authorization.k8s.io", ANY, WRITE_VERBS, RbacRisk::None),
     entry(
         "authentication.k8s.io",
@@ -188,31 +124,11 @@ const RISK_TABLE: &[RiskEntry] = &[
         WRITE_VERBS,
         RbacRisk::None,
     ),
-    entry(
-        "authentication.k8s.io",
-        &["userextras", "uids"],
-        &["impersonate"],
-        RbacRisk::Anything,
-    ),
-    entry(
-        "",
-        &["groups", "serviceaccounts", "users"],
-        &["impersonate"],
-        RbacRisk::Anything,
-    ),
-    entry(
-        GROUP,
-        ANY,
-        &["bind", "create", "escalate", "patch", "update"],
-        RbacRisk::Anything,
-    ),
+    entry("authentication.k8s.io", &["userextras", "uids"], &["impersonate"], RbacRisk::Anything),
+    entry("", &["groups", "serviceaccounts", "users"], &["impersonate"], RbacRisk::Anything),
+    entry(GROUP, ANY, &["bind", "create", "escalate", "patch", "update"], RbacRisk::Anything),
     entry(GROUP, ANY, DELETE_VERBS, RbacRisk::None),
-    entry(
-        "admissionregistration.k8s.io",
-        ANY,
-        WRITE_VERBS,
-        RbacRisk::Anything,
-    ),
+    entry("admissionregistration.k8s.io", ANY, WRITE_VERBS, RbacRisk::Anything),
     entry("apiextensions.k8s.io", ANY, WRITE_VERBS, RbacRisk::Anything),
     entry("certificates.k8s.io", ANY, WRITE_VERBS, RbacRisk::Anything),
     entry("chaos-mesh.org", ANY, WRITE_VERBS, RbacRisk::None),
@@ -232,12 +148,7 @@ pub(super) struct RbacRule {
 /// Returns a rule that permits everything.
 pub(super) fn allow_all() -> Vec<RbacRule> {
     let all = || vec!["*".to_owned()];
-    vec![RbacRule {
-        groups: all(),
-        resources: all(),
-        verbs: all(),
-        names: Vec::new(),
-    }]
+    vec![RbacRule { groups: all(), resources: all(), verbs: all(), names: Vec::new() }]
 }
 
 /// Returns the rules of a role, without aggregation. Malformed rules permit everything.
@@ -265,11 +176,7 @@ impl RbacRule {
         let subresource = permission.resource.split_once('/');
         let on_any_resource =
             subresource.is_some_and(|it| has(&self.resources, &format!("*/{}", it.1)));
-        (self.names.is_empty()
-            || self
-                .names
-                .iter()
-                .any(|listed| Some(listed.as_str()) == name))
+        (self.names.is_empty() || self.names.iter().any(|listed| Some(listed.as_str()) == name))
             && has(&self.verbs, permission.verb)
             && has(&self.groups, &permission.group)
             && (has(&self.resources, &permission.resource) || on_any_resource)
@@ -301,10 +208,7 @@ impl RbacRule {
         let entries = || {
             RISK_TABLE.iter().filter(|row| {
                 wildcard_matches(row.group, group)
-                    && row
-                        .resources
-                        .iter()
-                        .any(|it| resource_matches(it, resource))
+                    && row.resources.iter().any(|it| resource_matches(it, resource))
             })
         };
         let matching =
@@ -316,11 +220,7 @@ impl RbacRule {
         let covers_group = |row: &RiskEntry| row.group == group && row.resources == ANY;
         let is_classified =
             entries().any(covers_group) || (resource != "*" && entries().next().is_some());
-        if writes && !is_classified {
-            worst.min(RbacRisk::Data)
-        } else {
-            worst
-        }
+        if writes && !is_classified { worst.min(RbacRisk::Data) } else { worst }
     }
 }
 

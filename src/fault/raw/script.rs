@@ -24,20 +24,13 @@ const HARMLESS_COMMANDS: &[&str] = &[
 /// The environment variable that gives a client another identity than the pod's.
 const KUBECONFIG: &str = "KUBECONFIG";
 /// Subcommands of clients and cloud CLIs that change the current cluster or namespace.
-const CONTEXT_SWITCHES: &[&str] = &[
-    "get-credentials",
-    "set-context",
-    "update-kubeconfig",
-    "use-context",
-];
+const CONTEXT_SWITCHES: &[&str] =
+    &["get-credentials", "set-context", "update-kubeconfig", "use-context"];
 /// Images that run chaos experiments from a file.
 pub(super) const RUNNER_IMAGES: &[&str] = &["chaostoolkit", "chaos-toolkit"];
 /// Signs that a script calls the API server without a client.
-const DIRECT_ACCESS: &[&str] = &[
-    "KUBERNETES_SERVICE_HOST",
-    "kubernetes.default",
-    "kubernetes.io/serviceaccount",
-];
+const DIRECT_ACCESS: &[&str] =
+    &["KUBERNETES_SERVICE_HOST", "kubernetes.default", "kubernetes.io/serviceaccount"];
 /// Client arguments that indicate a destructive request.
 const DESTRUCTIVE: &[&str] = &["delete", "drain", "evict", "restart", "scale", "taint"];
 /// Equivalents of those arguments in an HTTP request.
@@ -99,15 +92,9 @@ fn read_commands<'c>(
     let once = !workload.long_running && !workload.restarts(field)?;
     let end = workload.lifetime(None)?;
     // Another kubeconfig may have any namespace as its default.
-    let default = if has_other_identity(container) {
-        ""
-    } else {
-        workload.namespace
-    };
+    let default = if has_other_identity(container) { "" } else { workload.namespace };
     let is_this_cluster = !uses_kubeconfig(field) && !mentions(&argv(field), CONTEXT_SWITCHES);
-    let before = preceding_init_containers(workload, field)
-        .into_iter()
-        .filter(|_| once);
+    let before = preceding_init_containers(workload, field).into_iter().filter(|_| once);
     let mut waited = total(before.map(|it| container_wait(&ParsedContainer::parse(&it))));
     let (mut findings, mut unresolved) = (Findings::default(), Vec::new());
     for command in &container.script.commands {
@@ -197,11 +184,7 @@ fn extend_by_delay(
 /// client too.
 fn request_args(command: &Command) -> Vec<String> {
     let inner = exec_arguments(command);
-    let skipped = if mentions(inner, CLIENTS) {
-        0
-    } else {
-        inner.len()
-    };
+    let skipped = if mentions(inner, CLIENTS) { 0 } else { inner.len() };
     let own = command.words.iter().take(command.words.len() - skipped);
     own.chain(&command.input).cloned().collect()
 }
@@ -209,9 +192,7 @@ fn request_args(command: &Command) -> Vec<String> {
 /// Returns the command line that `kubectl exec` runs in another pod.
 fn exec_arguments(command: &Command) -> &[String] {
     let dashes = command.words.iter().position(|word| word == "--");
-    let (own, inner) = command
-        .words
-        .split_at(dashes.unwrap_or(command.words.len()));
+    let (own, inner) = command.words.split_at(dashes.unwrap_or(command.words.len()));
     let is_exec = CLIENTS.contains(&command.program()) && own.iter().any(|word| word == "exec");
     if is_exec { inner } else { &[] }
 }
@@ -268,10 +249,7 @@ fn bounded_by_rbac(
         }
     }
     Ok(Findings {
-        notes: vec![Note {
-            field: field.path().to_owned(),
-            message: grants.describe(),
-        }],
+        notes: vec![Note { field: field.path().to_owned(), message: grants.describe() }],
         ..Findings::possible(faults)
     })
 }

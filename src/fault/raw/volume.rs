@@ -59,9 +59,7 @@ pub(super) fn read(workload: &WorkloadSpec<'_>, is_chaos: bool) -> Result<Findin
         if is_chaos && directory.is_some() && is_writable(workload, name) {
             let target = FaultTarget::Nodes(placement::nodes(workload)?);
             let lifetime = workload.lifetime(None)?;
-            findings
-                .faults
-                .push(fault(volume.path(), DAMAGE, target, lifetime));
+            findings.faults.push(fault(volume.path(), DAMAGE, target, lifetime));
         }
     }
     Ok(findings)
@@ -107,9 +105,8 @@ fn is_under_any(path: &str, directories: &[&str]) -> bool {
 /// Returns true if any container mounts the volume with write access.
 fn is_writable(workload: &WorkloadSpec<'_>, name: &str) -> bool {
     let lists = ["initContainers", "containers"];
-    let containers = lists
-        .iter()
-        .flat_map(|list| workload.pod.get(list).items().unwrap_or_default());
+    let containers =
+        lists.iter().flat_map(|list| workload.pod.get(list).items().unwrap_or_default());
     containers.into_iter().any(|container| {
         let uses = |list: &str| {
             let mounts = container.get(list).items().unwrap_or_default();

@@ -14,12 +14,8 @@ use crate::fault::{
 use crate::object::{Field, Object, ObjectRef};
 
 /// Owners of application pods. A chaos label on such a pod marks a victim.
-const APPLICATION_OWNERS: &[&str] = &[
-    "ReplicaSet",
-    "ReplicationController",
-    "StatefulSet",
-    "DaemonSet",
-];
+const APPLICATION_OWNERS: &[&str] =
+    &["ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet"];
 /// Built-in batch owners. Any other owner is an operator's, which is trusted with the volumes that
 /// it mounts.
 const BATCH_OWNERS: &[&str] = &["Job", "CronJob"];
@@ -92,12 +88,9 @@ pub(super) fn api_only_account<'a>(
     let workload = WorkloadSpec::of(object, referenced).ok()?;
     let is_api_only = workload.containers().all(|field| {
         let container = ParsedContainer::parse(&field);
-        [
-            load::read(&workload, &container),
-            node_tools::read(&workload, &container),
-        ]
-        .into_iter()
-        .all(|findings| findings.is_ok_and(|findings| findings.faults.is_empty()))
+        [load::read(&workload, &container), node_tools::read(&workload, &container)]
+            .into_iter()
+            .all(|findings| findings.is_ok_and(|findings| findings.faults.is_empty()))
     });
     let calls_api = workload.containers().any(|field| script::calls_api(&field));
     (is_api_only && calls_api).then(|| workload.service_account())
@@ -329,15 +322,12 @@ impl<'a> WorkloadSpec<'a> {
         };
         let pod_deadline = seconds(&self.pod)?;
         let per_run = [own_limit, pod_deadline].into_iter().flatten().min();
-        let all_runs = per_run
-            .zip(runs)
-            .map(|(per_run, runs)| per_run.saturating_mul(runs));
+        let all_runs = per_run.zip(runs).map(|(per_run, runs)| per_run.saturating_mul(runs));
         let shortest = [job_deadline, all_runs].into_iter().flatten().min();
         // A long-running workload replaces pods that end.
         let shortest = shortest.filter(|_| !self.long_running);
-        Ok(shortest.map_or(Lifetime::Forever, |seconds| {
-            Lifetime::For(Duration::from_secs(seconds))
-        }))
+        Ok(shortest
+            .map_or(Lifetime::Forever, |seconds| Lifetime::For(Duration::from_secs(seconds))))
     }
 
     /// Returns the `activeDeadlineSeconds` field of the Job, or else of the pod.
@@ -357,9 +347,7 @@ fn is_worth_parsing(container: &Field<'_>) -> bool {
     is_known(image)
         || load::is_stressor_image(image)
         || script::RUNNER_IMAGES.contains(&image)
-        || command_line(container)
-            .flat_map(program_names)
-            .any(is_known)
+        || command_line(container).flat_map(program_names).any(is_known)
         || script::calls_api(container)
 }
 
@@ -405,11 +393,9 @@ mod tests {
     #[test]
     fn chaos_label_declares_a_deployment_only_if_it_is_disruptive() {
         let (plain, chaos) = (json!({"app": "x"}), json!({"chaos-type": "kill"}));
-        for (own, pod_labels, declared) in [
-            (&plain, &plain, false),
-            (&plain, &chaos, true),
-            (&chaos, &plain, true),
-        ] {
+        for (own, pod_labels, declared) in
+            [(&plain, &plain, false), (&plain, &chaos, true), (&chaos, &plain, true)]
+        {
             let kills = read_deployment(&["kubectl", "delete", "pod", "pg-0"], own, pod_labels);
             assert_eq!(kills.unwrap().declared, declared, "{own} {pod_labels}");
             assert_eq!(read_deployment(&["serve"], own, pod_labels), None);
@@ -426,10 +412,7 @@ mod tests {
 
     #[test]
     fn merged_findings_are_declared_if_any_part_is() {
-        let part = |declared: bool| Findings {
-            declared,
-            ..Findings::default()
-        };
+        let part = |declared: bool| Findings { declared, ..Findings::default() };
         for (first, second) in [(true, false), (false, true)] {
             let mut merged = part(first);
             merged.add(part(second));

@@ -73,10 +73,7 @@ impl Script {
     /// Reads the argument vector of a container.
     pub(super) fn from_argv(words: Vec<String>) -> Self {
         let mut script = Self::default();
-        let command = Command {
-            words,
-            ..Command::default()
-        };
+        let command = Command { words, ..Command::default() };
         script.push(command, Nesting::default());
         script
     }
@@ -109,10 +106,7 @@ struct Nesting {
 
 impl Nesting {
     fn enter(self, in_loop: bool) -> Self {
-        Self {
-            depth: self.depth.saturating_add(1),
-            in_loop: self.in_loop || in_loop,
-        }
+        Self { depth: self.depth.saturating_add(1), in_loop: self.in_loop || in_loop }
     }
 }
 

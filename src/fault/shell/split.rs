@@ -4,9 +4,8 @@ use super::syntax::{self, Expansion, Token};
 use super::{Command, MAX_DEPTH, Nesting, Script, assigned_value};
 
 /// Keywords that only lead to the next command.
-const SKIPPED_KEYWORDS: &[&str] = &[
-    "!", "{", "}", "coproc", "do", "elif", "else", "fi", "if", "then",
-];
+const SKIPPED_KEYWORDS: &[&str] =
+    &["!", "{", "}", "coproc", "do", "elif", "else", "fi", "if", "then"];
 
 /// Redirection targets that are not files.
 const NOT_FILES: &[&str] = &["/dev/null", "/dev/stderr", "/dev/stdout", "1", "2", "-"];
@@ -17,13 +16,8 @@ pub(super) fn read(text: &str, script: &mut Script, nesting: Nesting) {
         return script.unparsed.push(text.to_owned());
     }
     let tokens = syntax::tokenize(text, &mut script.unparsed);
-    let mut splitter = Splitter {
-        script,
-        nesting,
-        command: Command::default(),
-        mode: Mode::Command,
-        loops: 0,
-    };
+    let mut splitter =
+        Splitter { script, nesting, command: Command::default(), mode: Mode::Command, loops: 0 };
     let mut tokens = tokens.into_iter().peekable();
     while let Some(token) = tokens.next() {
         match token {
@@ -143,11 +137,7 @@ impl Splitter<'_> {
     }
 
     fn operator(&mut self, operator: &str, empty_parentheses: bool) {
-        let assigns = self
-            .command
-            .words
-            .last()
-            .is_some_and(|it| it.ends_with('='));
+        let assigns = self.command.words.last().is_some_and(|it| it.ends_with('='));
         match operator {
             ")" if self.mode == Mode::UntilParenthesis => self.mode = Mode::Command,
             _ if self.mode == Mode::UntilParenthesis => {}

@@ -132,11 +132,7 @@ type Parse = fn(&str) -> Option<Vec<WordPieceWithSource>>;
 
 impl Expansion {
     fn literal(value: &str) -> Self {
-        Self {
-            value: value.to_owned(),
-            substitutions: Vec::new(),
-            complete: true,
-        }
+        Self { value: value.to_owned(), substitutions: Vec::new(), complete: true }
     }
 
     fn parse(&mut self, raw: &str, parse: Parse) {

@@ -89,10 +89,7 @@ impl<T> Write for ClusterWriter<T> {
 
 pub(crate) fn no_response(timeout: Duration) -> anyhow::Error {
     let timeout = format_duration(timeout);
-    NoResponse(format!(
-        "within {timeout}; --cluster-timeout allows more time"
-    ))
-    .into()
+    NoResponse(format!("within {timeout}; --cluster-timeout allows more time")).into()
 }
 
 impl Fleet {
@@ -105,23 +102,14 @@ impl Fleet {
         let (sender, events) = channel();
         for (index, (_, access)) in self.clusters.iter().enumerate() {
             let (mut command, work) = (command.clone(), work.clone());
-            let out = ClusterWriter {
-                index,
-                sender: sender.clone(),
-                buffer: Vec::new(),
-            };
-            let spawned = access
-                .clone()
-                .map_err(anyhow::Error::msg)
-                .and_then(|access| {
-                    if let Some(live) = command.inputs().into_live() {
-                        *live = access;
-                    }
-                    let run = move || out.run(|out| work(&command, out));
-                    Ok(std::thread::Builder::new()
-                        .stack_size(STACK_BYTES)
-                        .spawn(run)?)
-                });
+            let out = ClusterWriter { index, sender: sender.clone(), buffer: Vec::new() };
+            let spawned = access.clone().map_err(anyhow::Error::msg).and_then(|access| {
+                if let Some(live) = command.inputs().into_live() {
+                    *live = access;
+                }
+                let run = move || out.run(|out| work(&command, out));
+                Ok(std::thread::Builder::new().stack_size(STACK_BYTES).spawn(run)?)
+            });
             if let Err(error) = spawned {
                 drop(sender.send((index, Event::Finished(Err(error)))));
             }
@@ -167,10 +155,7 @@ impl<T> Calls<T> {
         let clusters = &self.clusters;
         let name = |index: usize| clusters[index].status.cluster.as_str();
         Some(Batch {
-            output: output
-                .into_iter()
-                .map(|(index, text)| (name(index), text))
-                .collect(),
+            output: output.into_iter().map(|(index, text)| (name(index), text)).collect(),
             results: finished
                 .into_iter()
                 .filter_map(|index| Some((name(index), clusters[index].value.as_ref()?)))
@@ -181,11 +166,7 @@ impl<T> Calls<T> {
     /// Waits for the remaining clusters.
     pub(crate) fn finish(mut self) -> Responses<T> {
         while self.next_batch().is_some() {}
-        Responses::new(
-            self.clusters
-                .into_iter()
-                .map(|call| (call.status, call.value)),
-        )
+        Responses::new(self.clusters.into_iter().map(|call| (call.status, call.value)))
     }
 
     fn is_finished(&self) -> bool {

@@ -69,10 +69,7 @@ impl<T: clap::Args + FleetCommand> InFleet<T> {
         let mut args = self.args.clone();
         let inputs = args.inputs();
         let is_live_only = inputs.live.is_some();
-        let has_world = inputs
-            .cluster
-            .as_ref()
-            .is_some_and(|cluster| !cluster.world.is_empty());
+        let has_world = inputs.cluster.as_ref().is_some_and(|cluster| !cluster.world.is_empty());
         // A command that was given paths has no cluster among its inputs.
         let live = inputs.into_live().cloned();
         let names_files = has_world || live.is_none();
@@ -100,10 +97,7 @@ impl<T: clap::Args + FleetCommand> InFleet<T> {
             project.fill(args.inputs())?;
             return single(&args, out);
         };
-        let fleet = Fleet {
-            clusters: live.for_contexts(names)?,
-            timeout: self.cluster_timeout,
-        };
+        let fleet = Fleet { clusters: live.for_contexts(names)?, timeout: self.cluster_timeout };
         let mut inputs = args.inputs();
         inputs.cluster = None;
         project.fill(inputs)?;
@@ -113,10 +107,7 @@ impl<T: clap::Args + FleetCommand> InFleet<T> {
 
 impl Fleet {
     pub(crate) fn with_timeout(&self, timeout: Duration) -> Self {
-        Self {
-            timeout,
-            ..self.clone()
-        }
+        Self { timeout, ..self.clone() }
     }
 
     /// Calls `read` for each cluster in parallel, and waits for all of them.
@@ -125,7 +116,6 @@ impl Fleet {
         command: &C,
         read: impl Fn(&C) -> anyhow::Result<T> + Clone + Send + 'static,
     ) -> Responses<T> {
-        self.start(command, move |command, _| read(command))
-            .finish()
+        self.start(command, move |command, _| read(command)).finish()
     }
 }

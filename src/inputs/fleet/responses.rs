@@ -81,10 +81,7 @@ impl<T> Responses<T> {
             clusters.push(status);
         }
         let responses = Self { results, clusters };
-        for status in responses
-            .failures()
-            .filter(|status| status.state == ClusterState::NotFound)
-        {
+        for status in responses.failures().filter(|status| status.state == ClusterState::NotFound) {
             status.print(status.error.as_deref().unwrap_or_default());
         }
         responses
@@ -102,10 +99,7 @@ impl<T> Responses<T> {
     /// Returns the worst outcome of any cluster.
     pub(crate) fn outcome(&self, of_result: impl Fn(&T) -> Outcome) -> Outcome {
         let count = |outcome| {
-            self.results
-                .iter()
-                .filter(|(_, result)| of_result(result) == outcome)
-                .count()
+            self.results.iter().filter(|(_, result)| of_result(result) == outcome).count()
         };
         Outcome::from_counts(
             count(Outcome::Denied),

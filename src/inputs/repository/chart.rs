@@ -11,11 +11,7 @@ const TEMPLATE_DIRS: [&str; 2] = ["templates", "charts"];
 
 /// Whether a file is the `Chart.yaml` of a chart that has something to render.
 pub(crate) fn is_chart(file: &Path) -> bool {
-    let has_templates = || {
-        TEMPLATE_DIRS
-            .iter()
-            .any(|it| file.with_file_name(it).is_dir())
-    };
+    let has_templates = || TEMPLATE_DIRS.iter().any(|it| file.with_file_name(it).is_dir());
     file.file_name().is_some_and(|it| it == "Chart.yaml") && has_templates()
 }
 
@@ -30,17 +26,13 @@ impl Chart<'_> {
     pub(crate) fn is_library(&self) -> bool {
         let text = read_file(self.file).unwrap_or_default();
         let mut types = text.lines().filter_map(|it| it.strip_prefix("type:"));
-        types.any(|it| {
-            it.trim_start_matches([' ', '"', '\''])
-                .starts_with("library")
-        })
+        types.any(|it| it.trim_start_matches([' ', '"', '\'']).starts_with("library"))
     }
 
     /// Returns the templates and the files of subcharts.
     pub(crate) fn templates(&self) -> Vec<PathBuf> {
         let dirs = TEMPLATE_DIRS.iter().map(|it| self.file.with_file_name(it));
-        dirs.flat_map(|it| find_by_extension(&it, &["yaml", "yml", "json", "tpl"]).files)
-            .collect()
+        dirs.flat_map(|it| find_by_extension(&it, &["yaml", "yml", "json", "tpl"]).files).collect()
     }
 
     /// Whether Helm would download a schema to validate the values.
@@ -49,10 +41,7 @@ impl Chart<'_> {
         let schemas = files.iter().filter(|it| it.ends_with("values.schema.json"));
         schemas.filter_map(|it| read_file(it).ok()).any(|text| {
             let mut references = text.split("\"$ref\"").skip(1);
-            references.any(|it| {
-                it.trim_start_matches([':', ' ', '\n', '"'])
-                    .starts_with("http")
-            })
+            references.any(|it| it.trim_start_matches([':', ' ', '\n', '"']).starts_with("http"))
         })
     }
 
@@ -62,14 +51,7 @@ impl Chart<'_> {
         let comments = output.lines().zip(1..).filter_map(|(text, line)| {
             let (_chart, name) = text.strip_prefix("# Source: ")?.split_once('/')?;
             let template = self.file.with_file_name(name);
-            Some((
-                line,
-                if template.is_file() {
-                    template
-                } else {
-                    self.file.to_owned()
-                },
-            ))
+            Some((line, if template.is_file() { template } else { self.file.to_owned() }))
         });
         comments.collect()
     }

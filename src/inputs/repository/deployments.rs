@@ -44,9 +44,7 @@ impl Deployments {
         for file in files {
             let text = read_file(&file).unwrap_or_default();
             if text.contains(FLUX) || text.contains(ARGO) && text.contains("Application") {
-                let manifests = ManifestReader::default()
-                    .read_discovered("", &text)
-                    .manifests;
+                let manifests = ManifestReader::default().read_discovered("", &text).manifests;
                 let objects = manifests.iter().map(|manifest| &manifest.object);
                 let file = identity(&file);
                 all.extend(
@@ -67,8 +65,7 @@ impl Deployments {
             if deployment.included.contains(&file) {
                 return Some(usize::MAX);
             }
-            file.starts_with(&deployment.dir)
-                .then(|| deployment.dir.components().count())
+            file.starts_with(&deployment.dir).then(|| deployment.dir.components().count())
         };
         let closest = self.0.iter().filter_map(closeness).max();
         (self.0.iter())
@@ -80,11 +77,7 @@ impl Deployments {
     /// Returns the namespace of a file, if it has exactly one.
     pub(super) fn only_namespace(&self, file: &Path) -> Option<&str> {
         let targets = self.targets(file);
-        targets
-            .first()
-            .filter(|_| targets.len() == 1)?
-            .namespace
-            .as_deref()
+        targets.first().filter(|_| targets.len() == 1)?.namespace.as_deref()
     }
 
     /// Returns a copy of the manifest for each namespace that it is deployed into.
@@ -135,20 +128,13 @@ fn declared(object: &Object, file: &Path) -> Vec<Deployment> {
     let spec = &object.value()["spec"];
     let target = |namespace: &Value, overrides| Target {
         // Anything else is a variable.
-        namespace: namespace
-            .as_str()
-            .filter(|name| is_dns_label(name))
-            .map(str::to_owned),
+        namespace: namespace.as_str().filter(|name| is_dns_label(name)).map(str::to_owned),
         overrides,
     };
     let sources: Vec<(&Value, Target)> = if object.is(FLUX, "Kustomization") {
         vec![(spec, target(&spec["targetNamespace"], true))]
     } else {
-        let sources = spec["sources"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .chain([&spec["source"]]);
+        let sources = spec["sources"].as_array().into_iter().flatten().chain([&spec["source"]]);
         let with_target = |source| match Value::pointer(source, "/kustomize/namespace") {
             Some(namespace) => (source, target(namespace, true)),
             None => (source, target(&spec["destination"]["namespace"], false)),
@@ -162,11 +148,7 @@ fn declared(object: &Object, file: &Path) -> Vec<Deployment> {
             .flat_map(|member| member.resources.iter().chain([&member.file]))
             .map(|file| identity(file))
             .collect();
-        Some(Deployment {
-            dir,
-            included,
-            target,
-        })
+        Some(Deployment { dir, included, target })
     });
     deployments.collect()
 }

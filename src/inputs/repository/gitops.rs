@@ -19,24 +19,16 @@ impl Scan<'_> {
         if !self.filter.use_gitignore {
             return;
         }
-        let unfiltered = PathFilter {
-            use_gitignore: false,
-            ..self.filter.clone()
-        };
-        let (mut ignored, listed) = (
-            unfiltered.walk(dir).files,
-            files.iter().collect::<BTreeSet<_>>(),
-        );
+        let unfiltered = PathFilter { use_gitignore: false, ..self.filter.clone() };
+        let (mut ignored, listed) =
+            (unfiltered.walk(dir).files, files.iter().collect::<BTreeSet<_>>());
         ignored.retain(|file| !listed.contains(file));
         if ignored.is_empty() {
             return;
         }
         let tracked = tools::tracked_files(dir);
         for file in ignored {
-            if file
-                .strip_prefix(dir)
-                .is_ok_and(|relative| tracked.contains(relative))
-            {
+            if file.strip_prefix(dir).is_ok_and(|relative| tracked.contains(relative)) {
                 files.push(file);
             } else if chart::has_chaos(&file) {
                 self.ignored_chaos.push(file);
@@ -55,27 +47,19 @@ impl Scan<'_> {
             };
             let paths = self.paths.iter().filter(|path| *path != "-").map(Path::new);
             // Reading a pipe again would block.
-            let roots: BTreeSet<PathBuf> = paths
-                .filter(|path| path.is_dir() || path.is_file())
-                .map(root)
-                .collect();
+            let roots: BTreeSet<PathBuf> =
+                paths.filter(|path| path.is_dir() || path.is_file()).map(root).collect();
             Deployments::find(roots.iter().flat_map(|root| self.filter.walk(root).files))
         })
     }
 
     /// Moves the objects into the namespaces that they are deployed in.
     pub(super) fn place_objects(&mut self) {
-        let mut objects = self
-            .output
-            .set
-            .manifests
-            .iter()
-            .map(|manifest| &manifest.object);
+        let mut objects = self.output.set.manifests.iter().map(|manifest| &manifest.object);
         if objects.any(|object| lacks_namespace(object) || is_deployer(object)) {
             let manifests = std::mem::take(&mut self.output.set.manifests).into_iter();
-            self.output.set.manifests = manifests
-                .flat_map(|manifest| self.deployments().place(manifest))
-                .collect();
+            self.output.set.manifests =
+                manifests.flat_map(|manifest| self.deployments().place(manifest)).collect();
         }
     }
 

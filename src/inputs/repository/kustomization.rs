@@ -40,17 +40,14 @@ pub(crate) struct Kustomization {
 
 /// Whether kustomize would take a file with this name for a kustomization.
 pub(crate) fn has_reserved_name(path: &Path) -> bool {
-    path.file_name()
-        .is_some_and(|name| FILE_NAMES.iter().any(|it| name == *it))
+    path.file_name().is_some_and(|name| FILE_NAMES.iter().any(|it| name == *it))
 }
 
 /// Whether a file is a kustomization. Flux's custom resource often has the same file name.
 pub(crate) fn is_kustomization(path: &Path) -> bool {
     let is_flux = |text: String| {
         let documents = parse(&text).unwrap_or_default();
-        let version = documents
-            .first()
-            .and_then(|it| it.get("apiVersion")?.as_str());
+        let version = documents.first().and_then(|it| it.get("apiVersion")?.as_str());
         version.is_some_and(|it| it.contains("fluxcd.io/"))
     };
     has_reserved_name(path) && path.is_file() && !read_file(path).is_ok_and(is_flux)
@@ -77,27 +74,20 @@ pub(crate) fn identity(file: &Path) -> PathBuf {
 /// Returns the root of the Git repository that holds a directory.
 pub(super) fn git_root(dir: &Path) -> Option<PathBuf> {
     let dir = dir.canonicalize().ok()?;
-    dir.ancestors()
-        .find(|dir| dir.join(".git").exists())
-        .map(Path::to_owned)
+    dir.ancestors().find(|dir| dir.join(".git").exists()).map(Path::to_owned)
 }
 
 impl Kustomization {
     /// Returns the references that lead out of the canonical directory `root`.
     pub(super) fn outside<'k>(&'k self, root: &'k Path) -> impl Iterator<Item = &'k PathBuf> {
-        let is_outside = move |path: &&PathBuf| {
-            path.canonicalize()
-                .is_ok_and(|path| !path.starts_with(root))
-        };
+        let is_outside =
+            move |path: &&PathBuf| path.canonicalize().is_ok_and(|path| !path.starts_with(root));
         self.local.iter().filter(is_outside)
     }
 
     /// Reads a kustomization file.
     pub(crate) fn read(file: &Path) -> Self {
-        let mut this = Self {
-            file: file.to_owned(),
-            ..Self::default()
-        };
+        let mut this = Self { file: file.to_owned(), ..Self::default() };
         match read_file(file).and_then(|text| parse(&text)) {
             Ok(documents) => {
                 for (key, value) in documents.iter().filter_map(Value::as_object).flatten() {
@@ -125,11 +115,7 @@ impl Kustomization {
 
     fn add_field(&mut self, key: &str, value: &Value) {
         self.transforms |= !LIST_FIELDS.contains(&key);
-        let entries = value
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str);
+        let entries = value.as_array().into_iter().flatten().filter_map(Value::as_str);
         match key {
             "helmcharts" | "helmchartinflationgenerator" => self.has_charts = true,
             "kind" => self.is_component = value == "Component",
@@ -151,11 +137,7 @@ impl Kustomization {
 
     /// Returns the local path of a reference, or records it as remote.
     fn resolve(&mut self, reference: &str) -> Option<PathBuf> {
-        let host = reference
-            .split('/')
-            .next()
-            .unwrap_or_default()
-            .to_lowercase();
+        let host = reference.split('/').next().unwrap_or_default().to_lowercase();
         if host.contains([':', '@']) || host == "github.com" {
             self.remote.push(reference.to_owned());
             return None;
@@ -164,11 +146,7 @@ impl Kustomization {
         self.local.push(path.clone());
         // `..` after a symlink cannot be removed.
         let short = normalize(&path);
-        Some(if short.canonicalize().ok() == path.canonicalize().ok() {
-            short
-        } else {
-            path
-        })
+        Some(if short.canonicalize().ok() == path.canonicalize().ok() { short } else { path })
     }
 
     fn add_resource(&mut self, reference: &str) {
@@ -181,9 +159,8 @@ impl Kustomization {
             self.bases.push(base);
         } else {
             let file = self.file.display();
-            self.error = Some(format!(
-                "{reference:?} in {file} is neither a file nor a kustomization"
-            ));
+            self.error =
+                Some(format!("{reference:?} in {file} is neither a file nor a kustomization"));
         }
     }
 

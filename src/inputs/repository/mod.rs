@@ -87,28 +87,18 @@ impl RepositoryArgs {
         for file in &self.values {
             ensure!(file.is_file(), "{}: values file not found", file.display());
         }
-        let lists = [
-            (Path::new("."), &self.exclude),
-            (&self.project_excludes.0, &self.project_excludes.1),
-        ];
-        let lists = lists
-            .into_iter()
-            .filter(|(_, patterns)| !patterns.is_empty());
+        let lists =
+            [(Path::new("."), &self.exclude), (&self.project_excludes.0, &self.project_excludes.1)];
+        let lists = lists.into_iter().filter(|(_, patterns)| !patterns.is_empty());
         let filter = PathFilter {
             working_dir: std::env::current_dir().unwrap_or_default(),
             excludes: lists
                 .map(|(base, patterns)| Excludes::new(base, patterns))
                 .collect::<Result<_, _>>()?,
-            world: world
-                .iter()
-                .filter_map(|it| Path::new(it).canonicalize().ok())
-                .collect(),
+            world: world.iter().filter_map(|it| Path::new(it).canonicalize().ok()).collect(),
             use_gitignore: !self.no_ignore,
         };
-        let named = paths
-            .iter()
-            .map(Path::new)
-            .filter(|it| it.is_file() && !is_entry_point(it));
+        let named = paths.iter().map(Path::new).filter(|it| it.is_file() && !is_entry_point(it));
         let mut scan = Scan {
             args: self,
             reader,
@@ -184,9 +174,7 @@ impl Scan<'_> {
         } else if argument != "-" && (is_entry_point(path) || self.is_patch(path)) {
             self.read_files(&[path.to_owned()], directory(path));
         } else {
-            let named = self
-                .reader
-                .read(&[argument.to_owned()], &mut std::io::stdin().lock());
+            let named = self.reader.read(&[argument.to_owned()], &mut std::io::stdin().lock());
             self.output.set.append(named);
         }
         if let Some(added) = self.output.set.manifests.get_mut(first..) {
@@ -216,11 +204,7 @@ impl Scan<'_> {
 
     /// Records the patches of the kustomizations in `dir` and above it in its repository.
     fn find_enclosing_patches(&mut self, dir: &Path) {
-        for dir in dir
-            .ancestors()
-            .map(Path::to_owned)
-            .chain(parents_of_working_dir(dir))
-        {
+        for dir in dir.ancestors().map(Path::to_owned).chain(parents_of_working_dir(dir)) {
             if !self.searched.insert(dir.clone()) {
                 break;
             }
@@ -235,8 +219,7 @@ impl Scan<'_> {
 
     pub(super) fn record_patches(&mut self, kustomization: &Kustomization) {
         let patches = kustomization.patches.iter();
-        self.patches
-            .extend(patches.map(|it| (identity(it), kustomization.file.clone())));
+        self.patches.extend(patches.map(|it| (identity(it), kustomization.file.clone())));
     }
 
     /// Reads the files that were found from the directory `root`.
@@ -249,14 +232,8 @@ impl Scan<'_> {
             dir.1.join(file.file_name().unwrap_or_default())
         });
         let identities: Vec<PathBuf> = identities.collect();
-        self.charts(
-            files.iter().filter(|file| chart::is_chart(file)).collect(),
-            root,
-        );
-        let found = files
-            .iter()
-            .zip(&identities)
-            .filter(|(_, id)| !self.consumed.contains(*id));
+        self.charts(files.iter().filter(|file| chart::is_chart(file)).collect(), root);
+        let found = files.iter().zip(&identities).filter(|(_, id)| !self.consumed.contains(*id));
         let found = found.filter_map(|(file, id)| match self.patches.get(id) {
             Some(owner) => Some(owner.clone()),
             None => kustomization::is_kustomization(file).then(|| file.clone()),
@@ -289,19 +266,13 @@ impl Scan<'_> {
             Err(reason) => return self.fail(path, reason),
         };
         if !may_contain_objects(&text) {
-            return self
-                .output
-                .set
-                .skipped
-                .push(SkippedDocument { file, line: 1 });
+            return self.output.set.skipped.push(SkippedDocument { file, line: 1 });
         }
         let mut set = self.reader.read_with_warnings(&file, &text);
         let is_incomplete = !set.failures.is_empty();
         if is_incomplete && !looks_like_chaos(&text) {
             let first = std::mem::take(&mut set.failures).into_iter().next();
-            if let Some(ReadFailure {
-                position, message, ..
-            }) = first
+            if let Some(ReadFailure { position, message, .. }) = first
                 && looks_like_manifest(&text)
             {
                 let cause = position.map_or(message.clone(), |at| format!("{at}: {message}"));
@@ -316,10 +287,7 @@ impl Scan<'_> {
     pub(super) fn not_judged(&mut self, path: &Path, problem: Problem, has_chaos: bool) {
         let file = path.display().to_string();
         if has_chaos {
-            self.fail(
-                path,
-                format!("contains chaos that was not judged: {problem}"),
-            );
+            self.fail(path, format!("contains chaos that was not judged: {problem}"));
         } else if self.args.require_rendered {
             self.fail(path, format!("not judged: {problem}"));
         } else {
@@ -330,11 +298,7 @@ impl Scan<'_> {
 
     fn fail(&mut self, path: &Path, message: String) {
         let (file, position) = (path.display().to_string(), None);
-        self.output.set.failures.push(ReadFailure {
-            file,
-            position,
-            message,
-        });
+        self.output.set.failures.push(ReadFailure { file, position, message });
     }
 }
 

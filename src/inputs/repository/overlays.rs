@@ -31,10 +31,7 @@ impl OverlayInventories {
         let mut groups: BTreeMap<Option<&PathBuf>, Vec<&Manifest>> = BTreeMap::new();
         for manifest in all {
             last.insert(manifest.object.reference(), &manifest.object);
-            groups
-                .entry(objects.rendered_by.get(&manifest.file))
-                .or_default()
-                .push(manifest);
+            groups.entry(objects.rendered_by.get(&manifest.file)).or_default().push(manifest);
         }
         for own in groups.values() {
             let is_replaced = |it: &&Manifest| last.get(it.object.reference()) != Some(&&it.object);
@@ -43,15 +40,10 @@ impl OverlayInventories {
                 continue;
             }
             let names: BTreeSet<&ObjectRef> = own.iter().map(|it| it.object.reference()).collect();
-            let others = all
-                .iter()
-                .filter(|it| !names.contains(it.object.reference()));
+            let others = all.iter().filter(|it| !names.contains(it.object.reference()));
             let world = others.chain(own.iter().copied()).map(|it| &it.object);
-            let world: Vec<Object> = world
-                .filter(|it| is_cluster_state(it))
-                .chain(profiles)
-                .cloned()
-                .collect();
+            let world: Vec<Object> =
+                world.filter(|it| is_cluster_state(it)).chain(profiles).cloned().collect();
             let input: Vec<&Object> = world.iter().collect();
             let inventory =
                 Inventory::from_objects(&world, Origin::Manifests).with_input(&input, true);
@@ -70,9 +62,7 @@ impl OverlayInventories {
 pub(crate) fn remove_repeated_policies(objects: &mut RepositoryObjects) {
     let (rendered_by, manifests) = (&objects.rendered_by, &mut objects.set.manifests);
     let is_rendered = |it: &Manifest| rendered_by.contains_key(&it.file);
-    let written = manifests
-        .iter()
-        .filter(|it| is_policy_kind(&it.object) && !is_rendered(it));
+    let written = manifests.iter().filter(|it| is_policy_kind(&it.object) && !is_rendered(it));
     let mut seen: Vec<Object> = written.map(|it| it.object.clone()).collect();
     manifests.retain(|manifest| {
         let object = &manifest.object;

@@ -25,16 +25,12 @@ pub(crate) fn is_chaos_or_policy(object: &Object) -> bool {
 
 /// Whether parsing `text` could yield an object. Escapes and tags can spell any key.
 pub(crate) fn may_contain_objects(text: &str) -> bool {
-    ["kind", "apiVersion", "\\", "!"]
-        .iter()
-        .any(|it| text.contains(it))
+    ["kind", "apiVersion", "\\", "!"].iter().any(|it| text.contains(it))
 }
 
 /// Whether `text` has the keys of a Kubernetes object.
 pub(crate) fn looks_like_manifest(text: &str) -> bool {
-    ["apiVersion", "kind"]
-        .iter()
-        .all(|key| values(text, key).next().is_some())
+    ["apiVersion", "kind"].iter().all(|key| values(text, key).next().is_some())
 }
 
 /// Whether `text` seems to contain a chaos object or one of firebreak's own.
@@ -58,9 +54,8 @@ fn values<'t>(text: &'t str, key: &'t str) -> impl Iterator<Item = &'t str> {
     let after_keys = lines.flat_map(move |line| line.split(key).skip(1));
     after_keys.filter_map(|rest| {
         let value = rest.trim_start_matches(PADDING).strip_prefix(':')?;
-        let mut tokens = value
-            .trim_start_matches(PADDING)
-            .split(|c| PADDING.contains(&c) || ",}".contains(c));
+        let mut tokens =
+            value.trim_start_matches(PADDING).split(|c| PADDING.contains(&c) || ",}".contains(c));
         tokens.next()
     })
 }
@@ -77,21 +72,12 @@ mod tests {
     #[test]
     fn chaos_is_recognized_by_its_type_and_not_by_a_mention() {
         for (text, is_chaos) in [
-            (
-                "apiVersion: chaos-mesh.org/v1alpha1\nkind: {{ .kind }}",
-                true,
-            ),
+            ("apiVersion: chaos-mesh.org/v1alpha1\nkind: {{ .kind }}", true),
             ("{\"apiVersion\":\"litmuschaos.io/v1alpha1\",", true),
             ("apiVersion: 'firebreak.dev/v1alpha1'\n[", true),
             ("kind: PodChaos\r\nspec: [", true),
-            (
-                "apiVersion: v1\nkind: Pod\nargs: [kubectl delete pod {{ x }}]",
-                true,
-            ),
-            (
-                "apiVersion: v1\nkind: Role\napiGroups: [chaos-mesh.org]",
-                false,
-            ),
+            ("apiVersion: v1\nkind: Pod\nargs: [kubectl delete pod {{ x }}]", true),
+            ("apiVersion: v1\nkind: Role\napiGroups: [chaos-mesh.org]", false),
             ("# kind: PodChaos\nsite: https://litmuschaos.io", false),
             ("run: kubectl delete pod web", false),
         ] {

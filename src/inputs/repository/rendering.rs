@@ -20,15 +20,11 @@ impl Scan<'_> {
     /// rendering.
     pub(super) fn kustomizations(&mut self, files: &[PathBuf]) -> Vec<PathBuf> {
         let all: Vec<Kustomization> = files.iter().map(|it| Kustomization::read(it)).collect();
-        let included: BTreeSet<PathBuf> = all
-            .iter()
-            .flat_map(|it| &it.bases)
-            .map(|it| identity(it))
-            .collect();
+        let included: BTreeSet<PathBuf> =
+            all.iter().flat_map(|it| &it.bases).map(|it| identity(it)).collect();
         // Those that are included come last, and are then only left if they form a cycle.
-        let (bases, roots): (Vec<_>, Vec<_>) = files
-            .iter()
-            .partition(|it| included.contains(&identity(it)));
+        let (bases, roots): (Vec<_>, Vec<_>) =
+            files.iter().partition(|it| included.contains(&identity(it)));
         let (mut listed, mut trees) = (Vec::new(), Vec::new());
         for file in roots.into_iter().chain(bases) {
             if !self.consumed.contains(&identity(file)) {
@@ -47,9 +43,8 @@ impl Scan<'_> {
                     self.rendered(file, &output, &[]);
                 }
                 Err(problem) => {
-                    let others = tree
-                        .iter()
-                        .flat_map(|member| member.patches.iter().chain([&member.file]));
+                    let others =
+                        tree.iter().flat_map(|member| member.patches.iter().chain([&member.file]));
                     let has_chaos = resources.chain(others).any(|file| chart::has_chaos(file));
                     self.not_judged(file, problem, has_chaos);
                 }
@@ -109,8 +104,7 @@ impl Scan<'_> {
             if !self.consumed.contains(&identity(file)) && self.done.insert(identity(file)) {
                 let chart = Chart { file };
                 let mut templates = chart.templates();
-                self.consumed
-                    .extend(templates.iter().map(|file| identity(file)));
+                self.consumed.extend(templates.iter().map(|file| identity(file)));
                 templates.retain(|file| !self.filter.rejects(file, root, false));
                 let namespace = self.deployments().only_namespace(file).map(str::to_owned);
                 charts.push((chart, templates, namespace));
@@ -176,11 +170,7 @@ impl Scan<'_> {
         let values = plain.iter().filter(|it| it.ends_with("values.yaml"));
         unread.extend(values.chain(&self.args.values).cloned());
         unread.push(chart.file.with_file_name("values.yaml"));
-        self.not_judged(
-            chart.file,
-            problem,
-            unread.iter().any(|it| chart::has_chaos(it)),
-        );
+        self.not_judged(chart.file, problem, unread.iter().any(|it| chart::has_chaos(it)));
         for file in plain {
             if self.done.insert(identity(&file)) {
                 self.plain_file(&file);
@@ -199,9 +189,7 @@ impl Scan<'_> {
         for manifest in &mut set.manifests {
             (manifest.file, manifest.line) = (source(manifest.line), 1);
             manifest.positions = Positions::of_scalar(Position { line: 1, column: 1 });
-            self.output
-                .rendered_by
-                .insert(manifest.file.clone(), owner.to_owned());
+            self.output.rendered_by.insert(manifest.file.clone(), owner.to_owned());
         }
         set.skipped.clear();
         for failure in std::mem::take(&mut set.failures) {
@@ -243,9 +231,7 @@ fn render(
     }
     // Without Git, the working directory stands for the repository.
     let root = git_root(directory(file)).unwrap_or_else(|| working_dir.to_owned());
-    let is_contained = tree
-        .iter()
-        .all(|member| member.outside(&root).next().is_none());
+    let is_contained = tree.iter().all(|member| member.outside(&root).next().is_none());
     let leaves_directory = |member: &Kustomization| {
         let own = identity(&member.file);
         member.outside(directory(&own)).any(|path| path.is_file())
@@ -259,11 +245,6 @@ fn render(
 
 fn outside_repository(file: &Path, tree: &Tree) -> Option<Problem> {
     let root = git_root(directory(file))?;
-    let path = tree
-        .iter()
-        .find_map(|member| member.outside(&root).next())?;
-    Some(Problem::new(
-        format!("{} is outside the repository", path.display()),
-        "move it inside",
-    ))
+    let path = tree.iter().find_map(|member| member.outside(&root).next())?;
+    Some(Problem::new(format!("{} is outside the repository", path.display()), "move it inside"))
 }

@@ -40,18 +40,13 @@ pub(super) fn kustomize(
             return result.map_err(|cause| Problem::new(cause, CORRECT_OR_EXCLUDE));
         }
     }
-    Err(Problem::new(
-        "neither kustomize nor kubectl is on PATH",
-        "install one",
-    ))
+    Err(Problem::new("neither kustomize nor kubectl is on PATH", "install one"))
 }
 
 /// Returns the files in `dir` that Git tracks, relative to it. There are none without Git.
 pub(super) fn tracked_files(dir: &Path) -> BTreeSet<PathBuf> {
     let mut command = Command::new("git");
-    command
-        .current_dir(dir)
-        .args(["-c", "core.fsmonitor=false", "ls-files", "-z"]);
+    command.current_dir(dir).args(["-c", "core.fsmonitor=false", "ls-files", "-z"]);
     let listed = run("git", command).and_then(Result::ok).unwrap_or_default();
     listed.split_terminator('\0').map(PathBuf::from).collect()
 }
@@ -76,10 +71,7 @@ pub(super) fn in_parallel<T: Sync, R: Send + Sync>(
             scope.spawn(worker);
         }
     });
-    results
-        .into_iter()
-        .filter_map(OnceLock::into_inner)
-        .collect()
+    results.into_iter().filter_map(OnceLock::into_inner).collect()
 }
 
 /// Options of `helm template`.
@@ -92,12 +84,8 @@ pub(crate) struct HelmOptions<'a> {
 /// Renders the chart in `dir`. Its dependencies are not downloaded.
 pub(crate) fn helm(dir: &Path, options: &HelmOptions<'_>) -> Result<String, Problem> {
     let mut command = Command::new("helm");
-    command
-        .env("HELM_PLUGINS", NULL_DEVICE)
-        .env("HELM_NO_PLUGINS", "1");
-    command
-        .arg("template")
-        .arg(format!("--namespace={}", options.namespace));
+    command.env("HELM_PLUGINS", NULL_DEVICE).env("HELM_NO_PLUGINS", "1");
+    command.arg("template").arg(format!("--namespace={}", options.namespace));
     for file in options.values {
         // Helm parses the flag as CSV.
         let quoted = absolute(file)?.to_string_lossy().replace('"', "\"\"");
@@ -107,10 +95,7 @@ pub(crate) fn helm(dir: &Path, options: &HelmOptions<'_>) -> Result<String, Prob
     let output =
         run("helm", command).ok_or_else(|| Problem::new("helm is not on PATH", "install it"))?;
     output.map_err(|cause| {
-        Problem::new(
-            cause,
-            "run `helm dependency build`, specify --values, or exclude the chart",
-        )
+        Problem::new(cause, "run `helm dependency build`, specify --values, or exclude the chart")
     })
 }
 
@@ -125,11 +110,7 @@ fn absolute(path: &Path) -> Result<OsString, Problem> {
 /// Returns the output of a command, or `None` if the program is not installed.
 fn run(program: &str, mut command: Command) -> Option<Result<String, String>> {
     command.env("KUBECONFIG", NULL_DEVICE).stdin(Stdio::null());
-    let result = match command
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-    {
+    let result = match command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn() {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return None,
         Err(error) => Err(error.to_string()),
         Ok(mut child) => {
@@ -145,10 +126,8 @@ fn run(program: &str, mut command: Command) -> Option<Result<String, String>> {
 }
 
 fn collect(child: &mut Child) -> Result<String, String> {
-    let (stdout, stderr) = (
-        read_in_background(child.stdout.take()),
-        read_in_background(child.stderr.take()),
-    );
+    let (stdout, stderr) =
+        (read_in_background(child.stdout.take()), read_in_background(child.stderr.take()));
     let timed_out = |_| format!("no result after {}", format_duration(TIMEOUT));
     let output = stdout.recv_timeout(TIMEOUT).map_err(timed_out)??;
     let errors = stderr.recv_timeout(TIMEOUT).map_err(timed_out)??;
@@ -162,9 +141,7 @@ fn collect(child: &mut Child) -> Result<String, String> {
 /// Puts a tool's error on one line. A long one loses its middle, because the cause comes last.
 fn summarize(errors: &str) -> Option<String> {
     let is_error = |line: &str| line.to_lowercase().starts_with("error");
-    let lines = errors
-        .lines()
-        .skip(errors.lines().position(is_error).unwrap_or(0));
+    let lines = errors.lines().skip(errors.lines().position(is_error).unwrap_or(0));
     let words: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
     let mut chars: Vec<char> = words.join(" ").chars().collect();
     if chars.len() > MAX_ERROR_CHARS {

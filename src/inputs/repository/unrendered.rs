@@ -28,10 +28,7 @@ impl Problem {
     }
 
     pub(super) fn remote(url: &str) -> Self {
-        Self::new(
-            format!("{url} is remote"),
-            "specify --remote-bases to download it",
-        )
+        Self::new(format!("{url} is remote"), "specify --remote-bases to download it")
     }
 }
 

@@ -28,10 +28,7 @@ pub(super) struct EmbeddedChaos {
 impl EmbeddedChaos {
     pub(super) fn of(release: &Object) -> Self {
         let mut found = Self::default();
-        if RELEASE_KINDS
-            .iter()
-            .any(|(group, kind)| release.is(group, kind))
-        {
+        if RELEASE_KINDS.iter().any(|(group, kind)| release.is(group, kind)) {
             found.find_values(&release.value()["spec"]);
         }
         found
@@ -64,9 +61,7 @@ impl EmbeddedChaos {
                         || looks_like_manifest(&text) && looks_like_chaos(&text);
                 }
             }
-            Value::Object(fields) => fields
-                .values()
-                .for_each(|child| self.search(child, quoting)),
+            Value::Object(fields) => fields.values().for_each(|child| self.search(child, quoting)),
             Value::Array(items) => items.iter().for_each(|item| self.search(item, quoting)),
             Value::String(text) if looks_like_chaos(text) => {
                 for document in yaml::read(text, yaml::MAX_DOCUMENT_BYTES) {

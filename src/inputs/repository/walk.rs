@@ -38,14 +38,8 @@ impl Excludes {
 
     /// Whether a path is excluded. One outside the base directory is taken relative to `root`.
     fn matches(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
-        let relative = path
-            .strip_prefix(&self.base)
-            .or_else(|_| path.strip_prefix(root));
-        relative.is_ok_and(|it| {
-            self.patterns
-                .matched_path_or_any_parents(it, is_dir)
-                .is_ignore()
-        })
+        let relative = path.strip_prefix(&self.base).or_else(|_| path.strip_prefix(root));
+        relative.is_ok_and(|it| self.patterns.matched_path_or_any_parents(it, is_dir).is_ignore())
     }
 }
 
@@ -65,9 +59,7 @@ impl PathFilter {
         let absolute = |path: &Path| normalize(&self.working_dir.join(path));
         let is_excluded = !self.excludes.is_empty() && {
             let (path, root) = (absolute(path), absolute(root));
-            self.excludes
-                .iter()
-                .any(|it| it.matches(&path, &root, is_dir))
+            self.excludes.iter().any(|it| it.matches(&path, &root, is_dir))
         };
         is_excluded || ((is_dir || self.may_be_world_file(path)) && self.is_in_world(path))
     }
@@ -80,10 +72,7 @@ impl PathFilter {
 
     /// Saves resolving the path of every file in a directory that is not part of the world.
     fn may_be_world_file(&self, path: &Path) -> bool {
-        let has_same_name = self
-            .world
-            .iter()
-            .any(|it| it.file_name() == path.file_name());
+        let has_same_name = self.world.iter().any(|it| it.file_name() == path.file_name());
         has_same_name || (!self.world.is_empty() && path.is_symlink())
     }
 
@@ -95,10 +84,7 @@ impl PathFilter {
         let visited = Arc::new(Mutex::new(BTreeSet::from([canonical])));
         let (filter, start) = (self.clone(), root.to_owned());
         let is_wanted = move |entry: &DirEntry| {
-            let (path, is_dir) = (
-                entry.path(),
-                entry.file_type().is_some_and(|it| it.is_dir()),
-            );
+            let (path, is_dir) = (entry.path(), entry.file_type().is_some_and(|it| it.is_dir()));
             let is_new = || match (path.canonicalize(), visited.lock()) {
                 (Ok(path), Ok(mut visited)) => visited.insert(path),
                 _ => true,

@@ -17,10 +17,7 @@ pub(crate) fn read(reader: &ManifestReader<'_>, argument: &String) -> anyhow::Re
     let (path, paths) = (Path::new(argument), std::slice::from_ref(argument));
     let is_repository = path.is_dir()
         && (path.join(".git").exists()
-            || find_manifests(path)
-                .files
-                .iter()
-                .any(|file| is_entry_point(file)));
+            || find_manifests(path).files.iter().any(|file| is_entry_point(file)));
     let mut world = if is_repository {
         let mut world = RepositoryArgs::default().read(reader, paths, &[])?.set;
         for failure in std::mem::take(&mut world.failures) {
@@ -41,27 +38,21 @@ pub(crate) fn read(reader: &ManifestReader<'_>, argument: &String) -> anyhow::Re
 fn remove_patches(manifests: &mut Vec<Manifest>) {
     let mut definitions = BTreeMap::<&ObjectRef, Vec<&Manifest>>::new();
     for manifest in manifests.iter() {
-        definitions
-            .entry(manifest.object.reference())
-            .or_default()
-            .push(manifest);
+        definitions.entry(manifest.object.reference()).or_default().push(manifest);
     }
     let base_of = |patch: &Manifest| {
         let own = patch.object.value()["spec"].as_object()?;
         // A workload without a selector is incomplete, whatever else it has.
         let is_workload = patch.object.reference().group == "apps";
-        definitions
-            .get(patch.object.reference())?
-            .iter()
-            .find(|base| {
-                let Some(fields) = base.object.value()["spec"].as_object() else {
-                    return false;
-                };
-                if is_workload {
-                    return fields.contains_key("selector") && !own.contains_key("selector");
-                }
-                own.len() < fields.len() && own.keys().all(|key| fields.contains_key(key))
-            })
+        definitions.get(patch.object.reference())?.iter().find(|base| {
+            let Some(fields) = base.object.value()["spec"].as_object() else {
+                return false;
+            };
+            if is_workload {
+                return fields.contains_key("selector") && !own.contains_key("selector");
+            }
+            own.len() < fields.len() && own.keys().all(|key| fields.contains_key(key))
+        })
     };
     let mut keep = Vec::with_capacity(manifests.len());
     for manifest in manifests.iter() {

@@ -78,8 +78,7 @@ impl OperationSchema {
 
     /// Describes an operation that has neither succeeded nor failed yet.
     pub(super) fn unfinished(&self, evidence: &Evidence<'_>) -> Option<String> {
-        self.first_unfinished(evidence)
-            .map(|(_, unfinished)| unfinished)
+        self.first_unfinished(evidence).map(|(_, unfinished)| unfinished)
     }
 
     /// Returns the first object that has neither succeeded nor failed yet, with a description of
@@ -92,9 +91,8 @@ impl OperationSchema {
             let state = self.state(object.value());
             state == self.succeeded || self.failed.contains(&state)
         };
-        let mut objects = evidence
-            .referencing(self.kind, self.database_name)
-            .filter(|it| !finished(it));
+        let mut objects =
+            evidence.referencing(self.kind, self.database_name).filter(|it| !finished(it));
         let object = objects.next()?;
         let unfinished = match self.state(object.value()) {
             "" => format!("{} has not started", kind_and_name(object)),
@@ -173,10 +171,5 @@ pub(super) fn newest_since(
     let times = backups.iter().filter_map(|it| it.finished_at);
     let times = times.filter(|at| since.is_none_or(|since| *at >= since));
     let newest = times.max().map(LastBackup::At);
-    newest.or_else(|| {
-        backups
-            .iter()
-            .find(|it| it.finished_at.is_none())
-            .map(unknown)
-    })
+    newest.or_else(|| backups.iter().find(|it| it.finished_at.is_none()).map(unknown))
 }

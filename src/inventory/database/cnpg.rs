@@ -52,10 +52,7 @@ pub(super) const ROLE: &str = "cnpg.io/instanceRole";
 /// Returns the cluster of an instance pod. Poolers, jobs and instances are labelled as such, except
 /// for the instances of old operator versions.
 fn member_of(pod: &Pod) -> Option<&str> {
-    let owned = pod
-        .owner
-        .as_ref()
-        .is_some_and(|it| it.resource() == FAMILY.resource);
+    let owned = pod.owner.as_ref().is_some_and(|it| it.resource() == FAMILY.resource);
     let unlabelled = pod.label("cnpg.io/jobRole").is_empty() && owned;
     let member = match pod.label(POD_ROLE) {
         "instance" => true,
@@ -268,9 +265,7 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let [current, target, phase] = ["currentPrimary", "targetPrimary", "phase"]
         .map(|it| text(resource, &format!("/status/{it}")));
     if !target.is_empty() && current != target {
-        return Some(format!(
-            "its primary is switching from \"{current}\" to \"{target}\""
-        ));
+        return Some(format!("its primary is switching from \"{current}\" to \"{target}\""));
     }
     if BUSY_PHASES.iter().any(|prefix| phase.starts_with(prefix)) {
         return Some(format!("its phase is \"{phase}\""));

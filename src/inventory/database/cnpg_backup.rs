@@ -69,9 +69,7 @@ pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery
         None => LogArchive::unknown("it has no ContinuousArchiving condition"),
     };
     let first = "/firstRecoverabilityPoint";
-    let reported = reported_times(evidence, first, first, &former)
-        .into_iter()
-        .min();
+    let reported = reported_times(evidence, first, first, &former).into_iter().min();
     let earliest = reported.or_else(|| oldest(evidence.created(), &usable));
     evidence.recovery(log, newest, earliest)
 }
@@ -122,12 +120,9 @@ fn completed_backups(
     let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
     let (mut usable, mut former) = (Vec::new(), Vec::new());
     for backup in BACKUPS.succeeded(evidence) {
-        let mut methods = ["/status/method", "/spec/method"]
-            .map(|field| text(backup.value(), field))
-            .into_iter();
-        let method = methods
-            .find(|method| !method.is_empty())
-            .unwrap_or_default();
+        let mut methods =
+            ["/status/method", "/spec/method"].map(|field| text(backup.value(), field)).into_iter();
+        let method = methods.find(|method| !method.is_empty()).unwrap_or_default();
         let is_usable = method == "volumeSnapshot"
             || evidence.resource.is_none()
             || has_wal(evidence) && is_in(&archives, backup, evidence);

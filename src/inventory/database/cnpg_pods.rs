@@ -28,9 +28,7 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
         let template = template(object, &instance, index == 1);
         Pod::assumed(&template, ns, instance, owner.clone())
     };
-    (1..=desired_pods(resource, "/spec/instances", 1))
-        .map(pod)
-        .collect()
+    (1..=desired_pods(resource, "/spec/instances", 1)).map(pod).collect()
 }
 
 fn template(object: &Object, instance: &str, primary: bool) -> Value {
@@ -59,10 +57,7 @@ fn template(object: &Object, instance: &str, primary: bool) -> Value {
 /// Returns the pods of all Poolers. They form a workload and are not members.
 pub(super) fn poolers(world: &World<'_>) -> Vec<Pod> {
     let pods = |pooler: &Object| {
-        let (name, ns) = (
-            pooler.reference().name.clone(),
-            namespace(pooler).to_owned(),
-        );
+        let (name, ns) = (pooler.reference().name.clone(), namespace(pooler).to_owned());
         let cluster = text(pooler.value(), "/spec/cluster/name");
         let labels = json!({CLUSTER: cluster, POD_ROLE: "pooler", "cnpg.io/poolerName": name});
         let template = json!({

@@ -59,11 +59,7 @@ impl Topology {
         let resource = evidence.resource?;
         let key = |archive: Archive<'e>| {
             let [endpoint, path] = archive.location(evidence.world)?.map(str::to_owned);
-            Some(ArchiveKey {
-                endpoint,
-                path,
-                server: archive.server.to_owned(),
-            })
+            Some(ArchiveKey { endpoint, path, server: archive.server.to_owned() })
         };
         let settings = &resource.value()["spec"]["replica"];
         let name = match text(settings, "/self") {
@@ -71,18 +67,14 @@ impl Topology {
             name => name,
         };
         let (primary, source) = (text(settings, "/primary"), text(settings, "/source"));
-        let is_replica = settings["enabled"]
-            .as_bool()
-            .unwrap_or(!primary.is_empty() && primary != name);
+        let is_replica =
+            settings["enabled"].as_bool().unwrap_or(!primary.is_empty() && primary != name);
         let external = external_cluster(resource, source).unwrap_or(&Value::Null);
         Some(Self {
             name: name.to_owned(),
             primary: primary.to_owned(),
             system_id: text(resource.value(), "/status/systemID").to_owned(),
-            archives: Archive::all_of(resource)
-                .into_iter()
-                .filter_map(key)
-                .collect(),
+            archives: Archive::all_of(resource).into_iter().filter_map(key).collect(),
             source: is_replica.then(|| ExternalCluster {
                 name: source.to_owned(),
                 host: text(external, "/connectionParameters/host").to_owned(),
@@ -135,10 +127,7 @@ impl Candidate<'_> {
             _ => return false,
         };
         self.group.namespace == namespace
-            && matches!(
-                service.strip_prefix(self.group.name.as_str()),
-                Some("-rw" | "-ro" | "-r")
-            )
+            && matches!(service.strip_prefix(self.group.name.as_str()), Some("-rw" | "-ro" | "-r"))
     }
 }
 
@@ -147,24 +136,14 @@ impl Inventory {
     pub(crate) fn replica_links(clusters: &[&Self]) -> Vec<ReplicaLink> {
         let mut all = Vec::new();
         for (cluster, inventory) in clusters.iter().enumerate() {
-            all.extend(
-                inventory
-                    .groups()
-                    .filter(|(_, group)| !group.is_scratch)
-                    .filter_map(|(id, group)| {
-                        let topology = group.database.as_ref()?.replication.topology.as_deref()?;
-                        Some(Candidate {
-                            cluster,
-                            id,
-                            group,
-                            topology,
-                        })
-                    }),
-            );
+            all.extend(inventory.groups().filter(|(_, group)| !group.is_scratch).filter_map(
+                |(id, group)| {
+                    let topology = group.database.as_ref()?.replication.topology.as_deref()?;
+                    Some(Candidate { cluster, id, group, topology })
+                },
+            ));
         }
-        all.iter()
-            .filter_map(|replica| link(replica, &all))
-            .collect()
+        all.iter().filter_map(|replica| link(replica, &all)).collect()
     }
 }
 
@@ -173,21 +152,14 @@ fn link<'a>(replica: &Candidate<'a>, all: &[Candidate<'a>]) -> Option<ReplicaLin
     let mut ranked: Vec<_> = all
         .iter()
         .filter_map(|other| {
-            Some((
-                other.rank_as_source(replica, source)?,
-                (other.cluster, other.id),
-            ))
+            Some((other.rank_as_source(replica, source)?, (other.cluster, other.id)))
         })
         .collect();
     ranked.sort_unstable();
     let is_tied = matches!(ranked[..], [(first, _), (second, _), ..] if first == second);
     Some(ReplicaLink {
         replica: (replica.cluster, replica.id),
-        source: if is_tied {
-            None
-        } else {
-            ranked.first().map(|(_, database)| *database)
-        },
+        source: if is_tied { None } else { ranked.first().map(|(_, database)| *database) },
         source_name: source.name.clone(),
     })
 }

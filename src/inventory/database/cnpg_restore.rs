@@ -53,9 +53,7 @@ pub(super) fn external_archive<'w>(copy: &'w Object, name: &'w str) -> Option<Ar
 /// after the database was created.
 fn is_backup_of(evidence: &Evidence<'_>, copy: &Object, name: &str) -> bool {
     let mut own = evidence.referencing(BACKUPS.kind, BACKUPS.database_name);
-    let found = own
-        .find(|it| it.reference().name == name)
-        .map(Object::value);
+    let found = own.find(|it| it.reference().name == name).map(Object::value);
     namespace(copy) == evidence.namespace
         && found.is_some_and(|it| {
             let finished = timestamp(it, BACKUPS.finished_at);

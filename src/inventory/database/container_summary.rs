@@ -49,10 +49,7 @@ impl ContainerSummary {
             trimmed.insert("resources".to_owned(), resources);
         }
         let env_vars = list(container, "/env").iter();
-        let env_vars: Value = env_vars
-            .filter(|it| is_dedicated_env_var(it))
-            .cloned()
-            .collect();
+        let env_vars: Value = env_vars.filter(|it| is_dedicated_env_var(it)).cloned().collect();
         let sentinel_args: Value = sentinel::start_arguments(container).collect();
         for (key, values) in [("env", env_vars), ("command", sentinel_args)] {
             if values.get(0).is_some() {

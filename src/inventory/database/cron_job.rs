@@ -60,10 +60,7 @@ impl<'c> BackupCronJobs<'c> {
 
     /// Returns the schedule and time zone of each CronJob that is not suspended.
     pub(super) fn schedules(&self) -> Vec<(String, Option<String>)> {
-        let active = self
-            .0
-            .iter()
-            .filter(|it| !is_true(it.value(), "/spec/suspend"));
+        let active = self.0.iter().filter(|it| !is_true(it.value(), "/spec/suspend"));
         let schedule = |it: &&Object| {
             let zone = text(it.value(), "/spec/timeZone");
             let zone = (!zone.is_empty()).then(|| zone.to_owned());
@@ -129,17 +126,11 @@ impl NamedDatabase<'_> {
         }
         let source = namespace(object);
         if source == self.namespace
-            || self
-                .trusted
-                .iter()
-                .any(|value| foreign::lists(value, source))
+            || self.trusted.iter().any(|value| foreign::lists(value, source))
         {
             return true;
         }
-        let claim = Claim {
-            target: self.namespace.to_owned(),
-            source: source.to_owned(),
-        };
+        let claim = Claim { target: self.namespace.to_owned(), source: source.to_owned() };
         if world.rejected_claims.contains(&claim) {
             return false;
         }

@@ -31,10 +31,8 @@ pub(super) const FAMILY: Family = Family {
 
 /// Pointer to the replication settings.
 pub(super) const PATRONI: &str = "/spec/patroni/dynamicConfiguration";
-pub(super) const PARAMETERS: &[&str] = &[
-    "/spec/patroni/dynamicConfiguration/postgresql/parameters",
-    "/spec/config/parameters",
-];
+pub(super) const PARAMETERS: &[&str] =
+    &["/spec/patroni/dynamicConfiguration/postgresql/parameters", "/spec/config/parameters"];
 
 /// Returns the cluster of a member. Percona's operator uses the same labels, so its pods are
 /// excluded.
@@ -45,10 +43,7 @@ fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
 
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
-    let (backups, restores) = (
-        pgbackrest::backups(evidence),
-        pgbackrest::restores(evidence),
-    );
+    let (backups, restores) = (pgbackrest::backups(evidence), pgbackrest::restores(evidence));
     let backup = newest(evidence, &backups, &restores);
     let earliest = oldest(valid_since(evidence.created(), &restores), &backups);
     let recovery = evidence.recovery(pgbackrest::log_archive(evidence), &backup, earliest);
@@ -99,9 +94,7 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
         return Some("its operator has not observed the current generation yet".to_owned());
     }
     let ready = sum_over_instance_sets(resource, "/readyReplicas");
-    let size = evidence
-        .size
-        .max(sum_over_instance_sets(resource, "/replicas"));
+    let size = evidence.size.max(sum_over_instance_sets(resource, "/replicas"));
     (ready < size).then(|| format!("{ready} of its {size} instances are ready"))
 }
 
@@ -148,9 +141,7 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let updating = updated < sum_over_instance_sets(resource, "/replicas");
     let updating = updating.then(|| "its instances are being updated".to_owned());
     let mut pending = REQUESTS.iter().filter_map(pending);
-    pgbackrest::running(evidence)
-        .or_else(|| pending.next())
-        .or(updating)
+    pgbackrest::running(evidence).or_else(|| pending.next()).or(updating)
 }
 
 const PROFILE: OperatorProfile = OperatorProfile {

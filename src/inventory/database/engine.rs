@@ -82,11 +82,7 @@ pub(super) fn by_chart(chart: &str) -> Option<&'static str> {
 
 /// Returns the engine that listens on `port` by default.
 pub(super) fn by_port(port: u32) -> Option<&'static str> {
-    let listens = |it: &Value| {
-        it["ports"]
-            .as_array()
-            .is_some_and(|it| it.contains(&port.into()))
-    };
+    let listens = |it: &Value| it["ports"].as_array().is_some_and(|it| it.contains(&port.into()));
     entries().find(|(_, it)| listens(it)).map(|(name, _)| name)
 }
 
@@ -158,14 +154,8 @@ mod tests {
 
     #[test]
     fn engine_lookup_ignores_image_and_chart_versions() {
-        assert_eq!(
-            by_image("registry.example:5000/a/mysql:8.4@sha256:1"),
-            Some("mysql")
-        );
-        assert_eq!(
-            by_image("percona/percona-xtradb-cluster"),
-            Some("percona-xtradb-cluster")
-        );
+        assert_eq!(by_image("registry.example:5000/a/mysql:8.4@sha256:1"), Some("mysql"));
+        assert_eq!(by_image("percona/percona-xtradb-cluster"), Some("percona-xtradb-cluster"));
         assert_eq!(by_image("nginx:1.27"), None);
         assert_eq!(by_image("a.example/mssql/server:2022"), Some("mssql"));
         assert_eq!(by_image("a.example/web/server:2022"), None);
@@ -180,10 +170,8 @@ mod tests {
     fn engine_data_has_only_documented_fields_and_values() {
         let header = include_str!("../../../profiles/engines.yaml").lines();
         let header: Vec<&str> = header.take_while(|it| it.starts_with('#')).collect();
-        let documented: Vec<&str> = header
-            .iter()
-            .flat_map(|it| it.split([' ', ',', ':']))
-            .collect();
+        let documented: Vec<&str> =
+            header.iter().flat_map(|it| it.split([' ', ',', ':'])).collect();
         for (engine, entry) in entries() {
             let fields = entry.as_object().unwrap().keys().map(String::as_str);
             for name in fields.chain(entry["replication"].as_str()) {

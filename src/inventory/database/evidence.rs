@@ -50,11 +50,7 @@ impl<'e> Evidence<'e> {
         earliest: Option<Timestamp>,
     ) -> Recovery {
         let missing = || LogArchive::unknown("its custom resource is not in the inventory");
-        Recovery::new(
-            self.resource.map_or_else(missing, |_| log),
-            newest,
-            earliest,
-        )
+        Recovery::new(self.resource.map_or_else(missing, |_| log), newest, earliest)
     }
 
     /// Returns the members with their IDs.
@@ -113,9 +109,7 @@ impl<'e> Evidence<'e> {
         let owner = Owner::app("StatefulSet", set);
         let found = self.world.workload(self.namespace, &owner)?;
         let (updated, pods) = found.rollout?;
-        Some(format!(
-            "{updated} of {pods} pods of StatefulSet {set} are up to date"
-        ))
+        Some(format!("{updated} of {pods} pods of StatefulSet {set} are up to date"))
     }
 
     /// Returns the objects of `kind` in the database's namespace whose field at `pointer` names it.

@@ -23,9 +23,8 @@ impl Inventory {
     /// Returns the sources of the facts about a database.
     pub(crate) fn sources(&self, group: &Group, database: &Database) -> Sources {
         let is_operator = super::families().any(|family| group.api_group == family.group);
-        let operator = DATABASE_OPERATORS
-            .iter()
-            .find(|operator| is_operator && group.kind == operator.kind);
+        let operator =
+            DATABASE_OPERATORS.iter().find(|operator| is_operator && group.kind == operator.kind);
         match (&database.profile, operator) {
             (Some(facts), _) => profile_sources(facts),
             (None, Some(DatabaseOperator { kind, sources, .. })) => Sources {
@@ -86,13 +85,8 @@ impl Inventory {
             spare.map_or(Some(0), |spare| (spare < others).then_some(spare))
         };
         let sets = database.voter_sets().iter();
-        let sets = sets.map(|set| {
-            (
-                set.members.as_slice(),
-                set.votes(|id| self.pod(id).healthy),
-                set.quorum,
-            )
-        });
+        let sets = sets
+            .map(|set| (set.members.as_slice(), set.votes(|id| self.pod(id).healthy), set.quorum));
         let (healthy, others) = counts(&group.members);
         let all = sets.chain([(group.members.as_slice(), healthy, database.quorum)]);
         all.filter_map(limit).fold(others, u32::min)
@@ -118,11 +112,7 @@ fn profile_sources(facts: &ProfileFacts) -> Sources {
             Some(selector) => format!("other members that match {selector}"),
             None => "all other members".to_owned(),
         },
-        quorum: if rules.is_empty() {
-            "a majority".to_owned()
-        } else {
-            rules.join("; ")
-        },
+        quorum: if rules.is_empty() { "a majority".to_owned() } else { rules.join("; ") },
         health: or(profile.healthy.as_ref(), "the profile has no `healthy`")
             + &clause("; busy if", profile.busy.as_ref()),
         lag: or(profile.lag.as_ref(), "the profile has no `lag`"),
@@ -147,15 +137,9 @@ fn members_source(profile: &Profile, resources: &[String]) -> String {
     });
     let required = profile.require_one_of.iter().map(ToString::to_string);
     [
-        format!(
-            "the {origin}profile {}: pods that match {}",
-            profile.name, profile.members
-        ),
+        format!("the {origin}profile {}: pods that match {}", profile.name, profile.members),
         clause(" or are from the chart", profile.chart.as_ref()),
-        clause(
-            ", with",
-            required.reduce(|all, next| format!("{all} or {next}")),
-        ),
+        clause(", with", required.reduce(|all, next| format!("{all} or {next}"))),
         format!(", grouped by {grouping}"),
         clause(" and joined to", profile.part_of.as_ref()),
         resource.collect(),
@@ -188,10 +172,8 @@ mod tests {
     fn every_operator_has_sources() {
         let mut kinds: Vec<&str> = super::super::families().map(|it| it.kind).collect();
         kinds.sort_unstable();
-        let mut described: Vec<&str> = super::DATABASE_OPERATORS
-            .iter()
-            .map(|operator| operator.kind)
-            .collect();
+        let mut described: Vec<&str> =
+            super::DATABASE_OPERATORS.iter().map(|operator| operator.kind).collect();
         described.sort_unstable();
         assert_eq!(described, kinds);
     }

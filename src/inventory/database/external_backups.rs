@@ -127,9 +127,7 @@ pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database)
         namespace: evidence.namespace,
         names: vec![evidence.name],
         trusted: Vec::from_iter(
-            evidence
-                .resource
-                .and_then(|resource| resource.annotation(TRUSTED_NAMESPACES)),
+            evidence.resource.and_then(|resource| resource.annotation(TRUSTED_NAMESPACES)),
         ),
     };
     let cron_jobs = BackupCronJobs::annotated(world, &named);
@@ -159,10 +157,7 @@ fn chart_selector<'c>(
 ) -> ChartSelector<'c> {
     let (namespace, instance) = (release.namespace(), release.instance());
     let same_instance = |it: &&DatabaseRelease<'_>| it.instance() == instance;
-    let databases = all
-        .iter()
-        .filter(same_instance)
-        .filter(|it| it.engine != SENTINEL);
+    let databases = all.iter().filter(same_instance).filter(|it| it.engine != SENTINEL);
     let first = release.workloads.first();
     ChartSelector {
         namespace,

@@ -66,9 +66,7 @@ impl Family {
             }
         }
         let found = found.into_iter();
-        found
-            .map(|(key, members)| self.group(world, pods, key, members))
-            .collect()
+        found.map(|(key, members)| self.group(world, pods, key, members)).collect()
     }
 
     /// Returns the family's resources, excluding those controlled by another database resource.
@@ -79,9 +77,7 @@ impl Family {
     /// Returns the pods that the operator would create. If a database has recorded members, none
     /// are assumed for it, because the operator generates their names and owners.
     pub(super) fn assumed(&self, world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
-        let recorded = recorded
-            .iter()
-            .filter_map(|pod| self.database_of(world, pod));
+        let recorded = recorded.iter().filter_map(|pod| self.database_of(world, pod));
         let recorded: BTreeSet<(&str, &str)> = recorded.collect();
         let expanded = self.resources(world).flat_map(|resource| {
             let is_limited = resource.at(&["spec"]).is_some_and(has_memory_limit);

@@ -205,9 +205,7 @@ fn expand(object: &Object) -> Vec<Pod> {
     let replicas = list(spec, "/readReplicas").iter();
     let components = [servers, routers].into_iter();
     let components = components.chain(replicas.map(|it| read_replica(name, it)));
-    components
-        .flat_map(|component| pods(object, &component))
-        .collect()
+    components.flat_map(|component| pods(object, &component)).collect()
 }
 
 fn server_labels(instance_type: &str) -> Vec<(&'static str, String)> {
@@ -215,10 +213,7 @@ fn server_labels(instance_type: &str) -> Vec<(&'static str, String)> {
         ("component", "mysqld".to_owned()),
         (INSTANCE_TYPE, instance_type.to_owned()),
         ("app.kubernetes.io/component", "database".to_owned()),
-        (
-            "app.kubernetes.io/name",
-            "mysql-innodbcluster-mysql-server".to_owned(),
-        ),
+        ("app.kubernetes.io/name", "mysql-innodbcluster-mysql-server".to_owned()),
     ]
 }
 
@@ -256,10 +251,7 @@ fn template(object: &Object, component: &Component<'_>, index: u32) -> Value {
         ("app.kubernetes.io/created-by", "mysql-operator"),
     ];
     labels.extend(common.map(|(key, value)| (key.to_owned(), value.to_owned())));
-    if labels
-        .get(INSTANCE_TYPE)
-        .is_some_and(|it| it == "group-member")
-    {
+    if labels.get(INSTANCE_TYPE).is_some_and(|it| it == "group-member") {
         let role = if index == 0 { "PRIMARY" } else { "SECONDARY" };
         labels.insert(ROLE.to_owned(), role.to_owned());
     }

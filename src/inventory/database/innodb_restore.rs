@@ -81,9 +81,7 @@ impl<'p> DumpLocation<'p> {
         let (settings, (key, field, namespaced)) = storage_types
             .find_map(|it| Some((storage.get(it.0).filter(|it| !it.is_null())?, *it)))?;
         let bucket = settings.get(field)?.as_str()?;
-        let parts = text(settings, "/prefix")
-            .split('/')
-            .chain(subpath.split('/'));
+        let parts = text(settings, "/prefix").split('/').chain(subpath.split('/'));
         Some(Self {
             storage: key,
             namespace: if namespaced { ns } else { "" },

@@ -95,9 +95,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
             Topology::Replication => Quorum::Standbys(evidence.size.saturating_sub(1).min(1)),
             Topology::Galera | Topology::Unknown => Quorum::Majority(evidence.votes()),
         },
-        unhealthy: evidence
-            .unknown_health()
-            .or_else(|| unhealthy(evidence, &writer)),
+        unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence, &writer)),
         busy: busy(evidence),
         mending: false,
         paused: is_suspended(evidence.value()),
@@ -275,9 +273,7 @@ const SECONDS_BEHIND: &str = "/secondsBehindMaster";
 fn replica_status<'e>(resource: &'e Value, pod: &Pod) -> &'e Value {
     const ABSENT: &Value = &Value::Null;
     let replicas = resource.pointer("/status/replication/replicas");
-    replicas
-        .and_then(|it| it.get(pod.name.as_str()))
-        .unwrap_or(ABSENT)
+    replicas.and_then(|it| it.get(pod.name.as_str())).unwrap_or(ABSENT)
 }
 
 /// Whether both the IO and the SQL thread of a replica are running.
@@ -293,9 +289,7 @@ fn lag(evidence: &Evidence<'_>, topology: Topology, writer: &Writer) -> Option<D
         Topology::Standalone if evidence.votes() <= 1 => return Some(Duration::ZERO),
         Topology::Standalone | Topology::Replication => {}
     }
-    let followers = evidence
-        .members()
-        .filter(|(id, _)| !is_primary(writer, *id));
+    let followers = evidence.members().filter(|(id, _)| !is_primary(writer, *id));
     let behind =
         |(_, pod): (PodId, &Pod)| count(replica_status(evidence.value(), pod), SECONDS_BEHIND);
     let lags: Option<Vec<u32>> = followers.map(behind).collect();
@@ -372,10 +366,8 @@ const BUSY_REASONS: &[(&str, &str)] = &[
 ];
 
 /// Flags under `spec.maintenance` that a user may set, each with a description.
-const MAINTENANCE_FLAGS: &[(&str, &str)] = &[
-    ("enabled", "it is in maintenance"),
-    ("cordon", "it is cordoned"),
-];
+const MAINTENANCE_FLAGS: &[(&str, &str)] =
+    &[("enabled", "it is in maintenance"), ("cordon", "it is cordoned")];
 
 fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let resource = evidence.value();
@@ -397,7 +389,5 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let found = MAINTENANCE_FLAGS.iter().find_map(maintenance);
     let found = found.or_else(|| PROGRESS_CONDITIONS.iter().find_map(in_progress));
     let found = found.or_else(|| BUSY_REASONS.iter().find_map(busy_reason));
-    found
-        .map(str::to_owned)
-        .or_else(|| mariadb_backup::unfinished(evidence))
+    found.map(str::to_owned).or_else(|| mariadb_backup::unfinished(evidence))
 }

@@ -34,19 +34,15 @@ const PHYSICAL_BACKUP_LABEL: &str = "physicalbackup.k8s.mariadb.com/name";
 pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
     let all = backups(evidence).into_iter();
     let (partial, objects): (Vec<&Object>, Vec<&Object>) = all.partition(|it| is_partial(it));
-    let successes: Vec<CompletedOperation> = objects
-        .iter()
-        .flat_map(|it| successes(evidence, it))
-        .collect();
+    let successes: Vec<CompletedOperation> =
+        objects.iter().flat_map(|it| successes(evidence, it)).collect();
     let latest_backup = newest(evidence, &successes, &restores(evidence));
     if latest_backup != LastBackup::Never {
         return latest_backup;
     }
     let bootstrap = bootstrap_backup(evidence).and_then(|it| it.finished_at);
     let unknown_outcome = || {
-        let unknown_outcome = objects
-            .iter()
-            .find(|it| has_unknown_outcome(evidence, it))?;
+        let unknown_outcome = objects.iter().find(|it| has_unknown_outcome(evidence, it))?;
         Some(LastBackup::Unknown(format!(
             "{} ran, but none of the objects that it created is in the inventory",
             kind_and_name(unknown_outcome)
@@ -114,9 +110,7 @@ fn artifacts<'e>(
     };
     ARTIFACT_KINDS.iter().flat_map(move |(kind, at)| {
         let objects = world.in_namespace(*kind, namespace(backup));
-        objects
-            .filter(move |it| created_by_backup(it))
-            .map(move |it| (it, *at))
+        objects.filter(move |it| created_by_backup(it)).map(move |it| (it, *at))
     })
 }
 
@@ -159,18 +153,12 @@ fn bootstrap_backup(evidence: &Evidence<'_>) -> Option<CompletedOperation> {
     let snapshot = text(from, "/volumeSnapshotRef/name");
     let (kind, at) = ARTIFACT_KINDS[2];
     let snapshot = evidence.world.find(kind, evidence.namespace, snapshot);
-    let snapshot = snapshot
-        .filter(|it| succeeded(it, at))
-        .map(|it| CompletedOperation {
-            description: kind_and_name(it),
-            finished_at: timestamp(it.value(), at),
-        });
+    let snapshot = snapshot.filter(|it| succeeded(it, at)).map(|it| CompletedOperation {
+        description: kind_and_name(it),
+        finished_at: timestamp(it.value(), at),
+    });
     let ref_kind = text(from, "/backupRef/kind");
-    let kind = if ref_kind == PHYSICAL.name() {
-        PHYSICAL
-    } else {
-        LOGICAL
-    };
+    let kind = if ref_kind == PHYSICAL.name() { PHYSICAL } else { LOGICAL };
     let name = text(from, "/backupRef/name");
     let backup = evidence.world.find(kind, evidence.namespace, name);
     let of_backup = backup.map(|it| successes(evidence, it)).unwrap_or_default();
@@ -203,12 +191,8 @@ pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
 fn last_copied(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let own = backups(evidence);
     restored_copy::latest_copy(evidence, MARIADB, |it| {
-        let from = |field: &str| {
-            text(
-                it.value(),
-                &format!("/spec/bootstrapFrom/backupRef/{field}"),
-            )
-        };
+        let from =
+            |field: &str| text(it.value(), &format!("/spec/bootstrapFrom/backupRef/{field}"));
         let kind = match from("kind") {
             "" => LOGICAL.name(),
             ref_kind => ref_kind,

@@ -32,12 +32,7 @@ impl Template<'_> {
             },
         });
         let name = format!("{}-{index}", owner.name);
-        with_stateful_set_labels(Pod::assumed(
-            &template,
-            namespace(object),
-            name,
-            owner.clone(),
-        ))
+        with_stateful_set_labels(Pod::assumed(&template, namespace(object), name, owner.clone()))
     }
 }
 
@@ -60,24 +55,16 @@ fn members(object: &Object) -> Vec<Pod> {
     };
     let kinds = [(galera, GALERA), (replication, REPLICATION)];
     for (_, key) in kinds.iter().filter(|(enabled, _)| *enabled) {
-        template
-            .annotations
-            .insert((*key).to_owned(), String::new());
+        template.annotations.insert((*key).to_owned(), String::new());
     }
     let section = if galera { "galera" } else { "replication" };
     let primary = count(resource, &format!("/spec/{section}/primary/podIndex")).unwrap_or(0);
     let owner = Owner::app("StatefulSet", name);
     let member = |index: u32| {
-        let role = if index == primary {
-            "primary"
-        } else {
-            "replica"
-        };
+        let role = if index == primary { "primary" } else { "replica" };
         template.pod(object, &owner, index).with_label(ROLE, role)
     };
-    (0..desired_pods(resource, "/spec/replicas", 1))
-        .map(member)
-        .collect()
+    (0..desired_pods(resource, "/spec/replicas", 1)).map(member).collect()
 }
 
 /// Returns the container names: the server, the agent (with Galera or replication) and the user's
@@ -94,11 +81,7 @@ fn exporter(object: &Object) -> Option<Pod> {
     let resource = object.value();
     let owner = Owner::app("Deployment", format!("{}-metrics", object.reference().name));
     let template = Template {
-        labels: inherited(
-            resource,
-            "labels",
-            &[(NAME, "exporter"), (INSTANCE, &owner.name)],
-        ),
+        labels: inherited(resource, "labels", &[(NAME, "exporter"), (INSTANCE, &owner.name)]),
         annotations: BTreeMap::new(),
         service_account: "default",
         containers: vec!["exporter".to_owned()],
@@ -124,11 +107,7 @@ fn inherited(
     let mut merged: BTreeMap<String, String> =
         map(resource, &format!("/spec/inheritMetadata/{field}"));
     merged.extend(map(resource, &format!("/spec/podMetadata/{field}")));
-    merged.extend(
-        overrides
-            .iter()
-            .map(|(key, value)| ((*key).to_owned(), (*value).to_owned())),
-    );
+    merged.extend(overrides.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())));
     merged
 }
 

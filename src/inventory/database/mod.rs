@@ -180,9 +180,7 @@ fn reset_stale_primary(database: &mut Database, is_healthy: impl Fn(PodId) -> bo
 fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
     let mut owners = BTreeMap::<(&str, Option<&Owner>), usize>::new();
     for pod in members.iter().filter_map(|id| pods.get(id.0 as usize)) {
-        *owners
-            .entry((&pod.namespace, pod.owner.as_deref()))
-            .or_default() += 1;
+        *owners.entry((&pod.namespace, pod.owner.as_deref())).or_default() += 1;
     }
     let sizes = owners.into_iter().map(|((ns, owner), present)| {
         let desired = owner.map(|owner| workload::size(world, ns, owner, present));
@@ -198,7 +196,5 @@ fn ordinal(pod: &Pod) -> u32 {
 
 /// Returns the pod count at `pointer`, or `default`, capped at the limit for assumed pods.
 fn desired_pods(resource: &Value, pointer: &str, default: u32) -> u32 {
-    count(resource, pointer)
-        .unwrap_or(default)
-        .min(super::expand::MAX_EXPANDED_PODS)
+    count(resource, pointer).unwrap_or(default).min(super::expand::MAX_EXPANDED_PODS)
 }

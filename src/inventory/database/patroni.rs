@@ -77,10 +77,7 @@ pub(super) fn apply_member_status<'p>(
     let is_leader =
         |id: &PodId| matches!(&database.writer, Writer::Known(leaders) if leaders.contains(id));
     let leaders = statuses.iter().filter(|(id, _)| is_leader(id));
-    let older = 1..leaders
-        .filter_map(|(_, status)| timeline(status))
-        .max()
-        .unwrap_or(0);
+    let older = 1..leaders.filter_map(|(_, status)| timeline(status)).max().unwrap_or(0);
     let outdated = select(&|status| timeline(status).is_some_and(|own| older.contains(&own)));
     database.replication.never_confirm = select(&|status| is_true(status, "/tags/nosync"));
     exclude_old_timelines(database, &select(&|_| true), &outdated);
@@ -114,21 +111,15 @@ pub(super) fn commit_wait(
 }
 
 fn synchronous_node_count(settings: &Value) -> u32 {
-    count(settings, "/synchronous_node_count")
-        .unwrap_or(1)
-        .max(1)
+    count(settings, "/synchronous_node_count").unwrap_or(1).max(1)
 }
 
 /// Returns how many replicas must remain, based on the Patroni settings and the PostgreSQL
 /// parameters.
 pub(super) fn quorum(evidence: &Evidence<'_>, patroni: &str, parameters: &[&str]) -> Quorum {
     let resource = evidence.value();
-    let by_names = parameters
-        .iter()
-        .map(|pointer| required_by_standby_names(resource, pointer));
-    let needed = by_names
-        .chain([required_by_sync_mode(evidence, patroni)])
-        .max();
+    let by_names = parameters.iter().map(|pointer| required_by_standby_names(resource, pointer));
+    let needed = by_names.chain([required_by_sync_mode(evidence, patroni)]).max();
     Quorum::Standbys(needed.unwrap_or(0))
 }
 
@@ -146,11 +137,7 @@ fn required_by_sync_mode(evidence: &Evidence<'_>, patroni: &str) -> u32 {
     let followers = evidence.size.saturating_sub(1);
     let to_promote = followers.saturating_sub(confirming);
     let strict = is_on(settings, "/synchronous_mode_strict");
-    if strict {
-        to_promote.max(confirming)
-    } else {
-        to_promote
-    }
+    if strict { to_promote.max(confirming) } else { to_promote }
 }
 
 /// Whether a setting may be on. Any value that is not a recognised form of "off" counts as on.
@@ -201,22 +188,13 @@ mod tests {
         ] {
             assert_eq!(confirming(names), expected, "{names}");
         }
-        assert_eq!(
-            required_by_standby_names(&json!({"parameters": 1}), "/parameters"),
-            0
-        );
+        assert_eq!(required_by_standby_names(&json!({"parameters": 1}), "/parameters"), 0);
     }
 
     #[test]
     fn unrecognised_setting_counts_as_on() {
         let on = |value: Value| is_on(&json!({"mode": value}), "/mode");
-        for off in [
-            json!(null),
-            json!(false),
-            json!("off"),
-            json!("False"),
-            json!(""),
-        ] {
+        for off in [json!(null), json!(false), json!("off"), json!("False"), json!("")] {
             assert!(!on(off.clone()), "{off}");
         }
         for maybe in [json!(true), json!("quorum"), json!(1), json!([])] {

@@ -81,9 +81,7 @@ pub(super) fn is_recovering(evidence: &Evidence<'_>, busy: Option<&str>, sets: &
 pub(super) fn schedules<'v>(
     backups: impl Iterator<Item = &'v Value>,
 ) -> Vec<(String, Option<String>)> {
-    backups
-        .map(|it| (text(it, "/schedule").to_owned(), None))
-        .collect()
+    backups.map(|it| (text(it, "/schedule").to_owned(), None)).collect()
 }
 
 /// Returns the scheduled backups that the resource lists, if backups are enabled.

@@ -61,8 +61,7 @@ impl BackupHistory {
     /// Returns the state of a log archive that is configured, by the time that the backups report.
     pub(super) fn reported_log(&self) -> LogArchive {
         let unknown = || LogArchive::unknown("no backup reports a latest restorable time");
-        self.restorable_until
-            .map_or_else(unknown, LogArchive::Until)
+        self.restorable_until.map_or_else(unknown, LogArchive::Until)
     }
 
     pub(super) fn recovery(&self, evidence: &Evidence<'_>, log: LogArchive) -> Recovery {

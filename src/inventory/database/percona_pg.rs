@@ -24,10 +24,7 @@ pub(super) const FAMILY: Family = Family {
     resource: PERCONA_PG,
     supported: SupportedVersions {
         api: &["v2"],
-        version_sources: &[
-            VersionSource::Field("/spec/crVersion"),
-            VersionSource::Label(VERSION),
-        ],
+        version_sources: &[VersionSource::Field("/spec/crVersion"), VersionSource::Label(VERSION)],
         newest: (3, 0),
         status_agrees: percona::is_running,
     },
@@ -47,10 +44,7 @@ const BACKUPS: OperationSchema = OperationSchema {
     finished_at: "/status/completed",
 };
 
-const RESTORES: OperationSchema = OperationSchema {
-    kind: PERCONA_PG_RESTORE,
-    ..BACKUPS
-};
+const RESTORES: OperationSchema = OperationSchema { kind: PERCONA_PG_RESTORE, ..BACKUPS };
 
 const VERSION: &str = "pgv2.percona.com/version";
 const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
@@ -150,10 +144,7 @@ fn upgrade(evidence: &Evidence<'_>) -> Option<String> {
     let mut upgrades = evidence.referencing(PERCONA_PG_UPGRADE, "/spec/postgresClusterName");
     let running = |it: &&Object| condition(it.value(), "Progressing") == Some("True");
     let upgrade = upgrades.find(running)?;
-    Some(format!(
-        "PerconaPGUpgrade {} is running",
-        upgrade.reference().name
-    ))
+    Some(format!("PerconaPGUpgrade {} is running", upgrade.reference().name))
 }
 
 fn backups_enabled(resource: &Value) -> bool {
@@ -164,20 +155,13 @@ fn backups_disabled(resource: &Value) -> bool {
     resource.pointer("/spec/backups/enabled") == Some(&Value::Bool(false))
 }
 
-const PROFILE: OperatorProfile = OperatorProfile {
-    leader: "primary",
-    labels,
-    repo_host: backups_enabled,
-    proxies: |_| 1,
-};
+const PROFILE: OperatorProfile =
+    OperatorProfile { leader: "primary", labels, repo_host: backups_enabled, proxies: |_| 1 };
 
 fn labels(object: &Object, component: &str) -> Vec<(&'static str, String)> {
     let mut labels = vec![
         ("app.kubernetes.io/component", component.to_owned()),
-        (
-            "app.kubernetes.io/instance",
-            object.reference().name.clone(),
-        ),
+        ("app.kubernetes.io/instance", object.reference().name.clone()),
         (MANAGED_BY, OPERATOR.to_owned()),
         ("app.kubernetes.io/name", "percona-postgresql".to_owned()),
         ("app.kubernetes.io/part-of", "percona-postgresql".to_owned()),

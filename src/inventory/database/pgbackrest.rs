@@ -19,9 +19,7 @@ pub(super) fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
     let repositories = list(resource, "/spec/backups/pgbackrest/repos").iter();
     let repo_schedules =
         |it| SCHEDULES.map(|kind| text(it, &format!("/schedules/{kind}")).to_owned());
-    let all = repositories
-        .flat_map(repo_schedules)
-        .filter(|it| !it.is_empty());
+    let all = repositories.flat_map(repo_schedules).filter(|it| !it.is_empty());
     all.map(|schedule| (schedule, None)).collect()
 }
 
@@ -87,10 +85,8 @@ pub(super) fn restores(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
 
 /// Reads a Job that succeeded. `failed` counts the pods of earlier attempts.
 fn success((description, job): (String, &Value)) -> Option<CompletedOperation> {
-    (count(job, "/succeeded") > Some(0)).then(|| CompletedOperation {
-        description,
-        finished_at: timestamp(job, "/completionTime"),
-    })
+    (count(job, "/succeeded") > Some(0))
+        .then(|| CompletedOperation { description, finished_at: timestamp(job, "/completionTime") })
 }
 
 /// Describes a restore or backup that the status reports as in progress.
@@ -101,9 +97,7 @@ pub(super) fn running(evidence: &Evidence<'_>) -> Option<String> {
     };
     let all = restore(evidence).into_iter().chain(jobs(evidence));
     let mut running = all.filter(|(_, job)| in_progress(job));
-    running
-        .next()
-        .map(|(description, _)| format!("{description} is running"))
+    running.next().map(|(description, _)| format!("{description} is running"))
 }
 
 /// Returns the state of the WAL archive. The status does not report it, but a backup succeeds only

@@ -33,37 +33,22 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod], claimed: &[bool]) -> Vec<G
             found.entry(key).or_default().push(workload);
         }
     }
-    releases.extend(
-        found
-            .into_values()
-            .flat_map(DatabaseRelease::from_workloads),
-    );
+    releases.extend(found.into_values().flat_map(DatabaseRelease::from_workloads));
     releases.sort_by_key(DatabaseRelease::namespace);
-    let evaluators: Vec<Evaluator> = index
-        .profiles
-        .iter()
-        .map(|_| Evaluator::default())
-        .collect();
+    let evaluators: Vec<Evaluator> = index.profiles.iter().map(|_| Evaluator::default()).collect();
     let evaluators = evaluators.as_slice();
     // Each release scans all the releases passed to it, and only those in its namespace are
     // relevant.
     let namespaces = releases.chunk_by(|one, other| one.namespace() == other.namespace());
-    let groups = namespaces.flat_map(|all| {
-        all.iter()
-            .filter_map(move |it| it.group(world, all, evaluators))
-    });
+    let groups = namespaces
+        .flat_map(|all| all.iter().filter_map(move |it| it.group(world, all, evaluators)));
     groups.collect()
 }
 
 /// Returns the key that groups workloads into a database: the Helm release if the database spans
 /// several workloads, otherwise the workload itself.
 fn grouping_key(workload: &DatabaseWorkload<'_>) -> String {
-    let DatabaseWorkload {
-        set,
-        engine,
-        role: part,
-        ..
-    } = workload;
+    let DatabaseWorkload { set, engine, role: part, .. } = workload;
     let (instance, components) = (set.first_label(&INSTANCE_LABELS), set.components());
     let spans_workloads = match engine::replication_model(engine) {
         _ if *part == WorkloadRole::Coordinator => false,
@@ -87,11 +72,7 @@ struct Detection {
 
 impl Detection {
     fn certain(engine: &str, reason: String) -> Self {
-        Self {
-            engine: engine.to_owned(),
-            reason,
-            is_guess: false,
-        }
+        Self { engine: engine.to_owned(), reason, is_guess: false }
     }
 }
 
@@ -113,11 +94,7 @@ fn recognise<'s>(set: PodSet<'s>, world: &World<'_>) -> Option<DatabaseWorkload<
         reason: format!("{probably}{}", detection.reason),
         engine: detection.engine,
         doubt,
-        role: if also_holds_data {
-            WorkloadRole::Member
-        } else {
-            role
-        },
+        role: if also_holds_data { WorkloadRole::Member } else { role },
         size: set.size(world),
         coordinates,
         set,
@@ -131,16 +108,9 @@ fn declared_detection(set: &PodSet<'_>, declared: &str, location: &str) -> Detec
     let has_primary =
         |it: &Detection| engine::replication_model(&it.engine) == ReplicationModel::PrimaryReplica;
     let is_unknown = known.is_none() && !engine::engines().contains(&declared);
-    match is_unknown
-        .then(|| detect(set))
-        .flatten()
-        .filter(has_primary)
-    {
+    match is_unknown.then(|| detect(set)).flatten().filter(has_primary) {
         Some(detected) => Detection {
-            reason: format!(
-                "{}, and {declared:?} is not a known engine",
-                detected.reason
-            ),
+            reason: format!("{}, and {declared:?} is not a known engine", detected.reason),
             is_guess: true,
             ..detected
         },
@@ -183,14 +153,9 @@ fn detect(set: &PodSet<'_>) -> Option<Detection> {
     let named = engine_from_labels(set)
         .map(|(engine, label)| (engine::component_engine(engine, &components), label));
     if sentinel::is_sentinel(set, named.as_ref().map(|it| it.0)) {
-        return Some(Detection::certain(
-            SENTINEL,
-            "pods that run a Sentinel".to_owned(),
-        ));
+        return Some(Detection::certain(SENTINEL, "pods that run a Sentinel".to_owned()));
     }
-    let part = named
-        .as_ref()
-        .map(|it| workload_role::classify(it.0, &components));
+    let part = named.as_ref().map(|it| workload_role::classify(it.0, &components));
     if part == Some(WorkloadRole::Auxiliary) {
         return None;
     }
@@ -218,14 +183,8 @@ fn engine_from_labels(set: &PodSet<'_>) -> Option<(&'static str, String)> {
         let value = set.label(key);
         Some((read(value)?, format!("{key}={value}")))
     };
-    let names = NAME_LABELS
-        .iter()
-        .find_map(|key| found(key, engine::by_name));
-    names.or_else(|| {
-        CHART_LABELS
-            .iter()
-            .find_map(|key| found(key, engine::by_chart))
-    })
+    let names = NAME_LABELS.iter().find_map(|key| found(key, engine::by_name));
+    names.or_else(|| CHART_LABELS.iter().find_map(|key| found(key, engine::by_chart)))
 }
 
 /// Guesses the engine from an image, or failing that from a port.

@@ -81,20 +81,14 @@ pub(super) fn idle_sets<'s>(
         for workload in world.workloads(kind).filter(|it| it.controller.is_some()) {
             let template = workload.template.as_ref();
             if template.is_some_and(|template| index.matching(&template.labels).next().is_some()) {
-                idle.insert((
-                    &workload.namespace,
-                    Owner::app(kind.name(), workload.name.clone()),
-                ));
+                idle.insert((&workload.namespace, Owner::app(kind.name(), workload.name.clone())));
             }
         }
     }
     let namespaces: BTreeSet<&str> = idle.iter().map(|it| it.0).collect();
     for namespace in namespaces {
         let start = pods.partition_point(|it| it.namespace.as_str() < namespace);
-        let pods = pods
-            .iter()
-            .skip(start)
-            .take_while(|it| it.namespace == namespace);
+        let pods = pods.iter().skip(start).take_while(|it| it.namespace == namespace);
         for pod in pods.filter(|it| !it.is_finished()) {
             idle.remove(&(namespace, pod.workload()));
         }
@@ -115,24 +109,12 @@ impl<'s> PodSet<'s> {
         let first = first.and_then(|it| world.pod(namespace, &it.1.name));
         let template = workload.and_then(|it| it.template.as_deref());
         let template = template.or(first.map(|it| &**it));
-        Self {
-            namespace,
-            owner,
-            workload,
-            template,
-            pods,
-            is_whole: true,
-        }
+        Self { namespace, owner, workload, template, pods, is_whole: true }
     }
 
     /// Returns the same workload with only these of its pods.
     pub(super) fn with_pods(&self, pods: Vec<(PodId, &'s Pod)>) -> Self {
-        Self {
-            owner: self.owner.clone(),
-            is_whole: pods.len() == self.pods.len(),
-            pods,
-            ..*self
-        }
+        Self { owner: self.owner.clone(), is_whole: pods.len() == self.pods.len(), pods, ..*self }
     }
 
     pub(super) fn is_whole(&self) -> bool {
@@ -163,9 +145,7 @@ impl<'s> PodSet<'s> {
     /// Whether the workload specifies a number of pods, so that a missing one is noticed.
     pub(super) fn has_desired_size(&self) -> bool {
         self.owner.api_group == "apps"
-            || self
-                .workload
-                .is_some_and(|workload| workload.desired.is_some())
+            || self.workload.is_some_and(|workload| workload.desired.is_some())
     }
 
     /// Whether the workload is scaled to zero.
@@ -200,9 +180,7 @@ impl<'s> PodSet<'s> {
 
     /// Returns a label of the workload object.
     pub(super) fn workload_label(&self, key: &str) -> &'s str {
-        self.workload
-            .and_then(|it| it.labels.get(key))
-            .unwrap_or_default()
+        self.workload.and_then(|it| it.labels.get(key)).unwrap_or_default()
     }
 
     /// Returns the value of the first of `keys` that is set.
@@ -243,8 +221,7 @@ impl<'s> PodSet<'s> {
     ) -> Option<&'w str> {
         let namespace = world.store.namespaces.get(self.namespace)?;
         let own = namespace.annotations.get(key);
-        own.or_else(|| namespace.labels.get(key))
-            .map(String::as_str)
+        own.or_else(|| namespace.labels.get(key)).map(String::as_str)
     }
 
     /// Returns the values of an annotation on the workload and its pods, skipping objects that are
@@ -275,11 +252,7 @@ impl<'s> PodSet<'s> {
 
     /// Returns the PVC names of one of the pods. An assumed pod has those of the template.
     pub(super) fn pvc_names(&self, pod: &Pod) -> Vec<String> {
-        let described = if pod.assumed {
-            self.template
-        } else {
-            Some(&**pod)
-        };
+        let described = if pod.assumed { self.template } else { Some(&**pod) };
         let mounted = described.map_or(&[][..], |it| &it.claims);
         let mounted = mounted.iter().map(ToString::to_string);
         let own = self.claim_templates().iter();

@@ -48,10 +48,7 @@ impl<'c> ProfileContext<'c> {
         let mut members: Vec<ReleaseMember<'c>> = release.members().collect();
         members.sort_by_key(|it| it.id);
         let nodes = &world.store.nodes;
-        let view = |member: &ReleaseMember<'c>| MemberView {
-            pod: member.pod,
-            nodes,
-        };
+        let view = |member: &ReleaseMember<'c>| MemberView { pod: member.pod, nodes };
         let resource = |member: &ReleaseMember<'c>| match &matched.profile.resource {
             Some(kind) => {
                 let name = resource_name(matched.profile, kind, member, view(member), evaluator)?;
@@ -147,9 +144,8 @@ impl<'c> ProfileContext<'c> {
         let assumptions = self.profile.assumptions.iter().filter(|assumption| {
             record(self.applies(assumption.when.as_ref()), &mut errors).unwrap_or(true)
         });
-        let mut assumptions: Vec<String> = assumptions
-            .map(|assumption| assumption.text.clone())
-            .collect();
+        let mut assumptions: Vec<String> =
+            assumptions.map(|assumption| assumption.text.clone()).collect();
         if quorums.is_size_assumed {
             assumptions.push(NONE_MISSING.to_owned());
         }
@@ -225,19 +221,13 @@ impl<'c> ProfileContext<'c> {
         self.views
             .iter()
             .zip(&self.resources)
-            .map(|(view, resource)| Bindings {
-                pod: Some(view),
-                ..self.bindings(resource)
-            })
+            .map(|(view, resource)| Bindings { pod: Some(view), ..self.bindings(resource) })
     }
 
     fn leader_views(&self, writer: &Writer) -> Vec<MemberView<'c>> {
         let leads = |id| matches!(writer, Writer::Known(leaders) if leaders.contains(&id));
         let members = self.members.iter().zip(&self.views);
-        members
-            .filter(|(member, _)| leads(member.id))
-            .map(|(_, view)| *view)
-            .collect()
+        members.filter(|(member, _)| leads(member.id)).map(|(_, view)| *view).collect()
     }
 
     pub(super) fn select(&self, selector: &MemberSelector) -> Result<Vec<PodId>, String> {
@@ -259,9 +249,7 @@ impl<'c> ProfileContext<'c> {
     }
 
     fn unknown_writer(&self) -> Writer {
-        Writer::Untold {
-            probable: self.probable_writer(),
-        }
+        Writer::Untold { probable: self.probable_writer() }
     }
 
     fn writer(&self, world: &World<'_>) -> Result<Writer, String> {
@@ -283,9 +271,7 @@ impl<'c> ProfileContext<'c> {
         leaders.sort_unstable();
         leaders.dedup();
         Ok(if leaders.is_empty() {
-            Writer::Any {
-                probable: self.probable_writer(),
-            }
+            Writer::Any { probable: self.probable_writer() }
         } else {
             Writer::Known(leaders)
         })
@@ -312,10 +298,7 @@ impl<'c> ProfileContext<'c> {
         }
         // A resource that is absent or understates its size still has the members that exist.
         let size = |(declared, resource): (Option<u32>, &Resource<'_>)| {
-            let present = self
-                .resources
-                .iter()
-                .filter(|it| name_of(it) == name_of(resource));
+            let present = self.resources.iter().filter(|it| name_of(it) == name_of(resource));
             declared.unwrap_or(0).max(to_u32(present.count()))
         };
         let sizes = sizes.into_iter().zip(&self.distinct).map(size);
@@ -378,10 +361,7 @@ fn resource_name(
     evaluator: &Evaluator,
 ) -> Result<String, String> {
     if let Some(expression) = &kind.name {
-        let bindings = Bindings {
-            pod: Some(&view),
-            ..Bindings::default()
-        };
+        let bindings = Bindings { pod: Some(&view), ..Bindings::default() };
         return evaluator.text(expression, bindings);
     }
     let set = &member.workload.set;

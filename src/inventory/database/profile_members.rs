@@ -23,21 +23,15 @@ impl<'m> Membership<'m> {
         if set.is_stateful() {
             let labelled = set.first_label(&CHART_LABELS);
             // The alias of a dependency renames the chart too, which leaves only the image.
-            let image = set
-                .containers()
-                .first()
-                .map(|container| engine::basename(&container.image));
+            let image =
+                set.containers().first().map(|container| engine::basename(&container.image));
             let charts = index.charts.iter().filter(|(chart, _)| {
                 is_version_of(labelled, chart)
                     || image == Some(*chart) && set.has_persistent_volumes()
             });
             of_chart.extend(charts.map(|(_, position)| *position));
         }
-        Self {
-            index,
-            set,
-            of_chart,
-        }
+        Self { index, set, of_chart }
     }
 
     /// Returns the position of the first profile that has a pod with these labels as a member.
@@ -50,17 +44,11 @@ impl<'m> Membership<'m> {
             })
         });
         let candidates = self.index.matching(labels).chain(renamed);
-        candidates
-            .filter(|position| self.is_member(profiles[*position], labels))
-            .min()
+        candidates.filter(|position| self.is_member(profiles[*position], labels)).min()
     }
 
     fn is_member(&self, profile: &Profile, labels: &Labels) -> bool {
-        let owners = || {
-            [Some(&self.set.owner), self.set.controller()]
-                .into_iter()
-                .flatten()
-        };
+        let owners = || [Some(&self.set.owner), self.set.controller()].into_iter().flatten();
         let is_owned = |kind: &ResourceKind| {
             !kind.owns_members
                 || owners()
@@ -82,10 +70,8 @@ impl<'m> Membership<'m> {
 
 /// Whether the value of a chart label is this name, with or without a version.
 fn is_version_of(label: &str, chart: &str) -> bool {
-    let is_version = |text: &str| {
-        text.trim_start_matches('v')
-            .starts_with(|first: char| first.is_ascii_digit())
-    };
+    let is_version =
+        |text: &str| text.trim_start_matches('v').starts_with(|first: char| first.is_ascii_digit());
     label.strip_prefix(chart).is_some_and(|rest| {
         ["", "-helm"].contains(&rest) || rest.strip_prefix('-').is_some_and(is_version)
     })

@@ -75,9 +75,7 @@ impl ProfileContext<'_> {
         let is_whole = |set: &VoterSet| {
             set.members.len() == self.members.len() && set.size == size && set.domains.is_empty()
         };
-        let strictest = sets
-            .iter()
-            .max_by_key(|set| (set.quorum.needs(), is_whole(set)));
+        let strictest = sets.iter().max_by_key(|set| (set.quorum.needs(), is_whole(set)));
         quorums.quorum = match strictest {
             Some(set) if is_whole(set) => set.quorum,
             Some(set) => Quorum::AtLeast(set.quorum.needs()),
@@ -111,13 +109,7 @@ impl ProfileContext<'_> {
             size = to_u32(domains.len()).saturating_add(unplaced);
             Quorum::AtLeast(needs.saturating_add(unplaced))
         };
-        Ok(VoterSet {
-            name: rule.name.clone(),
-            members,
-            domains,
-            size,
-            quorum,
-        })
+        Ok(VoterSet { name: rule.name.clone(), members, domains, size, quorum })
     }
 
     fn quorum(&self, count: &QuorumCount, voters: u32) -> Result<Quorum, String> {
@@ -145,10 +137,7 @@ impl ProfileContext<'_> {
             if !domain.is_empty() {
                 domains.entry(domain).or_default().push(member.id);
             } else if member.pod.healthy {
-                return Err(format!(
-                    "countBy {expression} is empty for {}",
-                    member.pod.name
-                ));
+                return Err(format!("countBy {expression} is empty for {}", member.pod.name));
             }
         }
         Ok(domains.into_values().collect())
@@ -169,11 +158,8 @@ impl ProfileContext<'_> {
                 || workload.set.template_labels().is_some_and(may_match)
         };
         let workloads = self.release.workloads.iter().filter(may_vote);
-        let missing = workloads.map(|workload| {
-            workload
-                .size
-                .saturating_sub(to_u32(workload.set.pods.len()))
-        });
+        let missing =
+            workloads.map(|workload| workload.size.saturating_sub(to_u32(workload.set.pods.len())));
         let unattributed = size.saturating_sub(self.release.size);
         missing.fold(unattributed, u32::saturating_add)
     }

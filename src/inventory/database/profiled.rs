@@ -55,10 +55,7 @@ pub(super) fn take_releases<'s>(
         let mut taken: Vec<PodId> = parts.values().flatten().map(|it| it.0).collect();
         for (key, pods) in parts {
             let size = to_u32(pods.len()).saturating_add(missing);
-            found
-                .entry(key)
-                .or_default()
-                .push((set.with_pods(pods), size));
+            found.entry(key).or_default().push((set.with_pods(pods), size));
         }
         taken.sort_unstable();
         set.pods.retain(|it| taken.binary_search(&it.0).is_err());
@@ -81,10 +78,8 @@ fn join_parts<'s>(
     let mut joined = Vec::new();
     let mut parts = BTreeMap::<_, Vec<DatabaseRelease<'s>>>::new();
     for release in releases {
-        let Some(matched) = release
-            .profile
-            .as_ref()
-            .filter(|matched| matched.profile.part_of.is_some())
+        let Some(matched) =
+            release.profile.as_ref().filter(|matched| matched.profile.part_of.is_some())
         else {
             joined.push(release);
             continue;
@@ -93,12 +88,7 @@ fn join_parts<'s>(
         let whole = ProfileContext::new(world, &release, matched, &evaluator).part_of();
         let name = whole.ok().flatten().unwrap_or_else(|| matched.name.clone());
         let is_part = name != matched.name;
-        let key = (
-            release.namespace(),
-            matched.position,
-            name,
-            release.unit.clone(),
-        );
+        let key = (release.namespace(), matched.position, name, release.unit.clone());
         let others = parts.entry(key).or_default();
         others.insert(if is_part { others.len() } else { 0 }, release);
     }
@@ -123,12 +113,7 @@ fn split<'s>(
     let membership = Membership::new(index, set);
     let key_of = |labels: &'s Labels| {
         let position = membership.profile_of(labels)?;
-        Some(database_key(
-            index.profiles[position],
-            position,
-            set,
-            labels,
-        ))
+        Some(database_key(index.profiles[position], position, set, labels))
     };
     let mut unmatched: Option<&Labels> = None;
     for (id, pod) in set.members() {
@@ -159,10 +144,7 @@ fn database_key<'s>(
     labels: &'s Labels,
 ) -> DatabaseKey<'s> {
     let value = |key: &String| labels.get(key).filter(|it| !it.is_empty());
-    let name = profile
-        .group_by
-        .iter()
-        .map(|key| Some(value(key)?.to_owned()));
+    let name = profile.group_by.iter().map(|key| Some(value(key)?.to_owned()));
     let name: Option<Vec<String>> = name.collect();
     let (name, kind) = match name.filter(|it| !it.is_empty()) {
         Some(name) => (name, String::new()),
@@ -207,11 +189,7 @@ fn release<'s>(
         name: shown,
         unit: key.unit.join("/"),
         workloads,
-        profile: Some(ProfileMatch {
-            profile,
-            position: key.position,
-            name,
-        }),
+        profile: Some(ProfileMatch { profile, position: key.position, name }),
     })
 }
 

@@ -40,10 +40,7 @@ const BACKUPS: OperationSchema = OperationSchema {
     finished_at: "/status/completed",
 };
 
-const RESTORES: OperationSchema = OperationSchema {
-    kind: PS_RESTORE,
-    ..BACKUPS
-};
+const RESTORES: OperationSchema = OperationSchema { kind: PS_RESTORE, ..BACKUPS };
 
 /// Label that the operator or the orchestrator moves to the primary.
 const PRIMARY: &str = "mysql.percona.com/primary";
@@ -82,9 +79,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
             Quorum::Majority(evidence.votes())
         },
         // Its CRD has no `status.observedGeneration`.
-        unhealthy: evidence
-            .unknown_health()
-            .or_else(|| percona::not_ready(evidence)),
+        unhealthy: evidence.unknown_health().or_else(|| percona::not_ready(evidence)),
         mending: percona::is_recovering(evidence, busy.as_deref(), &stateful_sets(evidence)),
         busy,
         writer: writer(evidence, labelled),
@@ -108,9 +103,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
 /// Returns the labelled primary if it is healthy. Otherwise another member may already have taken
 /// over.
 fn writer(evidence: &Evidence<'_>, labelled: Vec<PodId>) -> Writer {
-    let stale = evidence
-        .members()
-        .any(|(id, pod)| labelled.contains(&id) && !pod.healthy);
+    let stale = evidence.members().any(|(id, pod)| labelled.contains(&id) && !pod.healthy);
     if labelled.is_empty() || stale {
         let probable = labelled.first().copied();
         return Writer::Untold { probable };
@@ -194,12 +187,7 @@ impl ClusterSet {
         };
         let kind = PS_CLUSTER_SET;
         let set = evidence.world.all(kind).find(lists)?;
-        let name = format!(
-            "{} {}/{}",
-            kind.name(),
-            namespace(set),
-            set.reference().name
-        );
+        let name = format!("{} {}/{}", kind.name(), namespace(set), set.reference().name);
         let [desired, current] = ["/spec/primaryCluster", "/status/primaryCluster"]
             .map(|pointer| text(set.value(), pointer));
         let is_switching = !current.is_empty() && current != desired;
@@ -293,11 +281,8 @@ fn members(object: &Object) -> Vec<Pod> {
 fn component_for<'p>(object: &'p Object, role: &Role) -> Component<'p> {
     let instance = object.reference().name.as_str();
     let old = text(object.value(), "/spec/crVersion").starts_with("0.");
-    let (name, component) = if old {
-        ("percona-server", role.suffix)
-    } else {
-        (role.name, role.component)
-    };
+    let (name, component) =
+        if old { ("percona-server", role.suffix) } else { (role.name, role.component) };
     Component {
         workload: role.workload,
         name: format!("{instance}-{}", role.suffix),

@@ -31,10 +31,7 @@ pub(super) const FAMILY: Family = Family {
     },
     member_of,
     size: |_| None,
-    units: Some(Units {
-        desired: desired_units,
-        unit_of: unit,
-    }),
+    units: Some(Units { desired: desired_units, unit_of: unit }),
     database,
     expand,
 };
@@ -48,11 +45,8 @@ const BACKUPS: OperationSchema = OperationSchema {
     finished_at: "/status/completed",
 };
 
-const RESTORES: OperationSchema = OperationSchema {
-    kind: PSMDB_RESTORE,
-    failed: &["error", "rejected"],
-    ..BACKUPS
-};
+const RESTORES: OperationSchema =
+    OperationSchema { kind: PSMDB_RESTORE, failed: &["error", "rejected"], ..BACKUPS };
 
 /// Returns the cluster of a member. Excludes mongos pods, which are proxies, and backup jobs, which
 /// have no replica set.
@@ -133,9 +127,7 @@ impl<'e> Evidence<'e> {
 
 /// Returns the members that the status reports as primary, matched by name or host.
 fn primaries(evidence: &Evidence<'_>) -> Vec<PodId> {
-    let members = evidence
-        .replset_status()
-        .and_then(|it| it.get("members")?.as_object());
+    let members = evidence.replset_status().and_then(|it| it.get("members")?.as_object());
     let primary = |pod: &Pod| {
         let mut members = members.into_iter().flatten();
         members.any(|(name, member)| {
@@ -227,9 +219,7 @@ fn unhealthy_members(replset: &str, status: &Value) -> Option<String> {
     let members = status.get("members").and_then(Value::as_object);
     let members = members.into_iter().flatten();
     let mut states = members.map(|(name, member)| (name, text(member, "/stateStr")));
-    let not_serving = states
-        .clone()
-        .find(|(_, state)| !SERVING_STATES.contains(state));
+    let not_serving = states.clone().find(|(_, state)| !SERVING_STATES.contains(state));
     if let Some((name, state)) = not_serving {
         return Some(format!("{name} of {replset} is \"{state}\""));
     }
@@ -259,13 +249,9 @@ fn busy(evidence: &Evidence<'_>, primaries: &[PodId]) -> Option<String> {
 fn log_archive(evidence: &Evidence<'_>, history: &BackupHistory) -> LogArchive {
     let resource = evidence.value();
     let on = ["/spec/backup/enabled", "/spec/backup/pitr/enabled"];
-    let storages = resource
-        .pointer("/spec/backup/storages")
-        .and_then(Value::as_object);
+    let storages = resource.pointer("/spec/backup/storages").and_then(Value::as_object);
     let storages = storages.into_iter().flatten();
-    let main = storages
-        .clone()
-        .filter(|(_, storage)| is_true(storage, "/main"));
+    let main = storages.clone().filter(|(_, storage)| is_true(storage, "/main"));
     let stored =
         storages.clone().count() == 1 || (supports_main_storage(resource) && main.count() == 1);
     if !on.iter().all(|field| is_true(resource, field)) {

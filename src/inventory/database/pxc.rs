@@ -40,10 +40,7 @@ const BACKUPS: OperationSchema = OperationSchema {
     finished_at: "/status/completed",
 };
 
-const RESTORES: OperationSchema = OperationSchema {
-    kind: PXC_RESTORE,
-    ..BACKUPS
-};
+const RESTORES: OperationSchema = OperationSchema { kind: PXC_RESTORE, ..BACKUPS };
 
 /// Returns the cluster of a member. Proxies, backups and other pods differ only in the component
 /// label.
@@ -64,14 +61,10 @@ fn database(evidence: &Evidence<'_>) -> Database {
         engine: "mysql".to_owned(),
         recognised_by: evidence.recognised_by("app.kubernetes.io/name and component"),
         doubt: None,
-        writer: Writer::Any {
-            probable: probable_writer(evidence),
-        },
+        writer: Writer::Any { probable: probable_writer(evidence) },
         standbys: evidence.members.clone(),
         quorum: Quorum::Majority(evidence.votes()),
-        unhealthy: evidence
-            .unknown_health()
-            .or_else(|| percona::unhealthy(evidence)),
+        unhealthy: evidence.unknown_health().or_else(|| percona::unhealthy(evidence)),
         mending: percona::is_recovering(evidence, busy.as_deref(), &sets),
         busy,
         paused: percona::paused(resource),
@@ -123,10 +116,7 @@ fn log_archive(evidence: &Evidence<'_>, history: &BackupHistory) -> LogArchive {
     let collectors = pods.filter(|it| {
         it.labels.get(COMPONENT) == Some("pitr") && it.labels.get(INSTANCE) == Some(evidence.name)
     });
-    match (
-        history.restorable_until,
-        collectors.map(|it| it.serves).max(),
-    ) {
+    match (history.restorable_until, collectors.map(|it| it.serves).max()) {
         _ if !evidence.is_recorded() => LogArchive::Working,
         (None, Some(true)) => LogArchive::Working,
         (None, Some(false)) => LogArchive::broken("its binary log collector is not ready"),
@@ -150,9 +140,7 @@ fn expand(object: &Object) -> Vec<Pod> {
     let enabled = |component: &str| {
         component == "pxc" || is_true(resource, &format!("/spec/{component}/enabled"))
     };
-    let components = COMPONENTS
-        .iter()
-        .filter(|(component, _)| enabled(component));
+    let components = COMPONENTS.iter().filter(|(component, _)| enabled(component));
     components
         .flat_map(|(component, containers)| {
             component_for(object, component, containers).pods(object)

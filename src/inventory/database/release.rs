@@ -129,13 +129,9 @@ impl<'s> DatabaseRelease<'s> {
         if let Some(reason) = world.unlistable_lookups.take() {
             assume_worst_case(&mut database, &reason);
         }
-        let down = database
-            .profile
-            .as_ref()
-            .map_or(&[][..], |facts| &facts.down);
-        let serving = self
-            .members()
-            .filter(|member| member.pod.healthy && !down.contains(&member.id));
+        let down = database.profile.as_ref().map_or(&[][..], |facts| &facts.down);
+        let serving =
+            self.members().filter(|member| member.pod.healthy && !down.contains(&member.id));
         let serving: Vec<PodId> = serving.map(|it| it.id).collect();
         reset_stale_primary(&mut database, |id| serving.contains(&id));
         let workloads = || self.workloads.iter().filter_map(|own| own.set.workload);
@@ -168,17 +164,11 @@ impl<'s> DatabaseRelease<'s> {
 
     fn database(&self, world: &World<'_>, all: &[Self]) -> Database {
         let needs_sentinels = sentinel::needs_sentinels(&self.engine) && !self.elects_primary();
-        let sentinels = needs_sentinels
-            .then(|| sentinel::find_for(self, all))
-            .flatten();
+        let sentinels = needs_sentinels.then(|| sentinel::find_for(self, all)).flatten();
         let sentinel_quorum = sentinels.is_some_and(Sentinels::has_quorum);
         let role = labelled_primary(self, world, self.elects_primary() || sentinels.is_some());
-        let fails_over = self.elects_primary()
-            || if needs_sentinels {
-                sentinel_quorum
-            } else {
-                role.moves
-            };
+        let fails_over =
+            self.elects_primary() || if needs_sentinels { sentinel_quorum } else { role.moves };
         let writer = self.writer(&role, self.elects_primary() || sentinel_quorum);
         let backups = ExternalBackups::of(world, self, all);
         Database {
@@ -238,11 +228,8 @@ impl<'s> DatabaseRelease<'s> {
 
     /// Whether the members elect the primary themselves.
     pub(super) fn elects_primary(&self) -> bool {
-        let has_sentinel_sidecars = || {
-            self.workloads
-                .iter()
-                .all(|it| sentinel::runs_sentinel(&it.set))
-        };
+        let has_sentinel_sidecars =
+            || self.workloads.iter().all(|it| sentinel::runs_sentinel(&it.set));
         self.replication_model() != ReplicationModel::PrimaryReplica
             || (sentinel::needs_sentinels(&self.engine) && has_sentinel_sidecars())
     }
@@ -264,10 +251,7 @@ impl<'s> DatabaseRelease<'s> {
     fn writer(&self, role: &LabelledPrimary, elected: bool) -> Writer {
         let holds_data = |it: &ReleaseMember<'_>| it.workload.role != WorkloadRole::Voter;
         let mut holders = self.members().filter(holds_data);
-        let probable = self
-            .members()
-            .filter(holds_data)
-            .min_by_key(|it| super::ordinal(it.pod));
+        let probable = self.members().filter(holds_data).min_by_key(|it| super::ordinal(it.pod));
         let probable = probable.map(|it| it.id);
         match (holders.next(), holders.next()) {
             _ if !role.writers.is_empty() => Writer::Known(role.writers.clone()),
@@ -346,11 +330,7 @@ impl<'s> DatabaseRelease<'s> {
 
     fn unhealthy(&self, role: &LabelledPrimary, sentinels: Option<Sentinels>) -> Option<String> {
         let scaled_down = |it: &&DatabaseWorkload<'_>| it.is_core() && it.set.is_scaled_to_zero();
-        let scaled_down = self
-            .workloads
-            .iter()
-            .find(scaled_down)
-            .filter(|_| self.size > 0);
+        let scaled_down = self.workloads.iter().find(scaled_down).filter(|_| self.size > 0);
         let scaled_down =
             scaled_down.map(|it| format!("its workload {} is scaled to zero", it.set.owner.name));
         let mut members = self.members().peekable();
@@ -358,19 +338,13 @@ impl<'s> DatabaseRelease<'s> {
             && members.peek().is_some()
             && members.all(|it| self.is_replica(&it));
         let no_primary = no_primary.then(|| "all of its pods are replicas".to_owned());
-        scaled_down
-            .or(no_primary)
-            .or_else(|| sentinels?.missing_quorum())
+        scaled_down.or(no_primary).or_else(|| sentinels?.missing_quorum())
     }
 }
 
 impl DatabaseWorkload<'_> {
     fn members(&self) -> impl Iterator<Item = ReleaseMember<'_>> {
-        let member = |(id, pod)| ReleaseMember {
-            workload: self,
-            id,
-            pod,
-        };
+        let member = |(id, pod)| ReleaseMember { workload: self, id, pod };
         self.set.members().map(member)
     }
 }

@@ -42,10 +42,7 @@ pub(crate) struct Replication {
 
 impl From<CommitWait> for Replication {
     fn from(waits_for: CommitWait) -> Self {
-        Self {
-            waits_for,
-            ..Self::default()
-        }
+        Self { waits_for, ..Self::default() }
     }
 }
 
@@ -72,13 +69,10 @@ pub(super) fn exclude_old_timelines(
     let Writer::Known(primaries) = &database.writer else {
         return;
     };
-    let (mut current, outdated): (Vec<PodId>, Vec<PodId>) = members
-        .iter()
-        .partition(|member| primaries.contains(member) || !outdated.contains(member));
+    let (mut current, outdated): (Vec<PodId>, Vec<PodId>) =
+        members.iter().partition(|member| primaries.contains(member) || !outdated.contains(member));
     current.sort_unstable();
-    database
-        .standbys
-        .retain(|member| !outdated.contains(member));
+    database.standbys.retain(|member| !outdated.contains(member));
     if !outdated.is_empty() && database.quorum.needs() > 1 {
         database.replication.current_timeline = Some(VoterSet {
             name: "members on the current timeline".to_owned(),
@@ -110,16 +104,9 @@ fn is_postgres(database: &Database) -> bool {
 }
 
 fn by_profile_or_engine(database: &Database) -> Replication {
-    let guess = |waits_for: CommitWait| Replication {
-        is_guess: true,
-        ..waits_for.into()
-    };
+    let guess = |waits_for: CommitWait| Replication { is_guess: true, ..waits_for.into() };
     let engine = database.engine.as_str();
-    match database
-        .profile
-        .as_ref()
-        .and_then(|facts| facts.synchronous)
-    {
+    match database.profile.as_ref().and_then(|facts| facts.synchronous) {
         Some(0) => CommitWait::Never.into(),
         Some(_) if is_postgres(database) => CommitWait::Chosen.into(),
         Some(_) if matches!(database.writer, Writer::Any { .. }) => CommitWait::All.into(),

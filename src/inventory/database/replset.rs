@@ -139,10 +139,7 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
         roles.map(|role| component_for(object, replset, role))
     });
     let mongos = is_true(resource, "/spec/sharding/enabled").then(|| mongos(object));
-    components
-        .chain(mongos)
-        .flat_map(|it| it.pods(object))
-        .collect()
+    components.chain(mongos).flat_map(|it| it.pods(object)).collect()
 }
 
 fn component_for<'p>(
@@ -160,12 +157,7 @@ fn component_for<'p>(
     }
     Component {
         workload: "StatefulSet",
-        name: format!(
-            "{}-{}{}",
-            object.reference().name,
-            replset.name,
-            role.suffix
-        ),
+        name: format!("{}-{}{}", object.reference().name, replset.name, role.suffix),
         spec: format!("{}{}", replset.spec, role.field),
         size: role.size,
         labels,

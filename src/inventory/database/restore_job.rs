@@ -20,10 +20,7 @@ impl<'j> RestoreJobs<'j> {
     pub(super) fn annotated(world: &World<'j>, database: &NamedDatabase<'_>) -> Self {
         let targets_database = |job: &&Object| database.is_listed_by(job, RESTORES, world);
         let jobs = world.all(JOB).filter(targets_database);
-        Self(
-            jobs.filter(|it| it.label(RESTORE_DRILL_LABEL).is_none())
-                .collect(),
-        )
+        Self(jobs.filter(|it| it.label(RESTORE_DRILL_LABEL).is_none()).collect())
     }
 
     /// Returns the successful restores.

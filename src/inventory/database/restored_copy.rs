@@ -20,10 +20,7 @@ pub(super) fn latest_copy<'e>(
     is_copy: impl Fn(&'e Object) -> bool,
 ) -> Option<Timestamp> {
     evidence.resource?;
-    let others = evidence
-        .world
-        .all(kind)
-        .filter(|it| !is_itself(evidence, it));
+    let others = evidence.world.all(kind).filter(|it| !is_itself(evidence, it));
     let copies = others.filter(|it| is_copy(it));
     let copies = copies.filter_map(|it| timestamp(it.value(), CREATED));
     copies.filter(|at| is_since_creation(evidence, *at)).max()

@@ -32,10 +32,9 @@ pub(super) fn labelled_primary(
     let detected = detect(release, elected);
     match annotated {
         // An annotation that marks no member must not hide an elected primary that a label marks.
-        Some(role) if role.writers.is_empty() && elected => LabelledPrimary {
-            doubt: role.doubt,
-            ..detected
-        },
+        Some(role) if role.writers.is_empty() && elected => {
+            LabelledPrimary { doubt: role.doubt, ..detected }
+        }
         Some(role) => role,
         None => detected,
     }
@@ -50,9 +49,7 @@ fn by_annotation(release: &DatabaseRelease<'_>, world: &World<'_>) -> Option<Lab
     let annotation = role_label_annotation(release, world)?;
     let Some((key, value)) = annotation.split_once('=') else {
         return Some(LabelledPrimary {
-            doubt: Some(format!(
-                "its {ROLE_LABEL} is \"{annotation}\", expected key=value"
-            )),
+            doubt: Some(format!("its {ROLE_LABEL} is \"{annotation}\", expected key=value")),
             ..LabelledPrimary::default()
         });
     };
@@ -62,9 +59,8 @@ fn by_annotation(release: &DatabaseRelease<'_>, world: &World<'_>) -> Option<Lab
 }
 
 fn detect(release: &DatabaseRelease<'_>, elected: bool) -> LabelledPrimary {
-    let role = collect_primaries(release, |it| {
-        by_role_label(it).filter(|moves| *moves || !elected)
-    });
+    let role =
+        collect_primaries(release, |it| by_role_label(it).filter(|moves| *moves || !elected));
     if role.writers.is_empty() && !elected {
         return by_chart_component(release);
     }
@@ -75,10 +71,7 @@ fn detect(release: &DatabaseRelease<'_>, elected: bool) -> LabelledPrimary {
 fn role_label_annotation(release: &DatabaseRelease<'_>, world: &World<'_>) -> Option<String> {
     let annotation = |set: &super::pod_set::PodSet<'_>| {
         let own = set.annotation_or_label(ROLE_LABEL).map(str::to_owned);
-        own.or_else(|| {
-            set.namespace_annotation_or_label(world, ROLE_LABEL)
-                .map(str::to_owned)
-        })
+        own.or_else(|| set.namespace_annotation_or_label(world, ROLE_LABEL).map(str::to_owned))
     };
     release.workloads.iter().find_map(|it| annotation(&it.set))
 }
@@ -89,9 +82,7 @@ fn collect_primaries(
     release: &DatabaseRelease<'_>,
     check: impl Fn(&ReleaseMember<'_>) -> Option<bool>,
 ) -> LabelledPrimary {
-    let found = release
-        .members()
-        .filter_map(|it| Some((it.id, check(&it)?)));
+    let found = release.members().filter_map(|it| Some((it.id, check(&it)?)));
     let found: Vec<(PodId, bool)> = found.collect();
     LabelledPrimary {
         moves: !found.is_empty() && found.iter().all(|(_, moves)| *moves),
@@ -113,9 +104,7 @@ fn by_role_label(member: &ReleaseMember<'_>) -> Option<bool> {
 /// Whether a label marks an object as the primary, or as serving the primary.
 pub(in crate::inventory) fn is_primary_label(key: &str, value: &str) -> bool {
     let is_role_key = key == "role" || key.ends_with("/role") || key.ends_with("-role");
-    let writer = PRIMARY_VALUES
-        .iter()
-        .any(|word| value.eq_ignore_ascii_case(word));
+    let writer = PRIMARY_VALUES.iter().any(|word| value.eq_ignore_ascii_case(word));
     (is_role_key && writer) || (key == "isMaster" && value == "true")
 }
 
@@ -126,8 +115,5 @@ fn by_chart_component(release: &DatabaseRelease<'_>) -> LabelledPrimary {
     let primary =
         workloads.filter(|it| workload_role::is_primary(&release.engine, &it.set.components()));
     let writers = primary.flat_map(|it| it.set.members().map(|(id, _)| id));
-    LabelledPrimary {
-        writers: writers.collect(),
-        ..LabelledPrimary::default()
-    }
+    LabelledPrimary { writers: writers.collect(), ..LabelledPrimary::default() }
 }

@@ -77,9 +77,7 @@ pub(super) fn is_sentinel_container(summary: &ContainerSummary, container: &Valu
 /// Returns the tokens in a container's command and arguments that start a Sentinel.
 pub(super) fn start_arguments(container: &Value) -> impl Iterator<Item = &str> {
     let command = list(container, "/command").iter();
-    let tokens = command
-        .chain(list(container, "/args"))
-        .filter_map(Value::as_str);
+    let tokens = command.chain(list(container, "/args")).filter_map(Value::as_str);
     let tokens = tokens.flat_map(str::split_whitespace);
     tokens.filter(|token| COMMANDS.iter().any(|it| token.ends_with(it)))
 }
@@ -101,10 +99,7 @@ pub(super) fn find_for(
         (monitored.count() == 1).then_some(only)
     })?;
     let healthy = found.members().filter(|it| it.pod.healthy).count();
-    Some(Sentinels {
-        healthy: to_u32(healthy),
-        size: found.size,
-    })
+    Some(Sentinels { healthy: to_u32(healthy), size: found.size })
 }
 
 #[cfg(test)]
@@ -128,19 +123,10 @@ mod tests {
                 json!({"image": "redis:8", "args": ["sh", "-c", "exec redis-sentinel /s.conf"]}),
                 true,
             ),
-            (
-                json!({"image": "redis:8", "args": ["/r.conf", "--sentinel"]}),
-                true,
-            ),
+            (json!({"image": "redis:8", "args": ["/r.conf", "--sentinel"]}), true),
             (json!({"image": "redis:8"}), false),
-            (
-                json!({"name": "sentinel", "image": "flow/sentinel-dashboard:1.8"}),
-                false,
-            ),
-            (
-                json!({"image": "web:1", "args": ["--redis", "redis-sentinel:26379"]}),
-                false,
-            ),
+            (json!({"name": "sentinel", "image": "flow/sentinel-dashboard:1.8"}), false),
+            (json!({"image": "web:1", "args": ["--redis", "redis-sentinel:26379"]}), false),
             (json!({"image": "web:1", "args": ["--sentinel"]}), false),
         ];
         for (container, expected) in rows {

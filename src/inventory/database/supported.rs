@@ -39,18 +39,16 @@ impl SupportedVersions {
         let expects_status = evidence.is_recorded() || evidence.has_status();
         let agrees = !expects_status || (self.status_agrees)(evidence);
         if agrees && has_clear_primary(evidence, &database.writer) {
-            database.warning = Some(format!(
-                "{reason}; it is trusted while its labels and status agree"
-            ));
+            database.warning =
+                Some(format!("{reason}; it is trusted while its labels and status agree"));
             return;
         }
         if let Writer::Known(writers) = &database.writer {
             let probable = writers.first().copied();
             database.writer = Writer::Untold { probable };
         }
-        database.doubt = Some(format!(
-            "{reason}, and its labels and status do not agree on one ready primary"
-        ));
+        database.doubt =
+            Some(format!("{reason}, and its labels and status do not agree on one ready primary"));
     }
 
     /// Returns why the operator version is unsupported, as a phrase. A missing version counts as
@@ -61,10 +59,7 @@ impl SupportedVersions {
         if let Some(version) = unsupported {
             return Some(format!("its API version \"{version}\" is not supported"));
         }
-        let reported = self
-            .version_sources
-            .iter()
-            .flat_map(|source| source.versions(evidence));
+        let reported = self.version_sources.iter().flat_map(|source| source.versions(evidence));
         let mut reasons =
             reported.filter_map(|(source, version)| self.check_version(&source, version));
         reasons.next()
@@ -78,9 +73,7 @@ impl SupportedVersions {
             Some(_) => Some(format!(
                 "its {source} is \"{reported}\", but the newest supported version is {major}.{minor}"
             )),
-            None => Some(format!(
-                "its {source} is \"{reported}\", which is not a valid version"
-            )),
+            None => Some(format!("its {source} is \"{reported}\", which is not a valid version")),
         }
     }
 }
@@ -104,21 +97,15 @@ impl VersionSource {
         let members = evidence.members();
         match *self {
             Self::Field(pointer) => {
-                let source = pointer
-                    .trim_start_matches('/')
-                    .replace('/', ".")
-                    .replace("~1", "/");
-                vec![(
-                    source,
-                    evidence.value().pointer(pointer).map_or("", version_string),
-                )]
+                let source = pointer.trim_start_matches('/').replace('/', ".").replace("~1", "/");
+                vec![(source, evidence.value().pointer(pointer).map_or("", version_string))]
             }
-            Self::Label(key) => members
-                .map(|(_, pod)| (format!("label {key}"), pod.label(key)))
-                .collect(),
-            Self::Annotation(key) => members
-                .map(|(_, pod)| (format!("annotation {key}"), pod.annotation(key)))
-                .collect(),
+            Self::Label(key) => {
+                members.map(|(_, pod)| (format!("label {key}"), pod.label(key))).collect()
+            }
+            Self::Annotation(key) => {
+                members.map(|(_, pod)| (format!("annotation {key}"), pod.annotation(key))).collect()
+            }
         }
     }
 }

@@ -11,13 +11,8 @@ use crate::inventory::world::World;
 use crate::object::Object;
 
 /// Terminal phases.
-const TERMINAL_PHASES: &[&str] = &[
-    "Completed",
-    "Deleting",
-    "Failed",
-    "FailedValidation",
-    "PartiallyFailed",
-];
+const TERMINAL_PHASES: &[&str] =
+    &["Completed", "Deleting", "Failed", "FailedValidation", "PartiallyFailed"];
 /// Phases in which a restore has modified the cluster.
 const RESTORED_PHASES: &[&str] = &["Completed", "PartiallyFailed"];
 /// Pointers to the included and the excluded namespaces.
@@ -28,14 +23,8 @@ const VOLUMES: [&str; 2] = ["persistentvolumeclaims", "persistentvolumes"];
 /// list them.
 const INCLUDED: &[(&str, &[&str])] = &[
     ("/spec/includedResources", &VOLUMES),
-    (
-        "/spec/includedNamespaceScopedResources",
-        &["persistentvolumeclaims"],
-    ),
-    (
-        "/spec/includedClusterScopedResources",
-        &["persistentvolumes"],
-    ),
+    ("/spec/includedNamespaceScopedResources", &["persistentvolumeclaims"]),
+    ("/spec/includedClusterScopedResources", &["persistentvolumes"]),
 ];
 const EXCLUDED: &[&str] = &[
     "/spec/excludedResources",
@@ -43,11 +32,8 @@ const EXCLUDED: &[&str] = &[
     "/spec/excludedClusterScopedResources",
 ];
 /// Fields that may exclude some volumes, with no way to determine which.
-const SELECTORS: &[&str] = &[
-    "/spec/labelSelector",
-    "/spec/orLabelSelectors",
-    "/spec/resourcePolicy",
-];
+const SELECTORS: &[&str] =
+    &["/spec/labelSelector", "/spec/orLabelSelectors", "/spec/resourcePolicy"];
 const COMPLETED_AT: &str = "/status/completionTimestamp";
 /// Pod annotation that lists the volumes to leave out of file system backups.
 const FILE_COPY_OPT_OUT: &str = "backup.velero.io/backup-volumes-excludes";
@@ -178,9 +164,7 @@ fn snapshots(backup: &Value, opts_out: bool) -> usize {
         return 0;
     }
     let counts = ["/volumeSnapshotsCompleted", "/csiVolumeSnapshotsCompleted"];
-    let counts = counts
-        .iter()
-        .filter_map(|field| count(&backup["status"], field));
+    let counts = counts.iter().filter_map(|field| count(&backup["status"], field));
     counts.fold(0, u32::saturating_add) as usize
 }
 
@@ -190,10 +174,7 @@ fn phase(object: &Object) -> &str {
 
 /// Returns the strings in the list at `pointer`.
 fn strings<'v>(object: &'v Value, pointer: &str) -> Vec<&'v str> {
-    list(object, pointer)
-        .iter()
-        .filter_map(Value::as_str)
-        .collect()
+    list(object, pointer).iter().filter_map(Value::as_str).collect()
 }
 
 /// Whether a backup or restore is certain to include a namespace.
@@ -234,9 +215,7 @@ fn includes_volumes(backup: &Value) -> bool {
     });
     let excluded = EXCLUDED.iter().flat_map(|pointer| strings(backup, pointer));
     let mut excluded = excluded.filter(|it| *it == "*" || *it == "pods" || VOLUMES.contains(it));
-    let selected = SELECTORS
-        .iter()
-        .any(|pointer| has_selector(backup, pointer));
+    let selected = SELECTORS.iter().any(|pointer| has_selector(backup, pointer));
     included && excluded.next().is_none() && !selected
 }
 
@@ -272,9 +251,7 @@ mod tests {
             });
             let objects = [set.clone(), restore].map(|it| Object::new(it).unwrap());
             let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-            let databases = inventory
-                .groups()
-                .filter_map(|(_, it)| it.database.as_ref());
+            let databases = inventory.groups().filter_map(|(_, it)| it.database.as_ref());
             databases.filter_map(|it| it.restored).count() == 1
         };
         let same_namespace = json!({"includedNamespaces": ["db"]});
@@ -294,19 +271,12 @@ mod tests {
             (json!({"includedNamespaces": ["a"]}), false, false),
             (json!({"includedNamespaces": ["d*"]}), false, true),
             (json!({"excludedNamespaces": ["d*"]}), false, true),
-            (
-                json!({"includedNamespaces": ["db"], "excludedNamespaces": ["db"]}),
-                false,
-                false,
-            ),
+            (json!({"includedNamespaces": ["db"], "excludedNamespaces": ["db"]}), false, false),
             (json!({"excludedNamespaces": ["a"]}), true, true),
         ];
         for (spec, certain, possible) in rows {
             let object = json!({"spec": spec});
-            let found = (
-                includes_namespace(&object, "db"),
-                may_include_namespace(&object, "db"),
-            );
+            let found = (includes_namespace(&object, "db"), may_include_namespace(&object, "db"));
             assert_eq!(found, (certain, possible), "{spec}");
         }
     }
@@ -316,21 +286,12 @@ mod tests {
         let rows = [
             (json!({}), true),
             (json!({"includedResources": ["*"]}), true),
-            (
-                json!({"includedResources": ["persistentvolumeclaims", "persistentvolumes"]}),
-                true,
-            ),
+            (json!({"includedResources": ["persistentvolumeclaims", "persistentvolumes"]}), true),
             (json!({"includedResources": ["pods"]}), false),
-            (
-                json!({"includedNamespaceScopedResources": ["configmaps"]}),
-                false,
-            ),
+            (json!({"includedNamespaceScopedResources": ["configmaps"]}), false),
             (json!({"excludedResources": ["secrets"]}), true),
             (json!({"excludedResources": ["persistentvolumes"]}), false),
-            (
-                json!({"labelSelector": {"matchLabels": {"app": "web"}}}),
-                false,
-            ),
+            (json!({"labelSelector": {"matchLabels": {"app": "web"}}}), false),
             (json!({"labelSelector": {}}), true),
             (json!({"labelSelector": "app=web"}), false),
             (json!({"orLabelSelectors": [{}]}), false),

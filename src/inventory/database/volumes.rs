@@ -108,24 +108,17 @@ impl VolumeCopies {
     fn add(&mut self, source: &CopyKind, object: &Object) {
         let value = object.value();
         let is_complete =
-            source
-                .complete
-                .is_none_or(|(field, expected)| match value.pointer(field) {
-                    Some(Value::Bool(found)) => found.to_string() == expected,
-                    found => found.is_some_and(|found| found == expected),
-                });
+            source.complete.is_none_or(|(field, expected)| match value.pointer(field) {
+                Some(Value::Bool(found)) => found.to_string() == expected,
+                found => found.is_some_and(|found| found == expected),
+            });
         // An operator's backup objects say whether its snapshots are usable.
-        let is_operators = (DATABASE_OPERATORS.iter()).any(|operator| {
-            operator
-                .snapshot_label
-                .is_some_and(|key| object.label(key).is_some())
-        });
+        let is_operators = (DATABASE_OPERATORS.iter())
+            .any(|operator| operator.snapshot_label.is_some_and(|key| object.label(key).is_some()));
         if !is_complete || is_operators || object.is_terminating() {
             return;
         }
-        let namespace = source
-            .namespace
-            .map_or(namespace(object), |field| text(value, field));
+        let namespace = source.namespace.map_or(namespace(object), |field| text(value, field));
         let named = value.pointer(source.claim).unwrap_or(&Value::Null);
         let names = named.as_array().into_iter().flatten().chain([named]);
         for claim in names.filter_map(|name| name.as_str()?.strip_prefix(source.claim_prefix)) {
@@ -188,16 +181,10 @@ impl DataVolumes {
     pub(super) fn copied(&self, world: &World<'_>) -> Option<CompletedOperation> {
         let copies = world.volume_copies();
         let members = self.members.iter().map(|claims| {
-            let times = claims
-                .iter()
-                .map(|claim| copies.get(&self.namespace, claim)?.newest);
+            let times = claims.iter().map(|claim| copies.get(&self.namespace, claim)?.newest);
             times.min().flatten()
         });
-        let at = if self.needs_all {
-            members.min()
-        } else {
-            members.max()
-        };
+        let at = if self.needs_all { members.min() } else { members.max() };
         Some(CompletedOperation {
             description: "a copy of its volumes".to_owned(),
             finished_at: Some(at.flatten()?),
@@ -213,10 +200,6 @@ impl DataVolumes {
         };
         let members = self.members.iter().filter(|claims| !claims.is_empty());
         let missing = members.map(|claims| claims.iter().filter(is_missing).count());
-        if self.needs_all {
-            missing.reduce(|all, more| all + more)
-        } else {
-            missing.min()
-        }
+        if self.needs_all { missing.reduce(|all, more| all + more) } else { missing.min() }
     }
 }

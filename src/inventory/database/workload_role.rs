@@ -88,17 +88,13 @@ pub(super) fn backs_up(component: &str, engine: &str) -> bool {
 /// Whether these component labels mark a fixed primary.
 pub(super) fn is_primary(engine: &str, components: &[&str]) -> bool {
     replication_model(engine) == ReplicationModel::PrimaryReplica
-        && components
-            .iter()
-            .any(|component| PRIMARY_COMPONENTS.contains(component))
+        && components.iter().any(|component| PRIMARY_COMPONENTS.contains(component))
 }
 
 /// Whether these component labels belong to a database whose primary never changes.
 pub(super) fn has_fixed_role(engine: &str, components: &[&str]) -> bool {
     replication_model(engine) == ReplicationModel::PrimaryReplica
-        && components
-            .iter()
-            .any(|component| FIXED_ROLE_COMPONENTS.contains(component))
+        && components.iter().any(|component| FIXED_ROLE_COMPONENTS.contains(component))
 }
 
 /// Whether a workload with these component labels shares a quorum with others in its release.
@@ -142,11 +138,7 @@ mod tests {
             ("etcd", "snapshotter", WorkloadRole::Auxiliary),
         ];
         for (engine, component, expected) in rows {
-            assert_eq!(
-                classify(engine, &[component]),
-                *expected,
-                "{engine} {component}"
-            );
+            assert_eq!(classify(engine, &[component]), *expected, "{engine} {component}");
         }
         assert_eq!(component_engine("tidb", &["tikv"]), "tikv");
         assert_eq!(component_engine("tidb", &["tidb"]), "tidb");

@@ -64,19 +64,16 @@ impl<'w> NamingConfig<'w> {
             labels: configured.and_then(|it| it.pointer("/kubernetes/cluster_labels")),
             cluster: or("/kubernetes/cluster_name_label", "cluster-name"),
             role: or("/kubernetes/pod_role_label", "spilo-role"),
-            backup_job_prefix: or(
-                "/logical_backup/logical_backup_job_prefix",
-                "logical-backup-",
-            ),
+            backup_job_prefix: or("/logical_backup/logical_backup_job_prefix", "logical-backup-"),
         }
     }
 
     fn matches(&self, pod: &Pod) -> bool {
         let configured = self.labels.and_then(Value::as_object);
         match configured.filter(|labels| !labels.is_empty()) {
-            Some(labels) => labels
-                .iter()
-                .all(|(key, value)| value.as_str() == Some(pod.label(key))),
+            Some(labels) => {
+                labels.iter().all(|(key, value)| value.as_str() == Some(pod.label(key)))
+            }
             None => pod.label("application") == "spilo",
         }
     }
@@ -167,11 +164,7 @@ fn backup_cron_job<'e>(evidence: &Evidence<'e>, names: &NamingConfig<'_>) -> Opt
     const MAX_NAME_LENGTH: usize = 52;
     let name = format!("{}{}", names.backup_job_prefix, evidence.name);
     let short: String = name.chars().take(MAX_NAME_LENGTH).collect();
-    let name = if short == name {
-        name.as_str()
-    } else {
-        short.trim_end_matches('-')
-    };
+    let name = if short == name { name.as_str() } else { short.trim_end_matches('-') };
     evidence.world.find(CRON_JOB, evidence.namespace, name)
 }
 
@@ -180,15 +173,10 @@ fn backup(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> LastBackup {
     let dump = backup_cron_job(evidence, names).and_then(|dump| {
         let at = timestamp(dump.value(), "/status/lastSuccessfulTime")?;
         let what = format!("CronJob {}", dump.reference().name);
-        Some(CompletedOperation {
-            description: what,
-            finished_at: Some(at),
-        })
+        Some(CompletedOperation { description: what, finished_at: Some(at) })
     });
-    let backups: Vec<CompletedOperation> = attested_by_resource(evidence.resource)
-        .into_iter()
-        .chain(dump)
-        .collect();
+    let backups: Vec<CompletedOperation> =
+        attested_by_resource(evidence.resource).into_iter().chain(dump).collect();
     match newest(evidence, &backups, &[]) {
         LastBackup::Never => LastBackup::Unknown(format!(
             "its operator does not report physical backups; have the backup tool annotate the \
@@ -233,10 +221,7 @@ fn schedules(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Vec<(String, 
     let desired = text(resource, "/spec/logicalBackupSchedule");
     let schedule = [live, desired, "30 00 * * *"];
     let schedule = schedule.into_iter().find(|it| !it.is_empty());
-    schedule
-        .map(|it| (it.to_owned(), None))
-        .into_iter()
-        .collect()
+    schedule.map(|it| (it.to_owned(), None)).into_iter().collect()
 }
 
 fn expand(object: &Object) -> Vec<Pod> {

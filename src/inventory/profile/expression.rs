@@ -22,12 +22,7 @@ const MAX_STEPS_PER_EXPRESSION: u64 = 1_000_000;
 const MAX_STEPS_PER_PROFILE: u64 = 10_000_000;
 
 const fn declare(name: &'static str, kind: &'static str) -> Declaration {
-    Declaration {
-        name,
-        kind,
-        says: "",
-        example: "",
-    }
+    Declaration { name, kind, says: "", example: "" }
 }
 
 const MEMBER: RecordDecl = RecordDecl {
@@ -111,13 +106,11 @@ impl Expression {
     }
 
     pub(in crate::inventory) fn reads_related(&self) -> bool {
-        self.program()
-            .is_ok_and(|program| program.reads(RELATED_SLOT))
+        self.program().is_ok_and(|program| program.reads(RELATED_SLOT))
     }
 
     pub(in crate::inventory) fn reads_resource(&self) -> bool {
-        self.program()
-            .is_ok_and(|program| program.reads(RESOURCE_SLOT))
+        self.program().is_ok_and(|program| program.reads(RESOURCE_SLOT))
     }
 
     fn compile(&self) -> Result<Program, Unreadable> {
@@ -140,10 +133,9 @@ impl Expression {
             None if *program.output() == Type::Dyn || results.contains(program.output()) => {
                 Ok(program)
             }
-            None => Err(error(
-                format!("a result of type {}", program.output()),
-                self.result_types(),
-            )),
+            None => {
+                Err(error(format!("a result of type {}", program.output()), self.result_types()))
+            }
         }
     }
 
@@ -176,11 +168,9 @@ impl RecordView for MemberView<'_> {
             "ordinal" => Value::Int(pod.ordinal().map_or(-1, i64::from)),
             "ready" => Value::Bool(pod.healthy),
             "workload" => Value::text(pod.owner.as_ref().map_or(&pod.name, |it| &it.name).as_str()),
-            "zone" => Value::text(
-                self.nodes
-                    .get(&pod.node_name)
-                    .map_or("", |node| node.zone.as_str()),
-            ),
+            "zone" => {
+                Value::text(self.nodes.get(&pod.node_name).map_or("", |node| node.zone.as_str()))
+            }
             _ => return None,
         })
     }
@@ -252,9 +242,7 @@ pub(in crate::inventory) struct Evaluator {
 
 impl Default for Evaluator {
     fn default() -> Self {
-        Self {
-            remaining_steps: Cell::new(MAX_STEPS_PER_PROFILE),
-        }
+        Self { remaining_steps: Cell::new(MAX_STEPS_PER_PROFILE) }
     }
 }
 

@@ -17,10 +17,7 @@ pub(super) use set::{ProfileIndex, StoredProfile, is_custom_group, stored_profil
 
 /// A parsed DatabaseProfile.
 #[derive(Debug, PartialEq, Default)]
-#[expect(
-    clippy::struct_excessive_bools,
-    reason = "the flags are independent fields of the spec"
-)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent fields of the spec")]
 pub(crate) struct Profile {
     pub(crate) name: String,
     pub(crate) is_shipped: bool,
@@ -179,10 +176,7 @@ impl ResourceKind {
 pub(crate) fn conventional_plural(kind: &str) -> String {
     let name = kind.to_lowercase();
     let is_vowel = |letter: char| "aeiou".contains(letter);
-    match name
-        .strip_suffix('y')
-        .filter(|stem| !stem.ends_with(is_vowel))
-    {
+    match name.strip_suffix('y').filter(|stem| !stem.ends_with(is_vowel)) {
         Some(stem) => format!("{stem}ies"),
         None if ["s", "x", "ch", "sh"].iter().any(|end| name.ends_with(end)) => name + "es",
         None => name + "s",

@@ -54,11 +54,7 @@ impl Profile {
             errors: Vec::new(),
         };
         let profile = reader.profile(&object.reference().name, &spec);
-        if reader.errors.is_empty() {
-            Ok(profile)
-        } else {
-            Err(reader.errors)
-        }
+        if reader.errors.is_empty() { Ok(profile) } else { Err(reader.errors) }
     }
 }
 
@@ -161,11 +157,7 @@ impl Reader {
             let expected = "an owner, `volume: true`, matchLabels or matchExpressions";
             self.errors.push(field.unreadable(expected));
         }
-        Some(MemberRequirement {
-            owner,
-            volume,
-            labels,
-        })
+        Some(MemberRequirement { owner, volume, labels })
     }
 
     fn assumption(&mut self, field: &Field<'_>) -> Option<Assumption> {
@@ -211,9 +203,7 @@ impl Reader {
         let expression = self.expression(&field.get("expression"), Subject::Quorum, &[Type::Int]);
         let all_but = self.count(&field.get("allBut")).map(QuorumCount::AllBut);
         let at_least = self.count(&field.get("atLeast")).map(QuorumCount::AtLeast);
-        let count = expression
-            .map(|it| QuorumCount::Expression(Box::new(it)))
-            .or(all_but);
+        let count = expression.map(|it| QuorumCount::Expression(Box::new(it))).or(all_but);
         let name = self.take(field.get("name").string());
         QuorumRule {
             name: name.unwrap_or("voters").to_owned(),
@@ -239,10 +229,7 @@ impl Reader {
             }
             Err(group.unreadable("the API group of an operator's CRD, without a version"))
         });
-        let signature = Signature {
-            variables: vec!["pod"],
-            results: &[Type::String],
-        };
+        let signature = Signature { variables: vec!["pod"], results: &[Type::String] };
         Some(ResourceKind {
             group: self.take(name).to_owned(),
             kind: self.take(field.get("kind").required_string()).to_owned(),

@@ -50,10 +50,7 @@ fn shipped_objects() -> impl Iterator<Item = Object> {
 pub(crate) fn shipped_profiles() -> &'static [Arc<Profile>] {
     static SHIPPED: LazyLock<Vec<Arc<Profile>>> = LazyLock::new(|| {
         let profiles = shipped_objects().filter_map(|it| Profile::read(&it).ok());
-        let shipped = |profile| Profile {
-            is_shipped: true,
-            ..profile
-        };
+        let shipped = |profile| Profile { is_shipped: true, ..profile };
         let mut all: Vec<Arc<Profile>> = profiles.map(shipped).map(Arc::new).collect();
         all.sort_by(|a, b| a.name.cmp(&b.name));
         all
@@ -117,9 +114,7 @@ impl<'s> ProfileIndex<'s> {
         let keys = labels.iter().map(|(key, _)| key);
         let keys = keys.filter(|key| self.key_lengths & length_bit(key) != 0);
         let candidates = keys.filter_map(|key| self.by_label.get(key)).flatten();
-        candidates
-            .copied()
-            .filter(move |position| self.profiles[*position].members.matches(labels))
+        candidates.copied().filter(move |position| self.profiles[*position].members.matches(labels))
     }
 }
 

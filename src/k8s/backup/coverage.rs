@@ -33,10 +33,7 @@ pub(crate) fn coverage_of(
     results: &QueryResults,
 ) -> (BackupCoverage, BTreeSet<BackupQuery>) {
     let context = QueryContext::new(cache, results);
-    let coverage = match (
-        unprotected_reason(database, &context),
-        context.unlistable_kind(),
-    ) {
+    let coverage = match (unprotected_reason(database, &context), context.unlistable_kind()) {
         (Some(reason), _) => BackupCoverage::No(reason),
         (None, Some(kind)) => {
             BackupCoverage::Unknown(format!("objects of kind {kind} cannot be listed"))
@@ -62,8 +59,6 @@ pub async fn backup_coverage(
         let coverage = injector.resolve(&mut results, deadline, evaluate).await;
         all.push((database.clone(), coverage));
     }
-    let any_failed = results
-        .values()
-        .any(|it| matches!(it, QueryResult::Unknown));
+    let any_failed = results.values().any(|it| matches!(it, QueryResult::Unknown));
     (!any_failed).then_some(all)
 }

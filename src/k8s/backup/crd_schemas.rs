@@ -100,10 +100,7 @@ struct TrimmedSchema {
     required: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     default: Option<Value>,
-    #[serde(
-        rename = "x-kubernetes-int-or-string",
-        skip_serializing_if = "Option::is_none"
-    )]
+    #[serde(rename = "x-kubernetes-int-or-string", skip_serializing_if = "Option::is_none")]
     int_or_string: Option<bool>,
 }
 
@@ -116,10 +113,7 @@ enum AdditionalProperties {
 
 impl CrdSchemas {
     pub(crate) fn new(api: RawClient) -> Self {
-        Self {
-            api,
-            cache: Mutex::default(),
-        }
+        Self { api, cache: Mutex::default() }
     }
 
     /// Returns the schema of a version of the named CRD, or `None` if the CRD or the version does
@@ -152,10 +146,7 @@ impl CrdSchemas {
         }
         let schema = Arc::new(schema);
         let resource_version = crd.metadata.resource_version;
-        let fresh = CachedSchema {
-            resource_version,
-            schema: Arc::clone(&schema),
-        };
+        let fresh = CachedSchema { resource_version, schema: Arc::clone(&schema) };
         cache.insert(key, fresh);
         Ok(Some(schema))
     }

@@ -45,18 +45,14 @@ impl Injector {
         let builtin = OPERATORS.iter().map(|name| named(name));
         let added = accounts.operators.iter();
         let added = added.flat_map(|pattern| [pattern.clone(), named(pattern)]);
-        Self {
-            source,
-            operators: builtin.chain(added).collect(),
-        }
+        Self { source, operators: builtin.chain(added).collect() }
     }
 
     /// Returns the patch and the warnings for the database in a request.
     pub async fn injection(&self, request: &Request, cache: &BackupCache) -> Injection {
         let deadline = Instant::now() + ADMISSION_TIMEOUT;
         let attempt = |results: &QueryResults| self.attempt(request, cache, results);
-        self.resolve(&mut QueryResults::new(), deadline, attempt)
-            .await
+        self.resolve(&mut QueryResults::new(), deadline, attempt).await
     }
 
     /// Repeats `attempt`, running the lookups that it misses, until it misses none or `MAX_ROUNDS`
@@ -90,10 +86,7 @@ impl Injector {
         let mut results = QueryResults::new();
         let mut rounds = 0;
         loop {
-            results.extend(
-                self.fetch(missing, Instant::now() + BACKGROUND_TIMEOUT)
-                    .await,
-            );
+            results.extend(self.fetch(missing, Instant::now() + BACKGROUND_TIMEOUT).await);
             let context = QueryContext::new(cache, &results);
             let result = evaluate(&InjectionContext {
                 schema: fetched_schema(&results, &query),
@@ -156,10 +149,7 @@ impl Injector {
 
 /// Returns the query for the schema of the object in a request.
 fn request_schema_query(request: &Request) -> BackupQuery {
-    let reference = request
-        .object
-        .as_ref()
-        .map(crate::object::Object::reference);
+    let reference = request.object.as_ref().map(crate::object::Object::reference);
     schema_query(reference.unwrap_or(&request.target))
 }
 
@@ -182,10 +172,7 @@ fn defaults_unavailable(reason: &str) -> Injection {
     let message = format!("BackupDefaults are unavailable ({reason}); no backups are added");
     Injection {
         warnings: vec![message.clone()],
-        left: Some(BackupSkip {
-            why: BackupSkipReason::Unknown,
-            message,
-        }),
+        left: Some(BackupSkip { why: BackupSkipReason::Unknown, message }),
         ..Injection::default()
     }
 }

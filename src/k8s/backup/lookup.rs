@@ -52,20 +52,14 @@ impl RawClient {
         if !is_valid_name(namespace) || !is_valid_name(name) {
             return Ok(None);
         }
-        let [as_list, as_object] = if metadata_only {
-            [METADATA_LIST, METADATA]
-        } else {
-            ["application/json"; 2]
-        };
+        let [as_list, as_object] =
+            if metadata_only { [METADATA_LIST, METADATA] } else { ["application/json"; 2] };
         let path = format!("/api/v1/namespaces/{namespace}/secrets");
-        let listed = self
-            .get::<List<T>>(&list_by_name(&path, name), as_list)
-            .await;
+        let listed = self.get::<List<T>>(&list_by_name(&path, name), as_list).await;
         let found = match listed {
-            Err(kube::Error::Api(status)) if status.code == 403 => self
-                .get(&format!("{path}/{name}"), as_object)
-                .await
-                .map(Some),
+            Err(kube::Error::Api(status)) if status.code == 403 => {
+                self.get(&format!("{path}/{name}"), as_object).await.map(Some)
+            }
             listed => listed.map(|list| list.into_items().next()),
         };
         match found {
@@ -129,10 +123,7 @@ struct SecretFields {
 impl ApiLookup {
     pub(crate) fn new(client: Client) -> Self {
         let api = RawClient(client);
-        Self {
-            schemas: CrdSchemas::new(api.clone()),
-            api,
-        }
+        Self { schemas: CrdSchemas::new(api.clone()), api }
     }
 
     async fn run_query(&self, query: &BackupQuery) -> kube::Result<QueryResult> {
@@ -207,11 +198,7 @@ fn secret_keys(partial: &PartialSecret) -> SecretState {
     let keys = each.flat_map(|it| it.fields_v1.data.keys().chain(it.fields_v1.text.keys()));
     let keys = keys.filter_map(|key| key.strip_prefix("f:"));
     let keys: BTreeSet<String> = keys.map(str::to_owned).collect();
-    if keys.is_empty() {
-        SecretState::Keyless
-    } else {
-        SecretState::Present(keys)
-    }
+    if keys.is_empty() { SecretState::Keyless } else { SecretState::Present(keys) }
 }
 
 /// Whether a string is a valid name for a namespace or Secret. Other strings could change the

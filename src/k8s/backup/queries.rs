@@ -51,10 +51,8 @@ pub(crate) type QueryResults = BTreeMap<BackupQuery, QueryResult>;
 /// Answers the queries for the namespaces of all databases from the watch. Admission asks the API
 /// server instead, because a namespace is often labelled just before its database is created.
 pub(crate) fn watched_namespaces(cache: &BackupCache) -> QueryResults {
-    let names: BTreeSet<&String> = cache
-        .databases()
-        .map(|database| &database.reference().namespace)
-        .collect();
+    let names: BTreeSet<&String> =
+        cache.databases().map(|database| &database.reference().namespace).collect();
     let answer = |name: &String| {
         Some((
             BackupQuery::Namespace(name.clone()),
@@ -75,12 +73,7 @@ pub(crate) struct QueryContext<'a> {
 
 impl<'a> QueryContext<'a> {
     pub(crate) fn new(cache: &'a BackupCache, results: &'a QueryResults) -> Self {
-        Self {
-            cache,
-            results,
-            missing: RefCell::default(),
-            unlistable_kind: RefCell::default(),
-        }
+        Self { cache, results, missing: RefCell::default(), unlistable_kind: RefCell::default() }
     }
 
     /// Returns a kind that was requested and cannot be listed.

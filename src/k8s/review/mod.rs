@@ -153,10 +153,8 @@ pub fn read(body: &[u8]) -> Result<(String, Request), ReviewError> {
 /// Adds the `managedFields` that [`read`] skips to the objects of `request`.
 pub(crate) fn read_managed_fields(body: &[u8], request: &mut Request) {
     let mut review: Value = serde_json::from_slice(body).unwrap_or_default();
-    let objects = [
-        ("/request/object", &mut request.object),
-        ("/request/oldObject", &mut request.old_object),
-    ];
+    let objects =
+        [("/request/object", &mut request.object), ("/request/oldObject", &mut request.old_object)];
     for (pointer, object) in objects {
         if let Some(Ok(full)) = review.pointer_mut(pointer).map(|it| Object::new(it.take())) {
             *object = Some(full.in_namespace(&request.target.namespace));
@@ -168,15 +166,12 @@ fn request(raw: AdmissionRequest) -> Result<Request, ReviewError> {
     let namespace = raw.namespace.unwrap_or_default();
     let object = object("object", raw.object, &namespace)?;
     let old_object = self::object("oldObject", raw.old_object, &namespace)?;
-    let object_name = object
-        .as_ref()
-        .or(old_object.as_ref())
-        .map(|object| object.reference().name.clone());
+    let object_name =
+        object.as_ref().or(old_object.as_ref()).map(|object| object.reference().name.clone());
     let options = match &object {
-        Some(eviction) if eviction.is("policy", "Eviction") => eviction
-            .value()
-            .get("deleteOptions")
-            .unwrap_or(&Value::Null),
+        Some(eviction) if eviction.is("policy", "Eviction") => {
+            eviction.value().get("deleteOptions").unwrap_or(&Value::Null)
+        }
         Some(_) | None => &raw.options,
     };
     let grace = options.get("gracePeriodSeconds").and_then(Value::as_i64);
@@ -217,22 +212,13 @@ fn request(raw: AdmissionRequest) -> Result<Request, ReviewError> {
 
 impl From<GroupVersionKind> for ObjectRef {
     fn from(kind: GroupVersionKind) -> Self {
-        Self {
-            group: kind.group,
-            version: kind.version,
-            kind: kind.kind,
-            ..Self::default()
-        }
+        Self { group: kind.group, version: kind.version, kind: kind.kind, ..Self::default() }
     }
 }
 
 impl From<GroupVersionResource> for ResourceRef {
     fn from(resource: GroupVersionResource) -> Self {
-        Self {
-            group: resource.group,
-            version: resource.version,
-            resource: resource.resource,
-        }
+        Self { group: resource.group, version: resource.version, resource: resource.resource }
     }
 }
 
@@ -246,9 +232,6 @@ fn object(
     };
     match Object::new(value) {
         Ok(object) => Ok(Some(object.in_namespace(namespace))),
-        Err(error) => Err(ReviewError::Object {
-            field,
-            problem: error.to_string(),
-        }),
+        Err(error) => Err(ReviewError::Object { field, problem: error.to_string() }),
     }
 }

@@ -154,11 +154,7 @@ fn injection_annotations(injection: &Injection) -> BTreeMap<&'static str, String
 
 impl ReviewResponse {
     fn new(response: AdmissionResponse) -> Self {
-        Self {
-            api_version: API_VERSION,
-            kind: KIND,
-            response,
-        }
+        Self { api_version: API_VERSION, kind: KIND, response }
     }
 }
 
@@ -172,10 +168,7 @@ fn denial_status(verdict: &Verdict) -> Value {
             "field": violation.field,
         })
     };
-    let unexempted = verdict
-        .violations
-        .iter()
-        .filter(|violation| violation.exempted_by.is_none());
+    let unexempted = verdict.violations.iter().filter(|violation| violation.exempted_by.is_none());
     // Clients that drain a node retry after a 429, as they do when a PodDisruptionBudget blocks an
     // eviction.
     let (code, reason) = match subject.kind.as_str() {
@@ -213,16 +206,8 @@ fn verdict_annotations(verdict: &Verdict) -> BTreeMap<&'static str, String> {
         return BTreeMap::new();
     }
     let name = |violation: &Violation| {
-        let exempt = violation
-            .exempted_by
-            .as_deref()
-            .map(|name| format!(" exempt by {name}"));
-        format!(
-            "{}/{}{}",
-            violation.policy,
-            violation.reason_name(),
-            exempt.unwrap_or_default()
-        )
+        let exempt = violation.exempted_by.as_deref().map(|name| format!(" exempt by {name}"));
+        format!("{}/{}{}", violation.policy, violation.reason_name(), exempt.unwrap_or_default())
     };
     let mut annotations = BTreeMap::from([("decision", verdict.decision.name().to_owned())]);
     if !verdict.violations.is_empty() {

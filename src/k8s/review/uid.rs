@@ -11,10 +11,7 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, Visitor};
 #[must_use]
 pub fn uid(body: &[u8]) -> Option<String> {
     let mut found = None;
-    let seeker = PathSeeker {
-        path: &["request", "uid"],
-        found: &mut found,
-    };
+    let seeker = PathSeeker { path: &["request", "uid"], found: &mut found };
     // Ignore errors: the rest of the body may be invalid or missing.
     let _ = seeker.deserialize(&mut serde_json::Deserializer::from_slice(body));
     found

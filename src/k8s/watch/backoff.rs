@@ -102,10 +102,7 @@ mod tests {
     #[test]
     fn delay_grows_up_to_the_maximum() {
         let seconds = |failures| max_delay(failures).as_secs();
-        assert_eq!(
-            [0, 1, 4, 5, 40, u32::MAX].map(seconds),
-            [1, 2, 16, 30, 30, 30]
-        );
+        assert_eq!([0, 1, 4, 5, 40, u32::MAX].map(seconds), [1, 2, 16, 30, 30, 30]);
         assert!((0..1000).all(|_| after(2) <= Duration::from_secs(4)));
     }
 }

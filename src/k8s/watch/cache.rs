@@ -80,10 +80,7 @@ impl CacheWriter {
             cluster: empty_cluster(context.recording_enabled),
             policies: Arc::default(),
             dirty: true,
-            dirty_parts: DirtyParts {
-                policies: true,
-                backups: true,
-            },
+            dirty_parts: DirtyParts { policies: true, backups: true },
             ready: false,
             watched: BTreeSet::new(),
             changes,
@@ -118,12 +115,8 @@ impl CacheWriter {
 
     /// Whether every kind has been listed once or found to be unlistable.
     fn is_ready(&mut self) -> bool {
-        self.ready = self.ready
-            || self
-                .context
-                .health_registry
-                .unsynced()
-                .is_some_and(|all| all.is_empty());
+        self.ready =
+            self.ready || self.context.health_registry.unsynced().is_some_and(|all| all.is_empty());
         self.ready
     }
 
@@ -222,14 +215,9 @@ impl CacheWriter {
         let previous = Arc::clone(&self.policies);
         let task = tokio::task::spawn_blocking(move || {
             let policies = dirty_parts.policies.then(|| policies(&cluster));
-            let inventory = policies
-                .as_ref()
-                .unwrap_or(&previous)
-                .isolate(&cluster.inventory())
-                .into_owned();
-            let backups = dirty_parts
-                .backups
-                .then(|| BackupCache::from_cluster(&cluster));
+            let inventory =
+                policies.as_ref().unwrap_or(&previous).isolate(&cluster.inventory()).into_owned();
+            let backups = dirty_parts.backups.then(|| BackupCache::from_cluster(&cluster));
             (cluster, inventory, policies, backups)
         });
         let (cluster, inventory, policies, backups) =
@@ -244,9 +232,7 @@ impl CacheWriter {
             let accounts = self.context.accounts.clone();
             self.policies = Arc::new(policies.with_accounts(accounts));
         }
-        self.context
-            .full_objects
-            .store(Arc::new(self.cluster.full_objects_shared()));
+        self.context.full_objects.store(Arc::new(self.cluster.full_objects_shared()));
         for health in self.context.health_registry.all().iter() {
             let ServedKind { group, kind, .. } = &health.served;
             let count = self.cluster.count(group, kind);

@@ -120,10 +120,7 @@ fn from_raw(raw: RawEvent, served: &ServedKind) -> Result<Event, DecodeError> {
         }
         "BOOKMARK" => {
             let end = "/metadata/annotations/k8s.io~1initial-events-end";
-            Ok(Event::Bookmark(
-                version,
-                string_at(&object.0, end) == "true",
-            ))
+            Ok(Event::Bookmark(version, string_at(&object.0, end) == "true"))
         }
         "ERROR" => Ok(Event::Error(serde_json::from_value(object.0)?)),
         other => Err(DecodeError(format!("unknown watch event type {other:?}"))),
@@ -306,9 +303,8 @@ mod tests {
         let (events, served) = (varied_events(), pods());
         let mut decoder = ListDecoder::default();
         assert!(decoder.parse(events[0].as_bytes()).is_some());
-        let pairs = events
-            .iter()
-            .flat_map(|first| events.iter().map(move |second| [first, second]));
+        let pairs =
+            events.iter().flat_map(|first| events.iter().map(move |second| [first, second]));
         for line in pairs.flatten() {
             let actual = decoder.event(line.as_bytes(), &served);
             let expected = event(line.as_bytes(), &served);
@@ -326,10 +322,7 @@ mod tests {
         let line = |kind: &str| format!(r#"{{"type":"{kind}","object":{metadata}}}"#);
         assert!(matches!(read(&line("ADDED")), Ok(Event::Applied(_, at)) if at == "9"));
         assert!(matches!(read(&line("DELETED")), Ok(Event::Deleted(it, _)) if it.name == "a"));
-        assert!(matches!(
-            read(&line("BOOKMARK")),
-            Ok(Event::Bookmark(_, true))
-        ));
+        assert!(matches!(read(&line("BOOKMARK")), Ok(Event::Bookmark(_, true))));
         let gone = r#"{"type":"ERROR","object":{"kind":"Status","code":410,"message":"too old"}}"#;
         assert!(matches!(read(gone), Ok(Event::Error(status)) if status.code == 410));
         assert!(read(&line("OTHER")).is_err());

@@ -21,11 +21,8 @@ type Kind = (&'static str, &'static str);
 const ANY_KIND: &str = "*";
 
 /// Kinds that verdicts depend on in addition to the inventory.
-const POLICY_KINDS: &[Kind] = &[
-    (GROUP, "BackupDefaults"),
-    (GROUP, "BlastRadiusPolicy"),
-    (GROUP, "Exemption"),
-];
+const POLICY_KINDS: &[Kind] =
+    &[(GROUP, "BackupDefaults"), (GROUP, "BlastRadiusPolicy"), (GROUP, "Exemption")];
 
 /// Secrets are never listed or watched, even if a reader asks for them.
 const NEVER_WATCHED: Kind = ("", "Secret");
@@ -132,17 +129,10 @@ pub(super) async fn discover(
 ) -> Result<Discovery, WatchError> {
     let body = requests::get(client, "/apis").await?;
     let groups: ApiGroupList = serde_json::from_slice(&body).map_err(DecodeError::from)?;
-    let mut discovery = Discovery {
-        wanted: wanted.clone(),
-        ..Discovery::default()
-    };
+    let mut discovery = Discovery { wanted: wanted.clone(), ..Discovery::default() };
     let core = resources(client, "", "v1").await?;
     discovery.add("", "v1", core);
-    for group in groups
-        .groups
-        .iter()
-        .filter(|group| wanted.has_group(&group.name))
-    {
+    for group in groups.groups.iter().filter(|group| wanted.has_group(&group.name)) {
         if let Err(why) = discover_group(client, group, &mut discovery).await {
             tracing::debug!(group = group.name, %why, "API discovery failed for a group");
             discovery.failed_groups.push(group.name.clone());
@@ -247,10 +237,7 @@ mod tests {
 
     #[test]
     fn own_api_version_is_tried_before_the_preferred_one() {
-        let rows = [
-            (GROUP, [VERSION, "v1beta1"]),
-            ("example.com", ["v1beta1", VERSION]),
-        ];
+        let rows = [(GROUP, [VERSION, "v1beta1"]), ("example.com", ["v1beta1", VERSION])];
         for (name, expected) in rows {
             let preferred = json!({"version": "v1beta1"});
             let group = json!({"name": name, "preferredVersion": preferred,

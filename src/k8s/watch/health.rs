@@ -74,18 +74,13 @@ impl WatchHealth {
     /// Records activity.
     pub(super) fn touch(&self) {
         let now = u64::try_from(self.epoch.elapsed().as_millis()).unwrap_or(u64::MAX);
-        self.last_activity
-            .store(now.saturating_add(1), Ordering::Relaxed);
+        self.last_activity.store(now.saturating_add(1), Ordering::Relaxed);
     }
 
     /// Returns the time since the last activity.
     pub(super) fn age(&self) -> Option<Duration> {
         let last_activity = self.last_activity.load(Ordering::Relaxed).checked_sub(1)?;
-        Some(
-            self.epoch
-                .elapsed()
-                .saturating_sub(Duration::from_millis(last_activity)),
-        )
+        Some(self.epoch.elapsed().saturating_sub(Duration::from_millis(last_activity)))
     }
 
     /// Records that the cache has the initial list, or has marked the kind as unlistable.
@@ -148,15 +143,9 @@ impl WatchHealth {
     /// Records that the kind cannot be listed.
     pub(super) fn mark_unlistable(&self, why: &str) {
         self.warned.store(true, Ordering::Relaxed);
-        let before = self
-            .state
-            .swap(Arc::new(WatchState::Unlisted(why.to_owned())));
+        let before = self.state.swap(Arc::new(WatchState::Unlisted(why.to_owned())));
         if !matches!(*before, WatchState::Unlisted(_)) {
-            tracing::warn!(
-                resource = self.served.resource(),
-                why,
-                "cannot list or watch resource"
-            );
+            tracing::warn!(resource = self.served.resource(), why, "cannot list or watch resource");
         }
     }
 }
@@ -274,12 +263,8 @@ mod tests {
     async fn policies_stay_fresh_while_their_own_watch_is_active() {
         let registry = HealthRegistry::new();
         let pods = WatchHealth::new(ServedKind::named("", "v1", "Pod", "pods"));
-        let policies = WatchHealth::new(ServedKind::named(
-            GROUP,
-            "v1",
-            "BlastRadiusPolicy",
-            "policies",
-        ));
+        let policies =
+            WatchHealth::new(ServedKind::named(GROUP, "v1", "BlastRadiusPolicy", "policies"));
         registry.set(vec![Arc::clone(&pods), Arc::clone(&policies)]);
         let (limit, longer) = (Duration::from_mins(2), Duration::from_mins(3));
         pods.touch();

@@ -17,17 +17,12 @@ use super::served::ServedKind;
 use crate::policy::spec::{GROUP, VERSION};
 
 /// Range of the interval between two runs of API discovery.
-const DISCOVERY_INTERVAL: DurationRange = DurationRange {
-    min: Duration::from_mins(3),
-    max: Duration::from_mins(5),
-};
+const DISCOVERY_INTERVAL: DurationRange =
+    DurationRange { min: Duration::from_mins(3), max: Duration::from_mins(5) };
 /// Delays at which discovery is repeated after a CRD changes. Each API server updates its discovery
 /// data independently, a little after the change.
-const REDISCOVERY_DELAYS: [Duration; 3] = [
-    Duration::from_secs(1),
-    Duration::from_secs(5),
-    Duration::from_secs(20),
-];
+const REDISCOVERY_DELAYS: [Duration; 3] =
+    [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(20)];
 
 /// Runs API discovery and manages the watch tasks.
 pub(super) struct WatchManager {
@@ -54,12 +49,7 @@ impl Drop for WatchTask {
 
 impl WatchManager {
     pub(super) fn new(shared: WatchContext, registry: Arc<HealthRegistry>) -> Self {
-        Self {
-            shared,
-            registry,
-            running: BTreeMap::new(),
-            discovery_failed: false,
-        }
+        Self { shared, registry, running: BTreeMap::new(), discovery_failed: false }
     }
 
     /// Repeats discovery and updates the watches, until a fatal error.
@@ -67,10 +57,7 @@ impl WatchManager {
         let mut failures = 0;
         let mut rediscoveries = Vec::new();
         loop {
-            let (known, wanted) = (
-                self.watched_group_versions(),
-                self.registry.wanted.load_full(),
-            );
+            let (known, wanted) = (self.watched_group_versions(), self.registry.wanted.load_full());
             let discovery = discover::discover(&self.shared.client, &known, &wanted).await;
             self.log_discovery(&discovery);
             failures = match discovery {
@@ -86,8 +73,7 @@ impl WatchManager {
                 0 => DISCOVERY_INTERVAL.random(),
                 _ => backoff::after(failures),
             };
-            self.wait_for_discovery(Instant::now() + pause, &mut rediscoveries)
-                .await?;
+            self.wait_for_discovery(Instant::now() + pause, &mut rediscoveries).await?;
         }
     }
 
@@ -110,18 +96,13 @@ impl WatchManager {
         until: Instant,
         rediscoveries: &mut Vec<Instant>,
     ) -> anyhow::Result<()> {
-        let wake = rediscoveries
-            .last()
-            .copied()
-            .map_or(until, |rediscovery| rediscovery.min(until));
+        let wake =
+            rediscoveries.last().copied().map_or(until, |rediscovery| rediscovery.min(until));
         let changed = self.shared.rediscover.notified();
         if timeout_at(wake, changed).await.is_ok() {
             let now = Instant::now();
-            *rediscoveries = REDISCOVERY_DELAYS
-                .iter()
-                .rev()
-                .map(|rediscovery| now + *rediscovery)
-                .collect();
+            *rediscoveries =
+                REDISCOVERY_DELAYS.iter().rev().map(|rediscovery| now + *rediscovery).collect();
             sleep(REDISCOVERY_DELAYS[0]).await;
         }
         let now = Instant::now();
@@ -160,16 +141,11 @@ impl WatchManager {
         }
         let gone = |served: &&ServedKind| !discovery.kinds.contains(*served);
         let gone: Vec<ServedKind> = self.running.keys().filter(gone).cloned().collect();
-        let ended: Vec<WatchTask> = gone
-            .iter()
-            .filter_map(|it| self.running.remove(it))
-            .collect();
+        let ended: Vec<WatchTask> = gone.iter().filter_map(|it| self.running.remove(it)).collect();
         let fresh = discovery.kinds.into_iter();
         let fresh: Vec<ServedKind> = fresh.filter(|it| !self.running.contains_key(it)).collect();
         for running in ended {
-            let still_served = fresh
-                .iter()
-                .any(|it| it.is_same_kind(&running.health.served));
+            let still_served = fresh.iter().any(|it| it.is_same_kind(&running.health.served));
             self.stop_watch(running, still_served).await?;
         }
         for served in fresh {
@@ -186,9 +162,7 @@ impl WatchManager {
         let before = self.running.keys().filter(|it| it.group == group);
         let before: Vec<ServedKind> = before.cloned().collect();
         let was_served = |kind: &str| before.iter().any(|it| it.kind == kind);
-        let undiscovered = wanted
-            .undiscovered(group)
-            .filter(|it| !was_served(&it.kind));
+        let undiscovered = wanted.undiscovered(group).filter(|it| !was_served(&it.kind));
         let undiscovered: Vec<ServedKind> = undiscovered.collect();
         before.into_iter().chain(undiscovered).collect()
     }
@@ -202,17 +176,10 @@ impl WatchManager {
         } else {
             let reason = served.unwatchable_reason();
             health.mark_unlistable(&reason);
-            self.send(Change::Unlistable(Arc::clone(&health), Some(reason)))
-                .await?;
+            self.send(Change::Unlistable(Arc::clone(&health), Some(reason))).await?;
             None
         };
-        self.running.insert(
-            served,
-            WatchTask {
-                health,
-                handle: task,
-            },
-        );
+        self.running.insert(served, WatchTask { health, handle: task });
         Ok(())
     }
 

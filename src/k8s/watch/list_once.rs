@@ -64,21 +64,13 @@ pub(crate) async fn read_with_profiles<T: Default>(
     let failed_groups = discovery.failed_groups.iter();
     let undiscovered = failed_groups.flat_map(|group| discovery.wanted.undiscovered(group));
     let undiscovered = undiscovered.filter(|it| !discovery.has(it));
-    let kinds: Vec<ServedKind> = discovery
-        .kinds
-        .iter()
-        .cloned()
-        .chain(undiscovered)
-        .collect();
+    let kinds: Vec<ServedKind> = discovery.kinds.iter().cloned().chain(undiscovered).collect();
     let kinds = kinds.into_iter().filter(|it| !it.names_only && wanted(it));
     let lists = kinds.map(|served| async {
         let objects = list(client, &served, &put).await;
         ListedKind { served, objects }
     });
-    Ok(stream::iter(lists)
-        .buffered(MAX_CONCURRENT_LISTS)
-        .collect()
-        .await)
+    Ok(stream::iter(lists).buffered(MAX_CONCURRENT_LISTS).collect().await)
 }
 
 async fn discover_kinds(client: &Client, kinds: &WantedKinds) -> anyhow::Result<Discovery> {
@@ -122,9 +114,9 @@ fn is_retryable(error: &WatchError) -> bool {
 fn error_message(served: &ServedKind, error: &WatchError) -> String {
     let resource = served.resource();
     match error {
-        WatchError::Rejected(Status {
-            code: 403, message, ..
-        }) => format!("missing RBAC permission to list {resource}: {message}"),
+        WatchError::Rejected(Status { code: 403, message, .. }) => {
+            format!("missing RBAC permission to list {resource}: {message}")
+        }
         WatchError::Rejected(_)
         | WatchError::Expired
         | WatchError::Transport(_)

@@ -84,11 +84,7 @@ pub(super) struct WatchContext {
 
 /// Returns an empty cluster state.
 pub(super) fn empty_cluster(recording: bool) -> ClusterCache {
-    if recording {
-        ClusterCache::recording()
-    } else {
-        ClusterCache::default()
-    }
+    if recording { ClusterCache::recording() } else { ClusterCache::default() }
 }
 
 /// List and watch loop of one kind.
@@ -215,10 +211,7 @@ impl ListWatch {
     /// Lists the kind, and opens a watch at the `resourceVersion` of the list.
     async fn list(&mut self) -> Result<Lines, StepError> {
         let lists = Arc::clone(&self.shared.list_permits);
-        let permit = lists
-            .acquire()
-            .await
-            .map_err(|_| StepError::WriterStopped)?;
+        let permit = lists.acquire().await.map_err(|_| StepError::WriterStopped)?;
         if self.supports_streaming {
             match self.list_as_stream().await {
                 Err(StepError::Watch(cause)) => {
@@ -273,8 +266,7 @@ impl ListWatch {
         list: ClusterCache,
         resource_version: String,
     ) -> Result<(), StepError> {
-        self.send(Change::Listed(Arc::clone(&self.health), list))
-            .await?;
+        self.send(Change::Listed(Arc::clone(&self.health), list)).await?;
         self.resource_version = Some(resource_version);
         self.unlistable = false;
         self.health.touch();
@@ -318,8 +310,7 @@ impl ListWatch {
         self.rejected_since = None;
         self.backoff.on_response();
         if std::mem::take(&mut self.unlistable) {
-            self.send(Change::Unlistable(Arc::clone(&self.health), None))
-                .await?;
+            self.send(Change::Unlistable(Arc::clone(&self.health), None)).await?;
         }
         self.health.mark_watching();
         Ok(())
@@ -375,8 +366,7 @@ impl ListWatch {
         } else if is_persistent && self.shared.registry.any_active(MAX_SILENCE.max) {
             // Other watches work, so only this kind is failing. An API server outage would make all
             // of them stale.
-            self.mark_unlistable(format!("{resource} cannot be listed: {code}: {message}"))
-                .await?;
+            self.mark_unlistable(format!("{resource} cannot be listed: {code}: {message}")).await?;
         } else {
             self.on_disconnect(&format!("{code}: {message}"));
         }
@@ -389,8 +379,7 @@ impl ListWatch {
         if std::mem::replace(&mut self.unlistable, true) {
             return Ok(());
         }
-        self.send(Change::Unlistable(Arc::clone(&self.health), Some(reason)))
-            .await
+        self.send(Change::Unlistable(Arc::clone(&self.health), Some(reason))).await
     }
 }
 

@@ -219,10 +219,7 @@ impl Mirror {
         let items = list.items.into_iter().flatten();
         let objects = items.filter_map(|it| self.object(it)).map(Arc::new);
         let version = list.metadata["resourceVersion"].as_str();
-        Ok((
-            objects.collect(),
-            Some(version.unwrap_or_default().to_owned()),
-        ))
+        Ok((objects.collect(), Some(version.unwrap_or_default().to_owned())))
     }
 
     fn object(&self, Item(mut value): Item) -> Option<Object> {

@@ -88,11 +88,7 @@ pub struct WatchSettings {
 
 impl Default for WatchSettings {
     fn default() -> Self {
-        Self {
-            staleness: DEFAULT_STALENESS,
-            accounts: Accounts::default(),
-            recording: false,
-        }
+        Self { staleness: DEFAULT_STALENESS, accounts: Accounts::default(), recording: false }
     }
 }
 
@@ -102,16 +98,10 @@ impl Watch {
     pub fn new(
         client: Client,
         settings: WatchSettings,
-    ) -> (
-        Arc<Self>,
-        impl Future<Output = anyhow::Error> + Send + use<>,
-    ) {
+    ) -> (Arc<Self>, impl Future<Output = anyhow::Error> + Send + use<>) {
         let watch = Arc::new(Self {
             registry: Arc::new(HealthRegistry::new()),
-            view: Arc::new(ArcSwap::from_pointee(unavailable(
-                NOT_LISTED_YET,
-                &settings,
-            ))),
+            view: Arc::new(ArcSwap::from_pointee(unavailable(NOT_LISTED_YET, &settings))),
             backups: Arc::new(ArcSwap::from_pointee(BackupCache::unknown(NOT_LISTED_YET))),
             full_objects: Arc::default(),
             published: watch::Sender::new(()),
@@ -167,10 +157,7 @@ impl Watch {
             return Some(NOT_LISTED_YET.to_owned());
         };
         if !waiting.is_empty() {
-            return Some(format!(
-                "waiting for the initial list of {}",
-                waiting.join(", ")
-            ));
+            return Some(format!("waiting for the initial list of {}", waiting.join(", ")));
         }
         let stale = self.registry.stale(self.settings.staleness);
         let unavailable = || {

@@ -14,11 +14,8 @@ use crate::policy::spec::GROUP;
 
 /// The resources that a team reads in its namespace. Like the ClusterRole `view`, they leave out RBAC.
 pub(crate) static TEAM_RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
-    let unwatched = [
-        (GROUP, "ExperimentRun"),
-        (GROUP, "SanctionedExperiment"),
-        ("argoproj.io", "Workflow"),
-    ];
+    let unwatched =
+        [(GROUP, "ExperimentRun"), (GROUP, "SanctionedExperiment"), ("argoproj.io", "Workflow")];
     let kinds: Vec<_> = watched_group_kinds().chain(unwatched).collect();
     resources()
         .filter(|row| row.scope == Scope::Namespaced && row.group != "rbac.authorization.k8s.io")
@@ -68,7 +65,5 @@ async fn send(
 }
 
 fn is_team_resource(group: &str, plural: &str) -> bool {
-    TEAM_RESOURCES
-        .iter()
-        .any(|row| row.group == group && row.plural == plural)
+    TEAM_RESOURCES.iter().any(|row| row.group == group && row.plural == plural)
 }

@@ -97,12 +97,8 @@ impl<'de> Visitor<'de> for Overwrite<'_, 'de> {
             if index == items.len() {
                 items.push(Value::Null);
             }
-            let item = Overwrite {
-                target: &mut items[index],
-                keys: self.keys,
-                skipped: &[],
-                levels,
-            };
+            let item =
+                Overwrite { target: &mut items[index], keys: self.keys, skipped: &[], levels };
             if source.next_element_seed(item)?.is_none() {
                 items.truncate(index);
                 break;

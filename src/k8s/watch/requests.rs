@@ -69,11 +69,7 @@ impl From<Status> for WatchError {
     fn from(status: Status) -> Self {
         // An API server that lags behind the previous one reports that as a timeout.
         let behind = status.code == 504 && status.message.contains("Too large resource version");
-        if status.code == 410 || behind {
-            Self::Expired
-        } else {
-            Self::Rejected(status)
-        }
+        if status.code == 410 || behind { Self::Expired } else { Self::Rejected(status) }
     }
 }
 
@@ -84,11 +80,7 @@ pub(super) async fn list(
     served: &ServedKind,
     mut each: impl FnMut(Object),
 ) -> Result<String, WatchError> {
-    let accept = if served.names_only {
-        METADATA_LIST
-    } else {
-        JSON
-    };
+    let accept = if served.names_only { METADATA_LIST } else { JSON };
     let mut next = String::new();
     loop {
         let mut path = format!("{}?limit={PAGE_SIZE}", served.path());
@@ -116,9 +108,7 @@ async fn get_body(client: &Client, path: &str, accept: &str) -> Result<Vec<u8>, 
         let body = body.map_err(|error| transport_error(&error))?;
         Ok(body.to_bytes().to_vec())
     };
-    timeout(RESPONSE_TIMEOUT, reading)
-        .await
-        .unwrap_or(Err(WatchError::Timeout(RESPONSE_TIMEOUT)))
+    timeout(RESPONSE_TIMEOUT, reading).await.unwrap_or(Err(WatchError::Timeout(RESPONSE_TIMEOUT)))
 }
 
 /// Starting point of a watch.
@@ -150,19 +140,13 @@ pub(super) async fn watch(
     let accept = if served.names_only { METADATA } else { JSON };
     let opening = timeout(OPEN_TIMEOUT, open(client, &path, accept)).await;
     let response = opening.unwrap_or(Err(WatchError::Timeout(OPEN_TIMEOUT)))?;
-    Ok(Lines {
-        body: response.into_body(),
-        buffer: Vec::new(),
-        line_start: 0,
-        searched: 0,
-    })
+    Ok(Lines { body: response.into_body(), buffer: Vec::new(), line_start: 0, searched: 0 })
 }
 
 async fn open(client: &Client, path: &str, accept: &str) -> Result<Response<Body>, WatchError> {
     let request = Request::get(path).header(ACCEPT, accept);
-    let request = request
-        .body(Body::empty())
-        .map_err(|error| WatchError::Transport(error.to_string()))?;
+    let request =
+        request.body(Body::empty()).map_err(|error| WatchError::Transport(error.to_string()))?;
     let response = client.send(request).await;
     let response = response.map_err(|error| transport_error(&error))?;
     if response.status().is_success() {
@@ -189,9 +173,7 @@ fn status(code: StatusCode, body: &[u8]) -> Status {
     });
     status.code = code.as_u16();
     if status.message.is_empty() {
-        code.canonical_reason()
-            .unwrap_or("no reason given")
-            .clone_into(&mut status.message);
+        code.canonical_reason().unwrap_or("no reason given").clone_into(&mut status.message);
     }
     status
 }
@@ -301,9 +283,6 @@ mod tests {
         assert_eq!(status(code, b"<html>\nno").message, "<html>");
         assert_eq!(status(code, b"").message, "Bad Gateway");
         let parsed = status(code, br#"{"message":"etcd is away","code":1}"#);
-        assert_eq!(
-            (parsed.code, parsed.message.as_str()),
-            (502, "etcd is away")
-        );
+        assert_eq!((parsed.code, parsed.message.as_str()), (502, "etcd is away"));
     }
 }

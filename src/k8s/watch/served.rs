@@ -52,12 +52,7 @@ impl ServedKind {
 
     /// Returns the URL path of the collection across all namespaces.
     pub(super) fn path(&self) -> String {
-        let Self {
-            group,
-            version,
-            plural,
-            ..
-        } = self;
+        let Self { group, version, plural, .. } = self;
         if group.is_empty() {
             format!("/api/{version}/{plural}")
         } else {

@@ -6,15 +6,11 @@ use super::backoff::{self, DurationRange};
 use super::decode::Status;
 
 /// Range of `timeoutSeconds` when periodic bookmarks are frequent enough to keep the cache fresh.
-const WATCH_TIMEOUT: DurationRange = DurationRange {
-    min: Duration::from_mins(4),
-    max: Duration::from_mins(5),
-};
+const WATCH_TIMEOUT: DurationRange =
+    DurationRange { min: Duration::from_mins(4), max: Duration::from_mins(5) };
 /// Range of the time for which a watch may be silent. Bookmarks arrive every minute.
-pub(super) const MAX_SILENCE: DurationRange = DurationRange {
-    min: Duration::from_secs(75),
-    max: Duration::from_secs(90),
-};
+pub(super) const MAX_SILENCE: DurationRange =
+    DurationRange { min: Duration::from_secs(75), max: Duration::from_secs(90) };
 
 /// Returns the range of `timeoutSeconds` that keeps every cache within `staleness`. If periodic
 /// bookmarks are too rare for that, watches are short, because the API server sends a bookmark
@@ -25,10 +21,7 @@ pub(super) fn watch_timeout(staleness: Duration) -> DurationRange {
     }
     // The API server takes whole seconds, and zero would let it choose the timeout.
     let seconds = |divisor: u32| Duration::from_secs((staleness / divisor).as_secs().max(1));
-    DurationRange {
-        min: seconds(4),
-        max: seconds(2),
-    }
+    DurationRange { min: seconds(4), max: seconds(2) }
 }
 
 /// Returns the age at which a cache is relisted, early enough for the list to finish within `staleness`.

@@ -41,14 +41,7 @@ pub struct ApproveArgs {
 
 impl ApproveArgs {
     pub(super) fn of_run(run: String, live: LiveClusterArgs) -> Self {
-        Self {
-            run,
-            namespace: None,
-            by: None,
-            exemption: false,
-            dry_run: false,
-            live,
-        }
+        Self { run, namespace: None, by: None, exemption: false, dry_run: false, live }
     }
 
     /// Approves a run or an Exemption.
@@ -84,17 +77,12 @@ impl ApproveArgs {
         }
         let request = patched.status.as_ref().and_then(approval_request);
         let approver = patched.annotations().get(APPROVER).unwrap_or(&comment);
-        Ok(format!(
-            "{}\n{run} approved by {approver}",
-            request.unwrap_or_default()
-        ))
+        Ok(format!("{}\n{run} approved by {approver}", request.unwrap_or_default()))
     }
 
     async fn approve_exemption(&self, client: Client) -> anyhow::Result<String> {
-        let (api, reference) = (
-            DynamicClient::new(client.clone()),
-            firebreak_ref(EXEMPTION, "", &self.run),
-        );
+        let (api, reference) =
+            (DynamicClient::new(client.clone()), firebreak_ref(EXEMPTION, "", &self.run));
         let exemption = api
             .get(&reference)
             .await
@@ -122,9 +110,7 @@ impl ApproveArgs {
             "metadata": {"resourceVersion": resource_version(&exemption), "annotations": {APPROVER: user}},
             "spec": {"approvedBy": self.by.as_ref().unwrap_or(&user)},
         });
-        api.patch(&reference, &patch)
-            .await
-            .map_err(anyhow::Error::msg)?;
+        api.patch(&reference, &patch).await.map_err(anyhow::Error::msg)?;
         Ok(format!("{shown}\n{reference} approved by {user}"))
     }
 }

@@ -78,10 +78,7 @@ impl RunFollower {
     /// Creates a follower for the named run.
     #[must_use]
     pub fn new(client: Client, name: NamespacedName) -> Self {
-        Self {
-            runs: Api::namespaced(client, &name.namespace),
-            name,
-        }
+        Self { runs: Api::namespaced(client, &name.namespace), name }
     }
 
     /// Prints events until the run finishes, the timeout expires, or the user interrupts.
@@ -125,11 +122,7 @@ impl RunFollower {
                 written?;
                 writeln!(out, "{}", sanitize::sanitize_text(&outcome_line(&status)))?;
                 let is_dry_run = status.reason.as_deref() == Some(DRY_RUN_REASON);
-                let code = if is_dry_run {
-                    0
-                } else {
-                    exit_code(status.outcome)
-                };
+                let code = if is_dry_run { 0 } else { exit_code(status.outcome) };
                 return Ok(Outcome::Ended(code));
             }
             written.inspect_err(|_| {
@@ -197,34 +190,19 @@ impl EventPrinter {
         let status = run.status.clone().unwrap_or_default();
         let narrative = Narrative::new(&run.spec, &status);
         for (it, duration) in timeline_with_durations(run, &status) {
-            if self
-                .printed_until
-                .is_none_or(|printed_until| it.at.0 > printed_until)
-            {
+            if self.printed_until.is_none_or(|printed_until| it.at.0 > printed_until) {
                 let duration = duration.map_or_else(String::new, |duration| {
                     format!(" (after {})", format_measured(duration))
                 });
                 let (phase, event) = (narrative.phase_name(it.phase), narrative.event(it));
-                writeln!(
-                    out,
-                    "{}",
-                    format_line(it.at.0, &phase, &(event + &duration))
-                )?;
+                writeln!(out, "{}", format_line(it.at.0, &phase, &(event + &duration)))?;
             }
         }
-        self.printed_until = status
-            .timeline
-            .last()
-            .map(|it| it.at.0)
-            .or(self.printed_until);
+        self.printed_until = status.timeline.last().map(|it| it.at.0).or(self.printed_until);
         let observation = describe_observation(run, &status);
         let state = without_measurements(&observation);
         if with_observations && !observation.is_empty() && state != self.last_observation {
-            writeln!(
-                out,
-                "{}",
-                format_line(now, &narrative.phase(), &observation)
-            )?;
+            writeln!(out, "{}", format_line(now, &narrative.phase(), &observation))?;
         }
         self.last_observation = state;
         out.flush()
@@ -288,11 +266,7 @@ fn progress_line(run: &ExperimentRun, now: Timestamp) -> String {
 /// Describes the last observation of whatever the current phase waits for. Empty if the phase has
 /// nothing to observe.
 fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
-    if let Some(waiting) = status
-        .restore
-        .as_ref()
-        .and_then(|it| it.waiting_for.as_ref())
-    {
+    if let Some(waiting) = status.restore.as_ref().and_then(|it| it.waiting_for.as_ref()) {
         return waiting.clone();
     }
     match status.phase {
@@ -302,10 +276,7 @@ fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> St
             let name = status.backup.as_ref().and_then(|it| it.name.as_deref());
             name.map_or_else(String::new, |name| format!("backup {name}"))
         }
-        RunPhase::Active => status
-            .watch
-            .as_ref()
-            .map_or_else(String::new, describe_watch),
+        RunPhase::Active => status.watch.as_ref().map_or_else(String::new, describe_watch),
         RunPhase::Reverting => {
             let stuck = status.revert.as_ref().and_then(|it| it.stuck_since);
             let stuck = stuck.map(|_| "the cleanup is stuck and needs manual intervention");
@@ -339,12 +310,7 @@ fn approval_hint(run: &ExperimentRun) -> String {
 }
 
 fn describe_checks(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
-    let with = |result| {
-        status
-            .checks
-            .iter()
-            .filter(move |check| check.result == result)
-    };
+    let with = |result| status.checks.iter().filter(move |check| check.result == result);
     // The checks that may be unknown without holding up the run are those of the target, which come first.
     let awaited = (with(CheckOutcome::Bad).chain(with(CheckOutcome::Waiting)))
         .chain(with(CheckOutcome::Unknown).rev())
@@ -443,11 +409,7 @@ mod tests {
             let fields = serde_json::from_str(fields).unwrap();
             assert_eq!(progress_line(&run_in_phase(phase, &fields), now()), line);
         }
-        let mut checks = vec![check_status_json(
-            "Busy",
-            "Good",
-            "no operation in progress",
-        )];
+        let mut checks = vec![check_status_json("Busy", "Good", "no operation in progress")];
         let line = |checks: &[Value]| {
             let run = run_in_phase("Preflight", &json!({"checks": checks}));
             progress_line(&run, now())
@@ -455,21 +417,10 @@ mod tests {
         let expected =
             "Preflight for 20s: all pre-flight checks passed; waiting for them to stay stable";
         assert_eq!(line(&checks), expected);
-        checks.push(check_status_json(
-            "Lagging",
-            "Good",
-            "replication lag is not reported",
-        ));
+        checks.push(check_status_json("Lagging", "Good", "replication lag is not reported"));
         assert!(line(&checks).contains("1 passed, 1 not checked; waiting"));
-        checks.push(check_status_json(
-            "Probe:web",
-            "Waiting",
-            "\u{1b}[2J\nPassed",
-        ));
-        assert_eq!(
-            line(&checks),
-            "Preflight for 20s: Probe:web: \\u{1b}[2J\\u{a}Passed"
-        );
+        checks.push(check_status_json("Probe:web", "Waiting", "\u{1b}[2J\nPassed"));
+        assert_eq!(line(&checks), "Preflight for 20s: Probe:web: \\u{1b}[2J\\u{a}Passed");
     }
 
     #[test]

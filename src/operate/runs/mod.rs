@@ -154,10 +154,7 @@ impl RunArgs {
         let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &experiment.namespace);
         let run = ExperimentRun::new(&name, spec);
         let created = with_timeout(runs.create(&PostParams::default(), &run)).await;
-        let run_name = NamespacedName {
-            namespace: experiment.namespace,
-            name,
-        };
+        let run_name = NamespacedName { namespace: experiment.namespace, name };
         match created {
             // Warn the user, because a retry could create a second run.
             Err(error) if is_outcome_unknown(&error) => Err(error.context(format!(
@@ -202,8 +199,7 @@ impl StopArgs {
     /// # Errors
     /// Fails if the request cannot be written to the cluster.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        self.live
-            .try_with_client(async |client| self.stop(client, out).await)
+        self.live.try_with_client(async |client| self.stop(client, out).await)
     }
 
     async fn stop(&self, client: Client, out: &mut dyn Write) -> anyhow::Result<Outcome> {
@@ -229,11 +225,8 @@ impl StopArgs {
             Some(kind) if !kind.eq_ignore_ascii_case(RUN_KIND) => None,
             Some(_) | None => match patch_run(&client, &name.name, self.abort_patch()).await {
                 Ok(run) => {
-                    let state = if is_finished(&run) {
-                        "has already finished"
-                    } else {
-                        "is stopping"
-                    };
+                    let state =
+                        if is_finished(&run) { "has already finished" } else { "is stopping" };
                     writeln!(out, "{} {state}", name.name)?;
                     return Ok(Outcome::Fine);
                 }
@@ -255,11 +248,8 @@ impl StopArgs {
     /// Returns the error for `stop` without a run name, listing the runs that could be stopped.
     async fn fail_without_name(&self, client: &Client) -> anyhow::Result<Outcome> {
         let default_namespace = client.default_namespace();
-        let unfinished = unfinished_runs(
-            client,
-            self.namespace.as_deref().unwrap_or(default_namespace),
-        )
-        .await?;
+        let unfinished =
+            unfinished_runs(client, self.namespace.as_deref().unwrap_or(default_namespace)).await?;
         let unfinished: Vec<String> = unfinished.iter().map(ToString::to_string).collect();
         let unfinished = match unfinished.as_slice() {
             [] => String::new(),

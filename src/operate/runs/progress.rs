@@ -91,20 +91,14 @@ impl Progress {
         let current = current.into_iter().map(|(progress, _)| progress).collect();
         let (earlier_runs, mut earlier): (Vec<_>, Vec<_>) =
             self.objects.drain(..).partition(|it| it.kind == RUN_KIND);
-        earlier.extend(
-            cause
-                .stop
-                .iter()
-                .flat_map(|stop| chaos::stopped_by(&existing, stop)),
-        );
+        earlier.extend(cause.stop.iter().flat_map(|stop| chaos::stopped_by(&existing, stop)));
         self.objects = chaos::with_earlier(current, earlier, &existing, listing.errors.is_empty());
         self.is_partial = !matches!(selection, Selection::All);
         self.unlisted.clone_from(&listing.errors);
         match (selection, &all_runs) {
             (Selection::Unknown(error), _) => self.unlisted.push(error.clone()),
             (Selection::All | Selection::Scope(..), Err(error)) => {
-                self.unlisted
-                    .push(format!("failed to list ExperimentRuns: {error}"));
+                self.unlisted.push(format!("failed to list ExperimentRuns: {error}"));
             }
             (Selection::Objects(_), _) | (_, Ok(_)) => {}
         }
@@ -114,8 +108,7 @@ impl Progress {
             if run.status.phase != RunPhase::Closed && selection.has_run(&run)
                 || earlier_runs.iter().any(|run| run.reference() == *it)
             {
-                self.objects
-                    .push(runs::progress(it, &run.status, &self.objects));
+                self.objects.push(runs::progress(it, &run.status, &self.objects));
             }
         }
     }
@@ -131,8 +124,7 @@ impl Progress {
         if !self.unlisted.is_empty() {
             needs_server |= server.complete.is_none();
             for reported in server.objects {
-                self.objects
-                    .retain(|it| it.reference() != reported.reference());
+                self.objects.retain(|it| it.reference() != reported.reference());
                 self.objects.push(reported);
             }
             if server.complete.is_some() {
@@ -144,18 +136,13 @@ impl Progress {
     }
 
     pub(super) fn is_stopping(&self) -> bool {
-        self.objects
-            .iter()
-            .any(|it| it.state == StopState::Stopping)
+        self.objects.iter().any(|it| it.state == StopState::Stopping)
     }
 
     /// Prints the result. It is a failure if any chaos may be left.
     pub(super) fn report(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         write!(out, "{}", sanitize_text(&self.render()))?;
-        Ok(Outcome::from_counts(
-            self.remaining() + self.unlisted.len(),
-            0,
-        ))
+        Ok(Outcome::from_counts(self.remaining() + self.unlisted.len(), 0))
     }
 
     fn remaining(&self) -> usize {
@@ -188,24 +175,12 @@ impl Progress {
 pub(crate) fn render_objects(objects: &[StoppedObject]) -> String {
     let row = |it: &StoppedObject| {
         let name = qualified(&it.namespace, &it.name);
-        [
-            format!("{:?}", it.state),
-            it.kind.clone(),
-            name,
-            it.message.clone(),
-        ]
+        [format!("{:?}", it.state), it.kind.clone(), name, it.message.clone()]
     };
     let header = ["STATE", "KIND", "NAMESPACE/NAME", "MESSAGE"].map(str::to_owned);
-    let rows: Vec<_> = [header]
-        .into_iter()
-        .chain(objects.iter().map(row))
-        .collect();
+    let rows: Vec<_> = [header].into_iter().chain(objects.iter().map(row)).collect();
     let commands = objects.iter().filter_map(|it| it.command.as_ref());
     let commands: Vec<_> = commands.map(|it| [String::new(), it.clone()]).collect();
-    let heading = if commands.is_empty() {
-        ""
-    } else {
-        "to stop the rest:\n"
-    };
+    let heading = if commands.is_empty() { "" } else { "to stop the rest:\n" };
     format!("{}{heading}{}", columns(&rows), columns(&commands))
 }

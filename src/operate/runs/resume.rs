@@ -64,13 +64,7 @@ impl ResumeArgs {
         stop: Option<String>,
         live: LiveClusterArgs,
     ) -> Self {
-        Self {
-            experiment,
-            namespace: None,
-            stop,
-            unpause: false,
-            live,
-        }
+        Self { experiment, namespace: None, stop, unpause: false, live }
     }
 
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
@@ -89,10 +83,7 @@ impl ResumeArgs {
 
     fn selects(&self, stop: &str) -> bool {
         let suffix = stop.strip_prefix(STOP_ALL_NAME);
-        let is_time = |it: &str| {
-            it.strip_prefix('-')
-                .is_some_and(|it| it.parse::<u64>().is_ok())
-        };
+        let is_time = |it: &str| it.strip_prefix('-').is_some_and(|it| it.parse::<u64>().is_ok());
         match &self.stop {
             Some(name) => name == stop,
             None => suffix.is_some_and(|it| it.is_empty() || is_time(it)),
@@ -145,10 +136,7 @@ impl ResumeArgs {
                 writeln!(out, "{} stays paused", object.reference())?;
             }
             if !paused.is_empty() {
-                writeln!(
-                    out,
-                    "to resume what is paused, run this command again with --unpause"
-                )?;
+                writeln!(out, "to resume what is paused, run this command again with --unpause")?;
             }
             return Ok(Outcome::Fine);
         }
@@ -166,9 +154,7 @@ impl ResumeArgs {
 fn restart_patch(chaos: &ChaosObject<'_>, existing: &ExistingChaos<'_>) -> Option<Value> {
     let method = StopMethod::of(chaos);
     restart_command(chaos, existing)?;
-    method
-        .is_requested(chaos.object)
-        .then(|| method.resume_patch(chaos.object))?
+    method.is_requested(chaos.object).then(|| method.resume_patch(chaos.object))?
 }
 
 async fn restart_object(
@@ -205,11 +191,7 @@ async fn restart(
         }
         Ok(()) => "resumed".to_owned(),
     };
-    writeln!(
-        out,
-        "{}",
-        sanitize_text(&format!("{} {state}", object.reference()))
-    )?;
+    writeln!(out, "{}", sanitize_text(&format!("{} {state}", object.reference())))?;
     Ok(result.is_ok())
 }
 
@@ -248,31 +230,21 @@ async fn restart_schedule(
     let found = with_timeout(experiments.get_opt(&name.name)).await;
     let Some(found) = found.map_err(explain_not_installed)? else {
         let existing: Vec<SanctionedExperiment> = list_visible(client, &name.namespace).await?;
-        let error = name.not_found(
-            "SanctionedExperiment",
-            existing.iter().map(NamespacedName::from_object),
-        );
-        bail!(NotFound(format!(
-            "{error}; to release an EmergencyStop, use --stop"
-        )));
+        let error = name
+            .not_found("SanctionedExperiment", existing.iter().map(NamespacedName::from_object));
+        bail!(NotFound(format!("{error}; to release an EmergencyStop, use --stop")));
     };
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
     let runs = with_timeout(runs.list(&ListParams::default())).await?;
-    let finished = runs
-        .iter()
-        .filter(|it| it.spec.experiment == name.name && super::is_finished(it));
-    let latest = finished
-        .filter_map(|it| it.metadata.creation_timestamp.as_ref())
-        .map(|it| it.0)
-        .max();
+    let finished =
+        runs.iter().filter(|it| it.spec.experiment == name.name && super::is_finished(it));
+    let latest =
+        finished.filter_map(|it| it.metadata.creation_timestamp.as_ref()).map(|it| it.0).max();
     let has_failures = found.status.iter().any(|it| it.consecutive_failures > 0);
     if let Some(latest) = latest.filter(|_| has_failures) {
         let patch = Patch::Merge(json!({"metadata": {"annotations": {RESUMED_AFTER: latest}}}));
         with_timeout(experiments.patch(&name.name, &PatchParams::default(), &patch)).await?;
-        writeln!(
-            out,
-            "{name} resumed: its failed runs no longer stop its schedule"
-        )?;
+        writeln!(out, "{name} resumed: its failed runs no longer stop its schedule")?;
     } else {
         writeln!(out, "{name} is not stopped by failures")?;
     }
@@ -293,8 +265,6 @@ impl HasInputs for ResumeArgs {
 
 impl FleetCommand for ResumeArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        fleet
-            .print_text(self, Self::run, out)?
-            .conclude(|outcome| *outcome, out)
+        fleet.print_text(self, Self::run, out)?.conclude(|outcome| *outcome, out)
     }
 }

@@ -50,14 +50,9 @@ impl Scope {
             Self::All => return Ok((STOP_ALL_NAME.to_owned(), None)),
             Self::Namespace(name) => {
                 if inventory.is_ok_and(|inventory| inventory.namespace(name).is_none()) {
-                    bail!(NotFound(format!(
-                        "namespace {name:?} not found; nothing was stopped"
-                    )));
+                    bail!(NotFound(format!("namespace {name:?} not found; nothing was stopped")));
                 }
-                (
-                    format!("stop-namespace-{name}"),
-                    json!({"namespaces": [name]}),
-                )
+                (format!("stop-namespace-{name}"), json!({"namespaces": [name]}))
             }
             Self::Database(database) => {
                 let inventory = inventory.map_err(|error| anyhow::anyhow!("{error}"));
@@ -66,10 +61,7 @@ impl Scope {
                 let (kind, name) = find_database(database, inventory)?;
                 let namespace = &database.namespace;
                 let subject = json!({"kind": kind, "namespace": namespace, "name": name});
-                (
-                    format!("stop-database-{namespace}-{name}"),
-                    json!({"database": subject}),
-                )
+                (format!("stop-database-{namespace}-{name}"), json!({"database": subject}))
             }
         };
         Ok((name, Some(serde_json::from_value(scope)?)))
@@ -81,19 +73,11 @@ fn find_database<'i>(
     wanted: &NamespacedName,
     inventory: &'i Inventory,
 ) -> anyhow::Result<(&'i str, &'i str)> {
-    let groups = || {
-        inventory
-            .groups_in(&wanted.namespace)
-            .map(|(_, group)| group)
-    };
+    let groups = || inventory.groups_in(&wanted.namespace).map(|(_, group)| group);
     let mut found: Vec<_> = groups()
         .filter_map(|group| {
             let closeness = group.name_match(None, Some(&wanted.name), inventory)?;
-            Some((
-                (group.database.is_none(), closeness),
-                group.kind.as_str(),
-                group.name.as_str(),
-            ))
+            Some(((group.database.is_none(), closeness), group.kind.as_str(), group.name.as_str()))
         })
         .collect();
     found.sort_unstable();
@@ -135,16 +119,10 @@ pub(super) async fn stop_all(
             read_cluster(&client).await.map(|cluster| cluster.0)
         }
     };
-    let is_complete = inventory
-        .as_ref()
-        .is_ok_and(|inventory| inventory.list_errors().is_empty());
-    let (name, spec_scope) = scope
-        .resolve(inventory.as_ref())
-        .map_err(|error| NotFound::only_if(is_complete, error))?;
-    let spec = EmergencyStopSpec {
-        reason: reason.to_owned(),
-        scope: spec_scope,
-    };
+    let is_complete = inventory.as_ref().is_ok_and(|inventory| inventory.list_errors().is_empty());
+    let (name, spec_scope) =
+        scope.resolve(inventory.as_ref()).map_err(|error| NotFound::only_if(is_complete, error))?;
+    let spec = EmergencyStopSpec { reason: reason.to_owned(), scope: spec_scope };
     let stop = create(&stops, &name, &spec, whoami(client.clone()).await.ok()).await?;
     let (name, stop) = (stop.name_any(), Object::new(serde_json::to_value(&stop)?)?);
     let cause = StopCause::of_stop(&stop);
@@ -200,11 +178,9 @@ async fn create(
     let fallback = format!("{name}-{}", Timestamp::now().as_second());
     for name in [name, &fallback] {
         let mut stop = EmergencyStop::new(name, spec.clone());
-        stop.metadata.annotations = user.as_ref().map(|user| {
-            [CREATED_BY, AUTHOR]
-                .map(|key| (key.to_owned(), user.clone()))
-                .into()
-        });
+        stop.metadata.annotations = user
+            .as_ref()
+            .map(|user| [CREATED_BY, AUTHOR].map(|key| (key.to_owned(), user.clone())).into());
         match with_timeout(stops.create(&PostParams::default(), &stop)).await {
             Ok(_) => return Ok(stop),
             Err(error) if !has_status(&error, &[409]) => return Err(explain_not_installed(error)),

@@ -32,13 +32,11 @@ impl FleetCommand for StopArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let timeout = fleet.timeout;
         // A cluster that responds also gets the time for which its chaos is awaited.
-        let responses = fleet
-            .with_timeout(timeout.saturating_add(self.timeout))
-            .print_text(
-                self,
-                move |args, out| args.run_if_reachable(timeout, out),
-                out,
-            )?;
+        let responses = fleet.with_timeout(timeout.saturating_add(self.timeout)).print_text(
+            self,
+            move |args, out| args.run_if_reachable(timeout, out),
+            out,
+        )?;
         let mut unconfirmed = responses.describe_failures();
         unconfirmed.extend(
             responses
@@ -59,10 +57,9 @@ impl FleetCommand for StopArgs {
             0 => {
                 format!("confirmed by {found} of {all} clusters; the others do not have the target")
             }
-            count => format!(
-                "NOT CONFIRMED by {count} of {all} clusters: {}",
-                unconfirmed.join(", ")
-            ),
+            count => {
+                format!("NOT CONFIRMED by {count} of {all} clusters: {}", unconfirmed.join(", "))
+            }
         };
         writeln!(out, "{}", sanitize_text(&escape_to_one_line(&summary)))?;
         Ok(responses.outcome(|outcome| *outcome))

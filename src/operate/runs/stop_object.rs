@@ -79,11 +79,7 @@ impl ChaosName {
             .iter()
             .map(|chaos| format!("{}/{}", full_kind(chaos.reference()), self.name))
             .collect();
-        bail!(
-            "{} is ambiguous; specify one of {}",
-            self.name,
-            names.join(", ")
-        )
+        bail!("{} is ambiguous; specify one of {}", self.name, names.join(", "))
     }
 
     /// Returns the error for a name that no listed object has.
@@ -96,9 +92,7 @@ impl ChaosName {
             namespace: chaos.reference().namespace.clone(),
             name: chaos.reference().name.clone(),
         });
-        let error = self
-            .name
-            .not_found(self.kind.as_deref().unwrap_or("chaos object"), names);
+        let error = self.name.not_found(self.kind.as_deref().unwrap_or("chaos object"), names);
         match list_errors.first() {
             Some(cause) => anyhow::anyhow!("{error}; {cause}"),
             None => error,
@@ -126,15 +120,10 @@ pub(super) async fn stop_object(
     };
     let root = existing.root(named).reference();
     let mut objects = BTreeSet::new();
-    for member in existing
-        .iter()
-        .filter(|chaos| existing.root(chaos).reference() == root)
-    {
+    for member in existing.iter().filter(|chaos| existing.root(chaos).reference() == root) {
         objects.extend(pod_rules(member.object).chain([member.reference().clone()]));
     }
-    let user = whoami(client.client())
-        .await
-        .unwrap_or_else(|_| "a user".to_owned());
+    let user = whoami(client.client()).await.unwrap_or_else(|_| "a user".to_owned());
     let cause = StopCause {
         by: format!("firebreak stop, run by {user}"),
         reason: reason.to_owned(),

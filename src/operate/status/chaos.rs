@@ -100,10 +100,8 @@ pub(super) async fn fetch(
     namespace: Option<&str>,
     team: Option<&str>,
 ) -> ChaosOverview {
-    let chaos::ChaosListing {
-        objects,
-        mut errors,
-    } = chaos::list(&DynamicClient::new(client.clone())).await;
+    let chaos::ChaosListing { objects, mut errors } =
+        chaos::list(&DynamicClient::new(client.clone())).await;
     errors.extend(team.map(team::gap));
     let partial = Inventory::from_objects(&objects, Origin::Recorded);
     let existing = ExistingChaos::find(objects.iter(), &partial);
@@ -119,11 +117,7 @@ pub(super) async fn fetch(
         .collect();
     if !existing.iter().any(|it| it.is_active) {
         let live = Vec::new();
-        return ChaosOverview {
-            live,
-            paused,
-            errors,
-        };
+        return ChaosOverview { live, paused, errors };
     }
     let cluster = read_cluster(client).await;
     let cluster = cluster
@@ -136,18 +130,10 @@ pub(super) async fn fetch(
         Timestamp::now(),
     );
     rows.retain(|row| {
-        let hits = |namespace| {
-            row.targets
-                .iter()
-                .any(|it| it.split('/').next() == Some(namespace))
-        };
+        let hits = |namespace| row.targets.iter().any(|it| it.split('/').next() == Some(namespace));
         namespace.is_none_or(|it| row.namespace == it || hits(it))
     });
-    ChaosOverview {
-        live: rows,
-        paused,
-        errors,
-    }
+    ChaosOverview { live: rows, paused, errors }
 }
 
 /// Describes the active chaos among `objects`. Without policies, its breaches are unknown.
@@ -160,18 +146,11 @@ pub(crate) fn rows<'a>(
     let existing = ExistingChaos::find(objects, inventory);
     let findings = policies.map(|policies| {
         let breaches = breaches(&existing, inventory, policies, now).into_iter();
-        let stalls = stalls(&existing, now)
-            .into_iter()
-            .map(|it| (it.schedule, it.violation));
-        breaches
-            .map(|it| (it.object, it.violation))
-            .chain(stalls)
-            .collect::<Vec<_>>()
+        let stalls = stalls(&existing, now).into_iter().map(|it| (it.schedule, it.violation));
+        breaches.map(|it| (it.object, it.violation)).chain(stalls).collect::<Vec<_>>()
     });
     let active = existing.iter().filter(|it| it.is_active);
-    active
-        .map(|it| row(it, &existing, inventory, findings.as_deref()))
-        .collect()
+    active.map(|it| row(it, &existing, inventory, findings.as_deref())).collect()
 }
 
 impl ChaosRow {
@@ -218,19 +197,14 @@ fn row<'a>(
     let rules = PodRules::of(object);
     let own_pod = rules.map(|_| (own.namespace.as_str(), own.name.as_str()));
     let recorded = fault::recorded_pods(object).flatten().chain(own_pod);
-    let mut recorded: Vec<String> = recorded
-        .map(|(namespace, name)| qualified(namespace, name))
-        .collect();
+    let mut recorded: Vec<String> =
+        recorded.map(|(namespace, name)| qualified(namespace, name)).collect();
     recorded.dedup();
     let candidates = candidates(it, experiment.as_ref(), inventory);
     let parent = existing.lineage(it).nth(1).map(ChaosObject::reference);
-    let run = object
-        .label(RUN_LABEL)
-        .map(|name| format!("ExperimentRun/{name}"));
+    let run = object.label(RUN_LABEL).map(|name| format!("ExperimentRun/{name}"));
     let expected_end = expected_end(it, experiment.as_ref());
-    let error = rules
-        .and_then(PodRules::failure)
-        .or(fault::recorded_error(object));
+    let error = rules.and_then(PodRules::failure).or(fault::recorded_error(object));
     ChaosRow {
         api_version: own.api_version(),
         kind: own.kind.clone(),
@@ -251,12 +225,8 @@ fn row<'a>(
         overdue_at: expected_end
             .and_then(|end| end.checked_add(grace(it, &candidates, inventory)).ok()),
         error: error.map(str::to_owned),
-        breaches: findings.map(|all| {
-            all.iter()
-                .filter(|it| it.0 == *own)
-                .map(|it| (&it.1).into())
-                .collect()
-        }),
+        breaches: findings
+            .map(|all| all.iter().filter(|it| it.0 == *own).map(|it| (&it.1).into()).collect()),
     }
 }
 
@@ -268,15 +238,10 @@ fn candidates(
     inventory: &Inventory,
 ) -> BTreeSet<PodId> {
     let blast = experiment.map(|experiment| blast::measure(experiment, inventory));
-    let mut pods: BTreeSet<PodId> = blast
-        .into_iter()
-        .flat_map(|blast| blast.candidates)
-        .collect();
+    let mut pods: BTreeSet<PodId> = blast.into_iter().flat_map(|blast| blast.candidates).collect();
     if chaos.has_running_workloads() {
         let groups: BTreeSet<_> = pods.iter().map(|id| inventory.pod(*id).group).collect();
-        let members = groups
-            .into_iter()
-            .flat_map(|id| &inventory.group(id).members);
+        let members = groups.into_iter().flat_map(|id| &inventory.group(id).members);
         pods.extend(members.filter(|id| !inventory.pod(**id).is_ready()));
     }
     pods
@@ -294,10 +259,7 @@ fn expected_end(chaos: &ChaosObject<'_>, bounded: Option<&Experiment>) -> Option
         _ if experiment.schedule.is_some() => None,
         "Workflow" => None,
         "ChaosEngine" => {
-            let jobs = chaos
-                .workloads
-                .iter()
-                .filter(|workload| workload.is("batch", "Job"));
+            let jobs = chaos.workloads.iter().filter(|workload| workload.is("batch", "Job"));
             jobs.filter_map(|job| created(job)).min()
         }
         _ => created(chaos.object),
@@ -311,26 +273,19 @@ fn grace(chaos: &ChaosObject<'_>, candidates: &BTreeSet<PodId>, inventory: &Inve
     if chaos.reference().kind != "ChaosEngine" {
         return OVERRUN_GRACE;
     }
-    let sizes = candidates
-        .iter()
-        .map(|id| inventory.group(inventory.pod(*id).group).size);
+    let sizes = candidates.iter().map(|id| inventory.group(inventory.pod(*id).group).size);
     let check = StatusCheck::of_engine(chaos.object.value());
     let checks = check.time_for(sizes.max().unwrap_or_default());
-    OVERRUN_GRACE
-        .saturating_add(check.limit())
-        .saturating_add(checks)
+    OVERRUN_GRACE.saturating_add(check.limit()).saturating_add(checks)
 }
 
 /// Renders the chaos as a table, followed by the messages of its breaches.
 pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> String {
-    let header = [
-        "CHAOS", "KIND", "TOOL", "STATE", "TARGETS", "AGE", "ENDS", "BREACHES", "PARENT", "PODS",
-    ]
-    .map(str::to_owned);
-    let or_none = |text: Option<String>| {
-        text.filter(|it| !it.is_empty())
-            .unwrap_or_else(|| "-".to_owned())
-    };
+    let header =
+        ["CHAOS", "KIND", "TOOL", "STATE", "TARGETS", "AGE", "ENDS", "BREACHES", "PARENT", "PODS"]
+            .map(str::to_owned);
+    let or_none =
+        |text: Option<String>| text.filter(|it| !it.is_empty()).unwrap_or_else(|| "-".to_owned());
     let cells = |row: &ChaosRow| {
         let prefix = if row.targets_recorded { "" } else { "may hit " };
         let ends = |end| {
@@ -352,11 +307,7 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> 
             or_none(targets(&row.targets).map(|it| format!("{prefix}{it}"))),
             or_none(row.created.map(|it| format_age(elapsed(it, now)))),
             or_none(row.expected_end.map(ends)),
-            or_none(Some(
-                row.breaches
-                    .as_ref()
-                    .map_or_else(|| "unknown".to_owned(), reasons),
-            )),
+            or_none(Some(row.breaches.as_ref().map_or_else(|| "unknown".to_owned(), reasons))),
             or_none(row.parent.clone()),
             or_none(Some(row.targets.join(","))),
         ]
@@ -370,13 +321,8 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> 
         let name = qualified(&row.namespace, &row.name);
         let breaches = row.breaches.iter().flatten();
         let breaches = breaches.map(|it| format!("{}: {}", it.reason, it.message));
-        let errors = row
-            .error
-            .iter()
-            .map(|error| format!("its tool reports: {error}"));
-        breaches
-            .chain(errors)
-            .map(move |message| [String::new(), format!("{name}: {message}")])
+        let errors = row.error.iter().map(|error| format!("its tool reports: {error}"));
+        breaches.chain(errors).map(move |message| [String::new(), format!("{name}: {message}")])
     });
     columns(&table) + &columns(&messages.collect::<Vec<_>>())
 }

@@ -30,9 +30,9 @@ impl FleetCommand for StatusArgs {
             _ if self.watch => self.watch_fleet(fleet, out),
             TableFormat::Json if self.run.is_some() => fleet.print_json(self, Self::run, &[], out),
             TableFormat::Json => fleet.print_json(self, Self::run, &LISTS, out),
-            TableFormat::Text | TableFormat::Wide => fleet
-                .print_text(self, Self::run, out)?
-                .conclude(|outcome| *outcome, out),
+            TableFormat::Text | TableFormat::Wide => {
+                fleet.print_text(self, Self::run, out)?.conclude(|outcome| *outcome, out)
+            }
         }
     }
 }
@@ -40,10 +40,7 @@ impl FleetCommand for StatusArgs {
 impl StatusArgs {
     /// Prints the changes in all clusters until interrupted.
     fn watch_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let args = Self {
-            shares_output: true,
-            ..self.clone()
-        };
+        let args = Self { shares_output: true, ..self.clone() };
         let mut calls = fleet.with_timeout(Duration::MAX).start(&args, |args, out| {
             while let Err(error) = args.run(out) {
                 print_diagnostic(&format!("{error:#}; retrying"));

@@ -65,13 +65,7 @@ pub struct StatusArgs {
     #[arg(short, long)]
     watch: bool,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: TableFormat,
     #[command(flatten)]
     live: LiveClusterArgs,
@@ -209,10 +203,7 @@ pub(crate) fn stop_authors<'s>(
     stops
         .filter_map(|stop| {
             let annotation = |key| stop.annotations().get(key).map(String::as_str);
-            Some((
-                stop.name_any(),
-                identity::describe(annotation(AUTHOR), annotation(CREATED_BY))?,
-            ))
+            Some((stop.name_any(), identity::describe(annotation(AUTHOR), annotation(CREATED_BY))?))
         })
         .collect()
 }
@@ -249,13 +240,8 @@ impl From<&ExperimentRun> for RunRow {
                 .or(status.injected_at.and(Some(false))),
             reason: status.reason,
             message,
-            targets: pinned
-                .map(|it| format!("{}/{}", it.namespace, it.name))
-                .collect(),
-            recovery: recovery.map(|it| SecondsRange {
-                low: it.low,
-                high: it.high,
-            }),
+            targets: pinned.map(|it| format!("{}/{}", it.namespace, it.name)).collect(),
+            recovery: recovery.map(|it| SecondsRange { low: it.low, high: it.high }),
             recovery_milliseconds: status.recovery.and_then(|it| it.milliseconds),
             created: run.metadata.creation_timestamp.as_ref().map(|it| it.0),
         }
@@ -273,11 +259,7 @@ impl StatusArgs {
             return self.show(out);
         }
         let live = self.live.for_team(self.namespace.as_deref())?;
-        Self {
-            live,
-            ..self.clone()
-        }
-        .show(out)
+        Self { live, ..self.clone() }.show(out)
     }
 
     fn show(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
@@ -308,11 +290,7 @@ impl StatusArgs {
             } else {
                 self.write_once(&first, out)?;
             }
-            Ok(if complete {
-                Outcome::Fine
-            } else {
-                Outcome::Failed
-            })
+            Ok(if complete { Outcome::Fine } else { Outcome::Failed })
         })
     }
 
@@ -339,9 +317,7 @@ impl StatusArgs {
             Err(error) if allow_partial && has_status(&error, &[403]) => None,
             other => Some(other.map_err(explain_not_installed)?.items),
         };
-        let runs = with_timeout(runs.list(&params))
-            .await
-            .map_err(explain_not_installed)?;
+        let runs = with_timeout(runs.list(&params)).await.map_err(explain_not_installed)?;
         let phases = runs.iter().filter_map(run::open_phase).collect();
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
         runs.sort_by_key(|it| {
@@ -350,11 +326,7 @@ impl StatusArgs {
         });
         let report = StatusReport {
             version: VERSION,
-            unseen: stops
-                .is_none()
-                .then_some(EMERGENCY_STOP_KIND)
-                .into_iter()
-                .collect(),
+            unseen: stops.is_none().then_some(EMERGENCY_STOP_KIND).into_iter().collect(),
             emergency_stops: stops.iter().flatten().map(StopRow::from).collect(),
             runs,
             chaos: Vec::new(),

@@ -30,10 +30,7 @@ impl PausedRow {
             namespace: own.namespace.clone(),
             name: own.name.clone(),
             by: object.annotation(STOPPED_BY)?.to_owned(),
-            reason: object
-                .annotation(STOP_REASON)
-                .unwrap_or_default()
-                .to_owned(),
+            reason: object.annotation(STOP_REASON).unwrap_or_default().to_owned(),
             command: restart_command(chaos, existing)?,
         };
         (!chaos.is_active && StopMethod::of(chaos).is_requested(object)).then_some(row)
@@ -47,13 +44,7 @@ pub(super) fn render(rows: &[PausedRow]) -> String {
     }
     let header = ["PAUSED", "KIND", "BY", "RESTART WITH", "REASON"].map(str::to_owned);
     let cells = rows.iter().cloned().map(|row| {
-        [
-            qualified(&row.namespace, &row.name),
-            row.kind,
-            row.by,
-            row.command,
-            row.reason,
-        ]
+        [qualified(&row.namespace, &row.name), row.kind, row.by, row.command, row.reason]
     });
     columns(&[header].into_iter().chain(cells).collect::<Vec<_>>()) + "\n"
 }

@@ -42,17 +42,13 @@ impl Moment {
     }
 
     fn find(&self, kind: &str) -> Option<&Object> {
-        self.objects
-            .iter()
-            .find(|object| object.reference().kind == kind)
+        self.objects.iter().find(|object| object.reference().kind == kind)
     }
 }
 
 fn lines(scenario: &str, file: &str) -> Vec<(Timestamp, Value)> {
-    let path = format!(
-        "{}/tests/data/conformance/{scenario}/{file}.jsonl",
-        env!("CARGO_MANIFEST_DIR")
-    );
+    let path =
+        format!("{}/tests/data/conformance/{scenario}/{file}.jsonl", env!("CARGO_MANIFEST_DIR"));
     let text = std::fs::read_to_string(&path).expect(&path);
     text.lines()
         .map(|line| serde_json::from_str::<Value>(line).unwrap())
@@ -99,9 +95,8 @@ fn moments(scenario: &str) -> Vec<Moment> {
 
 fn default_policies() -> PolicySet {
     let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX).into_iter();
-    let policies: Vec<_> = documents
-        .map(|document| Object::new(document.unwrap().value).unwrap())
-        .collect();
+    let policies: Vec<_> =
+        documents.map(|document| Object::new(document.unwrap().value).unwrap()).collect();
     PolicySet::compile(&policies).unwrap()
 }
 
@@ -137,12 +132,8 @@ fn healthy_chaos_is_never_in_breach_or_overdue() {
     for scenario in HEALTHY {
         let mut was_live = false;
         for moment in moments(scenario) {
-            let rows = rows(
-                moment.objects.iter(),
-                &moment.inventory(),
-                Some(&policies),
-                moment.time,
-            );
+            let rows =
+                rows(moment.objects.iter(), &moment.inventory(), Some(&policies), moment.time);
             let table = render(&rows, moment.time, TableFormat::Text);
             let has_alarm =
                 rows.iter().any(super::ChaosRow::has_breaches) || table.contains("overdue");
@@ -155,14 +146,11 @@ fn healthy_chaos_is_never_in_breach_or_overdue() {
 
 #[test]
 fn only_the_engine_whose_probe_failed_has_a_failure() {
-    for (scenario, expected) in [
-        ("litmus-run-passing-probe", false),
-        ("litmus-run-failing-probe", true),
-    ] {
+    for (scenario, expected) in
+        [("litmus-run-passing-probe", false), ("litmus-run-failing-probe", true)]
+    {
         let moments = moments(scenario);
-        let mut engines = moments
-            .iter()
-            .filter_map(|moment| moment.find("ChaosEngine"));
+        let mut engines = moments.iter().filter_map(|moment| moment.find("ChaosEngine"));
         let has_failed = engines.any(|engine| object_state(engine, "", None).failure.is_some());
         assert_eq!(has_failed, expected, "{scenario}");
     }
@@ -170,26 +158,15 @@ fn only_the_engine_whose_probe_failed_has_a_failure() {
 
 #[test]
 fn partition_is_in_effect_only_with_a_daemon() {
-    for (scenario, expected) in [
-        ("partition-run", true),
-        ("run-with-unreachable-daemon", false),
-    ] {
+    for (scenario, expected) in [("partition-run", true), ("run-with-unreachable-daemon", false)] {
         let moments = moments(scenario);
-        let partitions = moments
-            .iter()
-            .filter_map(|moment| moment.find("NetworkChaos"));
-        let states: Vec<_> = partitions
-            .map(|chaos| object_state(chaos, "", None))
-            .collect();
+        let partitions = moments.iter().filter_map(|moment| moment.find("NetworkChaos"));
+        let states: Vec<_> = partitions.map(|chaos| object_state(chaos, "", None)).collect();
         // A returning daemon counts an injection even of rules that were withdrawn.
         let mut before_failure = states.iter().take_while(|state| state.failure.is_none());
         let was_in_effect = before_failure.any(|state| state.state == ToolState::InEffect);
         let has_failed = states.iter().any(|state| state.failure.is_some());
-        assert_eq!(
-            (was_in_effect, has_failed),
-            (expected, !expected),
-            "{scenario}"
-        );
+        assert_eq!((was_in_effect, has_failed), (expected, !expected), "{scenario}");
     }
 }
 

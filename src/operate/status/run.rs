@@ -58,14 +58,8 @@ impl RunRow {
 
 /// Returns the namespace and name of an open run, and its phase as people read it.
 pub(super) fn open_phase(run: &ExperimentRun) -> Option<((String, String), String)> {
-    let status = run
-        .status
-        .as_ref()
-        .filter(|status| status.phase != RunPhase::Closed)?;
-    Some((
-        (run.namespace()?, run.name_any()),
-        Narrative::new(&run.spec, status).phase(),
-    ))
+    let status = run.status.as_ref().filter(|status| status.phase != RunPhase::Closed)?;
+    Some(((run.namespace()?, run.name_any()), Narrative::new(&run.spec, status).phase()))
 }
 
 pub(super) async fn show(
@@ -76,9 +70,7 @@ pub(super) async fn show(
     out: &mut dyn Write,
 ) -> anyhow::Result<()> {
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
-    let Some(run) = with_timeout(runs.get_opt(&name.name))
-        .await
-        .map_err(explain_not_installed)?
+    let Some(run) = with_timeout(runs.get_opt(&name.name)).await.map_err(explain_not_installed)?
     else {
         let existing: Vec<ExperimentRun> = list_visible(client, &name.namespace).await?;
         return Err(name.not_found("run", existing.iter().map(NamespacedName::from_object)));
@@ -105,10 +97,7 @@ pub(super) async fn show(
 impl RunReport<'_> {
     fn render(&self) -> String {
         let (status, narrative) = (self.status, self.stored.narrative());
-        let checks = narrative
-            .checks()
-            .into_iter()
-            .filter(|check| !is_remark(check));
+        let checks = narrative.checks().into_iter().filter(|check| !is_remark(check));
         let checks = checks.map(|check| {
             let result = narrative.result_name(check.result).to_owned();
             [String::new(), check.name, result, check.seen]
@@ -120,36 +109,21 @@ impl RunReport<'_> {
             let target = figure.target.map(|target| format!("target: {target}"));
             let [result, target] =
                 [result.map(str::to_owned), target].map(Option::unwrap_or_default);
-            Some([
-                String::new(),
-                figure.name.to_owned(),
-                figure.text?,
-                target,
-                result,
-            ])
+            Some([String::new(), figure.name.to_owned(), figure.text?, target, result])
         });
         let timeline = status.timeline.iter().map(|entry| {
-            let (at, phase) = (
-                format!("{:.1}", entry.at.0),
-                narrative.phase_name(entry.phase),
-            );
+            let (at, phase) = (format!("{:.1}", entry.at.0), narrative.phase_name(entry.phase));
             [String::new(), at, phase, narrative.event(entry)]
         });
         let figures = columns(&figures.collect::<Vec<_>>()) + &unmeasured.unwrap_or_default();
         let sections = [
-            (
-                narrative.checks_title(),
-                columns(&checks.collect::<Vec<_>>()),
-            ),
+            (narrative.checks_title(), columns(&checks.collect::<Vec<_>>())),
             ("Measurements", figures),
             ("Timeline", columns(&timeline.collect::<Vec<_>>())),
         ];
         let sections = sections.iter().filter(|(_, rows)| !rows.is_empty());
         let sections = sections.map(|(title, rows)| format!("\n{title}:\n{rows}"));
-        [columns(&self.summary())]
-            .into_iter()
-            .chain(sections)
-            .collect()
+        [columns(&self.summary())].into_iter().chain(sections).collect()
     }
 
     /// Returns the facts that are known, each with its label.
@@ -158,9 +132,8 @@ impl RunReport<'_> {
         let recovery = status.recovery.as_ref();
         let target = frozen.and_then(|it| it.subject());
         let breaches = status.watch.iter().flat_map(|it| &it.breaches);
-        let breaches: Vec<String> = breaches
-            .map(|it| format!("{}: {}", it.reason, it.seen))
-            .collect();
+        let breaches: Vec<String> =
+            breaches.map(|it| format!("{}: {}", it.reason, it.seen)).collect();
         let approver = identity::describe(self.approver, self.spec.approved_by.as_deref());
         let request = approval_request(status).map(|text| text.replace('\n', "; "));
         let chaos = (status.chaos_object.as_ref())
@@ -170,10 +143,7 @@ impl RunReport<'_> {
             ("Cluster", Some(self.cluster.to_owned())),
             ("Experiment", Some(run.experiment.clone())),
             ("Hypothesis", frozen.map(|it| it.hypothesis.clone())),
-            (
-                "Target",
-                target.map(|it| format!("{} {}", it.kind, it.name)),
-            ),
+            ("Target", target.map(|it| format!("{} {}", it.kind, it.name))),
             ("Dry run", run.dry_run.then(|| "yes".to_owned())),
             ("Requested by", self.requester.map(str::to_owned)),
             ("Approved by", approver),
@@ -185,33 +155,19 @@ impl RunReport<'_> {
             ("Message", request.or_else(|| run.message.clone())),
             ("Pods", Some(run.targets.join(", "))),
             ("Chaos object", chaos),
+            ("Backup", status.backup.as_ref().and_then(|it| it.name.clone())),
+            ("Injected", status.injected_at.map(|it| format!("{:.1}", it.0))),
             (
-                "Backup",
-                status.backup.as_ref().and_then(|it| it.name.clone()),
-            ),
-            (
-                "Injected",
-                status.injected_at.map(|it| format!("{:.1}", it.0)),
-            ),
-            (
-                if run.verified == Some(true) {
-                    "Evidence"
-                } else {
-                    "Not verified"
-                },
+                if run.verified == Some(true) { "Evidence" } else { "Not verified" },
                 status.injection.as_ref().map(|it| it.evidence.clone()),
             ),
-            (
-                "Fault ends",
-                status.fault_ends_at.map(|it| format!("{:.1}", it.0)),
-            ),
+            ("Fault ends", status.fault_ends_at.map(|it| format!("{:.1}", it.0))),
             ("Breaches", Some(breaches.join("; "))),
             ("Not recovered", recovery.map(|it| it.missing.join("; "))),
             ("Score", status.score.map(|it| it.to_string())),
         ];
-        let known = facts
-            .into_iter()
-            .filter_map(|(label, value)| Some([format!("{label}:"), value?]));
+        let known =
+            facts.into_iter().filter_map(|(label, value)| Some([format!("{label}:"), value?]));
         known.filter(|[_, value]| !value.is_empty()).collect()
     }
 }

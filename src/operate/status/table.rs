@@ -50,10 +50,7 @@ pub struct Table {
 
 impl Table {
     pub(super) fn new(format: TableFormat) -> Self {
-        Self {
-            format,
-            ..Self::default()
-        }
+        Self { format, ..Self::default() }
     }
 
     /// Renders the full report, with emergency stops first.
@@ -87,10 +84,8 @@ impl Table {
             render_stop_changes(before, report) + &render_chaos(before, report, now, self.format);
         let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
-        let cells: Vec<Cells> = rows
-            .iter()
-            .map(|row| self.format.cells(cells(row, report, now), NARROW))
-            .collect();
+        let cells: Vec<Cells> =
+            rows.iter().map(|row| self.format.cells(cells(row, report, now), NARROW)).collect();
         if report.runs.is_empty() && before.is_none() {
             text.push_str("no experiment runs found\n");
         }
@@ -114,10 +109,7 @@ impl Table {
         let padded = cells.iter().zip(self.widths).enumerate();
         let padded = padded.map(|(column, (cell, width))| {
             let text = format!("{cell:<width$}");
-            match row
-                .and_then(|row| row.outcome)
-                .filter(|_| column == OUTCOME_COLUMN)
-            {
+            match row.and_then(|row| row.outcome).filter(|_| column == OUTCOME_COLUMN) {
                 Some(outcome) => Paint::outcome(outcome, &text),
                 None => text,
             }
@@ -137,32 +129,18 @@ fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> Stri
     };
     if report.emergency_stops.is_empty() && !is_same_webhook {
         if report.webhook == WebhookState::NotResponding {
-            let _ = writeln!(
-                text,
-                "{}",
-                Paint::failure(report.webhook.warning().unwrap_or_default())
-            );
+            let _ =
+                writeln!(text, "{}", Paint::failure(report.webhook.warning().unwrap_or_default()));
         } else if before_webhook == Some(WebhookState::NotResponding) {
             let _ = writeln!(
                 text,
                 "{}",
-                report
-                    .webhook
-                    .warning()
-                    .unwrap_or("firebreak's webhook responds again")
+                report.webhook.warning().unwrap_or("firebreak's webhook responds again")
             );
         }
     }
-    for stop in report
-        .emergency_stops
-        .iter()
-        .filter(|stop| !unchanged(stop))
-    {
-        let _ = writeln!(
-            text,
-            "{}",
-            Paint::failure(&describe_stop(stop, report.webhook))
-        );
+    for stop in report.emergency_stops.iter().filter(|stop| !unchanged(stop)) {
+        let _ = writeln!(text, "{}", Paint::failure(&describe_stop(stop, report.webhook)));
         if let Some(author) = report.stop_authors.get(&stop.name) {
             let _ = writeln!(text, "  created by {author}");
         }
@@ -208,16 +186,9 @@ fn render_chaos(
 
 fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
     let StopRow { name, reason, .. } = stop;
-    let suffix = if reason.is_empty() {
-        String::new()
-    } else {
-        format!(": {reason}")
-    };
-    let scope = if stop.everything {
-        "new chaos is denied"
-    } else {
-        "new chaos in its scope is denied"
-    };
+    let suffix = if reason.is_empty() { String::new() } else { format!(": {reason}") };
+    let scope =
+        if stop.everything { "new chaos is denied" } else { "new chaos in its scope is denied" };
     let until = format!("until you run `firebreak resume --stop {name}`");
     let effect = match webhook.warning() {
         None => format!("{scope} {until}"),
@@ -229,9 +200,7 @@ fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
 
 fn cells(row: &RunRow, report: &FullStatus, now: Timestamp) -> Cells {
     let or_none = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
-    let phase = report
-        .phases
-        .get(&(row.namespace.clone(), row.name.clone()));
+    let phase = report.phases.get(&(row.namespace.clone(), row.name.clone()));
     let in_seconds = row.recovery.map(|range| BoundsStatus {
         low: range.low.saturating_mul(1_000),
         high: range.high.saturating_mul(1_000),
@@ -285,11 +254,7 @@ impl Screen {
     pub fn show(&self, text: &str) {
         let plain = anstream::AutoStream::choice(&std::io::stdout()) == ColorChoice::Never;
         let text = text.trim_end();
-        self.0.set_message(if plain {
-            strip_str(text).to_string()
-        } else {
-            text.to_owned()
-        });
+        self.0.set_message(if plain { strip_str(text).to_string() } else { text.to_owned() });
     }
 }
 
@@ -353,11 +318,7 @@ mod tests {
             "status": {"outcome": "Passed", "message": "recovered", "injectedAt": now()}});
         let run: crate::run::spec::run::ExperimentRun = serde_json::from_value(stored).unwrap();
         assert_eq!(
-            cells(
-                &RunRow::from(&run),
-                &report(Vec::new(), Vec::new()).into(),
-                now()
-            )[3],
+            cells(&RunRow::from(&run), &report(Vec::new(), Vec::new()).into(), now())[3],
             "Passed (not verified, availability not measured)"
         );
     }
@@ -392,10 +353,7 @@ mod tests {
     #[test]
     fn unchanged_rows_are_not_printed_again() {
         let before = report(Vec::new(), vec![row("drill-2"), finished_row("drill-1")]);
-        let after = report(
-            Vec::new(),
-            vec![finished_row("drill-2"), finished_row("drill-1")],
-        );
+        let after = report(Vec::new(), vec![finished_row("drill-2"), finished_row("drill-1")]);
         let mut table = Table::default();
         table.render_changes(None, &before, now());
         assert_eq!(table.render_changes(Some(&before), &before, now()), "");

@@ -16,14 +16,8 @@ fn with_fewer_pods_remedy(
     violation: Violation,
 ) -> Violation {
     let largest = LargestFault::of(context, faults);
-    let remedy = largest
-        .map(|it| it.reduce_pods(context, permitted, size))
-        .unwrap_or_default();
-    Violation {
-        field: remedy.field,
-        remedy: remedy.advice,
-        ..violation
-    }
+    let remedy = largest.map(|it| it.reduce_pods(context, permitted, size)).unwrap_or_default();
+    Violation { field: remedy.field, remedy: remedy.advice, ..violation }
 }
 
 pub(super) fn min_healthy(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -70,10 +64,7 @@ fn min_healthy_violation(
         let missing = minimum - healthy;
         let remedy =
             format!("retry when at least {minimum} pods are healthy ({missing} more than now)");
-        return Violation {
-            remedy,
-            ..violation
-        };
+        return Violation { remedy, ..violation };
     }
     with_remedy(context, reached, spare, impact.size, minimum, violation)
 }
@@ -90,10 +81,7 @@ fn with_remedy(
 ) -> Violation {
     match context.wait_for_other_remedy(reached.impact, size.saturating_sub(minimum)) {
         None => with_fewer_pods_remedy(context, &reached.impact.faults, permitted, size, violation),
-        Some(remedy) => Violation {
-            remedy,
-            ..violation
-        },
+        Some(remedy) => Violation { remedy, ..violation },
     }
 }
 
@@ -102,10 +90,7 @@ pub(super) fn max_share(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     };
     let exceeds = |reached: &&ReachedGroup<'_>| {
-        let (hits, size) = (
-            u64::from(reached.impact.hits),
-            u64::from(reached.impact.size),
-        );
+        let (hits, size) = (u64::from(reached.impact.hits), u64::from(reached.impact.size));
         hits * 100 > size * u64::from(limit)
     };
     let violation = |reached: &ReachedGroup<'_>| {
@@ -178,12 +163,8 @@ pub(super) fn max_pods(context: &LimitContext<'_>) -> Vec<Violation> {
         let faults: Vec<usize> = (0..context.case.experiment.faults.len()).collect();
         let candidates = u32::try_from(context.case.blast.candidates.len()).unwrap_or(u32::MAX);
         let largest = LargestFault::of(context, &faults);
-        let Remedy {
-            field,
-            advice: phrase,
-        } = largest
-            .map(|it| it.reduce_pods(context, limit, candidates))
-            .unwrap_or_default();
+        let Remedy { field, advice: phrase } =
+            largest.map(|it| it.reduce_pods(context, limit, candidates)).unwrap_or_default();
         (violation.field, violation.remedy) = (field, phrase);
     }
     exceeded.into_iter().collect()
@@ -221,16 +202,12 @@ pub(super) fn budgets(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     }
     if let Some(cause) = context.inventory().budgets_unavailable() {
-        return unlistable_budgets_violation(context, cause)
-            .into_iter()
-            .collect();
+        return unlistable_budgets_violation(context, cause).into_iter().collect();
     }
     let violated = context
         .budgets()
         .filter(|(impact, budget)| impact.lost > impact.allowed && !is_waived(context, budget));
-    violated
-        .map(|(impact, budget)| budget_violation(context, impact, budget))
-        .collect()
+    violated.map(|(impact, budget)| budget_violation(context, impact, budget)).collect()
 }
 
 /// Whether a budget selects only a primary that may be hit. That does not apply to an eviction,
@@ -275,32 +252,17 @@ fn budget_violation(
         ),
         ..context.violation(Reason::BudgetExceeded, "respectBudgets")
     };
-    let groups = budget
-        .pods
-        .iter()
-        .map(|pod| context.inventory().pod(*pod).group);
+    let groups = budget.pods.iter().map(|pod| context.inventory().pod(*pod).group);
     let mut reached = context.reached.iter();
     let groups: Vec<_> = groups.collect();
     match reached.find(|reached| groups.contains(&reached.impact.group)) {
         Some(reached) => {
-            let violation = Violation {
-                group: Some(reached.impact.group),
-                ..violation
-            };
-            let advised = with_remedy(
-                context,
-                *reached,
-                allowed,
-                covered,
-                budget.min_healthy,
-                violation,
-            );
+            let violation = Violation { group: Some(reached.impact.group), ..violation };
+            let advised =
+                with_remedy(context, *reached, allowed, covered, budget.min_healthy, violation);
             let largest = LargestFault::of(context, &impact.faults);
             let field = largest.filter(|_| advised.field.is_empty());
-            Violation {
-                field: field.map_or(advised.field, |it| it.selector_field()),
-                ..advised
-            }
+            Violation { field: field.map_or(advised.field, |it| it.selector_field()), ..advised }
         }
         None => violation,
     }
@@ -321,10 +283,7 @@ mod tests {
             violation.message,
             "60% of StatefulSet shop/ledger (6 of 10 pods) exceeds the limit of 25%"
         );
-        assert_eq!(
-            (violation.measured.as_str(), violation.permitted.as_str()),
-            ("60", "25")
-        );
+        assert_eq!((violation.measured.as_str(), violation.permitted.as_str()), ("60", "25"));
         assert_eq!(violation.field, "spec.value");
         assert_eq!(violation.remedy, "reduce the value to 20 or less");
     }
@@ -333,9 +292,7 @@ mod tests {
     fn one_third_exceeds_33_percent_but_not_34() {
         Fixture::new(3, 1).assert_satisfies(&json!({"maxSharePercent": 34}));
         assert_eq!(
-            Fixture::new(3, 1)
-                .single_violation(&json!({"maxSharePercent": 33}))
-                .measured,
+            Fixture::new(3, 1).single_violation(&json!({"maxSharePercent": 33})).measured,
             "34"
         );
     }
@@ -357,9 +314,7 @@ mod tests {
         let violation = Fixture::new(5, 3).single_violation(&json!({"minHealthy": "60%"}));
         assert_eq!(violation.permitted, "3");
         assert!(
-            violation
-                .message
-                .ends_with("below the minimum of 3 (60% of 5)"),
+            violation.message.ends_with("below the minimum of 3 (60% of 5)"),
             "{}",
             violation.message
         );
@@ -371,10 +326,7 @@ mod tests {
         fixture.impact().healthy = 1;
         fixture.impact().remaining = 0;
         let violation = fixture.single_violation(&json!({"minHealthy": 2}));
-        assert_eq!(
-            violation.remedy,
-            "retry when at least 2 pods are healthy (1 more than now)"
-        );
+        assert_eq!(violation.remedy, "retry when at least 2 pods are healthy (1 more than now)");
     }
 
     #[test]
@@ -383,22 +335,13 @@ mod tests {
         let mut fixture = Fixture::new(3, 3);
         fixture.target().mode = Mode::All;
         let violation = fixture.single_violation(&limits);
-        assert_eq!(
-            violation.remedy,
-            "use mode fixed and set the value to \"2\" or less"
-        );
+        assert_eq!(violation.remedy, "use mode fixed and set the value to \"2\" or less");
         assert_eq!(violation.field, "spec.mode");
         fixture.target().mode = Mode::Fixed(3);
-        assert_eq!(
-            fixture.single_violation(&limits).remedy,
-            "reduce the value to 2 or less"
-        );
+        assert_eq!(fixture.single_violation(&limits).remedy, "reduce the value to 2 or less");
         fixture.experiment.tool = Tool::Litmus;
         fixture.target().mode = Mode::All;
-        assert_eq!(
-            fixture.single_violation(&limits).remedy,
-            "target at most 2 of 3 pods"
-        );
+        assert_eq!(fixture.single_violation(&limits).remedy, "target at most 2 of 3 pods");
     }
 
     #[test]
@@ -406,10 +349,7 @@ mod tests {
         let mut fixture = Fixture::new(10, 6);
         fixture.fault().overlap = Overlap::AtMost(2);
         let limits = json!({"minHealthy": 6});
-        assert_eq!(
-            fixture.single_violation(&limits).remedy,
-            "reduce the value to 20 or less"
-        );
+        assert_eq!(fixture.single_violation(&limits).remedy, "reduce the value to 20 or less");
         fixture.fault().overlap = Overlap::Unbounded;
         let violation = fixture.single_violation(&limits);
         assert_eq!(violation.field, "spec.value");

@@ -114,10 +114,9 @@ fn endless_wait_violation(
     let message = "it matches no pods now and would wait for matching pods indefinitely";
     let (field, remedy) = match applicable.fault.lifetime {
         Lifetime::Forever => (&applicable.fault.duration_field, "set a duration"),
-        Lifetime::Instant | Lifetime::For(_) | Lifetime::Never => (
-            &applicable.fault.field,
-            "change the selector so that it matches existing pods",
-        ),
+        Lifetime::Instant | Lifetime::For(_) | Lifetime::Never => {
+            (&applicable.fault.field, "change the selector so that it matches existing pods")
+        }
     };
     Violation {
         message: message.to_owned(),
@@ -161,10 +160,7 @@ mod tests {
             json!({"optIn": {"label": "a", "value": "b"}}),
         ] {
             let violation = armed(minute, &[GroupId(0)]).single_violation(&strict);
-            assert_eq!(
-                (violation.reason, violation.group),
-                (Reason::NoTarget, Some(GroupId(0)))
-            );
+            assert_eq!((violation.reason, violation.group), (Reason::NoTarget, Some(GroupId(0))));
         }
         armed(minute, &[GroupId(0)]).single_violation(&json!({"maxDuration": "59s"}));
         let violation = armed(Lifetime::Forever, &[]).single_violation(&json!({}));
@@ -182,14 +178,7 @@ mod tests {
         fixture.blast.faults[0].armed = false;
         fixture.assert_satisfies(&json!({}));
         let violation = fixture.single_violation(&json!({"protected": true}));
-        assert_eq!(
-            (violation.reason, violation.group),
-            (Reason::NoTarget, Some(GroupId(0)))
-        );
-        assert!(
-            violation.message.contains("keeps running"),
-            "{}",
-            violation.message
-        );
+        assert_eq!((violation.reason, violation.group), (Reason::NoTarget, Some(GroupId(0))));
+        assert!(violation.message.contains("keeps running"), "{}", violation.message);
     }
 }

@@ -15,9 +15,7 @@ pub(super) fn backup(context: &LimitContext<'_>) -> Vec<Violation> {
         |db| violation(db, Freshness::check_restore_test),
     ];
     let checks = checks.into_iter();
-    checks
-        .flat_map(|it| check_each_database(context, it))
-        .collect()
+    checks.flat_map(|it| check_each_database(context, it)).collect()
 }
 
 fn violation<'a>(
@@ -65,43 +63,28 @@ mod tests {
             "StatefulSet shop/ledger has no backup"
         );
         fixture.database_mut().backup = LastBackup::At("2026-11-20T07:59:59Z".parse().unwrap());
-        assert_eq!(
-            fixture.single_violation(&limits).reason,
-            Reason::BackupStale
-        );
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupStale);
         let message_has = |fixture: &Fixture, text: &str| {
             fixture.single_violation(&limits).message.contains(text)
         };
         assert!(message_has(&fixture, "no restore has been recorded"));
         fixture.database_mut().restored = Some("2026-11-01T00:00:00Z".parse().unwrap());
-        assert!(message_has(
-            &fixture,
-            "the last successful restore was at 2026-11-01T00:00:00Z"
-        ));
+        assert!(message_has(&fixture, "the last successful restore was at 2026-11-01T00:00:00Z"));
         fixture.database_mut().backup = LastBackup::At("2026-11-20T08:00:00Z".parse().unwrap());
         fixture.assert_satisfies(&limits);
         fixture.database_mut().backup = LastBackup::At("2026-11-21T10:05:00Z".parse().unwrap());
         fixture.assert_satisfies(&limits);
         fixture.database_mut().backup = LastBackup::At("2026-11-21T10:05:01Z".parse().unwrap());
-        assert_eq!(
-            fixture.single_violation(&limits).reason,
-            Reason::BackupUnknown
-        );
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
     }
 
     #[test]
     fn point_in_time_recovery_can_be_required() {
         let limits = json!({"database": {"backup": {"requirePointInTime": true}}});
         let mut fixture = Fixture::database(3, 1);
-        assert_eq!(
-            fixture.single_violation(&limits).reason,
-            Reason::BackupUnknown
-        );
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
         fixture.database_mut().recovery.log = LogArchive::Off;
-        assert_eq!(
-            fixture.single_violation(&limits).reason,
-            Reason::BackupStale
-        );
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupStale);
         fixture.database_mut().recovery.log = LogArchive::Working;
         fixture.assert_satisfies(&limits);
         let until = |time: &str| LogArchive::Until(time.parse().unwrap());
@@ -112,10 +95,7 @@ mod tests {
         let idle = json!({"requirePointInTime": true, "maxArchiveLag": "2h"});
         fixture.assert_satisfies(&json!({"database": {"backup": idle}}));
         fixture.database_mut().recovery.log = until("2026-11-21T11:00:00Z");
-        assert_eq!(
-            fixture.single_violation(&limits).reason,
-            Reason::BackupUnknown
-        );
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
     }
 
     #[test]
@@ -124,19 +104,10 @@ mod tests {
         fixture.database_mut().backup =
             LastBackup::Unknown("its status reports no backups".to_owned());
         let limits = |on_unknown: &str| json!({"database": {"backup": {"maxAge": "1h", "onUnknown": on_unknown}}});
-        assert_eq!(
-            fixture.single_violation(&limits("Deny")).enforcement,
-            Enforcement::Deny
-        );
-        assert_eq!(
-            fixture.single_violation(&limits("Warn")).enforcement,
-            Enforcement::Warn
-        );
+        assert_eq!(fixture.single_violation(&limits("Deny")).enforcement, Enforcement::Deny);
+        assert_eq!(fixture.single_violation(&limits("Warn")).enforcement, Enforcement::Warn);
         let audit = json!({"enforcement": "Audit", "limits": limits("Warn")});
-        assert_eq!(
-            fixture.violations(&audit)[0].enforcement,
-            Enforcement::Audit
-        );
+        assert_eq!(fixture.violations(&audit)[0].enforcement, Enforcement::Audit);
         fixture.assert_satisfies(&limits("Allow"));
     }
 }

@@ -35,11 +35,7 @@ impl DatabaseContext<'_> {
             field: largest.map(|it| it.selector_field()).unwrap_or_default(),
             advice: select_replicas_advice(*self),
         });
-        Violation {
-            field,
-            remedy: advice,
-            ..self.violation(reason, limit)
-        }
+        Violation { field, remedy: advice, ..self.violation(reason, limit) }
     }
 }
 
@@ -68,9 +64,7 @@ pub(super) fn primary(context: &LimitContext<'_>) -> Vec<Violation> {
         // A live experiment may hit the primary while this one hits the last standby.
         Primary::WithHealthyStandby => {
             let together = db.reached.impact.standbys_left.is_some();
-            (together || is_primary_at_risk(db))
-                .then(|| check_standbys(db))
-                .flatten()
+            (together || is_primary_at_risk(db)).then(|| check_standbys(db)).flatten()
         }
     })
 }
@@ -103,10 +97,9 @@ fn primary_violation(db: DatabaseContext<'_>) -> Violation {
             "the experiment can hit {measured}, the primary of {}, and there is no standby to take over",
             db.reached.group
         ),
-        (Writer::Known(_), _) => format!(
-            "the experiment can hit {measured}, the primary of {}",
-            db.reached.group
-        ),
+        (Writer::Known(_), _) => {
+            format!("the experiment can hit {measured}, the primary of {}", db.reached.group)
+        }
         (Writer::Any { .. } | Writer::Untold { .. }, None) => format!(
             "the primary of {} is unknown, so the experiment could hit it",
             db.reached.group
@@ -125,9 +118,7 @@ fn primary_violation(db: DatabaseContext<'_>) -> Violation {
 }
 
 fn pod_names(db: DatabaseContext<'_>, pods: &[PodId]) -> String {
-    let names = pods
-        .iter()
-        .map(|pod| db.context.inventory().pod(*pod).name.as_str());
+    let names = pods.iter().map(|pod| db.context.inventory().pod(*pod).name.as_str());
     names.collect::<Vec<_>>().join(" or ")
 }
 
@@ -189,9 +180,7 @@ fn replica_label<'a>(writers: &[&'a Pod], replicas: &[&'a Pod]) -> Option<(&'a s
         let lowercase_key = key.to_lowercase();
         ROLES.iter().any(|role| lowercase_key.contains(role))
             && others.iter().all(|pod| pod.labels.get(key) == Some(*value))
-            && writers
-                .iter()
-                .all(|pod| pod.labels.get(key) != Some(*value))
+            && writers.iter().all(|pod| pod.labels.get(key) != Some(*value))
     };
     let mut labels: Vec<_> = first.labels.iter().filter(identifies_replicas).collect();
     // Prefixed keys belong to the operator; unprefixed ones often exist only for backward
@@ -219,14 +208,9 @@ fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
 /// this one already selects only replicas, so the remedy is to wait.
 fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
     let (reason, limit) = (Reason::StandbysTooFew, "database.minStandbys");
-    let other = db
-        .context
-        .wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
+    let other = db.context.wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
     match other.filter(|_| !is_primary_at_risk(db)) {
-        Some(remedy) => Violation {
-            remedy,
-            ..db.violation(reason, limit)
-        },
+        Some(remedy) => Violation { remedy, ..db.violation(reason, limit) },
         None => db.spare_primary_violation(reason, limit),
     }
 }
@@ -243,12 +227,7 @@ fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
     let impact = db.reached.impact;
     let (voters, healthy, remaining, needs) = match &impact.voters_lost {
         Some(it) => (it.name.as_str(), it.healthy, it.remaining, it.needs),
-        None => (
-            "members",
-            impact.healthy,
-            impact.remaining,
-            db.database.quorum.needs(),
-        ),
+        None => ("members", impact.healthy, impact.remaining, db.database.quorum.needs()),
     };
     let spare = healthy.saturating_sub(needs);
     let fewer = || {
@@ -256,13 +235,8 @@ fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
         let remedy = largest.map(|it| it.reduce_pods(db.context, spare, impact.size));
         remedy.unwrap_or_default()
     };
-    let other = db
-        .context
-        .wait_for_other_remedy(impact, impact.size.saturating_sub(needs));
-    let remedy = other.map_or_else(fewer, |advice| Remedy {
-        advice,
-        ..Remedy::default()
-    });
+    let other = db.context.wait_for_other_remedy(impact, impact.size.saturating_sub(needs));
+    let remedy = other.map_or_else(fewer, |advice| Remedy { advice, ..Remedy::default() });
     Violation {
         measured: remaining.to_string(),
         permitted: needs.to_string(),
@@ -282,12 +256,8 @@ pub(super) fn state(context: &LimitContext<'_>) -> Vec<Violation> {
             return None;
         }
         let paused = db.database.paused.then(|| "it is paused".to_owned());
-        let cause = db
-            .database
-            .unhealthy
-            .clone()
-            .or_else(|| db.database.busy.clone())
-            .or(paused)?;
+        let cause =
+            db.database.unhealthy.clone().or_else(|| db.database.busy.clone()).or(paused)?;
         Some(Violation {
             message: format!("{} is not healthy and idle: {cause}", db.reached.group),
             measured: cause,
@@ -375,9 +345,7 @@ mod tests {
         fixture.blast.faults[0].nodes = vec![crate::inventory::NodeId(0)];
         let violation = fixture.single_violation(&json!({"database": {}}));
         assert!(
-            violation
-                .remedy
-                .ends_with("target only nodes that do not run ledger-0"),
+            violation.remedy.ends_with("target only nodes that do not run ledger-0"),
             "{}",
             violation.remedy
         );
@@ -413,15 +381,10 @@ mod tests {
             fixture
         };
         together(1).assert_satisfies(&limits);
-        let violation = together(0)
-            .with_live_experiment(None)
-            .single_violation(&limits);
+        let violation = together(0).with_live_experiment(None).single_violation(&limits);
         assert_eq!(violation.reason, Reason::StandbysTooFew);
         // The experiment already selects only replicas.
-        assert_eq!(
-            violation.remedy,
-            "retry after PodChaos chaos-testing/other has ended"
-        );
+        assert_eq!(violation.remedy, "retry after PodChaos chaos-testing/other has ended");
     }
 
     #[test]
@@ -446,22 +409,15 @@ mod tests {
         fixture.impact().quorum_kept = Some(false);
         let violation = fixture.single_violation(&json!({"database": {}}));
         assert_eq!(violation.reason, Reason::QuorumLost);
-        assert_eq!(
-            (violation.measured.as_str(), violation.permitted.as_str()),
-            ("1", "2")
-        );
+        assert_eq!((violation.measured.as_str(), violation.permitted.as_str()), ("1", "2"));
         assert_eq!(violation.remedy, "reduce the value to 33 or less");
         fixture.impact().quorum_kept = Some(true);
         fixture.assert_satisfies(&json!({"database": {}}));
         fixture.impact().quorum_kept = Some(false);
         fixture.impact().hits = 1;
-        let concurrent = fixture
-            .with_live_experiment(None)
-            .single_violation(&json!({"database": {}}));
-        assert!(
-            concurrent.remedy.ends_with("other has ended"),
-            "{concurrent:?}"
-        );
+        let concurrent =
+            fixture.with_live_experiment(None).single_violation(&json!({"database": {}}));
+        assert!(concurrent.remedy.ends_with("other has ended"), "{concurrent:?}");
     }
 
     #[test]
@@ -476,10 +432,7 @@ mod tests {
         for change in changes {
             let mut fixture = Fixture::database(3, 1);
             change(fixture.database_mut());
-            assert_eq!(
-                fixture.single_violation(&healthy).reason,
-                Reason::DatabaseUnhealthy
-            );
+            assert_eq!(fixture.single_violation(&healthy).reason, Reason::DatabaseUnhealthy);
             fixture.assert_satisfies(&json!({"database": {"state": "Any"}}));
         }
     }

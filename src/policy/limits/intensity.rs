@@ -92,10 +92,9 @@ fn check_dimension(
     let action = fault.action.name();
     let (measured, message) = match (dimension.measured)(&fault.intensity) {
         Some(amount) if amount <= permitted => return None,
-        Some(amount) => (
-            amount.to_string(),
-            format!("{action} of {amount} exceeds the limit of {permitted}"),
-        ),
+        Some(amount) => {
+            (amount.to_string(), format!("{action} of {amount} exceeds the limit of {permitted}"))
+        }
         None if dimension.actions.contains(&fault.action) => {
             let message = format!(
                 "the intensity of {action} is unknown and may exceed the limit of {permitted}"
@@ -165,11 +164,7 @@ mod tests {
             let mut fixture = Fixture::new(3, 1);
             fixture.assert_satisfies(&limits);
             fixture.fault().action = action;
-            assert_eq!(
-                fixture.single_violation(&limits).measured,
-                "unknown",
-                "{action:?}"
-            );
+            assert_eq!(fixture.single_violation(&limits).measured, "unknown", "{action:?}");
         }
     }
 }

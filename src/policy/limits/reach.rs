@@ -22,11 +22,7 @@ pub(super) fn unresolvable(context: &LimitContext<'_>) -> Vec<Violation> {
         let fault = fault.and_then(|fault| context.case.experiment.faults.get(fault));
         // Custom code can usually be replaced by a chaos object that firebreak understands.
         let is_arbitrary_code = fault.is_some_and(|fault| fault.action == Action::ArbitraryCode);
-        let remedy = if is_arbitrary_code {
-            ARBITRARY_CODE_REMEDY
-        } else {
-            ""
-        };
+        let remedy = if is_arbitrary_code { ARBITRARY_CODE_REMEDY } else { "" };
         Violation {
             message: format!("the blast radius is unknown: {}", it.what),
             measured: it.what.clone(),
@@ -91,10 +87,9 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
         let labelled = match opt_in.scope {
             OptInScope::Namespace => format!("namespace {}", reached.group.namespace),
             OptInScope::Pod => "every pod that can be hit".to_owned(),
-            OptInScope::Either => format!(
-                "namespace {} or to every pod that can be hit",
-                reached.group.namespace
-            ),
+            OptInScope::Either => {
+                format!("namespace {} or to every pod that can be hit", reached.group.namespace)
+            }
         };
         let violation = Violation {
             measured: format!("no label {label}"),
@@ -153,10 +148,7 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
     vec![Violation {
         measured: user.name.clone(),
         permitted: accounts.allow.join(", "),
-        message: format!(
-            "user {:?} is not allowed to start chaos on these pods",
-            user.name
-        ),
+        message: format!("user {:?} is not allowed to start chaos on these pods", user.name),
         remedy: remedies.join("; "),
         ..context.violation(reason, "accounts")
     }]
@@ -216,10 +208,7 @@ pub(super) fn effects(context: &LimitContext<'_>) -> Vec<Violation> {
         if permitted.contains(&EffectName(applicable.fault.effect)) {
             return check_corruption(context, applicable);
         }
-        let (effect, action) = (
-            applicable.fault.effect.name(),
-            applicable.fault.action.name(),
-        );
+        let (effect, action) = (applicable.fault.effect.name(), applicable.fault.action.name());
         Some(Violation {
             measured: effect.to_owned(),
             permitted: join(permitted),
@@ -251,14 +240,9 @@ fn check_corruption(
     // databases.
     let later = context.addressable.iter();
     let later = later.filter(|(fault, _)| *fault == applicable.index);
-    let mut all = now
-        .map(|it| it.group)
-        .chain(later.map(|(_, id)| context.inventory().group(*id)));
+    let mut all = now.map(|it| it.group).chain(later.map(|(_, id)| context.inventory().group(*id)));
     let database = all.find(|group| group.database.is_some())?;
-    let (effect, action) = (
-        applicable.fault.effect.name(),
-        applicable.fault.action.name(),
-    );
+    let (effect, action) = (applicable.fault.effect.name(), applicable.fault.action.name());
     Some(Violation {
         measured: effect.to_owned(),
         permitted: "an Exemption".to_owned(),
@@ -286,10 +270,7 @@ mod tests {
         Fixture::new(3, 1).assert_satisfies(&json!({"protected": false}));
         let violation = Fixture::new(3, 1).single_violation(&json!({"protected": true}));
         assert_eq!(violation.reason, Reason::ProtectedTarget);
-        assert_eq!(
-            violation.remedy,
-            "change the target so that it excludes namespace shop"
-        );
+        assert_eq!(violation.remedy, "change the target so that it excludes namespace shop");
     }
 
     #[test]
@@ -340,11 +321,7 @@ mod tests {
             fixture.request.user.name = user.to_owned();
             let remedy = fixture.single_violation(&limits).remedy;
             assert!(remedy.starts_with("send the request as group:sre"));
-            assert_eq!(
-                remedy.contains("Schedule db/nightly"),
-                names_parent,
-                "{remedy}"
-            );
+            assert_eq!(remedy.contains("Schedule db/nightly"), names_parent, "{remedy}");
             assert_eq!(remedy.contains(user), names_parent, "{remedy}");
         }
     }
@@ -380,10 +357,7 @@ mod tests {
         let mut fixture = Fixture::new(3, 1);
         fixture.assert_satisfies(&json!({}));
         fixture.fault().effect = Effect::Corrupting;
-        assert_eq!(
-            fixture.single_violation(&json!({})).reason,
-            Reason::EffectDenied
-        );
+        assert_eq!(fixture.single_violation(&json!({})).reason, Reason::EffectDenied);
         fixture.assert_satisfies(&json!({"effects": ["Corrupting"]}));
         fixture.fault().effect = Effect::Down;
         fixture.single_violation(&json!({"effects": ["Degraded"]}));
@@ -412,15 +386,9 @@ mod tests {
         let mut fixture = Fixture::new(3, 1);
         fixture.inventory = without_pods("postgresql");
         fixture.fault().effect = Effect::Corrupting;
-        let waits = FaultReach {
-            armed: true,
-            addressable: vec![GroupId(0)],
-            ..FaultReach::default()
-        };
-        fixture.blast = BlastRadius {
-            faults: vec![waits],
-            ..BlastRadius::default()
-        };
+        let waits =
+            FaultReach { armed: true, addressable: vec![GroupId(0)], ..FaultReach::default() };
+        fixture.blast = BlastRadius { faults: vec![waits], ..BlastRadius::default() };
         let violation = fixture.single_violation(&json!({"effects": ["Corrupting"]}));
         assert_eq!(violation.reason, Reason::EffectDenied);
         assert_eq!(violation.permitted, "an Exemption");
@@ -446,14 +414,8 @@ mod tests {
     fn arbitrary_code_has_a_remedy() {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().action = Action::ArbitraryCode;
-        fixture.blast.unknown.push(UnresolvedItem {
-            fault: Some(0),
-            what: "a script".to_owned(),
-        });
-        assert_eq!(
-            fixture.single_violation(&json!({})).remedy,
-            ARBITRARY_CODE_REMEDY
-        );
+        fixture.blast.unknown.push(UnresolvedItem { fault: Some(0), what: "a script".to_owned() });
+        assert_eq!(fixture.single_violation(&json!({})).remedy, ARBITRARY_CODE_REMEDY);
     }
 
     #[test]

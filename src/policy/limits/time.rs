@@ -76,10 +76,7 @@ pub(super) fn min_interval(context: &LimitContext<'_>) -> Vec<Violation> {
             format_duration(limit)
         ),
         field: schedule.field.clone(),
-        remedy: format!(
-            "increase the interval to {} or more",
-            format_duration(limit)
-        ),
+        remedy: format!("increase the interval to {} or more", format_duration(limit)),
         ..interval_violation(context, &format_duration(schedule.shortest_gap), limit)
     });
     let mut all: Vec<Violation> = own.into_iter().collect();
@@ -106,9 +103,7 @@ fn check_interval_after_live(
 ) -> Vec<Violation> {
     let others = context.others(reached.impact.group);
     let recent = others.filter_map(|other| {
-        let since = other
-            .started
-            .map(|start| context.case.now.duration_since(start));
+        let since = other.started.map(|start| context.case.now.duration_since(start));
         // A start time in the future counts as now.
         let since = since.map(|since| Duration::try_from(since).unwrap_or_default());
         if since.is_some_and(|since| since >= limit) {
@@ -143,9 +138,7 @@ fn check_interval_after_finished(
     let last = on_group
         .find(|it| !is_related(context, it) && !inventory.is_live(&it.was.experiment.object))?;
     let since = Some(since(last));
-    Some(too_soon_violation(
-        context, reached, &last.was, since, limit,
-    ))
+    Some(too_soon_violation(context, reached, &last.was, since, limit))
 }
 
 /// Returns true if a finished experiment is this same one being continued, or has the same parent
@@ -210,9 +203,7 @@ enum DurationLimit {
 /// Returns the smaller of the duration limits for an action, and its source.
 fn duration_limit(context: &LimitContext<'_>, action: Action) -> Option<(DurationLimit, Duration)> {
     let limits = &context.policy.limits;
-    let general = limits
-        .max_duration
-        .map(|span| (DurationLimit::General, span.0));
+    let general = limits.max_duration.map(|span| (DurationLimit::General, span.0));
     let own = limits.max_durations.get(&ActionName(action));
     let own = own.map(|span| (DurationLimit::PerAction, span.0));
     match (general, own) {
@@ -285,10 +276,7 @@ mod tests {
     fn duration_remedy_fits_the_field() {
         let remedy = |field| shorter_duration_remedy(field, Duration::from_mins(10));
         assert_eq!(remedy("spec.duration"), "set the duration to 10m or less");
-        assert_eq!(
-            remedy("spec.activeDeadlineSeconds"),
-            "set it to 600 (seconds) or less"
-        );
+        assert_eq!(remedy("spec.activeDeadlineSeconds"), "set it to 600 (seconds) or less");
         assert!(remedy("").starts_with("this fault has no duration field"));
     }
 
@@ -299,10 +287,7 @@ mod tests {
         fixture.assert_satisfies(&limits);
         fixture.fault().lifetime = Lifetime::For(Duration::from_secs(301));
         let violation = fixture.single_violation(&limits);
-        assert_eq!(
-            violation.message,
-            "PodFailure lasts 5m1s, which exceeds the limit of 5m"
-        );
+        assert_eq!(violation.message, "PodFailure lasts 5m1s, which exceeds the limit of 5m");
         assert_eq!(violation.limit, "maxDurations.PodFailure");
         assert_eq!(
             (violation.field.as_str(), violation.remedy.as_str()),
@@ -359,10 +344,7 @@ mod tests {
             .with_live_experiment(at("2026-11-21T10:01:00Z"))
             .single_violation(&limits);
         assert_eq!(
-            Fixture::new(3, 1)
-                .with_live_experiment(None)
-                .single_violation(&limits)
-                .measured,
+            Fixture::new(3, 1).with_live_experiment(None).single_violation(&limits).measured,
             "an unknown time"
         );
     }
@@ -393,11 +375,6 @@ mod tests {
         let mut fixture = Fixture::new(3, 1);
         fixture.experiment.schedule = Some(every_ten_minutes());
         fixture.assert_satisfies(&json!({"minInterval": "10m"}));
-        assert_eq!(
-            fixture
-                .single_violation(&json!({"minInterval": "11m"}))
-                .field,
-            "spec.schedule"
-        );
+        assert_eq!(fixture.single_violation(&json!({"minInterval": "11m"})).field, "spec.schedule");
     }
 }

@@ -19,9 +19,7 @@ pub(super) fn max_units(context: &LimitContext<'_>) -> Vec<Violation> {
     }
     let exceeding = |units: &Vec<ReachedGroup<'_>>| max_units_hit(context, units) > limit;
     let exceeding = resources.into_values().filter(exceeding);
-    exceeding
-        .map(|units| violation(context, &units, limit))
-        .collect()
+    exceeding.map(|units| violation(context, &units, limit)).collect()
 }
 
 /// Members that no quorum needs, such as non-voting ones, do not count as a unit.
@@ -46,10 +44,8 @@ fn violation(context: &LimitContext<'_>, units: &[ReachedGroup<'_>], limit: u32)
     let names = names.collect::<Vec<_>>().join(", ");
     let first = units.first().map(|reached| reached.group);
     let resource = first.map(|it| format!("{} {}/{}", it.kind, it.namespace, it.name));
-    let faults: Vec<usize> = units
-        .iter()
-        .flat_map(|reached| reached.impact.faults.clone())
-        .collect();
+    let faults: Vec<usize> =
+        units.iter().flat_map(|reached| reached.impact.faults.clone()).collect();
     let largest = LargestFault::of(context, &faults);
     Violation {
         measured: measured.to_string(),
@@ -89,10 +85,7 @@ mod tests {
         fixture.group.unit = "shard-0".into();
         let second = fixture.impact().clone();
         fixture.blast.impacts.push(second);
-        assert_eq!(
-            fixture.single_violation(&limits).reason,
-            Reason::MaxUnitsExceeded
-        );
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::MaxUnitsExceeded);
         fixture.impact().hits = 0;
         fixture.assert_satisfies(&limits);
     }

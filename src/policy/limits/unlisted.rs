@@ -33,10 +33,7 @@ pub(super) fn max_share(context: &LimitContext<'_>, limit: u32) -> Vec<Violation
         let violation = Violation {
             measured: percent.to_string(),
             permitted: limit.to_string(),
-            message: format!(
-                "{percent}% of {} exceeds the limit of {limit}%",
-                target.describe()
-            ),
+            message: format!("{percent}% of {} exceeds the limit of {limit}%", target.describe()),
             ..context.violation(Reason::MaxShareExceeded, "maxSharePercent")
         };
         with_smaller_share(context, target, limit, violation)
@@ -83,9 +80,5 @@ fn with_smaller_share(
         | Mode::AtLeastOne(_)
         | Mode::Nearest { .. } => format!("reduce the value to {limit} or less"),
     };
-    Some(Violation {
-        field: amount_field(selection, &target.fault.field),
-        remedy,
-        ..violation
-    })
+    Some(Violation { field: amount_field(selection, &target.fault.field), remedy, ..violation })
 }

@@ -25,9 +25,7 @@ pub(super) fn windows(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     }
     let parts = hours.parts().into_iter();
-    let mut all: Vec<Violation> = parts
-        .filter_map(|part| check_closed(context, part))
-        .collect();
+    let mut all: Vec<Violation> = parts.filter_map(|part| check_closed(context, part)).collect();
     if !hours.backups.is_empty() {
         let databases = context.reached.iter();
         all.extend(
@@ -53,10 +51,7 @@ fn check_backup_blackouts(
             ..context.violation(Reason::Blackout, "windows.blackouts")
         }),
     }?;
-    Some(Violation {
-        group: Some(reached.impact.group),
-        ..violation
-    })
+    Some(Violation { group: Some(reached.impact.group), ..violation })
 }
 
 fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violation> {
@@ -67,9 +62,7 @@ fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violati
     };
     if let Some(closed) = windows.closed(now) {
         let reopens = closed.until.map(format_time);
-        let remedy = reopens
-            .as_ref()
-            .map(|reopens| format!("retry at {reopens}"));
+        let remedy = reopens.as_ref().map(|reopens| format!("retry at {reopens}"));
         let opens =
             reopens.map_or_else(String::new, |reopens| format!(", which ends at {reopens}"));
         return Some(Violation {
@@ -145,10 +138,7 @@ mod tests {
     /// Returns the violation for a five-minute fault at this time on Saturday 2026-11-21.
     fn violation_at(hour: &str, windows: &Value) -> Option<Violation> {
         let mut fixture = Fixture::database(3, 1);
-        fixture
-            .database_mut()
-            .backup_schedules
-            .push(("0 2 * * *".to_owned(), None));
+        fixture.database_mut().backup_schedules.push(("0 2 * * *".to_owned(), None));
         fixture.now = format!("2026-11-21T{hour}:00Z").parse().unwrap();
         let violations = fixture.violations(&json!({"windows": windows}));
         assert!(violations.len() < 2, "{violations:#?}");
@@ -166,20 +156,14 @@ mod tests {
             "the fault ends exactly when the allowed hours do"
         );
         let early = violation_at("07:59", &hours).unwrap();
-        assert_eq!(
-            early.message,
-            "Sat 2026-11-21 08:59 CET is outside the allowed hours"
-        );
+        assert_eq!(early.message, "Sat 2026-11-21 08:59 CET is outside the allowed hours");
         assert_eq!(early.remedy, "retry at Sat 2026-11-21 09:00 CET");
         let late = violation_at("14:56", &hours).unwrap();
         assert_eq!(
             late.message,
             "the experiment may still be running at Sat 2026-11-21 16:00 CET, when the allowed hours end"
         );
-        assert_eq!(
-            (late.reason, late.field.as_str()),
-            (Reason::OutsideWindow, "spec.duration")
-        );
+        assert_eq!((late.reason, late.field.as_str()), (Reason::OutsideWindow, "spec.duration"));
     }
 
     #[test]
@@ -188,10 +172,7 @@ mod tests {
             {"name": "month-end", "schedule": "0 12 21 * *", "duration": "2h"}]});
         assert_eq!(violation_at("11:55", &windows), None);
         assert_eq!(violation_at("14:00", &windows), None);
-        assert_eq!(
-            violation_at("11:56", &windows).unwrap().reason,
-            Reason::Blackout
-        );
+        assert_eq!(violation_at("11:56", &windows).unwrap().reason, Reason::Blackout);
         let inside = violation_at("13:59", &windows).unwrap();
         assert_eq!(
             inside.message,
@@ -235,11 +216,7 @@ mod tests {
             "the default backup duration of one hour has passed"
         );
         let violation = violation_at("02:59", &windows("")).unwrap();
-        assert!(
-            violation
-                .message
-                .contains("scheduled backup of StatefulSet shop/ledger")
-        );
+        assert!(violation.message.contains("scheduled backup of StatefulSet shop/ledger"));
         assert!(violation_at("03:00", &windows("90m")).is_some());
         assert!(
             violation_at("01:56", &windows("")).is_some(),
@@ -250,10 +227,7 @@ mod tests {
     #[test]
     fn invalid_backup_schedule_fails_closed() {
         let mut fixture = Fixture::database(3, 1);
-        fixture
-            .database_mut()
-            .backup_schedules
-            .push(("often".to_owned(), None));
+        fixture.database_mut().backup_schedules.push(("often".to_owned(), None));
         let blackout = json!({"name": "backups", "fromDatabaseBackups": true});
         let violations = fixture.violations(&json!({"windows": {"blackouts": [blackout]}}));
         assert_eq!(violations[0].reason, Reason::Blackout);

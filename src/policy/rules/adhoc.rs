@@ -33,10 +33,8 @@ impl CompiledExpression {
         let value = program.evaluate(&BuiltinScope(inputs), &mut budget);
         let json = value.and_then(|value| to_json(&value, &mut budget));
         json.map_err(|failure| {
-            let part = program.blame(
-                &BuiltinScope(inputs),
-                &mut CostBudget::new(MAX_STEPS_PER_RULE),
-            );
+            let part =
+                program.blame(&BuiltinScope(inputs), &mut CostBudget::new(MAX_STEPS_PER_RULE));
             match (failure, part) {
                 (EvalError::Wrong(reason), Some(part)) => format!("{reason}, in `{part}`"),
                 (failure, _) => failure.to_string(),

@@ -65,10 +65,7 @@ impl<'c> ConcurrentView<'c> {
 
 /// Returns the views of these pods.
 pub(super) fn pod_views<'c>(ids: &[PodId], inventory: &'c Inventory) -> Vec<PodView<'c>> {
-    let pod_view = |id: &PodId| PodView {
-        inventory_pod: inventory.pod(*id),
-        inventory,
-    };
+    let pod_view = |id: &PodId| PodView { inventory_pod: inventory.pod(*id), inventory };
     ids.iter().map(pod_view).collect()
 }
 
@@ -117,12 +114,7 @@ impl<'c> BlastView<'c> {
     fn concurrent(&self) -> &Vec<ConcurrentView<'c>> {
         let inventory = self.inventory;
         let found = self.blast.concurrent.iter();
-        let build = || {
-            found.map(|concurrent| ConcurrentView {
-                concurrent,
-                inventory,
-            })
-        };
+        let build = || found.map(|concurrent| ConcurrentView { concurrent, inventory });
         self.concurrent.get_or_init(|| build().collect())
     }
 

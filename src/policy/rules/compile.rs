@@ -62,10 +62,7 @@ impl CompiledRules {
     pub(in crate::policy) fn compile(
         spec: &BlastRadiusPolicySpec,
     ) -> Result<Self, Vec<Unreadable>> {
-        let mut compiler = Compiler {
-            environment: environment(),
-            errors: Vec::new(),
-        };
+        let mut compiler = Compiler { environment: environment(), errors: Vec::new() };
         // Conditions are compiled first because, as in Kubernetes, they cannot read the policy's
         // variables.
         let rules = Self {
@@ -73,11 +70,7 @@ impl CompiledRules {
             variables: compiler.variables(&spec.variables),
             rules: compiler.rules(&spec.rules),
         };
-        if compiler.errors.is_empty() {
-            Ok(rules)
-        } else {
-            Err(compiler.errors)
-        }
+        if compiler.errors.is_empty() { Ok(rules) } else { Err(compiler.errors) }
     }
 }
 
@@ -104,11 +97,7 @@ impl Compiler {
     fn validate_names(&mut self, list: &str, names: &[&String], format: &NameFormat) {
         if names.len() > MAX_ENTRIES {
             let expected = format!("at most {MAX_ENTRIES}");
-            self.reject(
-                list.to_owned(),
-                format!("{} entries", names.len()),
-                &expected,
-            );
+            self.reject(list.to_owned(), format!("{} entries", names.len()), &expected);
         }
         for (index, name) in names.iter().enumerate() {
             let field = || format!("{list}[{index}].name");
@@ -126,10 +115,7 @@ impl Compiler {
         source: &str,
     ) -> Option<Program> {
         if source.contains(UNSUPPORTED_FIELD) {
-            let found = format!(
-                "{} {:?} reads {UNSUPPORTED_FIELD}",
-                location.kind, location.name
-            );
+            let found = format!("{} {:?} reads {UNSUPPORTED_FIELD}", location.kind, location.name);
             let expected = "an expression that does not use this field, which is dropped when objects are parsed";
             self.reject(location.field.clone(), found, expected);
             return None;
@@ -219,12 +205,8 @@ impl Compiler {
                 continue;
             };
             let name = it.name.clone();
-            self.environment
-                .declare(&format!("variables.{name}"), &program);
-            variables.push(NamedProgram {
-                name,
-                compile_expression: program,
-            });
+            self.environment.declare(&format!("variables.{name}"), &program);
+            variables.push(NamedProgram { name, compile_expression: program });
         }
         variables
     }
@@ -267,11 +249,7 @@ impl Compiler {
     ) {
         let reason = spec.reason.as_deref();
         if let Some(reason) = reason.filter(|it| !(REASON.is_valid)(it)) {
-            self.reject(
-                location("reason").field,
-                format!("{reason:?}"),
-                REASON.expected,
-            );
+            self.reject(location("reason").field, format!("{reason:?}"), REASON.expected);
         }
         let message = spec.message.as_deref();
         if let Some(message) = message.filter(|it| !is_valid_message(it)) {
@@ -289,15 +267,11 @@ struct ResultType {
     expected: &'static str,
 }
 
-const BOOL_RESULT: ResultType = ResultType {
-    kind: &Type::Bool,
-    expected: "a bool expression, such as `value == true`",
-};
+const BOOL_RESULT: ResultType =
+    ResultType { kind: &Type::Bool, expected: "a bool expression, such as `value == true`" };
 
-const STRING_RESULT: ResultType = ResultType {
-    kind: &Type::String,
-    expected: "a string expression, such as `string(value)`",
-};
+const STRING_RESULT: ResultType =
+    ResultType { kind: &Type::String, expected: "a string expression, such as `string(value)`" };
 
 fn is_valid_message(text: &str) -> bool {
     !text.trim().is_empty() && !text.contains(['\n', '\r']) && text.len() <= MAX_MESSAGE_BYTES

@@ -54,9 +54,7 @@ impl<'a> Scope<'a> for PolicyScope<'a, '_> {
         match variable.compile_expression.evaluate(self, budget) {
             // Not cached: another rule may have enough steps to evaluate it.
             Err(EvalError::Exhausted) => Err(EvalError::Exhausted),
-            result => cache
-                .get_or_init(|| with_variable_name(&variable.name, result))
-                .clone(),
+            result => cache.get_or_init(|| with_variable_name(&variable.name, result)).clone(),
         }
     }
 }
@@ -71,11 +69,7 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
         let cache = rules.variables.iter().map(|_| OnceCell::new());
         Self {
             rules,
-            scope: PolicyScope {
-                inputs,
-                rules,
-                cache: cache.collect(),
-            },
+            scope: PolicyScope { inputs, rules, cache: cache.collect() },
             remaining_steps: MAX_STEPS_PER_POLICY,
         }
     }
@@ -110,10 +104,8 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
     /// not be known yet.
     pub(in crate::policy) fn excludes_user(&mut self) -> bool {
         let rules = self.rules;
-        let mut by_name = rules
-            .conditions
-            .iter()
-            .filter(|it| reads_only_username(&it.compile_expression));
+        let mut by_name =
+            rules.conditions.iter().filter(|it| reads_only_username(&it.compile_expression));
         by_name.any(|it| self.evaluate_bool(&it.compile_expression).0 == Ok(false))
     }
 
@@ -128,9 +120,7 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
         let rules = compiled.rules.iter().filter(is_decidable);
         let violated: Vec<_> = rules.filter_map(|rule| self.check_rule(rule)).collect();
         let violated = violated.into_iter();
-        violated
-            .map(|(rule, outcome)| self.violation(context, rule, outcome))
-            .collect()
+        violated.map(|(rule, outcome)| self.violation(context, rule, outcome)).collect()
     }
 
     /// Evaluates a rule. If it is violated, returns it with its message or its evaluation error.
@@ -178,9 +168,7 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
                 return Ok(holds);
             }
             let found = value.type_name();
-            Err(EvalError::Wrong(
-                format!("expression returned {found}, expected bool").into(),
-            ))
+            Err(EvalError::Wrong(format!("expression returned {found}, expected bool").into()))
         });
         (holds, budget)
     }
@@ -250,10 +238,7 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
         };
         let message = message.filter(usable).or_else(|| rule.message.clone());
         message.unwrap_or_else(|| {
-            format!(
-                "failed expression: {}",
-                abbreviate(rule.compile_expression.source())
-            )
+            format!("failed expression: {}", abbreviate(rule.compile_expression.source()))
         })
     }
 }
@@ -273,10 +258,7 @@ impl CompiledRules {
         let built_in = built_in.filter(|(_, it)| is_unknown(it.name));
         let mut slots: Vec<usize> = built_in.map(|(slot, _)| slot).collect();
         for (slot, variable) in (VARIABLES.len()..).zip(&self.variables) {
-            if slots
-                .iter()
-                .any(|it| variable.compile_expression.reads(*it))
-            {
+            if slots.iter().any(|it| variable.compile_expression.reads(*it)) {
                 slots.push(slot);
             }
         }
@@ -348,11 +330,7 @@ mod tests {
         let policies = PolicySet::compile(&[policy(&json!({"rules": [rule]}))]).unwrap();
         let found = evaluate(&policies, &Fixture::new(3, 1).case());
         assert_eq!(found[0].reason, Reason::RuleFailed);
-        assert!(
-            found[0]
-                .message
-                .contains("expression returned int, expected bool")
-        );
+        assert!(found[0].message.contains("expression returned int, expected bool"));
     }
 
     #[test]

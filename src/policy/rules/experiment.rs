@@ -46,11 +46,7 @@ impl<'c> ExperimentView<'c> {
 
     /// Returns the duration of the longest fault, or `None` if any fault never ends.
     fn duration(&self) -> Option<Duration> {
-        let mut durations = self
-            .experiment
-            .faults
-            .iter()
-            .map(|it| fault_duration(it.lifetime));
+        let mut durations = self.experiment.faults.iter().map(|it| fault_duration(it.lifetime));
         let longest = |longest: Duration, length: Option<Duration>| Some(longest.max(length?));
         durations.try_fold(Duration::ZERO, longest)
     }
@@ -97,10 +93,7 @@ impl<'c> TargetView<'c> {
     /// Returns the listed namespaces, or `None` if any query is not limited to a list.
     fn namespaces(&self) -> Option<BTreeSet<&'c str>> {
         let named = self.queries.iter().map(|query| match &query.namespaces {
-            Namespaces::Named(names)
-            | Namespaces::Annotated {
-                of: Some(names), ..
-            } => Some(names),
+            Namespaces::Named(names) | Namespaces::Annotated { of: Some(names), .. } => Some(names),
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { of: None, .. } => {
                 None
             }
@@ -111,10 +104,7 @@ impl<'c> TargetView<'c> {
     }
 
     fn names(&self) -> impl Iterator<Item = &'c str> {
-        let pods = self
-            .queries
-            .iter()
-            .flat_map(|query| query.names.iter().flatten());
+        let pods = self.queries.iter().flat_map(|query| query.names.iter().flatten());
         let nodes = self.nodes.into_iter().flat_map(|nodes| &nodes.names);
         pods.chain(nodes).map(String::as_str)
     }
@@ -318,10 +308,7 @@ mod tests {
     #[test]
     fn mode_and_tool_names_match_rule_values() {
         let modes = [Mode::One, Mode::All, Mode::Fixed(3), Mode::Percent(50)];
-        assert_eq!(
-            modes.map(mode_name),
-            ["one", "all", "fixed", "fixed-percent"]
-        );
+        assert_eq!(modes.map(mode_name), ["one", "all", "fixed", "fixed-percent"]);
         assert_eq!(mode_name(Mode::UpToPercent(50)), "random-max-percent");
         let tools = [Tool::ChaosMesh, Tool::Litmus, Tool::Kubernetes];
         assert_eq!(tools.map(tool_name), ["ChaosMesh", "Litmus", "Kubernetes"]);
@@ -334,9 +321,7 @@ mod tests {
     #[test]
     fn query_without_labels_yields_no_selector() {
         let labelled = PodQuery {
-            labels: LabelSelector {
-                requirements: vec![Requirement::equals("app", "pg")],
-            },
+            labels: LabelSelector { requirements: vec![Requirement::equals("app", "pg")] },
             ..PodQuery::default()
         };
         let target = TargetView {
@@ -352,10 +337,9 @@ mod tests {
 
     #[test]
     fn annotated_namespaces_are_reported_only_if_listed() {
-        for (of, expected) in [
-            (Some(vec!["db".to_owned()]), Some(BTreeSet::from(["db"]))),
-            (None, None),
-        ] {
+        for (of, expected) in
+            [(Some(vec!["db".to_owned()]), Some(BTreeSet::from(["db"]))), (None, None)]
+        {
             let annotation = ("chaos-mesh.org/inject".to_owned(), "enabled".to_owned());
             let queries = [PodQuery {
                 namespaces: Namespaces::Annotated { annotation, of },

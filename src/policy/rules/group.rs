@@ -67,11 +67,7 @@ impl<'c> GroupImpact<'c> {
                 database,
                 group,
                 inventory,
-                backup: BackupView {
-                    backup: &database.backup,
-                    restored: database.restored,
-                    now,
-                },
+                backup: BackupView { backup: &database.backup, restored: database.restored, now },
             }),
             members: OnceLock::new(),
         }
@@ -112,9 +108,7 @@ impl<'c> DatabaseView<'c> {
             database: self.database,
             now: self.backup.now,
         };
-        freshness
-            .check_point_in_time(BackupRule::default())
-            .is_none()
+        freshness.check_point_in_time(BackupRule::default()).is_none()
     }
 
     /// Returns the names of the members that may be the primary.
@@ -305,11 +299,7 @@ mod tests {
             (LastBackup::Unknown("not reported".to_owned()), false, None),
         ];
         for (backup, known, finished) in cases {
-            let backup_view = BackupView {
-                backup: &backup,
-                restored: None,
-                now,
-            };
+            let backup_view = BackupView { backup: &backup, restored: None, now };
             assert_eq!(backup_view.known(), known, "{backup:?}");
             assert_eq!(backup_view.finished_at(), finished, "{backup:?}");
         }

@@ -75,23 +75,18 @@ impl<'c> RuleInputs<'c> {
         }
         let found = self.inventory.namespace(name);
         match found.and_then(|namespace| namespace.object.as_ref()) {
-            Some(object) => Ok(map_value(
-                self.namespace_view
-                    .get_or_init(|| NamespaceView::new(object)),
-            )),
-            None => unknown(
-                "namespaceObject",
-                &format!("namespace \"{name}\" not found"),
-            ),
+            Some(object) => {
+                Ok(map_value(self.namespace_view.get_or_init(|| NamespaceView::new(object))))
+            }
+            None => unknown("namespaceObject", &format!("namespace \"{name}\" not found")),
         }
     }
 
     fn experiment(&self) -> EvalResult<'_> {
         match &self.experiment {
-            Ok(experiment) => Ok(map_value(
-                self.experiment_view
-                    .get_or_init(|| ExperimentView::new(experiment)),
-            )),
+            Ok(experiment) => {
+                Ok(map_value(self.experiment_view.get_or_init(|| ExperimentView::new(experiment))))
+            }
             Err(reason) => unknown("experiment", reason),
         }
     }
@@ -106,9 +101,7 @@ impl<'c> RuleInputs<'c> {
 }
 
 fn unknown<'v>(variable: &str, reason: &str) -> EvalResult<'v> {
-    Err(EvalError::Wrong(
-        format!("{variable} is unavailable: {reason}").into(),
-    ))
+    Err(EvalError::Wrong(format!("{variable} is unavailable: {reason}").into()))
 }
 
 macro_rules! variables {

@@ -57,9 +57,7 @@ const MAX_LENGTHS: (usize, usize) = (63, 253);
 
 fn is_identifier(text: &str) -> bool {
     let mut letters = text.bytes();
-    let first = letters
-        .next()
-        .is_some_and(|it| it == b'_' || it.is_ascii_alphabetic());
+    let first = letters.next().is_some_and(|it| it == b'_' || it.is_ascii_alphabetic());
     first
         && letters.all(|it| it == b'_' || it.is_ascii_alphanumeric())
         && text.len() <= MAX_LENGTHS.0
@@ -84,9 +82,7 @@ fn consists_of(text: &str, is_allowed: fn(u8) -> bool, separators: &[u8]) -> boo
     let bytes = text.as_bytes();
     ends(bytes.first())
         && ends(bytes.last())
-        && bytes
-            .iter()
-            .all(|it| is_allowed(*it) || separators.contains(it))
+        && bytes.iter().all(|it| is_allowed(*it) || separators.contains(it))
 }
 
 /// Whether a string is a PascalCase identifier.
@@ -105,16 +101,7 @@ mod tests {
         for name in ["owner", "_a1", "Owner", &"a".repeat(63)] {
             assert!(is_identifier(name), "{name}");
         }
-        for name in [
-            "",
-            "1a",
-            "a-b",
-            "a.b",
-            "in",
-            "namespace",
-            "ä",
-            &"a".repeat(64),
-        ] {
+        for name in ["", "1a", "a-b", "a.b", "in", "namespace", "ä", &"a".repeat(64)] {
             assert!(!is_identifier(name), "{name}");
         }
     }

@@ -38,18 +38,13 @@ impl<'c> NamespaceView<'c> {
         Self {
             metadata: Metadata(part("metadata")),
             spec: Spec(part("spec")),
-            status: Status {
-                status,
-                conditions: conditions.collect(),
-            },
+            status: Status { status, conditions: conditions.collect() },
         }
     }
 }
 
 fn json_field<'v>(json: &'v Json, name: &str) -> Option<Value<'v>> {
-    json.get(name)
-        .filter(|it| !it.is_null())
-        .map(Value::from_json)
+    json.get(name).filter(|it| !it.is_null()).map(Value::from_json)
 }
 
 fn timestamp_field<'v>(json: &Json, name: &str) -> Option<Value<'v>> {

@@ -173,10 +173,8 @@ mod tests {
     fn map_exposes_its_keys_and_values() {
         let texts = BTreeMap::from([("a".to_owned(), "b".to_owned())]);
         let lists = BTreeMap::from([("a".to_owned(), vec!["b".to_owned()])]);
-        let maps: [(&dyn RecordView, &str); 2] = [
-            (&texts, r#"Some(String("b"))"#),
-            (&lists, r#"Some(List([String("b")]))"#),
-        ];
+        let maps: [(&dyn RecordView, &str); 2] =
+            [(&texts, r#"Some(String("b"))"#), (&lists, r#"Some(List([String("b")]))"#)];
         for (map, value) in maps {
             assert_eq!(map.names(), ["a"]);
             assert_eq!(format!("{:?}", map.get("a")), value);

@@ -105,15 +105,7 @@ mod tests {
 
     #[test]
     fn operation_names_match_the_api_server() {
-        let all = [
-            Operation::Create,
-            Operation::Update,
-            Operation::Delete,
-            Operation::Connect,
-        ];
-        assert_eq!(
-            all.map(operation),
-            ["CREATE", "UPDATE", "DELETE", "CONNECT"]
-        );
+        let all = [Operation::Create, Operation::Update, Operation::Delete, Operation::Connect];
+        assert_eq!(all.map(operation), ["CREATE", "UPDATE", "DELETE", "CONNECT"]);
     }
 }

@@ -72,13 +72,7 @@ mod tests {
             Condition::with_status("Ready", is_true, "Said", "so", None, now)
         };
         let before = [condition(true, 1)];
-        assert_eq!(
-            condition(true, 9).preserve_transition_time(&before),
-            condition(true, 1)
-        );
-        assert_eq!(
-            condition(false, 9).preserve_transition_time(&before),
-            condition(false, 9)
-        );
+        assert_eq!(condition(true, 9).preserve_transition_time(&before), condition(true, 1));
+        assert_eq!(condition(false, 9).preserve_transition_time(&before), condition(false, 9));
     }
 }

@@ -70,20 +70,12 @@ pub fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinition {
 
 /// Removes number formats that the API server does not recognize, and `nullable`.
 fn tidy(schema: &mut JSONSchemaProps) {
-    if schema
-        .format
-        .as_deref()
-        .is_some_and(|format| format.starts_with("uint"))
-    {
+    if schema.format.as_deref().is_some_and(|format| format.starts_with("uint")) {
         schema.format = None;
         schema.minimum.get_or_insert(0.0);
     }
     schema.nullable = None;
-    for property in schema
-        .properties
-        .iter_mut()
-        .flat_map(|map| map.values_mut())
-    {
+    for property in schema.properties.iter_mut().flat_map(|map| map.values_mut()) {
         tidy(property);
     }
     if let Some(JSONSchemaPropsOrArray::Schema(items)) = &mut schema.items {

@@ -80,10 +80,7 @@ pub struct Limits {
     pub database: Option<DatabaseLimits>,
 }
 
-#[expect(
-    clippy::trivially_copy_pass_by_ref,
-    reason = "serde passes a reference"
-)]
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
 fn is_false(value: &bool) -> bool {
     !value
 }
@@ -286,10 +283,7 @@ mod tests {
 
     #[test]
     fn true_flags_are_serialized() {
-        let limits = Limits {
-            respect_budgets: true,
-            ..Limits::default()
-        };
+        let limits = Limits { respect_budgets: true, ..Limits::default() };
         let serialized = serde_json::to_value(limits).unwrap();
         assert_eq!(serialized["respectBudgets"], true);
     }

@@ -206,10 +206,7 @@ pub enum SelectorOperator {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct VariableSpec {
     /// Name by which expressions refer to the variable.
-    #[schemars(
-        length(min = 1, max = 63),
-        regex(pattern = r"^[A-Za-z_][A-Za-z0-9_]*$")
-    )]
+    #[schemars(length(min = 1, max = 63), regex(pattern = r"^[A-Za-z_][A-Za-z0-9_]*$"))]
     pub name: String,
     /// CEL expression of any type.
     #[schemars(length(min = 1, max = 16384))]

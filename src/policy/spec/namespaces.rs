@@ -46,10 +46,7 @@ fn parse(value: &Value) -> serde_json::Result<Option<Selector>> {
         operator: SelectorOperator::In,
         values: Vec::deserialize(value)?,
     };
-    Ok(Some(Selector {
-        match_expressions: vec![names],
-        ..Selector::default()
-    }))
+    Ok(Some(Selector { match_expressions: vec![names], ..Selector::default() }))
 }
 
 #[cfg(test)]
@@ -60,10 +57,7 @@ mod tests {
     fn list_of_names_equals_a_selector_for_the_name_label() {
         let selector = json!({"matchExpressions": [
             {"key": "kubernetes.io/metadata.name", "operator": "In", "values": ["a", "b"]}]});
-        assert_eq!(
-            deserialize(json!(["a", "b"])).unwrap(),
-            deserialize(selector).unwrap()
-        );
+        assert_eq!(deserialize(json!(["a", "b"])).unwrap(), deserialize(selector).unwrap());
     }
 
     #[test]

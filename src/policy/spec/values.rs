@@ -29,10 +29,7 @@ fn read<'de, W: StringValue, D: Deserializer<'de>>(deserializer: D) -> Result<W,
     let invalid_value =
         |found: &Value| serde::de::Error::custom(format_args!("{found}, expected {}", W::EXPECTED));
     let value = Value::deserialize(deserializer)?;
-    value
-        .as_str()
-        .and_then(W::parse)
-        .ok_or_else(|| invalid_value(&value))
+    value.as_str().and_then(W::parse).ok_or_else(|| invalid_value(&value))
 }
 
 macro_rules! words {
@@ -203,12 +200,7 @@ impl StringValue for ActionName {
 pub struct EffectName(pub Effect);
 
 impl EffectName {
-    const ALL: [Effect; 4] = [
-        Effect::Degraded,
-        Effect::Isolated,
-        Effect::Down,
-        Effect::Corrupting,
-    ];
+    const ALL: [Effect; 4] = [Effect::Degraded, Effect::Isolated, Effect::Down, Effect::Corrupting];
 }
 
 impl StringValue for EffectName {
@@ -318,13 +310,7 @@ mod tests {
 
     #[test]
     fn count_must_be_an_integer_or_at_most_100_percent() {
-        for invalid in [
-            json!(-1),
-            json!(1.5),
-            json!("2"),
-            json!("101%"),
-            json!("+5%"),
-        ] {
+        for invalid in [json!(-1), json!(1.5), json!("2"), json!("101%"), json!("+5%")] {
             from_value::<Count>(invalid).unwrap_err();
         }
     }
@@ -340,23 +326,11 @@ mod tests {
 
     #[test]
     fn unconditional_reasons_cannot_be_permitted() {
-        for valid in [
-            "PrimaryAtRisk",
-            "RuleFailed",
-            "OwnerMissing",
-            "minHealthy",
-            "rule owner",
-        ] {
+        for valid in ["PrimaryAtRisk", "RuleFailed", "OwnerMissing", "minHealthy", "rule owner"] {
             let permit: Permit = from_value(json!(valid)).unwrap();
             assert_eq!(to_value(permit).unwrap(), valid);
         }
-        for invalid in [
-            "*",
-            "InventoryUnavailable",
-            "ForgedStatus",
-            "ownerMissing",
-            "",
-        ] {
+        for invalid in ["*", "InventoryUnavailable", "ForgedStatus", "ownerMissing", ""] {
             from_value::<Permit>(json!(invalid)).unwrap_err();
         }
     }

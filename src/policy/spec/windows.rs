@@ -37,10 +37,7 @@ pub struct Hours {
     pub from: String,
     /// End time, such as `16:00`. `24:00` is the end of the day. A time at or before `from` refers
     /// to the next day.
-    #[schemars(
-        regex(pattern = r"^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$"),
-        length(max = 5)
-    )]
+    #[schemars(regex(pattern = r"^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$"), length(max = 5))]
     pub to: String,
 }
 

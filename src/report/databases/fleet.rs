@@ -59,21 +59,12 @@ pub(crate) fn replicas(clusters: &[(&str, &Inventory)]) -> Vec<ReplicaReport> {
 
 fn replica_table(replicas: &[ReplicaReport]) -> String {
     let mut rows = vec![["CLUSTER", "REPLICA", "SOURCE"].map(str::to_owned)];
-    for ReplicaReport {
-        replica,
-        source,
-        external_cluster,
-    } in replicas
-    {
+    for ReplicaReport { replica, source, external_cluster } in replicas {
         let source = match source {
             Some(source) => format!("{}/{} in {}", source.namespace, source.name, source.cluster),
             None => format!("unknown (external cluster {external_cluster})"),
         };
-        rows.push([
-            replica.cluster.clone(),
-            qualified(&replica.namespace, &replica.name),
-            source,
-        ]);
+        rows.push([replica.cluster.clone(), qualified(&replica.namespace, &replica.name), source]);
     }
     columns(&rows)
 }
@@ -90,10 +81,8 @@ fn listed_replicas(
             .flat_map(|(_, report)| &report.databases)
             .any(|database| database.namespace == wanted.namespace && database.name == wanted.name)
     };
-    let mut clusters: Vec<_> = inventories
-        .iter()
-        .map(|(name, inventory)| (name.as_str(), inventory))
-        .collect();
+    let mut clusters: Vec<_> =
+        inventories.iter().map(|(name, inventory)| (name.as_str(), inventory)).collect();
     clusters.sort_by_key(|(name, _)| *name);
     let mut replicas = replicas(&clusters);
     replicas.retain(|link| is_listed(&link.replica) || link.source.as_ref().is_some_and(is_listed));
@@ -106,15 +95,10 @@ impl FleetCommand for DatabasesArgs {
         let inventories = Arc::new(Mutex::new(Vec::new()));
         let collected = Arc::clone(&inventories);
         let read = move |args: &Self| {
-            let (cluster, inventory) = (
-                args.cluster.live.context.clone().unwrap_or_default(),
-                args.read()?,
-            );
+            let (cluster, inventory) =
+                (args.cluster.live.context.clone().unwrap_or_default(), args.read()?);
             let report = args.report(&inventory);
-            collected
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-                .push((cluster, inventory));
+            collected.lock().unwrap_or_else(PoisonError::into_inner).push((cluster, inventory));
             report
         };
         let responses = match (self.format, &self.name) {

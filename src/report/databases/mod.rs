@@ -34,13 +34,7 @@ pub(crate) struct DatabasesArgs {
     #[arg(long, visible_alias = "profile")]
     policy: Vec<String>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: TableFormat,
 }
 
@@ -48,8 +42,7 @@ impl DatabasesArgs {
     fn read(&self) -> anyhow::Result<Inventory> {
         let overrides = PolicyOverride::read(&self.policy)?;
         let (namespace, name) = (self.namespace.as_deref(), self.name.as_deref());
-        self.cluster
-            .read_visible_inventory(overrides.profiles(), namespace, name)
+        self.cluster.read_visible_inventory(overrides.profiles(), namespace, name)
     }
 
     fn report(&self, inventory: &Inventory) -> anyhow::Result<DatabasesReport> {
@@ -98,9 +91,7 @@ pub(crate) fn select<'i>(
     if let Some(namespace) = namespace.filter(is_missing) {
         let names = inventory.namespaces().map(|(name, _)| name);
         let hint = did_you_mean(nearest(namespace, names));
-        return Err(not_found(format!(
-            "namespace {namespace:?} not found{hint}"
-        )));
+        return Err(not_found(format!("namespace {namespace:?} not found{hint}")));
     }
     let is_named = |group: &&Group| group.name_match(None, name, inventory).is_some();
     let named = groups.iter().copied().filter(is_named);

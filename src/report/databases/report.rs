@@ -142,14 +142,7 @@ fn quorums(group: &Group, database: &Database, inventory: &Inventory) -> Vec<Quo
     };
     let sets = database.voter_sets().iter();
     let mut all: Vec<_> = sets
-        .map(|set| {
-            report(
-                &set.name,
-                set.votes(is_healthy) as usize,
-                set.size,
-                set.quorum,
-            )
-        })
+        .map(|set| report(&set.name, set.votes(is_healthy) as usize, set.size, set.quorum))
         .collect();
     // The quorum of all members is left out if that of a subset implies it.
     let needs = database.quorum.needs();

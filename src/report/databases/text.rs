@@ -41,9 +41,7 @@ pub(super) fn list(
         );
     }
     let rows = [header(format).map(str::to_owned)].into_iter();
-    let rows: Vec<_> = rows
-        .chain(databases.iter().map(|database| row(database, format)))
-        .collect();
+    let rows: Vec<_> = rows.chain(databases.iter().map(|database| row(database, format))).collect();
     write!(out, "{}", columns(&rows))
 }
 
@@ -60,9 +58,7 @@ pub(super) fn row(database: &DatabaseReport, format: TableFormat) -> [String; 12
         state(database).0.to_owned(),
         database.kind.clone(),
         database.lag.clone().unwrap_or("unknown".into()),
-        database
-            .last_backup
-            .map_or("-".into(), |at| format!("{at:.0}")),
+        database.last_backup.map_or("-".into(), |at| format!("{at:.0}")),
         joined(nodes.filter(|node| !node.is_empty())),
     ];
     format.cells(row, NARROW)
@@ -98,22 +94,11 @@ fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
         ("Standbys:", names(it, |it| it.standby), &sources.standbys),
         ("Quorum:", quorum(it), &sources.quorum),
         ("State:", state, &sources.health),
-        (
-            "Lag:",
-            it.lag.clone().unwrap_or("unknown".into()),
-            &sources.lag,
-        ),
-        (
-            "Backup:",
-            backup.unwrap_or("none found".into()),
-            &sources.backup,
-        ),
+        ("Lag:", it.lag.clone().unwrap_or("unknown".into()), &sources.lag),
+        ("Backup:", backup.unwrap_or("none found".into()), &sources.backup),
     ];
     let rows = facts.into_iter().flat_map(|(title, value, source)| {
-        [
-            [title.to_owned(), value],
-            [String::new(), format!("  source: {source}")],
-        ]
+        [[title.to_owned(), value], [String::new(), format!("  source: {source}")]]
     });
     let may_lose = ["May lose:".to_owned(), it.may_lose.to_string()];
     let notes = [
@@ -121,11 +106,9 @@ fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
         ("Warning:", it.warning.as_slice()),
         ("Unknown:", it.unknown.as_slice()),
     ];
-    let notes = notes.into_iter().flat_map(|(title, notes)| {
-        notes
-            .iter()
-            .map(move |note| [title.to_owned(), note.clone()])
-    });
+    let notes = notes
+        .into_iter()
+        .flat_map(|(title, notes)| notes.iter().map(move |note| [title.to_owned(), note.clone()]));
     rows.chain([may_lose]).chain(notes).collect()
 }
 

@@ -26,10 +26,7 @@ impl ValueEnum for VerdictFormat {
     fn value_variants<'a>() -> &'a [Self] {
         static ALL: LazyLock<Vec<VerdictFormat>> = LazyLock::new(|| {
             let common = ReportFormat::value_variants().iter();
-            common
-                .map(|it| VerdictFormat::Common(*it))
-                .chain([VerdictFormat::Diff])
-                .collect()
+            common.map(|it| VerdictFormat::Common(*it)).chain([VerdictFormat::Diff]).collect()
         });
         &ALL
     }
@@ -47,13 +44,11 @@ impl ValueEnum for VerdictFormat {
 
 /// Parses a base URL that paths can be appended to.
 pub(crate) fn parse_base_url(text: &str) -> Result<String, String> {
-    let has_scheme = ["https://", "http://"]
-        .iter()
-        .any(|it| text.starts_with(it));
+    let has_scheme = ["https://", "http://"].iter().any(|it| text.starts_with(it));
     let plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/%@+=,".contains(c);
     if !has_scheme || !text.chars().all(plain) {
         return Err(
-            "must be an http:// or https:// URL without characters that need escaping".to_owned(),
+            "must be an http:// or https:// URL without characters that need escaping".to_owned()
         );
     }
     Ok(text.trim_end_matches('/').to_owned())

@@ -137,15 +137,9 @@ impl ReportEntry {
         // For a recorded AdmissionReview, field paths are relative to the object inside it.
         let positions = positions.map(|it| it.below("request.object").unwrap_or(it));
         let locate = |field: &str| {
-            let start = Position {
-                line: source.line,
-                column: 1,
-            };
+            let start = Position { line: source.line, column: 1 };
             let field_positions = positions.filter(|_| !field.is_empty());
-            repo.locate(
-                &source.file,
-                field_positions.map_or(start, |it| it.locate(field)),
-            )
+            repo.locate(&source.file, field_positions.map_or(start, |it| it.locate(field)))
         };
         let violations = verdict.violations.iter();
         let status = match (verdict.passed, verdict.decision) {
@@ -159,19 +153,14 @@ impl ReportEntry {
             name: escape_invisible(&verdict.subject.to_string()),
             text: verdict_text(verdict, EXEMPT_IN_CLUSTER),
             ending: status,
-            findings: violations
-                .map(|it| Finding::from_violation(it, locate(&it.field)))
-                .collect(),
+            findings: violations.map(|it| Finding::from_violation(it, locate(&it.field))).collect(),
         }
     }
 
     /// Creates an entry for an input that could not be read.
     #[must_use]
     pub fn from_failure(repo: &RepoRoot, failure: &InputFailure) -> Self {
-        let position = Position {
-            line: failure.line,
-            column: failure.column,
-        };
+        let position = Position { line: failure.line, column: failure.column };
         let location = repo.locate(&failure.file, position);
         let (reason, message) = ("InputUnreadable", &failure.message);
         let finding = Finding::new(reason, Severity::Error, location.clone(), message);
@@ -180,10 +169,8 @@ impl ReportEntry {
 
     /// Creates an entry for an input that could not be rendered, and shows no sign of chaos.
     pub(crate) fn unrendered(repo: &RepoRoot, input: &Unrendered) -> Self {
-        let (location, message) = (
-            repo.locate(&input.file, Position { line: 1, column: 1 }),
-            input.problem.to_string(),
-        );
+        let (location, message) =
+            (repo.locate(&input.file, Position { line: 1, column: 1 }), input.problem.to_string());
         let finding = Finding::new("NotRendered", Severity::Warning, location.clone(), &message);
         Self::from_findings(location, "", EntryStatus::LeftAside(message), vec![finding])
     }
@@ -199,12 +186,8 @@ impl ReportEntry {
     #[must_use]
     pub fn without_backups(mut self, unprotected: &UnprotectedDatabase) -> Self {
         let location = self.place.clone();
-        let finding = Finding::new(
-            "NoBackups",
-            Severity::Warning,
-            location,
-            &unprotected.message(),
-        );
+        let finding =
+            Finding::new("NoBackups", Severity::Warning, location, &unprotected.message());
         self.text = format!("{} has {}", self.name, finding.message);
         self.findings.push(finding);
         self
@@ -240,11 +223,7 @@ impl Finding {
             (false, true) => format!("at {field}"),
             (false, false) => format!("at {field}; {remedy}"),
         };
-        let policy = if violation.policy.is_empty() {
-            String::new()
-        } else {
-            violation.source()
-        };
+        let policy = if violation.policy.is_empty() { String::new() } else { violation.source() };
         for line in [advice, violation.label().unwrap_or_default()] {
             if !line.is_empty() {
                 let _ = write!(message, "\n{line}");

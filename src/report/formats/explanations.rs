@@ -113,10 +113,7 @@ pub fn explanation(reason: &str) -> Option<Explanation> {
             text: risk.meaning(),
         });
     };
-    Some(Explanation {
-        page: format!("checks.md#{}", name.to_lowercase()),
-        text: text.trim(),
-    })
+    Some(Explanation { page: format!("checks.md#{}", name.to_lowercase()), text: text.trim() })
 }
 
 impl Explanation {
@@ -200,13 +197,7 @@ mod tests {
         );
         assert_eq!(resolve_links(text, None), "see this, and `c[0]`, or that.");
         let entry = explanation("BudgetExceeded").unwrap();
-        assert_eq!(
-            entry.link("https://h/docs"),
-            "https://h/docs/checks.md#budgetexceeded"
-        );
-        assert_eq!(
-            entry.summary(),
-            "The experiment can violate a PodDisruptionBudget."
-        );
+        assert_eq!(entry.link("https://h/docs"), "https://h/docs/checks.md#budgetexceeded");
+        assert_eq!(entry.summary(), "The experiment can violate a PodDisruptionBudget.");
     }
 }

@@ -33,20 +33,14 @@ pub(super) fn render(findings: &Findings) -> String {
         let more = lines.lines().count();
         summary.push(format!("{more} more in the log of this step"));
     }
-    let (title, summary) = (
-        escape_property(findings.command),
-        escape_data(&summary.join("\n")),
-    );
+    let (title, summary) = (escape_property(findings.command), escape_data(&summary.join("\n")));
     format!("{commands}::notice title={title}::{summary}\n{lines}")
 }
 
 /// Returns the number of annotations available for each severity. The summary uses one notice.
 fn annotation_quota() -> BTreeMap<Severity, usize> {
     let kinds = [Severity::Error, Severity::Warning].map(|it| (it, MAX_ANNOTATIONS));
-    kinds
-        .into_iter()
-        .chain([(Severity::Note, MAX_ANNOTATIONS - 1)])
-        .collect()
+    kinds.into_iter().chain([(Severity::Note, MAX_ANNOTATIONS - 1)]).collect()
 }
 
 /// Returns the findings that no Exemption lifts, errors first. Within a severity, the first finding
@@ -63,11 +57,7 @@ fn by_severity<'a, 'b>(keyed: &'b [KeyedFinding<'a>]) -> Vec<&'b KeyedFinding<'a
 }
 
 fn command(keyed: &KeyedFinding<'_>) -> String {
-    let Finding {
-        place: location,
-        message,
-        ..
-    } = keyed.finding;
+    let Finding { place: location, message, .. } = keyed.finding;
     let FileLocation { file, line, column } = location;
     // Standard input has no path in the repository.
     let location = match file.as_str() {
@@ -82,11 +72,7 @@ fn command(keyed: &KeyedFinding<'_>) -> String {
 /// Formats a finding as a plain log line, escaped so that the runner finds no command anywhere in
 /// it.
 fn log_line(keyed: &KeyedFinding<'_>) -> String {
-    let Finding {
-        place: location,
-        message,
-        ..
-    } = keyed.finding;
+    let Finding { place: location, message, .. } = keyed.finding;
     let text = format!(
         "{} {}:{}: {}\n{message}",
         level(keyed.finding.weight),

@@ -12,10 +12,7 @@ pub(super) fn render(findings: &Findings) -> String {
     let totals = counts(&findings.entries);
     let mut xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n".to_owned();
     let _ = writeln!(xml, "<testsuites name=\"{}\" {totals}>", findings.command);
-    for suite in findings
-        .entries
-        .chunk_by(|a, b| a.place.file == b.place.file)
-    {
+    for suite in findings.entries.chunk_by(|a, b| a.place.file == b.place.file) {
         let file = suite.first().map_or("", |it| it.place.file.as_str());
         let (file, counts) = (escape_attribute(file), counts(suite));
         let _ = writeln!(xml, "  <testsuite name=\"{file}\" {counts}>");
@@ -47,10 +44,7 @@ fn test_case(entry: &ReportEntry, file: &str) -> String {
         "" => format!("line {line}"),
         name => escape_attribute(name),
     };
-    let (text, reasons) = (
-        escape_text(&entry.text),
-        escape_attribute(&entry.reasons().join(", ")),
-    );
+    let (text, reasons) = (escape_text(&entry.text), escape_attribute(&entry.reasons().join(", ")));
     let body = match &entry.ending {
         EntryStatus::Wrong(label) => {
             format!(
@@ -63,11 +57,7 @@ fn test_case(entry: &ReportEntry, file: &str) -> String {
             )
         }
         EntryStatus::LeftAside(reason) => {
-            format!(
-                "<skipped message=\"{}\"/>{}",
-                escape_attribute(reason),
-                system_out(&text)
-            )
+            format!("<skipped message=\"{}\"/>{}", escape_attribute(reason), system_out(&text))
         }
         EntryStatus::Fine(_) => system_out(&text),
     };
@@ -91,9 +81,7 @@ fn escape_text(text: &str) -> String {
 /// Escapes an attribute value. Newlines are encoded, because XML parsers would replace them with
 /// spaces.
 pub(crate) fn escape_attribute(text: &str) -> String {
-    escape_text(text)
-        .replace('"', "&quot;")
-        .replace('\n', "&#10;")
+    escape_text(text).replace('"', "&quot;").replace('\n', "&#10;")
 }
 
 #[cfg(test)]

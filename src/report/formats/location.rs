@@ -51,13 +51,7 @@ impl RepoRoot {
     #[must_use]
     pub fn start(&self, SourceLocation { file, line }: &SourceLocation) -> FileLocation {
         let file = if file.is_empty() { "-" } else { file.as_str() };
-        self.locate(
-            file,
-            Position {
-                line: *line,
-                column: 1,
-            },
-        )
+        self.locate(file, Position { line: *line, column: 1 })
     }
 
     /// Returns the path of `file` relative to the root. Symlinks in its directories are resolved,
@@ -65,11 +59,7 @@ impl RepoRoot {
     fn relative_path(&self, file: &str) -> Option<String> {
         let path = Path::new(file);
         let dir = path.parent().filter(|_| file != "-")?;
-        let dir = if dir.as_os_str().is_empty() {
-            Path::new(".")
-        } else {
-            dir
-        };
+        let dir = if dir.as_os_str().is_empty() { Path::new(".") } else { dir };
         let resolved = dir.canonicalize().ok()?.join(path.file_name()?);
         let relative = resolved.strip_prefix(self.root.as_ref()?).ok()?;
         let parts: Vec<_> = relative.iter().map(|it| it.to_string_lossy()).collect();

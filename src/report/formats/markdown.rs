@@ -33,10 +33,7 @@ pub(super) fn render(findings: &Findings) -> String {
     let entries = findings.entries.iter();
     let mut reported: Vec<&ReportEntry> = entries.filter(|it| !it.findings.is_empty()).collect();
     reported.sort_by_key(|it| Reverse(it.max_severity()));
-    let mut comment = Comment {
-        text: String::new(),
-        length: 0,
-    };
+    let mut comment = Comment { text: String::new(), length: 0 };
     // The first line is a marker by which a CI job can find its previous comment.
     let (command, counts) = (findings.command, &findings.counts);
     comment.add(&format!("<!-- {command} -->\n**{command}**: {counts}\n"));
@@ -46,10 +43,8 @@ pub(super) fn render(findings: &Findings) -> String {
         let omitted = comment.fill(MAX_TABLE_LENGTH, reported.iter().map(|it| row(it, docs)));
         comment.note_omitted(omitted, "more rows");
         comment.add("\n");
-        let omitted = comment.fill(
-            MAX_COMMENT_LENGTH - FOOTER_LENGTH,
-            reported.iter().map(|it| details(it)),
-        );
+        let omitted =
+            comment.fill(MAX_COMMENT_LENGTH - FOOTER_LENGTH, reported.iter().map(|it| details(it)));
         comment.note_omitted(omitted, "more explanations");
     }
     let remarks = truncate(&findings.remarks.join("\n"), FOOTER_LENGTH / 2);
@@ -93,11 +88,7 @@ fn row(entry: &ReportEntry, docs: Option<&str>) -> String {
         name => code(name),
     };
     let label = entry.ending.label();
-    format!(
-        "| {label} | {name} | {} | {} |\n",
-        code(&location),
-        reasons(entry, docs)
-    )
+    format!("| {label} | {name} | {} | {} |\n", code(&location), reasons(entry, docs))
 }
 
 /// Formats the reasons of an entry, separating those that count from those that each Exemption

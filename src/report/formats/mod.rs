@@ -126,11 +126,7 @@ impl Findings {
             let identity = parts.map(String::as_str).join("\0");
             let count = occurrences.entry(identity.clone()).or_default();
             *count += 1;
-            KeyedFinding {
-                entry,
-                finding,
-                fingerprint: fnv1a(&format!("{identity}\0{count}")),
-            }
+            KeyedFinding { entry, finding, fingerprint: fnv1a(&format!("{identity}\0{count}")) }
         });
         keyed.collect()
     }

@@ -23,15 +23,10 @@ pub(super) fn render(findings: &Findings) -> String {
     let reasons = keyed.iter().map(|it| it.finding);
     let reasons: BTreeMap<&str, &str> = reasons.map(|it| (&*it.reason, it.explained)).collect();
     let docs = findings.docs.as_deref();
-    let rules: Vec<Value> = reasons
-        .iter()
-        .map(|(reason, documented_as)| rule(reason, documented_as, docs))
-        .collect();
-    let index = |it: &KeyedFinding<'_>| {
-        reasons
-            .keys()
-            .position(|reason| *reason == it.finding.reason)
-    };
+    let rules: Vec<Value> =
+        reasons.iter().map(|(reason, documented_as)| rule(reason, documented_as, docs)).collect();
+    let index =
+        |it: &KeyedFinding<'_>| reasons.keys().position(|reason| *reason == it.finding.reason);
     let results: Vec<Value> = keyed.iter().map(|it| result(it, index(it))).collect();
     let all_readable = findings.entries.iter().all(ReportEntry::is_readable);
     let log = json!({
@@ -114,11 +109,7 @@ fn location(FileLocation { file, line, column }: &FileLocation) -> Value {
 
 /// Converts a path to a URI reference, which is relative if the path is.
 fn file_uri(file: &str) -> String {
-    let mut uri = if file.starts_with('/') {
-        "file://".to_owned()
-    } else {
-        String::new()
-    };
+    let mut uri = if file.starts_with('/') { "file://".to_owned() } else { String::new() };
     for byte in file.bytes() {
         if byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte) {
             uri.push(char::from(byte));

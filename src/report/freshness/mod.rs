@@ -56,13 +56,7 @@ pub(crate) struct BackupsArgs {
     #[arg(long)]
     now: Option<Timestamp>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: TableFormat,
 }
 
@@ -80,8 +74,7 @@ impl BackupsArgs {
         let overrides = PolicyOverride::read(&self.policy)?;
         let (namespace, name) = (self.namespace.as_deref(), self.name.as_deref());
         let inventory =
-            self.cluster
-                .read_visible_inventory(overrides.profiles(), namespace, name)?;
+            self.cluster.read_visible_inventory(overrides.profiles(), namespace, name)?;
         let groups = select(&inventory, namespace, name)?;
         let now = self.now.unwrap_or_else(Timestamp::now);
         let groups = groups.into_iter();
@@ -91,10 +84,7 @@ impl BackupsArgs {
             print_diagnostic(&format!("{reason}; restore tests are not shown"));
         }
         let describe = |it| DatabaseBackups::new(it, self.rule());
-        Ok(BackupsReport::new(
-            databases.into_iter().map(describe).collect(),
-            now,
-        ))
+        Ok(BackupsReport::new(databases.into_iter().map(describe).collect(), now))
     }
 
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
@@ -114,11 +104,7 @@ impl BackupsArgs {
             max_restore_test_age: self.max_restore_test_age.map(DurationString),
             require_point_in_time: self.require_point_in_time,
             max_archive_lag: self.max_archive_lag.map(DurationString),
-            on_unknown: if self.allow_unknown {
-                OnUnknown::Allow
-            } else {
-                OnUnknown::Deny
-            },
+            on_unknown: if self.allow_unknown { OnUnknown::Allow } else { OnUnknown::Deny },
         }
     }
 }
@@ -141,9 +127,6 @@ impl FleetCommand for BackupsArgs {
         for (cluster, report) in &responses.results {
             fleet.write_lines(cluster, &sanitize_text(&text::problems(report)), out)?;
         }
-        responses.conclude(
-            |report| Outcome::from_counts(report.summary.with_problems, 0),
-            out,
-        )
+        responses.conclude(|report| Outcome::from_counts(report.summary.with_problems, 0), out)
     }
 }

@@ -90,10 +90,7 @@ impl BackupsReport {
         Self {
             version: crate::report::VERSION,
             now,
-            summary: Summary {
-                databases: databases.len(),
-                with_problems: with_problems.count(),
-            },
+            summary: Summary { databases: databases.len(), with_problems: with_problems.count() },
             databases,
         }
     }
@@ -174,9 +171,6 @@ fn problems(freshness: Freshness<'_>, rule: BackupRule) -> Vec<Problem> {
     ];
     let all = all.into_iter().flatten();
     all.filter(|it| rule.on_unknown != OnUnknown::Allow || !is_unknown(it))
-        .map(|it| Problem {
-            reason: it.reason.name(),
-            message: it.message,
-        })
+        .map(|it| Problem { reason: it.reason.name(), message: it.message })
         .collect()
 }

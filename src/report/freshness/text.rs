@@ -40,10 +40,8 @@ pub(super) fn write(
     if report.databases.is_empty() {
         return writeln!(out, "No databases were recognized.");
     }
-    let rows: Vec<_> = [header(format).map(str::to_owned)]
-        .into_iter()
-        .chain(rows(report, format))
-        .collect();
+    let rows: Vec<_> =
+        [header(format).map(str::to_owned)].into_iter().chain(rows(report, format)).collect();
     writeln!(out, "{}\n{}", columns(&rows), problems(report))
 }
 
@@ -62,10 +60,7 @@ pub(super) fn problems(report: &BackupsReport) -> String {
     let problems: Vec<_> = problems.collect();
     let gap = if problems.is_empty() { "" } else { "\n" };
     let (with_problems, all) = (report.summary.with_problems, report.summary.databases);
-    format!(
-        "{}{gap}databases with problems: {with_problems} of {all}",
-        columns(&problems)
-    )
+    format!("{}{gap}databases with problems: {with_problems} of {all}", columns(&problems))
 }
 
 fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 11] {
@@ -95,11 +90,7 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 11] {
         drill.map_or_else(
             || "-".to_owned(),
             |drill| {
-                let note = if drill.data_checked {
-                    ""
-                } else {
-                    ", unchecked"
-                };
+                let note = if drill.data_checked { "" } else { ", unchecked" };
                 format!("{}{note}", ago(drill.age_seconds))
             },
         ),

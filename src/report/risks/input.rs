@@ -49,26 +49,14 @@ impl RisksArgs {
         if self.is_maintenance() {
             // A node has pods of every namespace, so a team's view is not enough.
             let inventory = self.cluster.read_inventory(overrides.profiles())?;
-            return Ok(RiskInput {
-                inventory,
-                ..RiskInput::default()
-            });
+            return Ok(RiskInput { inventory, ..RiskInput::default() });
         }
-        let prefix = self
-            .database
-            .as_deref()
-            .and_then(|name| Some(name.split_once('/')?.0));
-        let cluster = self
-            .cluster
-            .for_team(prefix.or(self.namespace.as_deref()))?;
+        let prefix = self.database.as_deref().and_then(|name| Some(name.split_once('/')?.0));
+        let cluster = self.cluster.for_team(prefix.or(self.namespace.as_deref()))?;
         let team = cluster.live.team();
         Ok(RiskInput {
             inventory: cluster.read_inventory(overrides.profiles())?,
-            records: Records::read(
-                &cluster,
-                &[RUN_KIND, HISTORY_PAGE],
-                team.unwrap_or_default(),
-            )?,
+            records: Records::read(&cluster, &[RUN_KIND, HISTORY_PAGE], team.unwrap_or_default())?,
             gaps: team.map(team::gap).into_iter().collect(),
             ..RiskInput::default()
         })
@@ -78,21 +66,13 @@ impl RisksArgs {
     /// definition of each object, the second input the second one, and so on.
     pub(super) fn read_repository(&self) -> anyhow::Result<Vec<RiskInput>> {
         let overrides = PolicyOverride::read(&self.policy)?;
-        let objects = self
-            .repository
-            .read(&ManifestReader::default(), &self.paths, &[])?;
+        let objects = self.repository.read(&ManifestReader::default(), &self.paths, &[])?;
         let mut definitions = BTreeMap::<ResourceKey, Vec<&Manifest>>::new();
         for manifest in &objects.set.manifests {
-            definitions
-                .entry(key(&manifest.object))
-                .or_default()
-                .push(manifest);
+            definitions.entry(key(&manifest.object)).or_default().push(manifest);
         }
         for variants in definitions.values_mut() {
-            if variants
-                .iter()
-                .all(|variant| variant.object == variants[0].object)
-            {
+            if variants.iter().all(|variant| variant.object == variants[0].object) {
                 variants.truncate(1);
             }
         }
@@ -106,15 +86,11 @@ impl RisksArgs {
                 ..ManifestSet::default()
             };
             let mut input = RiskInput::of_manifests(set, overrides.profiles())?;
-            let repeated = definitions
-                .iter()
-                .filter(|(_, variants)| variants.len() <= index);
+            let repeated = definitions.iter().filter(|(_, variants)| variants.len() <= index);
             input.repeated.extend(repeated.map(|(key, _)| key.clone()));
             if index == 0 {
                 input.failures = objects.set.failures.len();
-                input
-                    .gaps
-                    .extend(objects.set.failures.iter().map(ToString::to_string));
+                input.gaps.extend(objects.set.failures.iter().map(ToString::to_string));
                 input.gaps.extend(
                     objects
                         .unrendered
@@ -130,13 +106,8 @@ impl RisksArgs {
 
 fn key(object: &Object) -> ResourceKey {
     let reference = object.reference();
-    [
-        &reference.group,
-        &reference.kind,
-        namespace_or_default(&reference.namespace),
-        &reference.name,
-    ]
-    .map(str::to_owned)
+    [&reference.group, &reference.kind, namespace_or_default(&reference.namespace), &reference.name]
+        .map(str::to_owned)
 }
 
 impl RiskInput {
@@ -148,9 +119,7 @@ impl RiskInput {
             .filter(|object| object.reference().group == GROUP);
         let mut records = RecordParser::default().parse(own.cloned().map(Arc::new));
         if records.runs.is_empty() && records.pages.is_empty() {
-            records
-                .gaps
-                .push("the files contain no ExperimentRuns or HistoryPages".to_owned());
+            records.gaps.push("the files contain no ExperimentRuns or HistoryPages".to_owned());
         }
         let (inventory, policies) = split_with_profiles(&mut set, Origin::Recorded, profiles);
         if let Some(cause) = inventory.invalid_profiles().first() {

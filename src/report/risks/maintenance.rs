@@ -63,30 +63,15 @@ impl RisksArgs {
         } else {
             json!({"databases": []})
         };
-        let mut output = Output {
-            cluster: "",
-            json,
-            lines: Vec::new(),
-            worst: Safety::Safe,
-        };
+        let mut output = Output { cluster: "", json, lines: Vec::new(), worst: Safety::Safe };
         for (cluster, RiskInput { inventory, .. }) in clusters {
             output.cluster = cluster;
-            gaps.extend(
-                inventory
-                    .unreadable()
-                    .iter()
-                    .map(|gap| in_cluster(cluster, gap)),
-            );
+            gaps.extend(inventory.unreadable().iter().map(|gap| in_cluster(cluster, gap)));
             if self.drain_order {
-                gaps.extend(
-                    inventory
-                        .budgets_unavailable()
-                        .map(|gap| in_cluster(cluster, gap)),
-                );
+                gaps.extend(inventory.budgets_unavailable().map(|gap| in_cluster(cluster, gap)));
                 output.add_waves(
                     inventory,
-                    self.wave_size
-                        .map_or(inventory.nodes().len().div_ceil(3), NonZeroUsize::get),
+                    self.wave_size.map_or(inventory.nodes().len().div_ceil(3), NonZeroUsize::get),
                 );
             } else {
                 output.add_losses(inventory, &self.lose);
@@ -101,17 +86,8 @@ impl RisksArgs {
         gaps: &[String],
         out: &mut dyn Write,
     ) -> anyhow::Result<bool> {
-        let Output {
-            mut json,
-            mut lines,
-            worst,
-            ..
-        } = output;
-        let worst = if gaps.is_empty() {
-            worst
-        } else {
-            worst.min(Safety::Unknown)
-        };
+        let Output { mut json, mut lines, worst, .. } = output;
+        let worst = if gaps.is_empty() { worst } else { worst.min(Safety::Unknown) };
         lines.extend(gaps.iter().map(|gap| format!("incomplete: {gap}")));
         let conclusion = match worst {
             _ if self.drain_order => PROCEDURE,
@@ -129,9 +105,7 @@ impl RisksArgs {
         } else {
             lines.push(conclusion.to_owned());
             write_sanitized(out, |out| {
-                lines
-                    .iter()
-                    .try_for_each(|line| writeln!(out, "{}", escape_to_one_line(line)))
+                lines.iter().try_for_each(|line| writeln!(out, "{}", escape_to_one_line(line)))
             })?;
         }
         Ok(worst > Safety::Unknown)
@@ -154,10 +128,8 @@ impl Output<'_> {
 
     fn add_losses(&mut self, inventory: &Inventory, domains: &[(Domain, String)]) {
         for consequence in lose(inventory, domains) {
-            let (group, result) = (
-                inventory.group(consequence.group),
-                format!("{:?}", consequence.safety),
-            );
+            let (group, result) =
+                (inventory.group(consequence.group), format!("{:?}", consequence.safety));
             self.worst = self.worst.min(consequence.safety);
             self.line(&format!("{result:9}  {group}: {}", consequence.evidence));
             if let Some(instruction) = &consequence.switchover {
@@ -184,11 +156,8 @@ impl Output<'_> {
                     group,
                 ));
             }
-            let nodes: Vec<&str> = wave
-                .nodes
-                .iter()
-                .map(|node| inventory.node(*node).name.as_str())
-                .collect();
+            let nodes: Vec<&str> =
+                wave.nodes.iter().map(|node| inventory.node(*node).name.as_str()).collect();
             self.line(&format!("  drain {}", nodes.join(" ")));
             self.record(
                 "waves",

@@ -71,13 +71,7 @@ pub(crate) struct RisksArgs {
     #[arg(long)]
     now: Option<Timestamp>,
     /// Output format
-    #[arg(
-        long,
-        short = 'o',
-        visible_alias = "output",
-        value_enum,
-        default_value_t
-    )]
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: RisksFormat,
     #[command(flatten)]
     repository: RepositoryArgs,
@@ -106,10 +100,7 @@ fn parse_domain(text: &str) -> Result<(Domain, String), &'static str> {
     Domain::ALL
         .into_iter()
         .find(|domain| {
-            domain
-                .name()
-                .eq_ignore_ascii_case(kind.trim_end_matches('s'))
-                && !name.is_empty()
+            domain.name().eq_ignore_ascii_case(kind.trim_end_matches('s')) && !name.is_empty()
         })
         .map(|domain| (domain, name.to_owned()))
         .ok_or("expected node/NAME, zone/NAME or region/NAME")
@@ -117,15 +108,8 @@ fn parse_domain(text: &str) -> Result<(Domain, String), &'static str> {
 
 impl RisksArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let inputs = if self.has_paths() {
-            self.read_repository()?
-        } else {
-            vec![self.read()?]
-        };
-        let unnamed: Vec<_> = inputs
-            .into_iter()
-            .map(|input| (String::new(), input))
-            .collect();
+        let inputs = if self.has_paths() { self.read_repository()? } else { vec![self.read()?] };
+        let unnamed: Vec<_> = inputs.into_iter().map(|input| (String::new(), input)).collect();
         self.write(&unnamed, &[], out)
     }
 
@@ -145,18 +129,13 @@ impl RisksArgs {
         missing: &[(String, String)],
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let mut gaps: Vec<String> = missing
-            .iter()
-            .map(|(cluster, error)| in_cluster(cluster, error))
-            .collect();
+        let mut gaps: Vec<String> =
+            missing.iter().map(|(cluster, error)| in_cluster(cluster, error)).collect();
         for (cluster, input) in clusters {
             gaps.extend(input.gaps.iter().map(|gap| in_cluster(cluster, gap)));
         }
-        let failures = missing.len()
-            + clusters
-                .iter()
-                .map(|(_, input)| input.failures)
-                .sum::<usize>();
+        let failures =
+            missing.len() + clusters.iter().map(|(_, input)| input.failures).sum::<usize>();
         let is_fine = if self.is_maintenance() {
             ensure!(
                 [RisksFormat::Text, RisksFormat::Wide, RisksFormat::Json].contains(&self.format),
@@ -166,10 +145,7 @@ impl RisksArgs {
         } else {
             let report = self.assess(clusters, gaps, !missing.is_empty())?;
             self.write_report(&report, out)?;
-            !self
-                .fail_on
-                .iter()
-                .any(|severity| report.reaches(*severity))
+            !self.fail_on.iter().any(|severity| report.reaches(*severity))
         };
         Ok(Outcome::from_counts(usize::from(!is_fine), failures))
     }
@@ -231,11 +207,7 @@ impl RisksArgs {
 
 /// Prefixes a string with the name of its cluster, if it has one.
 fn in_cluster(cluster: &str, text: &str) -> String {
-    if cluster.is_empty() {
-        text.to_owned()
-    } else {
-        format!("{cluster}: {text}")
-    }
+    if cluster.is_empty() { text.to_owned() } else { format!("{cluster}: {text}") }
 }
 
 impl HasInputs for RisksArgs {

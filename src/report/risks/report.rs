@@ -105,9 +105,8 @@ impl<'i> RisksReport<'i> {
             .chain(inventory.invalid_profiles().iter().cloned());
         let mut report = Self::new(Limits::at(now), gaps.collect());
         let is_partial = others.iter().any(|other| other.unavailable().is_some());
-        let copies = linked_copies(&[others, &[inventory]].concat(), is_partial)
-            .pop()
-            .unwrap_or_default();
+        let copies =
+            linked_copies(&[others, &[inventory]].concat(), is_partial).pop().unwrap_or_default();
         let selected = (inventory.groups())
             .filter(|(_, group)| namespace.is_empty() || group.namespace == namespace)
             .map(|(id, _)| (id, None))
@@ -142,17 +141,9 @@ impl<'i> RisksReport<'i> {
                 (_, Severity::Low) => &mut summary.low,
                 (_, Severity::Unknown) => &mut summary.unknown,
             } += 1;
-            let (group, is_manifest) = (
-                inventory.group(finding.group),
-                inventory.is_from_manifests(),
-            );
-            self.findings.push(Row {
-                cluster,
-                group,
-                source,
-                is_manifest,
-                finding,
-            });
+            let (group, is_manifest) =
+                (inventory.group(finding.group), inventory.is_from_manifests());
+            self.findings.push(Row { cluster, group, source, is_manifest, finding });
         }
         self.findings.sort_by_key(|row| row.finding.rank());
     }
@@ -162,9 +153,7 @@ impl<'i> RisksReport<'i> {
         if threshold == Severity::Unknown {
             return self.summary.unknown > 0 || !self.gaps.is_empty();
         }
-        self.findings
-            .iter()
-            .any(|row| row.finding.rank() <= (false, threshold))
+        self.findings.iter().any(|row| row.finding.rank() <= (false, threshold))
     }
 
     pub(crate) fn write_table(&self, out: &mut dyn Write) -> io::Result<()> {
@@ -188,10 +177,7 @@ impl<'i> RisksReport<'i> {
             for line in columns(&rows).lines() {
                 writeln!(out, "{}", line.trim_start())?;
             }
-            writeln!(
-                out,
-                "\nFor evidence and fixes, add --explain or --database NAME."
-            )?;
+            writeln!(out, "\nFor evidence and fixes, add --explain or --database NAME.")?;
         }
         self.write_summary(out)
     }
@@ -220,15 +206,7 @@ impl<'i> RisksReport<'i> {
         for gap in &self.gaps {
             writeln!(out, "incomplete: {}", escape_to_one_line(gap))?;
         }
-        let Summary {
-            databases,
-            critical,
-            high,
-            medium,
-            low,
-            unknown,
-            accepted,
-        } = self.summary;
+        let Summary { databases, critical, high, medium, low, unknown, accepted } = self.summary;
         writeln!(
             out,
             "databases: {databases}; findings: {critical} critical, {high} high, {medium} medium, {low} low, {unknown} unknown, {accepted} accepted"
@@ -239,10 +217,8 @@ impl<'i> RisksReport<'i> {
     pub(super) fn to_findings(&self) -> Findings {
         let (repo, nowhere) = (RepoRoot::discover(), SourceLocation::without_line("-"));
         let entry = |row: &Row<'_>| {
-            let (reason, location) = (
-                row.finding.reason,
-                repo.start(row.source.unwrap_or(&nowhere)),
-            );
+            let (reason, location) =
+                (row.finding.reason, repo.start(row.source.unwrap_or(&nowhere)));
             let level = match reason.severity() {
                 Severity::Critical | Severity::High => formats::Severity::Error,
                 Severity::Medium => formats::Severity::Warning,
@@ -285,23 +261,20 @@ impl Row<'_> {
         let Self { group, finding, .. } = self;
         let severity = finding.reason.severity().name();
         let (severity, detail) = match &finding.accepted {
-            Some(accepted) => (
-                "Accepted",
-                format!("until {}: {}", accepted.until, accepted.reason),
-            ),
-            None if finding.subjects.is_empty() => (
-                severity,
-                finding.evidence.first().cloned().unwrap_or_default(),
-            ),
+            Some(accepted) => {
+                ("Accepted", format!("until {}: {}", accepted.until, accepted.reason))
+            }
+            None if finding.subjects.is_empty() => {
+                (severity, finding.evidence.first().cloned().unwrap_or_default())
+            }
             None => (severity, finding.subjects.join(", ")),
         };
         let origin = match self.source {
             Some(source) if self.is_manifest => source.to_string(),
             _ => self.cluster.to_owned(),
         };
-        let database = format!("{}/{} {}", group.namespace, group.name, group.unit)
-            .trim_end()
-            .to_owned();
+        let database =
+            format!("{}/{} {}", group.namespace, group.name, group.unit).trim_end().to_owned();
         [
             origin,
             severity.to_owned(),
@@ -321,11 +294,7 @@ impl Row<'_> {
                 }),
             )
             .chain([format!("fix: {}", finding.fix)])
-            .chain(
-                finding
-                    .proof
-                    .map(|proof| format!("experiment: {}", proof.describe(self.group))),
-            )
+            .chain(finding.proof.map(|proof| format!("experiment: {}", proof.describe(self.group))))
             .map(|line| escape_to_one_line(&line))
             .collect()
     }

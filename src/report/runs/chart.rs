@@ -27,10 +27,7 @@ struct Axis {
 }
 
 fn percent(part: f64, whole: f64) -> f64 {
-    (part / whole.max(f64::EPSILON) * 10_000.0)
-        .round()
-        .clamp(0.0, 10_000.0)
-        / 100.0
+    (part / whole.max(f64::EPSILON) * 10_000.0).round().clamp(0.0, 10_000.0) / 100.0
 }
 
 pub(super) fn to_f64(number: impl TryInto<u32>) -> f64 {
@@ -53,20 +50,12 @@ impl Axis {
     fn labels(self) -> Vec<Value> {
         let [first, last] = [self.start, self.end].map(|it| it.duration_since(self.zero).as_secs());
         let fits = |step: &i64| (last - first) / step < MAX_LABELS;
-        let step = STEPS
-            .into_iter()
-            .find(fits)
-            .unwrap_or((last - first) / MAX_LABELS + 1);
+        let step = STEPS.into_iter().find(fits).unwrap_or((last - first) / MAX_LABELS + 1);
         let label = |seconds: i64| {
-            let x = self.x(self
-                .zero
-                .checked_add(SignedDuration::from_secs(seconds))
-                .ok()?);
+            let x = self.x(self.zero.checked_add(SignedDuration::from_secs(seconds)).ok()?);
             Some(json!({"x": x, "seconds": seconds}))
         };
-        (first / step..=last / step)
-            .filter_map(|it| label(it * step))
-            .collect()
+        (first / step..=last / step).filter_map(|it| label(it * step)).collect()
     }
 }
 
@@ -74,13 +63,8 @@ impl Axis {
 pub(crate) fn timeline(status: &ExperimentRunStatus, now: Timestamp) -> Value {
     let mut phases: Vec<(RunPhase, Timestamp, Timestamp)> = Vec::new();
     // An entry has the phase that it ends or is part of.
-    let ends = status
-        .timeline
-        .chunk_by(|a, b| a.phase == b.phase)
-        .filter_map(<[_]>::last);
-    let ends = ends
-        .filter(|it| it.phase < status.phase)
-        .map(|it| (it.phase, it.at.0));
+    let ends = status.timeline.chunk_by(|a, b| a.phase == b.phase).filter_map(<[_]>::last);
+    let ends = ends.filter(|it| it.phase < status.phase).map(|it| (it.phase, it.at.0));
     let ends: Vec<_> = ends.chain([(status.phase, now)]).collect();
     for (before, (phase, until)) in ends.iter().zip(ends.iter().skip(1)) {
         phases.extend((*phase < RunPhase::Closing).then_some((*phase, before.1, *until)));
@@ -88,24 +72,15 @@ pub(crate) fn timeline(status: &ExperimentRunStatus, now: Timestamp) -> Value {
     let (Some(first), Some(last)) = (phases.first(), phases.last()) else {
         return Value::Null;
     };
-    let injecting = phases
-        .iter()
-        .find(|it| it.0 == RunPhase::Injecting)
-        .map(|it| it.1);
-    let zero = status
-        .asked_at
-        .map(|it| it.0)
-        .or(injecting)
-        .unwrap_or(first.1);
+    let injecting = phases.iter().find(|it| it.0 == RunPhase::Injecting).map(|it| it.1);
+    let zero = status.asked_at.map(|it| it.0).or(injecting).unwrap_or(first.1);
     let axis = Axis {
         start: zero.checked_sub(LEAD).unwrap_or(zero).max(first.1),
         zero,
         end: last.2.max(zero),
     };
     let series = status.series.clone().unwrap_or_default();
-    let phases = phases
-        .iter()
-        .filter_map(|it| axis.span(it.1, it.2, &json!(it.0)));
+    let phases = phases.iter().filter_map(|it| axis.span(it.1, it.2, &json!(it.0)));
     let recovered = status.recovery.as_ref().and_then(|it| it.first_good);
     json!({
         "zero": zero,
@@ -125,10 +100,7 @@ fn members(series: &RunSeries, axis: Axis) -> Vec<Value> {
         let changes: Vec<&MemberChange> =
             series.members.iter().filter(|it| it.name == name).collect();
         let ends = changes.iter().skip(1).map(|it| it.at.0).chain([end]);
-        let spans = changes
-            .iter()
-            .zip(ends)
-            .map(|(it, until)| (it.at.0, until, it.state));
+        let spans = changes.iter().zip(ends).map(|(it, until)| (it.at.0, until, it.state));
         let spans = spans.chain([(end, axis.end, MemberState::Unobserved)]);
         let spans = spans.filter_map(|(from, until, state)| axis.span(from, until, &json!(state)));
         json!({"name": name, "spans": spans.collect::<Vec<_>>()})
@@ -137,18 +109,12 @@ fn members(series: &RunSeries, axis: Axis) -> Vec<Value> {
 }
 
 fn probe(series: &ProbeSeries, axis: Axis) -> Value {
-    let intervals = series
-        .good
-        .iter()
-        .zip(&series.failed)
-        .zip(&series.slowest_microseconds);
-    let shown = intervals
-        .enumerate()
-        .filter_map(|(index, ((good, failed), micros))| {
-            let (from, until) = (series.start_of(index), series.start_of(index + 1));
-            let is_shown = (*good > 0 || *failed > 0) && until > axis.start && from < axis.end;
-            is_shown.then_some((from, until, [*good, *failed], f64::from(*micros) / 1e6))
-        });
+    let intervals = series.good.iter().zip(&series.failed).zip(&series.slowest_microseconds);
+    let shown = intervals.enumerate().filter_map(|(index, ((good, failed), micros))| {
+        let (from, until) = (series.start_of(index), series.start_of(index + 1));
+        let is_shown = (*good > 0 || *failed > 0) && until > axis.start && from < axis.end;
+        is_shown.then_some((from, until, [*good, *failed], f64::from(*micros) / 1e6))
+    });
     let slowest = shown.clone().map(|it| it.3).fold(0.0, f64::max);
     let failed = shown.clone().map(|it| it.2[1]).fold(0, u32::saturating_add);
     let bars = shown.filter_map(|(from, until, [good, failed], seconds)| {

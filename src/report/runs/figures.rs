@@ -105,9 +105,8 @@ pub(crate) fn not_measured(status: &ExperimentRunStatus, figures: &[Figure]) -> 
             None => groups.push((figure.needs, vec![name])),
         }
     }
-    let groups = groups
-        .iter()
-        .map(|(needs, names)| format!("{} (needs {needs})", names.join(", ")));
+    let groups =
+        groups.iter().map(|(needs, names)| format!("{} (needs {needs})", names.join(", ")));
     let list = groups.reduce(|list, group| format!("{list}; {group}"))?;
     Some(if status.outcome.is_none() {
         "Not measured yet: the run has not finished.".to_owned()
@@ -121,22 +120,15 @@ pub(crate) fn not_measured(status: &ExperimentRunStatus, figures: &[Figure]) -> 
 fn recovery_time(status: &ExperimentRunStatus) -> Figure {
     let recovery = status.recovery.as_ref();
     let bounds = recovery.and_then(RecoveryStatus::bounds);
-    let [low, high] = [
-        bounds.map(|range| range.low),
-        bounds.map(|range| range.high),
-    ]
-    .map(|millis| Some(to_f64(millis?) / 1e3));
+    let [low, high] = [bounds.map(|range| range.low), bounds.map(|range| range.high)]
+        .map(|millis| Some(to_f64(millis?) / 1e3));
     let deadline = recovery.map(RecoveryStatus::allowed_seconds);
     let took = Unit::Seconds
         .figure("recoveryTime", "Recovery time", high)
         .at_most(deadline)
         .needs("a target that firebreak can observe until it recovers");
     if status.outcome.is_some() && recovery.is_some_and(|recovery| !recovery.missing.is_empty()) {
-        return Figure {
-            text: Some("Did not recover".to_owned()),
-            met: Some(false),
-            ..took
-        };
+        return Figure { text: Some("Did not recover".to_owned()), met: Some(false), ..took };
     }
     Figure {
         low,
@@ -172,12 +164,8 @@ fn fault_figures(status: &ExperimentRunStatus) -> Vec<Figure> {
 fn drill_figures(spec: &RestoreSpec, status: &ExperimentRunStatus) -> Vec<Figure> {
     let restore = status.restore.as_ref();
     let [rto, rpo] = [spec.rto, spec.rpo].map(|limit| Some(limit?.0.as_secs_f64()));
-    let took = restore
-        .and_then(|restore| restore.restore_seconds)
-        .map(to_f64);
-    let age = restore
-        .and_then(|restore| restore.data_age_seconds)
-        .map(to_f64);
+    let took = restore.and_then(|restore| restore.restore_seconds).map(to_f64);
+    let age = restore.and_then(|restore| restore.data_age_seconds).map(to_f64);
     let mut age = Unit::Seconds
         .figure("dataAge", "Age of the recovered data", age)
         .at_most(rpo)

@@ -23,11 +23,7 @@ impl FleetCommand for ReportArgs {
         let (format, now) = (self.format()?, self.now.unwrap_or_else(Timestamp::now));
         let mut responses = fleet.read(self, move |args| args.read(now));
         link_risks(&mut responses, now);
-        let lists: &[&str] = if self.run.is_some() {
-            &[]
-        } else {
-            &PERIOD_LISTS
-        };
+        let lists: &[&str] = if self.run.is_some() { &[] } else { &PERIOD_LISTS };
         self.deliver(&render(&responses, lists, format, now)?, now, out)?;
         Ok(responses.outcome(Report::outcome))
     }

@@ -139,11 +139,7 @@ impl Report {
 
     /// Returns a message for everything that could not be read.
     fn gaps(&self) -> impl Iterator<Item = &str> {
-        self.data["gaps"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str)
+        self.data["gaps"].as_array().into_iter().flatten().filter_map(Value::as_str)
     }
 
     fn outcome(&self) -> Outcome {
@@ -177,10 +173,7 @@ impl Report {
 pub(crate) fn parse_report_path(text: &str) -> anyhow::Result<PathBuf> {
     let path = PathBuf::from(text);
     ReportFormat::of(&path)?;
-    match path
-        .parent()
-        .filter(|it| !it.as_os_str().is_empty() && !it.is_dir())
-    {
+    match path.parent().filter(|it| !it.as_os_str().is_empty() && !it.is_dir()) {
         Some(missing) => bail!("directory {} does not exist", missing.display()),
         None => Ok(path),
     }
@@ -193,15 +186,10 @@ fn save(file: &Path, text: &str) -> anyhow::Result<()> {
 /// Gets a run from the API server.
 pub(crate) async fn get_run(client: &Client, name: &NamespacedName) -> anyhow::Result<StoredRun> {
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
-    let Some(run) = with_timeout(runs.get_opt(&name.name))
-        .await
-        .map_err(explain_not_installed)?
+    let Some(run) = with_timeout(runs.get_opt(&name.name)).await.map_err(explain_not_installed)?
     else {
         let existing: Vec<ExperimentRun> = list_visible(client, &name.namespace).await?;
-        return Err(run_not_found(
-            name,
-            existing.iter().map(NamespacedName::from_object),
-        ));
+        return Err(run_not_found(name, existing.iter().map(NamespacedName::from_object)));
     };
     StoredRun::read(Object::new(serde_json::to_value(run)?)?)
         .map_err(|error| anyhow!("{name}: {error}"))
@@ -212,10 +200,8 @@ fn run_not_found(
     existing: impl Iterator<Item = NamespacedName>,
 ) -> anyhow::Error {
     let error = name.not_found("run", existing);
-    NotFound(format!(
-        "{error}; a run that was pruned appears only in `firebreak report --since`"
-    ))
-    .into()
+    NotFound(format!("{error}; a run that was pruned appears only in `firebreak report --since`"))
+        .into()
 }
 
 impl ReportArgs {
@@ -254,12 +240,8 @@ impl ReportArgs {
     /// Writes a rendered report to its file, or to `out`.
     fn deliver(&self, text: &str, now: Timestamp, out: &mut dyn Write) -> anyhow::Result<()> {
         let is_unreadable = self.format()? == ReportFormat::Html && std::io::stdout().is_terminal();
-        let default = || {
-            PathBuf::from(format!(
-                "firebreak-report-{}.html",
-                now.strftime("%Y%m%d-%H%M%S")
-            ))
-        };
+        let default =
+            || PathBuf::from(format!("firebreak-report-{}.html", now.strftime("%Y%m%d-%H%M%S")));
         match self.file.clone().or_else(|| is_unreadable.then(default)) {
             Some(file) => {
                 save(&file, text)?;
@@ -305,9 +287,7 @@ impl ReportArgs {
         }
         let inventory = policies.isolate(&inventory);
         let mut report = Report::of_period(&Period {
-            since: now
-                .checked_sub(self.since.unwrap_or_default())
-                .unwrap_or(Timestamp::UNIX_EPOCH),
+            since: now.checked_sub(self.since.unwrap_or_default()).unwrap_or(Timestamp::UNIX_EPOCH),
             until: now,
             namespace,
             records: &records,

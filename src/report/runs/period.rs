@@ -37,30 +37,16 @@ pub(crate) struct Period<'a> {
 impl Period<'_> {
     pub(crate) fn report(&self) -> Value {
         let all = self.records.history().into_iter().map(|it| it.0);
-        let all: Vec<&ReportedRun> = all
-            .filter(|it| it.outcome.is_some() && self.includes(&it.namespace))
-            .collect();
+        let all: Vec<&ReportedRun> =
+            all.filter(|it| it.outcome.is_some() && self.includes(&it.namespace)).collect();
         let runs: Vec<&ReportedRun> = all.iter().copied().filter(|it| self.has_run(it)).collect();
         let mut gaps = self.records.gaps.clone();
         gaps.extend(
-            self.inventory
-                .unavailable()
-                .map(|it| format!("the databases are unknown: {it}")),
+            self.inventory.unavailable().map(|it| format!("the databases are unknown: {it}")),
         );
-        gaps.extend(
-            self.inventory
-                .list_error(GROUP, EXEMPTION)
-                .map(str::to_owned),
-        );
-        if self
-            .records
-            .pages
-            .iter()
-            .any(|it| it.runs.len() >= MAX_RUNS_PER_DAY)
-        {
-            gaps.push(format!(
-                "the history has only {MAX_RUNS_PER_DAY} of the runs of some days"
-            ));
+        gaps.extend(self.inventory.list_error(GROUP, EXEMPTION).map(str::to_owned));
+        if self.records.pages.iter().any(|it| it.runs.len() >= MAX_RUNS_PER_DAY) {
+            gaps.push(format!("the history has only {MAX_RUNS_PER_DAY} of the runs of some days"));
         }
         json!({
             "version": VERSION,
@@ -106,13 +92,9 @@ impl Period<'_> {
     }
 
     fn databases(&self, runs: &[&ReportedRun]) -> Vec<Value> {
-        let (inventory, coverage) = (
-            self.inventory,
-            Coverage::new(runs.iter().copied(), self.inventory),
-        );
-        let groups = inventory
-            .groups()
-            .filter(|it| self.includes(&it.1.namespace));
+        let (inventory, coverage) =
+            (self.inventory, Coverage::new(runs.iter().copied(), self.inventory));
+        let groups = inventory.groups().filter(|it| self.includes(&it.1.namespace));
         let databases = groups.filter_map(|(id, group)| {
             let it = Freshness::of(inventory, group, self.until)?;
             let drill = it.last_drill().ok().flatten().map(|(it, _)| {
@@ -137,16 +119,12 @@ impl Period<'_> {
     }
 
     fn scenario_coverage(&self, runs: &[&ReportedRun]) -> Vec<Value> {
-        let listed = self
-            .scenarios
-            .iter()
-            .map(|it| (it.slug.as_str(), (it.name.as_str(), Vec::new())));
+        let listed =
+            self.scenarios.iter().map(|it| (it.slug.as_str(), (it.name.as_str(), Vec::new())));
         let mut all: BTreeMap<&str, (&str, Vec<String>)> = listed.collect();
         for object in self.records.experiments.iter().map(|it| &it.object) {
             let it = object.reference();
-            if let Some(slug) = object
-                .annotation(SCENARIO)
-                .filter(|_| self.includes(&it.namespace))
+            if let Some(slug) = object.annotation(SCENARIO).filter(|_| self.includes(&it.namespace))
             {
                 let entry = all.entry(slug).or_insert((slug, Vec::new()));
                 entry.1.push(format!("{}/{}", it.namespace, it.name));
@@ -172,16 +150,11 @@ impl Period<'_> {
         all.retain(|it| it.first.0 <= self.until);
         let by = |keys: fn(&DenialRecord) -> &[String]| {
             let mut groups = BTreeMap::<&str, Vec<&DenialRecord>>::new();
-            for (key, denial) in all
-                .iter()
-                .flat_map(|it| keys(it).iter().map(move |key| (key, it)))
+            for (key, denial) in all.iter().flat_map(|it| keys(it).iter().map(move |key| (key, it)))
             {
                 groups.entry(key).or_default().push(denial);
             }
-            let mut rows: Vec<_> = groups
-                .iter()
-                .map(|(key, all)| (requests(all), key))
-                .collect();
+            let mut rows: Vec<_> = groups.iter().map(|(key, all)| (requests(all), key)).collect();
             rows.sort_by_key(|it| std::cmp::Reverse(it.0));
             let row = |([denied, audit], key): &([u64; 2], _)| json!({"name": key, "denied": denied, "wouldBeDenied": audit});
             rows.iter().map(row).collect::<Vec<_>>()
@@ -195,12 +168,10 @@ impl Period<'_> {
     fn exemptions(&self) -> Vec<Value> {
         let all = self.objects.iter().filter(|it| it.is(GROUP, EXEMPTION));
         let rows = all.filter_map(|object| {
-            let (spec, time) = (&object.value()["spec"], |it: &Value| {
-                it.as_str()?.parse::<Timestamp>().ok()
-            });
+            let (spec, time) =
+                (&object.value()["spec"], |it: &Value| it.as_str()?.parse::<Timestamp>().ok());
             let applies = spec["objects"]["namespaces"].as_array().is_none_or(|all| {
-                all.iter()
-                    .any(|it| self.includes(it.as_str().unwrap_or_default()))
+                all.iter().any(|it| self.includes(it.as_str().unwrap_or_default()))
             });
             let overlaps =
                 time(&spec["from"])? <= self.until && time(&spec["until"])? >= self.since;
@@ -231,18 +202,14 @@ pub(crate) fn requests(denials: &[&DenialRecord]) -> [u64; 2] {
 pub(crate) fn totals(runs: &[&ReportedRun]) -> Value {
     let conclusive = runs.iter().filter(|it| it.conclusive);
     let has_passed = |it: &&&ReportedRun| it.outcome == Some(RunOutcome::Passed);
-    let (count, passed) = (
-        conclusive.clone().count(),
-        conclusive.clone().filter(has_passed).count(),
-    );
+    let (count, passed) =
+        (conclusive.clone().count(), conclusive.clone().filter(has_passed).count());
     let mut outcomes = BTreeMap::<String, usize>::new();
     for outcome in runs.iter().filter_map(|it| it.outcome) {
         *outcomes.entry(format!("{outcome:?}")).or_default() += 1;
     }
-    let mut times: Vec<u64> = conclusive
-        .clone()
-        .filter_map(|it| it.recovery_milliseconds)
-        .collect();
+    let mut times: Vec<u64> =
+        conclusive.clone().filter_map(|it| it.recovery_milliseconds).collect();
     times.sort_unstable();
     // The nearest-rank method, so that each percentile is a time that was measured.
     let percentile = |percent: usize| {
@@ -250,10 +217,8 @@ pub(crate) fn totals(runs: &[&ReportedRun]) -> Value {
         Some(to_f64(*times.get(rank)?) / 1e3)
     };
     let not_recovered = runs.iter().filter(|run| run.not_recovered);
-    let mut deadlines: Vec<_> = (not_recovered
-        .clone()
-        .map(|run| run.recovery_deadline_seconds))
-    .collect();
+    let mut deadlines: Vec<_> =
+        (not_recovered.clone().map(|run| run.recovery_deadline_seconds)).collect();
     deadlines.dedup();
     let deadline = if let [only] = *deadlines { only } else { None };
     let late =

@@ -21,14 +21,9 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
         .timeline
         .iter()
         .map(|entry| json!({"at": entry.at, "phase": entry.phase, "what": narrative.event(entry)}));
-    let phases = status
-        .timeline
-        .iter()
-        .map(|entry| entry.phase)
-        .chain([status.phase]);
-    let phase_names: Value = phases
-        .map(|phase| (format!("{phase:?}"), narrative.phase_name(phase)))
-        .collect();
+    let phases = status.timeline.iter().map(|entry| entry.phase).chain([status.phase]);
+    let phase_names: Value =
+        phases.map(|phase| (format!("{phase:?}"), narrative.phase_name(phase))).collect();
     let chaos = status.chaos_object.as_ref();
     json!({
         "version": VERSION,

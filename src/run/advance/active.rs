@@ -34,12 +34,7 @@ impl Breach {
     }
 
     fn after(reason: &str, message: impl Into<String>, tolerance: Duration) -> Self {
-        Self {
-            reason: reason.to_owned(),
-            message: message.into(),
-            tolerance,
-            samples: 1,
-        }
+        Self { reason: reason.to_owned(), message: message.into(), tolerance, samples: 1 }
     }
 }
 
@@ -56,22 +51,15 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         watch.last_sample = Some(Rfc3339Time(transition.now));
     }
     let names = hit_targets(transition);
-    watch
-        .hit
-        .extend(names.into_iter().filter(|name| !transition.was_hit(name)));
+    watch.hit.extend(names.into_iter().filter(|name| !transition.was_hit(name)));
     watch.breaches = count_samples(transition, &watch, &current);
-    let ended = current
-        .iter()
-        .zip(&watch.breaches)
-        .find(|(breach, counted)| {
-            transition.since(Some(counted.since.0)) >= breach.tolerance
-                && counted.samples >= breach.samples
-        });
+    let ended = current.iter().zip(&watch.breaches).find(|(breach, counted)| {
+        transition.since(Some(counted.since.0)) >= breach.tolerance
+            && counted.samples >= breach.samples
+    });
     let ended = ended.map(|(breach, _)| (breach.reason.clone(), breach.message.clone()));
     for (breach, counted) in current.iter().zip(&watch.breaches) {
-        let remaining = breach
-            .tolerance
-            .saturating_sub(transition.since(Some(counted.since.0)));
+        let remaining = breach.tolerance.saturating_sub(transition.since(Some(counted.since.0)));
         if !remaining.is_zero() {
             transition.wait(remaining);
         }
@@ -79,12 +67,8 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let unobserved = transition.since(watch.last_sample.map(|it| it.0)) > transition.plan.blind;
     transition.next.watch = Some(watch);
     let again = transition.track_replacements();
-    let again = again.map(|name| {
-        (
-            EXCESS_KILLS.to_owned(),
-            format!("{name} was replaced a second time"),
-        )
-    });
+    let again =
+        again.map(|name| (EXCESS_KILLS.to_owned(), format!("{name} was replaced a second time")));
     let ended = ended.or(again);
     let split = ended.as_ref().is_some_and(|it| it.0 == SPLIT_BRAIN);
     transition.record_worst(split);
@@ -130,10 +114,8 @@ fn await_end(transition: &mut Transition<'_>) {
     });
     if over && too_early && !transition.plan.ends_itself {
         // The object that firebreak created for the full duration did less than intended.
-        transition.revert(
-            "InjectionUnconfirmed",
-            "the fault ended before its duration had elapsed",
-        );
+        transition
+            .revert("InjectionUnconfirmed", "the fault ended before its duration had elapsed");
     } else if finished || (past && over) {
         transition.revert(DURATION_OVER, "the fault has ended");
     } else if past && !transition.plan.ends_itself {
@@ -169,9 +151,7 @@ fn count_samples(
 
 /// Returns all current safety breaches.
 fn breaches(transition: &Transition<'_>) -> Vec<Breach> {
-    let mut all = transition
-        .subject()
-        .map_or_else(Vec::new, |it| member_breaches(transition, it));
+    let mut all = transition.subject().map_or_else(Vec::new, |it| member_breaches(transition, it));
     all.extend(probe_breaches(transition));
     all.extend(object_breach(transition));
     let object = transition.observed.object.value().and_then(Option::as_ref);
@@ -184,10 +164,8 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
     let mut breaches = Vec::new();
     let healthy = subject.ready();
     if healthy < subject.minimum {
-        let message = format!(
-            "ready members dropped to {healthy}, below the minimum of {}",
-            subject.minimum
-        );
+        let message =
+            format!("ready members dropped to {healthy}, below the minimum of {}", subject.minimum);
         breaches.push(Breach::immediate("InsufficientHealthyReplicas", message));
     }
     breaches.extend(replication_breaches(transition, subject));
@@ -209,10 +187,7 @@ fn member_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Vec<Bre
     let collateral = collateral.filter(|was| !is_target(transition, was));
     let collateral: Vec<&str> = collateral.map(|was| was.name.as_str()).collect();
     if !collateral.is_empty() {
-        let message = format!(
-            "members that are not targets changed: {}",
-            collateral.join(", ")
-        );
+        let message = format!("members that are not targets changed: {}", collateral.join(", "));
         breaches.push(Breach::immediate("CollateralDamage", message));
     }
     if let Some(message) = promoted_target(transition, subject) {
@@ -256,10 +231,7 @@ fn replication_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Ve
 
 /// Whether any change that should last for the whole fault is back in its original state.
 pub(super) fn is_any_change_reverted(transition: &Transition<'_>) -> bool {
-    transition
-        .observed
-        .put_back
-        .contains(&Observation::Seen(true))
+    transition.observed.put_back.contains(&Observation::Seen(true))
 }
 
 fn probe_breaches(transition: &Transition<'_>) -> Vec<Breach> {
@@ -284,10 +256,9 @@ fn probe_breaches(transition: &Transition<'_>) -> Vec<Breach> {
 fn object_breach(transition: &Transition<'_>) -> Option<Breach> {
     let recorded = transition.run.status.chaos_object.as_ref()?.uid.as_ref()?;
     match &transition.observed.object {
-        Observation::Seen(Some(it)) if it.uid != *recorded => Some(Breach::immediate(
-            "ObjectReplaced",
-            "the chaos object was replaced",
-        )),
+        Observation::Seen(Some(it)) if it.uid != *recorded => {
+            Some(Breach::immediate("ObjectReplaced", "the chaos object was replaced"))
+        }
         Observation::Seen(Some(it)) => match &it.state {
             ToolState::Failed(error) => Some(Breach::immediate("InjectionFailed", error)),
             // What the fault would have done over its full duration is unknown.
@@ -297,10 +268,9 @@ fn object_breach(transition: &Transition<'_>) -> Option<Breach> {
             )),
             ToolState::Beginning | ToolState::InEffect | ToolState::Over | ToolState::Void => None,
         },
-        Observation::Seen(None) => Some(Breach::immediate(
-            "ObjectGone",
-            "the chaos object was deleted",
-        )),
+        Observation::Seen(None) => {
+            Some(Breach::immediate("ObjectGone", "the chaos object was deleted"))
+        }
         Observation::Blind(_) => None,
     }
     .filter(|_| {
@@ -361,10 +331,7 @@ mod tests {
         }
         let reasons = [vec!["pg-1".to_owned()], Vec::new()].map(|hit| {
             let mut run = active();
-            run.status.watch = Some(WatchStatus {
-                hit,
-                ..WatchStatus::default()
-            });
+            run.status.watch = Some(WatchStatus { hit, ..WatchStatus::default() });
             let mut transition = Transition::new(&run, &observed, NOW);
             step(&mut transition);
             transition.next.revert.map(|it| it.reason)

@@ -13,10 +13,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 pub(super) fn step(transition: &mut Transition<'_>) {
     let late = transition.elapsed() > transition.plan.backup_within;
     match &transition.observed.backup {
-        BackupState::At {
-            finished,
-            own: true,
-        } => {
+        BackupState::At { finished, own: true } => {
             if let Some(backup) = &mut transition.next.backup {
                 backup.finished_at = Some(Rfc3339Time(*finished));
             }

@@ -25,22 +25,14 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         transition.enter(RunPhase::Closed, "closed");
     } else {
         let just_started = transition.elapsed() < FAST_POLL_PERIOD;
-        transition.wait(if just_started {
-            FAST_POLL_INTERVAL
-        } else {
-            POLL_INTERVAL
-        });
+        transition.wait(if just_started { FAST_POLL_INTERVAL } else { POLL_INTERVAL });
     }
 }
 
 /// Emits an Event for a run that failed or proved nothing. An abort has its Event already.
 pub(super) fn report_failure(transition: &mut Transition<'_>) {
     let status = &transition.run.status;
-    let failures = [
-        RunOutcome::Failed,
-        RunOutcome::Inconclusive,
-        RunOutcome::Error,
-    ];
+    let failures = [RunOutcome::Failed, RunOutcome::Inconclusive, RunOutcome::Error];
     if let (Some(outcome), Some(reason)) = (status.outcome, &status.reason)
         && failures.contains(&outcome)
     {
@@ -81,13 +73,11 @@ fn delete_chaos_object(transition: &mut Transition<'_>) -> bool {
             // Chaos Mesh does not retry a failed removal of its finalizer. Without its daemon, it also holds
             // on to an object that it never injected.
             let is_held = it.deleting && transition.elapsed() > FAST_POLL_PERIOD;
-            transition.request(
-                if is_held && it.state.is_over() && object.kind != "ChaosEngine" {
-                    RunEffect::Force(object)
-                } else {
-                    RunEffect::Delete(object)
-                },
-            );
+            transition.request(if is_held && it.state.is_over() && object.kind != "ChaosEngine" {
+                RunEffect::Force(object)
+            } else {
+                RunEffect::Delete(object)
+            });
             if transition.elapsed() > transition.plan.stuck_after {
                 let message = "the fault has ended, but its chaos object is stuck in deletion; the run stays open until it is gone";
                 transition.emit_event(CLEANUP_STUCK, message);
@@ -134,21 +124,16 @@ mod tests {
         let mut run = run(false, now);
         run.status.chaos_object = Some(created_object());
         run.status.since = Some(Rfc3339Time(now - FAST_POLL_PERIOD * 2));
-        let forced = [
-            ToolState::Over,
-            ToolState::Stopped,
-            ToolState::Void,
-            ToolState::InEffect,
-        ]
-        .map(|state| {
-            let mut object = object_state("it", state);
-            object.deleting = true;
-            let mut observed = observed(Observation::Seen(true));
-            observed.object = Observation::Seen(Some(object));
-            let mut transition = Transition::new(&run, &observed, now);
-            assert!(!delete_chaos_object(&mut transition));
-            matches!(transition.finish().effects[0], RunEffect::Force(_))
-        });
+        let forced = [ToolState::Over, ToolState::Stopped, ToolState::Void, ToolState::InEffect]
+            .map(|state| {
+                let mut object = object_state("it", state);
+                object.deleting = true;
+                let mut observed = observed(Observation::Seen(true));
+                observed.object = Observation::Seen(Some(object));
+                let mut transition = Transition::new(&run, &observed, now);
+                assert!(!delete_chaos_object(&mut transition));
+                matches!(transition.finish().effects[0], RunEffect::Force(_))
+            });
         assert_eq!(forced, [true, true, true, false]);
     }
 

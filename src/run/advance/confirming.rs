@@ -40,10 +40,7 @@ pub(super) fn confirm(transition: &mut Transition<'_>, object: &ChaosObjectState
         return transition.revert(EXCESS_KILLS, RESTARTED_MESSAGE);
     }
     // The fault may already be in effect without showing.
-    if let Some(message) = transition
-        .subject()
-        .and_then(|it| promoted_target(transition, it))
-    {
+    if let Some(message) = transition.subject().and_then(|it| promoted_target(transition, it)) {
         return transition.revert("TargetDrift", &message);
     }
     let hit = hit_targets(transition);
@@ -122,10 +119,8 @@ pub(super) fn await_effect(transition: &mut Transition<'_>, cause: Option<&str>)
 }
 
 fn revert_unconfirmed(transition: &mut Transition<'_>, message: &str) {
-    transition.next.injection = Some(InjectionStatus {
-        verified: false,
-        evidence: message.to_owned(),
-    });
+    transition.next.injection =
+        Some(InjectionStatus { verified: false, evidence: message.to_owned() });
     transition.revert(UNCONFIRMED, message);
 }
 

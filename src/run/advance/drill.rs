@@ -92,11 +92,7 @@ pub(crate) fn advance_drill(
         }
     }
     let next = &mut drill.transition.next;
-    if let Some(status) = next
-        .restore
-        .as_mut()
-        .filter(|_| next.phase != run.status.phase)
-    {
+    if let Some(status) = next.restore.as_mut().filter(|_| next.phase != run.status.phase) {
         status.waiting_for = None;
     }
     (drill.transition.finish(), drill.effect)
@@ -136,11 +132,7 @@ impl Drill<'_> {
             status.waiting_for = Some(reason::one_line(detail));
         }
         let is_restoring = self.transition.run.status.phase == RunPhase::Injecting;
-        self.transition.wait(if is_restoring {
-            POLL_INTERVAL
-        } else {
-            FAST_POLL_INTERVAL
-        });
+        self.transition.wait(if is_restoring { POLL_INTERVAL } else { FAST_POLL_INTERVAL });
     }
 
     fn start(&mut self) {
@@ -159,13 +151,10 @@ impl Drill<'_> {
                     let from = from.unwrap_or_else(|| "the latest backup".to_owned());
                     let what = format!("{from} into {}", status.instance);
                     if self.transition.run.spec.dry_run {
-                        return self
-                            .transition
-                            .skip("DryRun", &format!("would restore {what}"));
+                        return self.transition.skip("DryRun", &format!("would restore {what}"));
                     }
                     self.transition.next.restore = Some(status.clone());
-                    self.transition
-                        .enter(RunPhase::Injecting, &format!("restoring {what}"));
+                    self.transition.enter(RunPhase::Injecting, &format!("restoring {what}"));
                 }
             },
         }
@@ -218,8 +207,7 @@ impl Drill<'_> {
                 if let Some(status) = &mut self.transition.next.restore {
                     status.restore_seconds = Some(seconds(restore_start, up.unwrap_or(now)));
                 }
-                self.transition
-                    .enter(RunPhase::Active, "the scratch instance is up");
+                self.transition.enter(RunPhase::Active, "the scratch instance is up");
             }
             Progress::Up { .. } => self.check(observed),
         }
@@ -257,9 +245,7 @@ impl Drill<'_> {
         let failed = with(&[CheckOutcome::Bad]);
         let pending = with(&[CheckOutcome::Waiting, CheckOutcome::Unknown]);
         let at = Rfc3339Time(self.transition.now);
-        let checks = checks
-            .into_iter()
-            .map(|it| check_status(&self.transition, it, at));
+        let checks = checks.into_iter().map(|it| check_status(&self.transition, it, at));
         let earlier = self.transition.next.checks.iter();
         let isolation = earlier.filter(|check| check.name == ISOLATION_CHECK);
         self.transition.next.checks = checks.chain(isolation.cloned()).collect();
@@ -305,8 +291,7 @@ impl Drill<'_> {
                 });
                 self.effect = nudge.or_else(|| Some(DrillEffect::Delete(live.cloned().collect())));
                 let mut left = next.into_iter().flatten().chain(&instance.pods);
-                left.next()
-                    .map(|it| format!("{} still exists", it.reference()))
+                left.next().map(|it| format!("{} still exists", it.reference()))
             }
         };
         let now = Some(Rfc3339Time(transition.now));
@@ -333,10 +318,7 @@ impl Drill<'_> {
         let transition = &mut self.transition;
         let status = &transition.run.status;
         closing::report_failure(transition);
-        let has_source = status
-            .restore
-            .as_ref()
-            .is_some_and(|it| it.source.is_some());
+        let has_source = status.restore.as_ref().is_some_and(|it| it.source.is_some());
         let is_recorded = self.observed.value().is_some_and(|it| it.recorded);
         if status.outcome != Some(RunOutcome::Passed) || !has_source || is_recorded {
             transition.enter(RunPhase::Closed, "closed");

@@ -108,20 +108,12 @@ fn obstacle(transition: &Transition<'_>) -> Option<(&'static str, String)> {
     if state == Some(&ToolState::Over) {
         return None;
     }
-    let killed_at = transition
-        .run
-        .status
-        .revert
-        .as_ref()
-        .map(|revert| revert.requested_at.0);
+    let killed_at = transition.run.status.revert.as_ref().map(|revert| revert.requested_at.0);
     transition.abort_reason().or_else(|| {
         let (reason, message) = if object.is_some_and(|object| object.again) {
             (EXCESS_KILLS, RESTARTED_MESSAGE)
         } else if state.is_some_and(ToolState::is_over) {
-            (
-                UNCONFIRMED,
-                "the ChaosEngine was stopped before its verdict",
-            )
+            (UNCONFIRMED, "the ChaosEngine was stopped before its verdict")
         } else if transition.since(killed_at) > grace(transition) {
             (OVERRUN, "Litmus gave no verdict in time")
         } else {

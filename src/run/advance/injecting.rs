@@ -34,10 +34,7 @@ fn record_first_failure(transition: &mut Transition<'_>) {
     const PREFIX: &str = "failed to inject the fault, and retrying: ";
     let status = &transition.run.status;
     if let (Some(error), Some(_)) = (&transition.observed.last_failure, status.asked_at)
-        && !status
-            .timeline
-            .iter()
-            .any(|entry| entry.what.starts_with(PREFIX))
+        && !status.timeline.iter().any(|entry| entry.what.starts_with(PREFIX))
     {
         transition.record(&format!("{PREFIX}{error}"));
     }
@@ -62,11 +59,7 @@ fn inject_directly(transition: &mut Transition<'_>) {
             InjectionEvidence::Pods => hit.iter().map(String::as_str).collect(),
             InjectionEvidence::ToolAlone => nodes.collect(),
         };
-        enter_active(
-            transition,
-            true,
-            format!("observed on {}", observed.join(", ")),
-        );
+        enter_active(transition, true, format!("observed on {}", observed.join(", ")));
     } else if timed_out(transition) {
         let message = with_last_failure(transition, "timed out before the fault took full effect");
         transition.revert("InjectionUnconfirmed", &message);
@@ -76,10 +69,7 @@ fn inject_directly(transition: &mut Transition<'_>) {
     } else if requested.is_some() && !hit.is_empty() && is_any_change_reverted(transition) {
         // An operator or autoscaler restores the original state. Applying the change again would
         // hit again.
-        transition.revert(
-            "InjectionUnconfirmed",
-            "the injected change was reverted externally",
-        );
+        transition.revert("InjectionUnconfirmed", "the injected change was reverted externally");
     } else if requested.is_some() && !hit.is_empty() && !is_changed {
         // It is unknown whether the change was reverted.
         transition.wait(POLL_INTERVAL);
@@ -100,11 +90,8 @@ fn apply_remaining(transition: &mut Transition<'_>) {
     } else if let Some(message) = too_few {
         transition.revert("InsufficientHealthyReplicas", &message);
     } else {
-        transition.next.asked_at = transition
-            .run
-            .status
-            .asked_at
-            .or(Some(Rfc3339Time(transition.now)));
+        transition.next.asked_at =
+            transition.run.status.asked_at.or(Some(Rfc3339Time(transition.now)));
         transition.request(RunEffect::Apply);
         transition.wait(POLL_INTERVAL);
     }
@@ -130,9 +117,7 @@ fn may_inject(transition: &mut Transition<'_>) -> bool {
         }
         return false;
     }
-    let drift = transition
-        .subject()
-        .and_then(|subject| drift(transition, subject));
+    let drift = transition.subject().and_then(|subject| drift(transition, subject));
     match (drift, requested) {
         (Some(drift), false) => transition.skip("TargetDrift", &drift),
         // The requested fault may have caused the drift.
@@ -178,20 +163,13 @@ fn create(transition: &mut Transition<'_>, object: &ChaosObject) {
     if !may_inject(transition) {
         return;
     }
-    transition.next.asked_at = transition
-        .run
-        .status
-        .asked_at
-        .or(Some(Rfc3339Time(transition.now)));
+    transition.next.asked_at = transition.run.status.asked_at.or(Some(Rfc3339Time(transition.now)));
     transition.request(RunEffect::Create(Box::new(object.clone())));
     transition.wait(POLL_INTERVAL);
 }
 
 pub(super) fn timed_out(transition: &Transition<'_>) -> bool {
-    let timeout = transition
-        .plan
-        .create_within
-        .saturating_add(transition.plan.confirm_within);
+    let timeout = transition.plan.create_within.saturating_add(transition.plan.confirm_within);
     transition.elapsed() > timeout.saturating_add(engine::check_time(transition))
 }
 
@@ -252,10 +230,7 @@ mod tests {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let rows = [
             (Observation::Seen(true), RunPhase::Reverting),
-            (
-                Observation::Blind("no answer".to_owned()),
-                RunPhase::Injecting,
-            ),
+            (Observation::Blind("no answer".to_owned()), RunPhase::Injecting),
         ];
         for (reverted, phase) in rows {
             let mut observed = observed(reverted);
@@ -274,11 +249,7 @@ mod tests {
         let rows = [
             (false, Observation::Seen(false), RunPhase::Active),
             (false, Observation::Seen(true), RunPhase::Injecting),
-            (
-                false,
-                Observation::Blind("no answer".to_owned()),
-                RunPhase::Injecting,
-            ),
+            (false, Observation::Blind("no answer".to_owned()), RunPhase::Injecting),
             (true, Observation::Seen(false), RunPhase::Injecting),
         ];
         for (evict, reverted, phase) in rows {
@@ -337,10 +308,7 @@ mod tests {
         for (subject, expected) in [
             (Observation::Blind("no answer".to_owned()), None),
             (Observation::Seen(promoted), Some("TargetDrift")),
-            (
-                Observation::Seen(needed),
-                Some("InsufficientHealthyReplicas"),
-            ),
+            (Observation::Seen(needed), Some("InsufficientHealthyReplicas")),
         ] {
             observed.subject = subject;
             let step = crate::run::advance(&run(true, now), &observed, now);
@@ -360,9 +328,6 @@ mod tests {
         let mut transition = Transition::new(&run, &observed, now);
         assert!(!may_inject(&mut transition));
         assert_eq!(transition.next.phase, RunPhase::Reverting);
-        assert_eq!(
-            transition.next.message.as_deref(),
-            Some("pg-1 no longer exists")
-        );
+        assert_eq!(transition.next.message.as_deref(), Some("pg-1 no longer exists"));
     }
 }

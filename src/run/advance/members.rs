@@ -63,10 +63,7 @@ pub(super) fn drift(transition: &Transition<'_>, subject: &RunSubject) -> Option
     targets(transition).find_map(target_drift).or_else(|| {
         let changed = changed_members(transition, subject);
         let first = changed.first()?;
-        Some(format!(
-            "{} changed after the targets were selected",
-            first.name
-        ))
+        Some(format!("{} changed after the targets were selected", first.name))
     })
 }
 
@@ -87,13 +84,10 @@ pub(super) fn promoted_target(transition: &Transition<'_>, subject: &RunSubject)
 /// Whether all pinned pods are gone, by UID. False if the status no longer lists them.
 pub(super) fn targets_are_gone(transition: &Transition<'_>) -> bool {
     let has_targets = targets(transition).next().is_some();
-    transition
-        .subject()
-        .filter(|_| has_targets)
-        .is_some_and(|subject| {
-            let mut members = subject.members.iter();
-            members.all(|it| targets(transition).all(|pod| pod.uid != it.uid))
-        })
+    transition.subject().filter(|_| has_targets).is_some_and(|subject| {
+        let mut members = subject.members.iter();
+        members.all(|it| targets(transition).all(|pod| pod.uid != it.uid))
+    })
 }
 
 #[cfg(test)]
@@ -121,19 +115,10 @@ mod tests {
         let run = run(false, Timestamp::UNIX_EPOCH);
         let mut observed = observed(Observation::Seen(false));
         let recorded = observed.subject.value().unwrap().members[0].clone();
-        let restarted = Member {
-            restarts: 1,
-            ..recorded.clone()
-        };
-        let unready = Member {
-            ready: false,
-            ..recorded.clone()
-        };
+        let restarted = Member { restarts: 1, ..recorded.clone() };
+        let unready = Member { ready: false, ..recorded.clone() };
         // Only a chaos tool reports this one as failing.
-        let hidden = Member {
-            hidden: true,
-            ..unready.clone()
-        };
+        let hidden = Member { hidden: true, ..unready.clone() };
         let hits = [recorded, restarted, unready, hidden].map(|member| {
             if let Observation::Seen(subject) = &mut observed.subject {
                 subject.members = vec![member];

@@ -49,26 +49,18 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let samples = pending.is_none().then(|| before.saturating_add(1));
     transition.next.good_looks = samples;
     // Elapsed time without observations proves nothing.
-    let needed = if transition.plan.stable_before.is_zero() {
-        1
-    } else {
-        MIN_SAMPLES
-    };
+    let needed = if transition.plan.stable_before.is_zero() { 1 } else { MIN_SAMPLES };
     let enough_samples = samples.unwrap_or(0) >= needed;
-    let good = transition
-        .next
-        .good_since
-        .map(|since| transition.since(Some(since.0)));
+    let good = transition.next.good_since.map(|since| transition.since(Some(since.0)));
     let late = transition.elapsed() > transition.plan.preflight;
     match (good, pending) {
         (Some(good), _) if good >= transition.plan.stable_before && enough_samples => {
             finish_preflight(transition);
         }
         (_, Some((name, detail))) if late => transition.skip(&name, &detail),
-        (_, None) if late => transition.skip(
-            "Unstable",
-            "the target did not stay healthy for preflight.stableFor",
-        ),
+        (_, None) if late => {
+            transition.skip("Unstable", "the target did not stay healthy for preflight.stableFor")
+        }
         _ => transition.wait(poll_interval(transition.plan.stable_before)),
     }
 }
@@ -76,10 +68,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
 /// Changes the result of a check that had nothing to go by. It does not hold up the run.
 fn mark_unreported(transition: &Transition<'_>, passed: Check) -> Check {
     let gap = transition.subject().and_then(|subject| {
-        let reported = Reported {
-            roles: subject.reports_writers(),
-            lag: subject.lag.is_some(),
-        };
+        let reported = Reported { roles: subject.reports_writers(), lag: subject.lag.is_some() };
         reported.gap(&passed.name, &transition.run.spec)
     });
     match gap {
@@ -130,10 +119,8 @@ fn finish_preflight(transition: &mut Transition<'_>) {
     let (phase, backup) = match (plan.backup, fresh) {
         (PreRunBackup::Never, _) => (RunPhase::Reserving, ""),
         (PreRunBackup::IfStale, Some(finished)) => {
-            transition.next.backup = Some(RunBackupStatus {
-                name: None,
-                finished_at: Some(Rfc3339Time(finished)),
-            });
+            transition.next.backup =
+                Some(RunBackupStatus { name: None, finished_at: Some(Rfc3339Time(finished)) });
             (RunPhase::Reserving, "; the latest backup is recent enough")
         }
         (PreRunBackup::IfStale, None) | (PreRunBackup::Always, _)
@@ -188,11 +175,7 @@ pub(super) fn subject_checks(subject: &RunSubject, transition: &Transition<'_>) 
     let writers = transition.writers(subject);
     let primary = writers != Some(0) && !subject.is_read_only();
     let awaited = |name: &str, good: bool, detail: String| {
-        let result = if good {
-            CheckOutcome::Good
-        } else {
-            CheckOutcome::Waiting
-        };
+        let result = if good { CheckOutcome::Good } else { CheckOutcome::Waiting };
         check(name, result, &detail)
     };
     let unless = |name: &str, problem: Option<&String>, otherwise: &str| {
@@ -205,27 +188,15 @@ pub(super) fn subject_checks(subject: &RunSubject, transition: &Transition<'_>) 
             ready >= size && size > 0,
             format!("{ready} of {size} members are ready"),
         ),
-        unless(
-            "Unhealthy",
-            subject.unhealthy.as_ref(),
-            "reports no health problem",
-        ),
+        unless("Unhealthy", subject.unhealthy.as_ref(), "reports no health problem"),
         awaited(
             "NoPrimary",
             primary,
-            if primary {
-                "a member accepts writes"
-            } else {
-                "no ready member is the primary"
-            }
-            .to_owned(),
+            if primary { "a member accepts writes" } else { "no ready member is the primary" }
+                .to_owned(),
         ),
         split_brain_check(subject, writers),
-        unless(
-            UNRELATED_FAILURE,
-            subject.failing.as_ref(),
-            "no dependency is failing",
-        ),
+        unless(UNRELATED_FAILURE, subject.failing.as_ref(), "no dependency is failing"),
         unless(BUSY, subject.busy.as_ref(), "no operation is in progress"),
     ];
     all.extend(replication::checks(subject, transition));
@@ -238,11 +209,8 @@ fn split_brain_check(subject: &RunSubject, labelled: Option<usize>) -> Check {
     if let Some(detail) = subject.split_brain() {
         return check(SPLIT_BRAIN, CheckOutcome::Waiting, detail);
     }
-    let result = if labelled.is_none_or(|it| it < 2) {
-        CheckOutcome::Good
-    } else {
-        CheckOutcome::Waiting
-    };
+    let result =
+        if labelled.is_none_or(|it| it < 2) { CheckOutcome::Good } else { CheckOutcome::Waiting };
     let detail = match labelled {
         Some(count) => &format!("members that accept writes: {count}"),
         None if subject.reports_writers() => "no members write independently of each other",
@@ -257,27 +225,20 @@ fn lag_check(subject: &RunSubject, plan: &Plan) -> Check {
     let slowest = health.and_then(|it| it.lag.as_ref());
     let slowest = slowest.map_or("a replica", |(name, _)| name);
     let (result, detail) = match subject.lag {
-        Some(lag) if lag > plan.max_lag => (
-            CheckOutcome::Waiting,
-            format!("{slowest} is {} behind", format_measured(lag)),
-        ),
+        Some(lag) if lag > plan.max_lag => {
+            (CheckOutcome::Waiting, format!("{slowest} is {} behind", format_measured(lag)))
+        }
         Some(_) if health.is_some_and(|health| !health.broken.is_empty()) => (
             CheckOutcome::Good,
             "only the members that replicate have a lag, which is within the limit".to_owned(),
         ),
-        Some(_) => (
-            CheckOutcome::Good,
-            "replication lag is within the limit".to_owned(),
-        ),
+        Some(_) => (CheckOutcome::Good, "replication lag is within the limit".to_owned()),
         // An outstanding sample is awaited by itself.
         None if plan.lag_matters && !subject.is_sampling() => (
             CheckOutcome::Unknown,
             "replication lag is not reported, but preflight.maxLag is set".to_owned(),
         ),
-        None => (
-            CheckOutcome::Good,
-            "replication lag is not reported".to_owned(),
-        ),
+        None => (CheckOutcome::Good, "replication lag is not reported".to_owned()),
     };
     check("Lagging", result, &detail)
 }
@@ -285,10 +246,9 @@ fn lag_check(subject: &RunSubject, plan: &Plan) -> Check {
 fn backup_check(transition: &Transition<'_>, max: Duration) -> Check {
     let (result, detail) = match &transition.observed.backup {
         BackupState::At { finished, .. } => match age_of(*finished, transition.now) {
-            Some(age) if age <= max => (
-                CheckOutcome::Good,
-                format!("the latest backup finished at {finished}"),
-            ),
+            Some(age) if age <= max => {
+                (CheckOutcome::Good, format!("the latest backup finished at {finished}"))
+            }
             Some(_) => (
                 CheckOutcome::Bad,
                 format!(
@@ -321,11 +281,7 @@ pub(super) fn probe_check(probe: &ProbeResult) -> Check {
 }
 
 fn check(name: &str, result: CheckOutcome, detail: &str) -> Check {
-    Check {
-        name: name.to_owned(),
-        result,
-        seen: detail.to_owned(),
-    }
+    Check { name: name.to_owned(), result, seen: detail.to_owned() }
 }
 
 #[cfg(test)]
@@ -342,10 +298,8 @@ mod tests {
         run.plan.backup = PreRunBackup::IfStale;
         run.plan.max_age = Some(Duration::from_hours(1));
         let mut observed = observed(Observation::Seen(false));
-        observed.backup = BackupState::At {
-            finished: "2026-10-01T09:00:00Z".parse().unwrap(),
-            own: false,
-        };
+        observed.backup =
+            BackupState::At { finished: "2026-10-01T09:00:00Z".parse().unwrap(), own: false };
         let mut transition = Transition::new(&run, &observed, now);
         let results =
             [60, 59].map(|limit| backup_check(&transition, Duration::from_mins(limit)).result);
@@ -369,19 +323,9 @@ mod tests {
         let transition = Transition::new(&run, &observed, now);
         let rows = [
             ("NotReady", CheckOutcome::Waiting, "1 of 3", before),
-            (
-                "NotReady",
-                CheckOutcome::Waiting,
-                "2 of 3",
-                Rfc3339Time(now),
-            ),
+            ("NotReady", CheckOutcome::Waiting, "2 of 3", Rfc3339Time(now)),
             ("NotReady", CheckOutcome::Good, "1 of 3", Rfc3339Time(now)),
-            (
-                "Unhealthy",
-                CheckOutcome::Waiting,
-                "1 of 3",
-                Rfc3339Time(now),
-            ),
+            ("Unhealthy", CheckOutcome::Waiting, "1 of 3", Rfc3339Time(now)),
         ];
         for (name, result, detail, at) in rows {
             let status = check_status(&transition, check(name, result, detail), Rfc3339Time(now));
@@ -395,10 +339,7 @@ mod tests {
         let limit = plan.max_lag;
         let lags = [limit, limit + Duration::from_secs(1)];
         let results = lags.map(|lag| {
-            let subject = RunSubject {
-                lag: Some(lag),
-                ..RunSubject::default()
-            };
+            let subject = RunSubject { lag: Some(lag), ..RunSubject::default() };
             lag_check(&subject, &plan).result
         });
         assert_eq!(results, [CheckOutcome::Good, CheckOutcome::Waiting]);
@@ -424,21 +365,12 @@ mod tests {
         let (now, hour) = (Timestamp::UNIX_EPOCH, Duration::from_hours(1));
         let run = run(false, now);
         let mut observed = observed(Observation::Seen(false));
-        let in_future = BackupState::At {
-            finished: now + Duration::from_hours(24),
-            own: false,
-        };
+        let in_future = BackupState::At { finished: now + Duration::from_hours(24), own: false };
         for (newest, expected) in [
             (in_future, CheckOutcome::Unknown),
             (BackupState::Running, CheckOutcome::Waiting),
-            (
-                BackupState::Failed("no space left".to_owned()),
-                CheckOutcome::Unknown,
-            ),
-            (
-                BackupState::Unknown("request timed out".to_owned()),
-                CheckOutcome::Unknown,
-            ),
+            (BackupState::Failed("no space left".to_owned()), CheckOutcome::Unknown),
+            (BackupState::Unknown("request timed out".to_owned()), CheckOutcome::Unknown),
             (BackupState::Never, CheckOutcome::Bad),
         ] {
             observed.backup = newest;

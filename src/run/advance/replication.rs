@@ -78,11 +78,7 @@ fn health<'a>(transition: &Transition<'a>) -> Option<&'a ReplicationHealth> {
 }
 
 fn waiting(name: &str, detail: Option<String>) -> Option<Check> {
-    Some(Check {
-        name: name.to_owned(),
-        result: CheckOutcome::Waiting,
-        seen: detail?,
-    })
+    Some(Check { name: name.to_owned(), result: CheckOutcome::Waiting, seen: detail? })
 }
 
 /// Lists problems, naming the members that share one together.
@@ -110,10 +106,8 @@ mod tests {
     const START: Timestamp = Timestamp::UNIX_EPOCH;
 
     fn problems(members: &[&str], detail: &str) -> Vec<MemberProblem> {
-        let problem = |it: &&str| MemberProblem {
-            member: (*it).to_owned(),
-            detail: detail.to_owned(),
-        };
+        let problem =
+            |it: &&str| MemberProblem { member: (*it).to_owned(), detail: detail.to_owned() };
         members.iter().map(problem).collect()
     }
 
@@ -164,10 +158,7 @@ mod tests {
         let (status, _) = finish(RunPhase::Preflight, broken(&["pg-1", "pg-2"], "pg-0"));
         assert_eq!(status.outcome, Some(RunOutcome::Skipped));
         assert_eq!(status.reason.unwrap(), NOT_REPLICATING);
-        assert_eq!(
-            status.message.unwrap(),
-            "pg-1, pg-2: it has no WAL receiver"
-        );
+        assert_eq!(status.message.unwrap(), "pg-1, pg-2: it has no WAL receiver");
     }
 
     #[test]
@@ -217,10 +208,7 @@ mod tests {
             writers: vec!["pg-0".to_owned(), "pg-1".to_owned()],
             ..default()
         };
-        let read_only = ReplicationHealth {
-            writer_lost: true,
-            ..default()
-        };
+        let read_only = ReplicationHealth { writer_lost: true, ..default() };
         let silent = ReplicationHealth {
             unsettled: problems(&["pg-1"], "it no longer responds"),
             ..default()
@@ -251,10 +239,7 @@ mod tests {
             unsettled: problems(&["pg-1"], "it no longer responds"),
             ..default()
         };
-        let sampling = ReplicationHealth {
-            sampling: true,
-            ..default()
-        };
+        let sampling = ReplicationHealth { sampling: true, ..default() };
         let late = "RecoveryDeadlineExceeded";
         for (health, expected, lag) in [
             (default(), "Recovered", None),

@@ -17,9 +17,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let late = transition.elapsed() > transition.plan.reserve_within;
     // A new leader has no results until it has run the probes itself.
     let checks = super::preflight::other_checks(transition).into_iter();
-    let pending = checks
-        .into_iter()
-        .find(|it| it.result != CheckOutcome::Good);
+    let pending = checks.into_iter().find(|it| it.result != CheckOutcome::Good);
     if let Some(pending) = pending {
         return if late || pending.result == CheckOutcome::Bad {
             transition.skip(&pending.name, &pending.seen);
@@ -67,9 +65,7 @@ pub(super) fn health_problem(transition: &Transition<'_>) -> Option<String> {
 fn first_failing_check(transition: &Transition<'_>) -> Option<Check> {
     let subject = transition.subject()?;
     let checks = super::preflight::subject_checks(subject, transition);
-    checks
-        .into_iter()
-        .find(|it| it.result != CheckOutcome::Good)
+    checks.into_iter().find(|it| it.result != CheckOutcome::Good)
 }
 
 fn describe(check: &Check) -> String {

@@ -87,10 +87,7 @@ fn stop_or_delete(
     object: ChaosObject,
     it: &ChaosObjectState,
 ) {
-    let object = Box::new(ChaosObject {
-        uid: Some(it.uid.clone()),
-        ..object
-    });
+    let object = Box::new(ChaosObject { uid: Some(it.uid.clone()), ..object });
     let elapsed = transition.since(Some(revert.requested_at.0));
     if elapsed < STOP_TIMEOUT && !it.deleting {
         return transition.request(RunEffect::Stop(object));
@@ -104,11 +101,7 @@ fn stop_or_delete(
     // are.
     let gone = transition.plan.evidence == InjectionEvidence::Pods && targets_are_gone(transition);
     let forced = it.deleting && revert.stuck_since.is_some() && gone;
-    transition.request(if forced {
-        RunEffect::Force(object)
-    } else {
-        RunEffect::Delete(object)
-    });
+    transition.request(if forced { RunEffect::Force(object) } else { RunEffect::Delete(object) });
 }
 
 /// Requests the outstanding reverts of `status.undo`, and returns whether all are done.
@@ -167,9 +160,7 @@ pub(super) fn enter_verifying(transition: &mut Transition<'_>) {
             if engine::is_kill(transition) && targets(transition).count() > 1 =>
         {
             let watched = transition.plan.active_duration();
-            injected
-                .0
-                .max(transition.now.saturating_sub(watched).unwrap_or(injected.0))
+            injected.0.max(transition.now.saturating_sub(watched).unwrap_or(injected.0))
         }
         (RecoveryStart::Injection, Some(injected)) => injected.0,
         (RecoveryStart::Injection, None) | (RecoveryStart::Revert, _) => transition.now,
@@ -223,14 +214,9 @@ mod tests {
         if let Observation::Seen(subject) = &mut observed.subject {
             subject.members[0].uid = "uid-2".to_owned();
         }
-        let revert = RevertStatus {
-            stuck_since: stuck.then_some(Rfc3339Time(NOW)),
-            ..aborted(ago)
-        };
-        let it = ChaosObjectState {
-            deleting,
-            ..object_state("it", ToolState::InEffect)
-        };
+        let revert =
+            RevertStatus { stuck_since: stuck.then_some(Rfc3339Time(NOW)), ..aborted(ago) };
+        let it = ChaosObjectState { deleting, ..object_state("it", ToolState::InEffect) };
         let mut transition = Transition::new(&run, &observed, NOW);
         stop_or_delete(&mut transition, &revert, created_object(), &it);
         transition.finish().effects
@@ -240,18 +226,9 @@ mod tests {
     fn chaos_object_is_stopped_then_deleted_then_forced() {
         let object = || Box::new(created_object());
         assert_eq!(effects_after(29, false, false), [RunEffect::Stop(object())]);
-        assert_eq!(
-            effects_after(30, false, false),
-            [RunEffect::Delete(object())]
-        );
-        assert_eq!(
-            effects_after(30, true, false),
-            [RunEffect::Delete(object())]
-        );
-        assert_eq!(
-            effects_after(30, false, true),
-            [RunEffect::Delete(object())]
-        );
+        assert_eq!(effects_after(30, false, false), [RunEffect::Delete(object())]);
+        assert_eq!(effects_after(30, true, false), [RunEffect::Delete(object())]);
+        assert_eq!(effects_after(30, false, true), [RunEffect::Delete(object())]);
         assert_eq!(effects_after(30, true, true), [RunEffect::Force(object())]);
     }
 
@@ -272,11 +249,7 @@ mod tests {
         let rows = [
             (Observation::Seen(false), true, vec![]),
             (Observation::Seen(true), false, vec![RunEffect::Sweep]),
-            (
-                Observation::Blind("request timed out".to_owned()),
-                false,
-                vec![],
-            ),
+            (Observation::Blind("request timed out".to_owned()), false, vec![]),
         ];
         for (leftovers, over, effects) in rows {
             let mut observed = observed(Observation::Seen(true));
@@ -318,10 +291,7 @@ mod tests {
         let abort_event = event("UserAbort", "aborted by a user");
         assert_eq!(emitted(&revert), std::slice::from_ref(&abort_event));
         revert.stuck_since = Some(Rfc3339Time(NOW));
-        assert_eq!(
-            emitted(&revert),
-            [abort_event, event(CLEANUP_STUCK, STUCK_MESSAGE)]
-        );
+        assert_eq!(emitted(&revert), [abort_event, event(CLEANUP_STUCK, STUCK_MESSAGE)]);
         revert.reason = DURATION_OVER.to_owned();
         assert_eq!(emitted(&revert), [event(CLEANUP_STUCK, STUCK_MESSAGE)]);
     }

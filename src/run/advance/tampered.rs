@@ -71,43 +71,23 @@ fn find_inconsistency(status: &ExperimentRunStatus) -> Option<&'static str> {
     let early = status.phase < RunPhase::Reserving && status.pinned.is_some();
     let set_back = status.phase < RunPhase::Active && status.injected_at.is_some();
     let rows = [
-        (
-            !early && !set_back,
-            "status has fields of a later phase than status.phase",
-        ),
-        (
-            needs(RunPhase::Preflight, status.since.is_some()),
-            "status.since is missing",
-        ),
-        (
-            !fault_phase || status.pinned.is_some(),
-            "status.pinned is missing",
-        ),
-        (
-            !fault_phase || status.inject_by.is_some(),
-            "status.injectBy is missing",
-        ),
+        (!early && !set_back, "status has fields of a later phase than status.phase"),
+        (needs(RunPhase::Preflight, status.since.is_some()), "status.since is missing"),
+        (!fault_phase || status.pinned.is_some(), "status.pinned is missing"),
+        (!fault_phase || status.inject_by.is_some(), "status.injectBy is missing"),
         (
             status.phase != RunPhase::Active
                 || (status.injected_at.is_some() && status.fault_ends_at.is_some()),
             "status.injectedAt or status.faultEndsAt is missing",
         ),
-        (
-            !live || needs(RunPhase::Reverting, status.revert.is_some()),
-            "status.revert is missing",
-        ),
+        (!live || needs(RunPhase::Reverting, status.revert.is_some()), "status.revert is missing"),
         (
             status.phase != RunPhase::Verifying || status.recovery.is_some(),
             "status.recovery is missing",
         ),
-        (
-            needs(RunPhase::Closing, status.outcome.is_some()),
-            "status.outcome is missing",
-        ),
+        (needs(RunPhase::Closing, status.outcome.is_some()), "status.outcome is missing"),
     ];
-    rows.iter()
-        .find(|(valid, _)| !valid)
-        .map(|(_, problem)| *problem)
+    rows.iter().find(|(valid, _)| !valid).map(|(_, problem)| *problem)
 }
 
 #[cfg(test)]
@@ -133,18 +113,9 @@ mod tests {
         let now = Some(Rfc3339Time(Timestamp::UNIX_EPOCH));
         let valid = run(false, Timestamp::UNIX_EPOCH).status;
         assert_eq!(find_inconsistency(&valid), None);
-        let pinned = ExperimentRunStatus {
-            phase: RunPhase::Preflight,
-            ..valid.clone()
-        };
-        let injected = ExperimentRunStatus {
-            injected_at: now,
-            ..valid
-        };
-        let endless = ExperimentRunStatus {
-            phase: RunPhase::Active,
-            ..injected.clone()
-        };
+        let pinned = ExperimentRunStatus { phase: RunPhase::Preflight, ..valid.clone() };
+        let injected = ExperimentRunStatus { injected_at: now, ..valid };
+        let endless = ExperimentRunStatus { phase: RunPhase::Active, ..injected.clone() };
         let rewound = "status has fields of a later phase than status.phase";
         let no_end = "status.injectedAt or status.faultEndsAt is missing";
         let problems = [pinned, injected, endless].map(|it| find_inconsistency(&it));

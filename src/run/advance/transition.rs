@@ -59,11 +59,8 @@ impl<'a> Transition<'a> {
         if self.next != self.run.status {
             self.next.epoch = Some(self.run.status.epoch.unwrap_or(0).saturating_add(1));
         }
-        let wait = if self.next.phase == self.run.status.phase {
-            self.wait
-        } else {
-            Some(Duration::ZERO)
-        };
+        let wait =
+            if self.next.phase == self.run.status.phase { self.wait } else { Some(Duration::ZERO) };
         Step {
             wake: wait.map(|wait| self.now.saturating_add(wait).unwrap_or(Timestamp::MAX)),
             status: self.next,
@@ -170,13 +167,8 @@ impl<'a> Transition<'a> {
         let splits = before.split_brains.unwrap_or(0) + u64::from(split);
         let worst = WorstObservedStatus {
             lag_seconds: longest,
-            split_brains: subject
-                .reports_writers()
-                .then_some(splits)
-                .or(before.split_brains),
-            role_change_seconds: before
-                .role_change_seconds
-                .or_else(|| self.role_changed(subject)),
+            split_brains: subject.reports_writers().then_some(splits).or(before.split_brains),
+            role_change_seconds: before.role_change_seconds.or_else(|| self.role_changed(subject)),
         };
         self.next.worst = (worst != WorstObservedStatus::default()).then_some(worst);
     }
@@ -195,10 +187,7 @@ impl<'a> Transition<'a> {
                 }
             }
         }
-        let names = watch
-            .successors
-            .iter()
-            .filter_map(|it| it.split(' ').next());
+        let names = watch.successors.iter().filter_map(|it| it.split(' ').next());
         let names: Vec<&str> = names.collect();
         let again = |name: &&str| names.iter().filter(|it| *it == name).count() > 1;
         names.iter().copied().find(again).map(str::to_owned)
@@ -336,10 +325,8 @@ mod tests {
     #[test]
     fn was_hit_is_true_only_for_recorded_pods() {
         let mut run = run(false, Timestamp::UNIX_EPOCH);
-        run.status.watch = Some(WatchStatus {
-            hit: vec!["pg-1".to_owned()],
-            ..WatchStatus::default()
-        });
+        run.status.watch =
+            Some(WatchStatus { hit: vec!["pg-1".to_owned()], ..WatchStatus::default() });
         let observed = observed(Observation::Seen(false));
         let transition = Transition::new(&run, &observed, Timestamp::UNIX_EPOCH);
         let hit = ["pg-1", "pg-2"].map(|name| transition.was_hit(name));
@@ -382,12 +369,7 @@ mod tests {
         for at in 0..=MAX_TIMELINE_LEN {
             transition.record(&at.to_string());
         }
-        let entries: Vec<String> = transition
-            .next
-            .timeline
-            .into_iter()
-            .map(|it| it.what)
-            .collect();
+        let entries: Vec<String> = transition.next.timeline.into_iter().map(|it| it.what).collect();
         let expected = (0..32).chain(33..65).map(|at| at.to_string());
         assert_eq!(entries, expected.collect::<Vec<_>>());
     }

@@ -105,10 +105,8 @@ fn failing_checks(transition: &Transition<'_>) -> Option<Vec<String>> {
         // A probe that is not yet breached has not succeeded either.
         .filter(|it| matches!(it.result, CheckOutcome::Bad | CheckOutcome::Waiting))
         .map(|it| format!("{}: {}", it.name, it.seen));
-    let missing: Vec<String> = awaited
-        .map(|it| format!("{}: {}", it.name, it.seen))
-        .chain(failed)
-        .collect();
+    let missing: Vec<String> =
+        awaited.map(|it| format!("{}: {}", it.name, it.seen)).chain(failed).collect();
     // A probe without a result cannot confirm recovery, but other failures still count.
     (!no_result && !subject.is_sampling() || !missing.is_empty()).then_some(missing)
 }
@@ -122,11 +120,7 @@ fn with_sample(
     let now = Rfc3339Time(transition.now);
     let phase_start = transition.run.status.since.map(|it| it.0);
     let gap = transition.distance(before.last_sample.map(|it| it.0).or(phase_start));
-    let max_gap = transition
-        .plan
-        .poll
-        .saturating_mul(2)
-        .max(transition.plan.blind);
+    let max_gap = transition.plan.poll.saturating_mul(2).max(transition.plan.blind);
     let long_gap = (gap > max_gap).then_some(gap.as_secs());
     let long_gap = long_gap.max(before.blind_seconds);
     let mut after = RecoveryStatus {
@@ -152,18 +146,11 @@ fn with_sample(
 /// Returns the last time at which something was seen to fail. A probe's result is as old as its
 /// attempt.
 fn last_failure(transition: &Transition<'_>) -> Timestamp {
-    let checks = transition
-        .subject()
-        .map(|it| subject_checks(it, transition));
+    let checks = transition.subject().map(|it| subject_checks(it, transition));
     let mut checks = checks.iter().flatten();
     let only_probes = checks.all(|it| it.name == BUSY || it.result == CheckOutcome::Good);
     let probe = transition.observed.probe_failed_at.filter(|_| only_probes);
-    let earlier = transition
-        .run
-        .status
-        .recovery
-        .as_ref()
-        .and_then(|it| it.last_bad);
+    let earlier = transition.run.status.recovery.as_ref().and_then(|it| it.last_bad);
     let latest = probe.map(|probe| earlier.map_or(probe, |it| it.0.max(probe)));
     let latest = latest.or(transition.observed.started_at);
     latest.map_or(transition.now, |it| it.min(transition.now))
@@ -196,9 +183,7 @@ fn outcome_after_early_stop(reason: &str) -> RunOutcome {
 /// Determines the outcome and closes the run.
 fn conclude(transition: &mut Transition<'_>, recovered: bool) {
     let revert = transition.run.status.revert.as_ref();
-    let revert_reason = revert
-        .map_or(DURATION_OVER, |it| it.reason.as_str())
-        .to_owned();
+    let revert_reason = revert.map_or(DURATION_OVER, |it| it.reason.as_str()).to_owned();
     let recovery = transition.next.recovery.clone();
     let recovery = recovery.as_ref();
     let gap = recovery.and_then(|it| it.blind_seconds);
@@ -213,11 +198,7 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
         format!("did not recover in time: {missing}")
     };
     let summary = summary + &not_verified(transition).unwrap_or_default();
-    let data = transition
-        .observed
-        .probes
-        .iter()
-        .find_map(|it| it.data.clone());
+    let data = transition.observed.probes.iter().find_map(|it| it.data.clone());
     let unobserved = recovery.and_then(|it| it.last_sample) != Some(Rfc3339Time(transition.now));
     let disturbance = side_effect(transition);
     let survived = recovered && data.is_none() && !had_split_brain(transition);
@@ -320,10 +301,8 @@ mod tests {
     fn abort_after_the_kill_waits_until_the_engine_has_stopped() {
         let mut run = run(false, NOW);
         (run.plan.lasts, run.plan.stable_after) = (None, Duration::ZERO);
-        run.status.chaos_object = Some(ChaosObject {
-            kind: "ChaosEngine".to_owned(),
-            ..created_object()
-        });
+        run.status.chaos_object =
+            Some(ChaosObject { kind: "ChaosEngine".to_owned(), ..created_object() });
         let revert =
             json!({"reason": "UserAbort", "requestedAt": ago(120), "revertedAt": ago(121)});
         run.status.revert = serde_json::from_value(revert).unwrap();
@@ -355,20 +334,15 @@ mod tests {
         if let Observation::Seen(subject) = &mut observed.subject {
             subject.has_primary = true;
             subject.members[0].primary = true;
-            let other = Member {
-                name: "pg-2".to_owned(),
-                ..subject.members[0].clone()
-            };
+            let other = Member { name: "pg-2".to_owned(), ..subject.members[0].clone() };
             subject.members.push(other);
         }
         let split = || vec![format!("{SPLIT_BRAIN}: members that accept writes: 2")];
         // Failing checks of the previous sample, split brains counted before, and after.
         let rows = [(Vec::new(), 0, 0), (split(), 0, 1), (split(), 1, 1)];
         for (missing, before, after) in rows {
-            run.status.recovery = Some(RecoveryStatus {
-                missing,
-                ..pending_recovery(Rfc3339Time(NOW))
-            });
+            run.status.recovery =
+                Some(RecoveryStatus { missing, ..pending_recovery(Rfc3339Time(NOW)) });
             run.status.worst = Some(WorstObservedStatus {
                 split_brains: Some(before),
                 ..WorstObservedStatus::default()
@@ -402,10 +376,7 @@ mod tests {
         let transition = Transition::new(&run, &observed, NOW);
         let later = Rfc3339Time(NOW + Duration::from_secs(9));
         let since = [ago(9), later].map(|good| {
-            let before = RecoveryStatus {
-                first_good: Some(good),
-                ..pending_recovery(later)
-            };
+            let before = RecoveryStatus { first_good: Some(good), ..pending_recovery(later) };
             with_sample(&transition, &before, Vec::new()).first_good
         });
         assert_eq!(since, [ago(9), Rfc3339Time(NOW)].map(Some));

@@ -24,10 +24,7 @@ pub(super) const REQUIRED_FIELDS: [(&str, FieldType); 15] = [
     ("mttr_expected", FieldType::Text),
     ("expected_data_loss", FieldType::Text),
     ("likelihood", FieldType::OneOf(&["Low", "Medium", "High"])),
-    (
-        "business_impact",
-        FieldType::OneOf(&["Low", "Medium", "High", "Critical"]),
-    ),
+    ("business_impact", FieldType::OneOf(&["Low", "Medium", "High", "Critical"])),
     ("affected_components", FieldType::TextOrList),
     ("notes_assumptions", FieldType::TextOrList),
     ("test_enabled", FieldType::Bool),
@@ -63,24 +60,19 @@ impl FieldType {
             Self::Text => (is_text(value), "a non-empty string".to_owned()),
             Self::TextOrList => {
                 let list = value.as_array().is_some_and(|all| all.iter().all(is_text));
-                (
-                    value.is_string() || list,
-                    "a string or a list of strings".to_owned(),
-                )
+                (value.is_string() || list, "a string or a list of strings".to_owned())
             }
             Self::Bool => (value.is_boolean(), "true or false".to_owned()),
-            Self::TextOrNull => (
-                is_text(value) || value.is_null(),
-                "a file name or null".to_owned(),
-            ),
+            Self::TextOrNull => {
+                (is_text(value) || value.is_null(), "a file name or null".to_owned())
+            }
             Self::OneOf(allowed) => {
                 let one = value.as_str().is_some_and(|text| allowed.contains(&text));
                 (one, format!("one of {}", allowed.join(", ")))
             }
-            Self::Count => (
-                value.as_u64().is_some_and(|it| it > 0),
-                "a positive integer".to_owned(),
-            ),
+            Self::Count => {
+                (value.as_u64().is_some_and(|it| it > 0), "a positive integer".to_owned())
+            }
         };
         (!valid).then(|| format!("{value}, expected {accepted}"))
     }
@@ -96,9 +88,6 @@ mod tests {
     fn count_must_be_positive() {
         assert_eq!(FieldType::Count.validate(&json!(1)), None);
         let expected = "0, expected a positive integer";
-        assert_eq!(
-            FieldType::Count.validate(&json!(0)).as_deref(),
-            Some(expected)
-        );
+        assert_eq!(FieldType::Count.validate(&json!(0)).as_deref(), Some(expected));
     }
 }

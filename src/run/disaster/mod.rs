@@ -128,30 +128,21 @@ pub fn slug(name: &str) -> String {
 impl ScenarioList {
     fn add(&mut self, level: FindingLevel, field: &str, message: String) {
         let field = field.to_owned();
-        self.findings.push(ScenarioFinding {
-            level,
-            field,
-            message,
-        });
+        self.findings.push(ScenarioFinding { level, field, message });
     }
 
     fn add_scenario(&mut self, field: String, item: &Value) {
         let Some(map) = item.as_object() else {
             return self.add(FindingLevel::Error, &field, "expected an object".to_owned());
         };
-        let enabled = map
-            .get("test_enabled")
-            .and_then(Value::as_bool)
-            .unwrap_or(false);
+        let enabled = map.get("test_enabled").and_then(Value::as_bool).unwrap_or(false);
         let automated: &[(&str, FieldType)] = if enabled { &AUTOMATED_FIELDS } else { &[] };
         for (name, field_type) in REQUIRED_FIELDS.iter().chain(automated) {
             let path = format!("{field}.{name}");
             match map.get(*name) {
-                None => self.add(
-                    FindingLevel::Error,
-                    &path,
-                    "required field is missing".to_owned(),
-                ),
+                None => {
+                    self.add(FindingLevel::Error, &path, "required field is missing".to_owned())
+                }
                 Some(value) => {
                     if let Some(error) = field_type.validate(value) {
                         self.add(FindingLevel::Error, &path, error);
@@ -160,28 +151,19 @@ impl ScenarioList {
             }
         }
         let is_known = |key: &str| {
-            REQUIRED_FIELDS
-                .iter()
-                .chain(&AUTOMATED_FIELDS)
-                .any(|(name, _)| *name == key)
+            REQUIRED_FIELDS.iter().chain(&AUTOMATED_FIELDS).any(|(name, _)| *name == key)
         };
         for key in map.keys().filter(|key| !is_known(key)) {
             let path = format!("{field}.{key}");
             self.add(FindingLevel::Warning, &path, "unknown field".to_owned());
         }
-        let name = map
-            .get("scenario")
-            .and_then(Value::as_str)
-            .unwrap_or_default();
+        let name = map.get("scenario").and_then(Value::as_str).unwrap_or_default();
         let scenario = Scenario {
             name: name.to_owned(),
             slug: slug(name),
             enabled,
             field,
-            said: map
-                .iter()
-                .map(|(key, value)| (key.clone(), value.clone()))
-                .collect(),
+            said: map.iter().map(|(key, value)| (key.clone(), value.clone())).collect(),
         };
         self.check_consistency(&scenario);
         self.scenarios.push(scenario);
@@ -211,24 +193,19 @@ impl ScenarioList {
             let message = format!("{poll}, expected less than mttr_seconds ({total})");
             self.add(FindingLevel::Error, &path("poll_interval"), message);
         }
-        if let (Some(interval), Some(total)) = (
-            it.number("chaos_interval"),
-            it.number("total_chaos_duration"),
-        ) && interval > total
+        if let (Some(interval), Some(total)) =
+            (it.number("chaos_interval"), it.number("total_chaos_duration"))
+            && interval > total
         {
             let message = format!("{interval}, expected at most total_chaos_duration ({total})");
             self.add(FindingLevel::Error, &path("chaos_interval"), message);
         }
-        if let (Some(expected), Some(seconds)) = (
-            it.text("mttr_expected").and_then(parse_loose_duration),
-            it.number("mttr_seconds"),
-        ) && expected != Duration::from_secs(seconds)
+        if let (Some(expected), Some(seconds)) =
+            (it.text("mttr_expected").and_then(parse_loose_duration), it.number("mttr_seconds"))
+            && expected != Duration::from_secs(seconds)
         {
-            let message = format!(
-                "{}s differs from mttr_expected ({}s)",
-                seconds,
-                expected.as_secs()
-            );
+            let message =
+                format!("{}s differs from mttr_expected ({}s)", seconds, expected.as_secs());
             self.add(FindingLevel::Warning, &path("mttr_seconds"), message);
         }
         for name in ["rto_target", "rpo_target"] {
@@ -245,9 +222,7 @@ impl ScenarioList {
     fn check_test_file_name(&mut self, it: &Scenario, file: &str) {
         let path = format!("{}.test_file", it.field);
         let expected = format!("test_dr_{}.py", it.slug);
-        let middle = file
-            .strip_prefix("test_dr_")
-            .and_then(|it| it.strip_suffix(".py"));
+        let middle = file.strip_prefix("test_dr_").and_then(|it| it.strip_suffix(".py"));
         if middle.is_none() {
             let message =
                 format!("{file:?}, expected the form test_dr_<scenario>.py, here {expected}");
@@ -289,11 +264,7 @@ impl ScenarioList {
                 None => continue,
             };
             let path = format!("{}.scenario", it.field);
-            self.add(
-                FindingLevel::Error,
-                &path,
-                format!("{:?}, {error}", it.name),
-            );
+            self.add(FindingLevel::Error, &path, format!("{:?}, {error}", it.name));
         }
     }
 
@@ -311,9 +282,7 @@ impl ScenarioList {
             };
             let errors = CompiledExperiment::compile(&object, ReferencedObjects::NONE).err();
             for problem in errors.into_iter().flatten() {
-                let origin = FIELD_ORIGINS
-                    .iter()
-                    .find(|(to, _)| problem.field.contains(to));
+                let origin = FIELD_ORIGINS.iter().find(|(to, _)| problem.field.contains(to));
                 let from = origin.map_or("chaos_type", |(_, from)| from);
                 let path = format!("{}.{from}", it.field);
                 self.add(FindingLevel::Error, &path, problem.to_string());
@@ -325,10 +294,7 @@ impl ScenarioList {
     #[must_use]
     pub fn first_error(&self, scenario: &Scenario) -> Option<&ScenarioFinding> {
         let own = format!("{}.", scenario.field);
-        let mut errors = self
-            .findings
-            .iter()
-            .filter(|it| it.level == FindingLevel::Error);
+        let mut errors = self.findings.iter().filter(|it| it.level == FindingLevel::Error);
         errors.find(|it| it.field.starts_with(&own))
     }
 
@@ -342,11 +308,7 @@ impl ScenarioList {
         for it in self.scenarios.clone() {
             if let Some(file) = it.text("test_file").filter(|file| !tests.contains(*file)) {
                 let path = format!("{}.test_file", it.field);
-                self.add(
-                    FindingLevel::Error,
-                    &path,
-                    format!("{file:?} does not exist"),
-                );
+                self.add(FindingLevel::Error, &path, format!("{file:?} does not exist"));
             }
         }
         let ours = tests.iter().filter(|file| file.starts_with("test_dr_"));

@@ -28,16 +28,9 @@ pub(super) fn pin(
     victims: &[Victim<'_>],
     parsed: &Experiment,
 ) -> Result<(), Unreadable> {
-    let targets_nodes = parsed
-        .faults
-        .iter()
-        .any(|it| matches!(it.aim, FaultTarget::Nodes(_)));
+    let targets_nodes = parsed.faults.iter().any(|it| matches!(it.aim, FaultTarget::Nodes(_)));
     let no_experiments = || {
-        Unreadable::new(
-            "spec.template.spec.experiments",
-            "missing",
-            "a list with one experiment",
-        )
+        Unreadable::new("spec.template.spec.experiments", "missing", "a list with one experiment")
     };
     let experiments = value
         .pointer_mut("/spec/experiments")
@@ -121,10 +114,7 @@ mod tests {
         let mut engine = json!({"spec": {"experiments": [experiment]}});
         pin(&mut engine, &[], &parsed).unwrap();
         let env = environment(&mut engine["spec"]["experiments"][0]).unwrap();
-        assert_eq!(
-            get_env(env, "CHAOS_INTERVAL"),
-            get_env(env, "TOTAL_CHAOS_DURATION")
-        );
+        assert_eq!(get_env(env, "CHAOS_INTERVAL"), get_env(env, "TOTAL_CHAOS_DURATION"));
         get_env(env, "TOTAL_CHAOS_DURATION")
     }
 

@@ -80,35 +80,21 @@ struct Pinner {
 }
 
 const PINNERS: [Pinner; 2] = [
-    Pinner {
-        group: "chaos-mesh.org",
-        kinds: chaos_mesh::KINDS,
-        pin: chaos_mesh::pin,
-    },
-    Pinner {
-        group: "litmuschaos.io",
-        kinds: &["ChaosEngine"],
-        pin: litmus::pin,
-    },
+    Pinner { group: "chaos-mesh.org", kinds: chaos_mesh::KINDS, pin: chaos_mesh::pin },
+    Pinner { group: "litmuschaos.io", kinds: &["ChaosEngine"], pin: litmus::pin },
 ];
 
 fn pinner_for(object: &Object) -> Result<&'static Pinner, PinError> {
-    let supports = |pinner: &&Pinner| {
-        pinner
-            .kinds
-            .iter()
-            .any(|kind| object.is(pinner.group, kind))
-    };
-    PINNERS.iter().find(supports).ok_or_else(|| PinError::Kind {
-        kind: object.reference().kind.clone(),
-    })
+    let supports = |pinner: &&Pinner| pinner.kinds.iter().any(|kind| object.is(pinner.group, kind));
+    PINNERS
+        .iter()
+        .find(supports)
+        .ok_or_else(|| PinError::Kind { kind: object.reference().kind.clone() })
 }
 
 /// Returns the API group and kind of everything that can be pinned.
 pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
-    PINNERS
-        .iter()
-        .flat_map(|pinner| pinner.kinds.iter().map(|kind| (pinner.group, *kind)))
+    PINNERS.iter().flat_map(|pinner| pinner.kinds.iter().map(|kind| (pinner.group, *kind)))
 }
 
 /// Converts a template to an object with the given namespace and name, not yet pinned.
@@ -122,11 +108,7 @@ pub fn template_object(
 ) -> Result<Object, Unreadable> {
     let mut value = template.clone();
     let invalid = |found: &str| {
-        Unreadable::new(
-            "spec.template",
-            found,
-            "a chaos object with apiVersion, kind and spec",
-        )
+        Unreadable::new("spec.template", found, "a chaos object with apiVersion, kind and spec")
     };
     let map = value.as_object_mut().ok_or_else(|| invalid("not a map"))?;
     map.remove("status");
@@ -156,9 +138,7 @@ pub(super) fn with_experiment_name(template: Object) -> Object {
 pub fn experiment(object: &Object, referenced: &ReferencedObjects) -> Result<Experiment, PinError> {
     pinner_for(object)?;
     let read = fault::read(object, referenced)?;
-    read.ok_or_else(|| PinError::Kind {
-        kind: object.reference().kind.clone(),
-    })
+    read.ok_or_else(|| PinError::Kind { kind: object.reference().kind.clone() })
 }
 
 /// Returns the pods that a template's own selectors match, or that run on the nodes it selects, so
@@ -224,11 +204,7 @@ pub fn pin_template(
     (pinner.pin)(&mut value, victims, &experiment(template, referenced)?)?;
     mark(&mut value, run);
     let object = Object::new(value).map_err(|error| {
-        PinError::Unreadable(Unreadable::new(
-            "spec.template",
-            error.to_string(),
-            "an object",
-        ))
+        PinError::Unreadable(Unreadable::new("spec.template", error.to_string(), "an object"))
     })?;
     let experiment = experiment(&object, referenced)?;
     match find_unpinned_target(&experiment, victims, inventory) {
@@ -261,10 +237,8 @@ fn find_unpinned_target(
     victims: &[Victim<'_>],
     inventory: &Inventory,
 ) -> Option<String> {
-    let named: BTreeMap<(&str, &str), &str> = victims
-        .iter()
-        .map(|it| ((it.namespace, it.name), it.node))
-        .collect();
+    let named: BTreeMap<(&str, &str), &str> =
+        victims.iter().map(|it| ((it.namespace, it.name), it.node)).collect();
     experiment.faults.iter().find_map(|fault| match &fault.aim {
         // The remote end of the traffic is defined by the template and judged by the validating
         // webhook.
@@ -319,9 +293,6 @@ mod tests {
         let read = experiment(&objects[0], ReferencedObjects::NONE).unwrap();
         let inventory = Inventory::from_objects(&objects, Origin::Recorded);
         let found = find_unpinned_target(&read, &[], &inventory);
-        assert_eq!(
-            found.as_deref(),
-            Some("a random subset of the selected pods")
-        );
+        assert_eq!(found.as_deref(), Some("a random subset of the selected pods"));
     }
 }

@@ -34,19 +34,12 @@ pub(crate) fn assess(history: &History, subject: &RunSubject, now: Duration) -> 
         it.started >= history.valid_from && now.saturating_sub(it.finished) <= MAX_ROUND_AGE
     };
     let Some(latest) = history.rounds.back().filter(is_current) else {
-        return ReplicationHealth {
-            sampling: true,
-            ..ReplicationHealth::default()
-        };
+        return ReplicationHealth { sampling: true, ..ReplicationHealth::default() };
     };
     let mut round = latest.clone();
     let exists = |was: &Member| subject.members.iter().any(|it| is_same_process(it, was));
     round.samples.retain(|it| exists(&it.member));
-    let assessment = Assessment {
-        history,
-        subject,
-        round: &round,
-    };
+    let assessment = Assessment { history, subject, round: &round };
     let mut health = assessment.overview();
     for sample in round.samples.iter().filter(|it| it.member.ready) {
         let finding = match &sample.state {
@@ -134,9 +127,9 @@ impl Assessment<'_> {
         match (&state.link, &state.view) {
             (Link::Broken(reason), _) => Some(Finding::Broken(reason.clone())),
             (Link::Donor(detail), _) => Some(Finding::Unsettled(detail.clone())),
-            (Link::NeedsGrant(grant), _) => Some(Finding::Unverified(format!(
-                "grant {grant} to the probe's user"
-            ))),
+            (Link::NeedsGrant(grant), _) => {
+                Some(Finding::Unverified(format!("grant {grant} to the probe's user")))
+            }
             (Link::Streaming, Some(view)) if view.size < peers => Some(Finding::Unsettled(
                 format!("its cluster has {} of {peers} members", view.size),
             )),

@@ -137,15 +137,13 @@ impl History {
             Progress::Lag(lag) => Some(lag),
             Progress::Unknown => None,
             Progress::Wal { .. } | Progress::Binlog { .. } if state.writable => None,
-            Progress::Wal {
-                position,
-                replay_age,
-            } if self.was_always_behind(state, position, at) => behind(position).max(replay_age),
+            Progress::Wal { position, replay_age }
+                if self.was_always_behind(state, position, at) =>
+            {
+                behind(position).max(replay_age)
+            }
             Progress::Wal { position, .. } => behind(position),
-            Progress::Binlog {
-                position,
-                applier_lag,
-            } => behind(position).max(applier_lag),
+            Progress::Binlog { position, applier_lag } => behind(position).max(applier_lag),
         }
     }
 

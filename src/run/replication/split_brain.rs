@@ -66,10 +66,9 @@ pub(super) fn conflicts<'a>(
     for (index, (first, a)) in writers.iter().copied().enumerate() {
         let others = writers.iter().copied().skip(index + 1);
         let others = others.filter(|(_, b)| is_conflict(a, b));
-        found.extend(others.map(|(second, b)| Conflict {
-            members: [first, second],
-            states: [a, b],
-        }));
+        found.extend(
+            others.map(|(second, b)| Conflict { members: [first, second], states: [a, b] }),
+        );
     }
     found
 }

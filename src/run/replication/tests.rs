@@ -10,10 +10,7 @@ fn seconds(count: u64) -> Duration {
 }
 
 fn wal(position: u64) -> Progress {
-    Progress::Wal {
-        position,
-        replay_age: Some(seconds(3600)),
-    }
+    Progress::Wal { position, replay_age: Some(seconds(3600)) }
 }
 
 fn binlog(position: &str, lag: &str) -> Progress {
@@ -32,12 +29,7 @@ fn state(text: &str, instance: usize) -> State {
         lineage: lineage.to_owned(),
         ..ServerState::default()
     };
-    let standbys = |connected, synchronous| {
-        Some(Standbys {
-            connected,
-            synchronous,
-        })
-    };
+    let standbys = |connected, synchronous| Some(Standbys { connected, synchronous });
     match name.split(':').collect::<Vec<_>>()[..] {
         ["down"] => return Err("timed out".to_owned()),
         ["primary"] => (it.writable, it.progress) = (true, wal(10)),
@@ -97,11 +89,7 @@ fn history(subject: &RunSubject, rounds: &str) -> (History, Duration) {
                 member: member.clone(),
                 state: state(text, index),
             });
-            history.record(Round {
-                started: now,
-                finished: now,
-                samples: samples.collect(),
-            });
+            history.record(Round { started: now, finished: now, samples: samples.collect() });
         }
     }
     (history, now)
@@ -150,10 +138,7 @@ fn ready_member_that_does_not_replicate_is_broken() {
         ("peer:1:3 peer:1:3 donor * 2", "unsettled c"),
         // A standby cluster has no writer.
         ("standby standby standby * 2", ""),
-        (
-            "primary standby standby; standby standby standby",
-            "writer lost",
-        ),
+        ("primary standby standby; standby standby standby", "writer lost"),
     ];
     check(false, &rows);
 }
@@ -164,14 +149,8 @@ fn unread_member_is_not_broken() {
         ("primary standby down * 2", "unverified c"),
         ("primary hidden hidden * 2", "unverified b, unverified c"),
         ("peer:1:3 peer:1:3 down * 2", "unverified c"),
-        (
-            "primary standby standby; primary standby down",
-            "unsettled c",
-        ),
-        (
-            "primary standby standby; down standby standby",
-            "unsettled a",
-        ),
+        ("primary standby standby; primary standby down", "unsettled c"),
+        ("primary standby standby; down standby standby", "unsettled a"),
         ("proxied proxied standby * 5", "unverified a, unverified b"),
         // Unless the primary reports that it has no standby.
         ("alone down down * 2", "broken b, broken c"),
@@ -185,18 +164,9 @@ fn split_brain_needs_the_same_writers_in_three_rounds() {
     let rows = [
         ("primary primary standby * 3", "split"),
         ("primary primary standby * 2", "unsettled b"),
-        (
-            "primary standby standby; primary primary standby; standby primary standby",
-            "",
-        ),
-        (
-            "primary primary standby; primary down standby; primary primary standby",
-            "unsettled b",
-        ),
-        (
-            "primary primary standby * 2; primary standby primary",
-            "unsettled c",
-        ),
+        ("primary standby standby; primary primary standby; standby primary standby", ""),
+        ("primary primary standby; primary down standby; primary primary standby", "unsettled b"),
+        ("primary primary standby * 2; primary standby primary", "unsettled c"),
     ];
     check(false, &rows);
 }
@@ -210,10 +180,7 @@ fn unrelated_writers_are_a_split_brain_only_if_one_is_expected() {
         ("mysql mysql mysql * 3", ""),
         ("primary@1 primary@2 primary@3 * 3", ""),
         ("mysql@1 standby@1 mysql@3 * 3", "broken c"),
-        (
-            "mysql@1 standby@1 standby@1; mysql@1 standby@1 mysql@3 * 3",
-            "split, broken c",
-        ),
+        ("mysql@1 standby@1 standby@1; mysql@1 standby@1 mysql@3 * 3", "split, broken c"),
     ];
     check(false, &rows);
 }
@@ -262,21 +229,12 @@ fn standby_lags_since_the_primary_was_first_ahead() {
         ("primary standby * 9", Some(0)),
         ("primary:20 standby:19; primary:30 standby:29", Some(0)),
         ("primary standby; primary:20 standby * 6", Some(5)),
-        (
-            "primary standby; primary:20 down * 5; primary:30 standby",
-            Some(5),
-        ),
-        (
-            "primary standby; primary:20 standby * 6; primary:20 standby:20",
-            Some(0),
-        ),
+        ("primary standby; primary:20 down * 5; primary:30 standby", Some(5)),
+        ("primary standby; primary:20 standby * 6; primary:20 standby:20", Some(0)),
         // The standby was behind before the first sample.
         ("primary:20 standby * 2", Some(3600)),
         // WAL that a failover has discarded is not missing.
-        (
-            "primary standby; primary:20 standby * 6; standby primary",
-            Some(0),
-        ),
+        ("primary standby; primary:20 standby * 6; standby primary", Some(0)),
         ("down standby * 2", None),
         ("primary * 2", None),
     ] {

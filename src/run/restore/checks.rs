@@ -77,12 +77,8 @@ impl RestoreSpec {
             }
         };
         let reference = status.point_in_time.unwrap_or(status.started_at).0;
-        let bound = status
-            .backup_finished_at
-            .filter(|_| status.point_in_time.is_none());
-        let age = data_time
-            .or(bound.map(|it| it.0))
-            .map(|it| seconds(it, reference));
+        let bound = status.backup_finished_at.filter(|_| status.point_in_time.is_none());
+        let age = data_time.or(bound.map(|it| it.0)).map(|it| seconds(it, reference));
         status.data_time = data_time.map(Rfc3339Time);
         status.data_age_seconds = age;
         let [took, old] =
@@ -96,10 +92,7 @@ impl RestoreSpec {
         };
         let summary = format!("restored in {}; {described}", format_measured(took));
         let missed = |reason, target: &str, limit| {
-            Ending::new(
-                reason,
-                format!("{summary}; the {target} is {}", format_duration(limit)),
-            )
+            Ending::new(reason, format!("{summary}; the {target} is {}", format_duration(limit)))
         };
         let is_past = status.point_in_time.is_some()
             && data_time.is_some_and(|it| seconds(reference, it) > 1);
@@ -129,16 +122,10 @@ pub(crate) fn seconds(from: Timestamp, to: Timestamp) -> u64 {
 
 /// Parses the result of `dataTimeQuery`.
 fn data_time(answer: &Answer) -> Result<Timestamp, String> {
-    let text = answer
-        .as_ref()
-        .map_err(|error| format!("failed: {error}"))?;
+    let text = answer.as_ref().map_err(|error| format!("failed: {error}"))?;
     let text = text.as_deref().ok_or("returned no value")?;
     let epoch = || Timestamp::from_second(text.split('.').next()?.parse().ok()?).ok();
-    let utc = || {
-        TimeZone::UTC
-            .to_timestamp(text.parse::<DateTime>().ok()?)
-            .ok()
-    };
+    let utc = || TimeZone::UTC.to_timestamp(text.parse::<DateTime>().ok()?).ok();
     let parsed = epoch().or_else(|| text.parse().ok()).or_else(utc);
     parsed.ok_or_else(|| "returned neither a timestamp nor seconds since 1970".to_owned())
 }
@@ -148,9 +135,7 @@ impl AssertionSpec {
     /// may read a run than its database.
     pub(crate) fn check(&self, answer: &Answer) -> Check {
         let value = answer.as_ref().ok().and_then(Option::as_deref);
-        let number = value
-            .and_then(|it| it.parse::<f64>().ok())
-            .filter(|it| it.is_finite());
+        let number = value.and_then(|it| it.parse::<f64>().ok()).filter(|it| it.is_finite());
         let is_boolean = |it: &&str| ["true", "false"].contains(it);
         let quoted = value.filter(|it| number.is_some() || is_boolean(it));
         let found = match (answer, quoted) {
@@ -163,27 +148,15 @@ impl AssertionSpec {
         let expectations = [
             is_plain.then(|| (matches!(value, Some("true" | "1")), "true".to_owned())),
             (self.equals.as_deref()).map(|it| (value == Some(it), format!("{it:?}"))),
-            (self.min).map(|min| {
-                (
-                    number.is_some_and(|it| it >= min),
-                    format!("at least {min}"),
-                )
-            }),
+            (self.min).map(|min| (number.is_some_and(|it| it >= min), format!("at least {min}"))),
             (self.max).map(|max| (number.is_some_and(|it| it <= max), format!("at most {max}"))),
         ];
-        let unmet = expectations
-            .into_iter()
-            .flatten()
-            .find(|(is_met, _)| !is_met);
+        let unmet = expectations.into_iter().flatten().find(|(is_met, _)| !is_met);
         let (result, seen) = match unmet {
             None => (CheckOutcome::Good, found),
             Some((_, expected)) => (CheckOutcome::Bad, format!("{found}; expected {expected}")),
         };
-        Check {
-            name: format!("Assertion:{}", self.name),
-            result,
-            seen: one_line(&seen),
-        }
+        Check { name: format!("Assertion:{}", self.name), result, seen: one_line(&seen) }
     }
 }
 
@@ -204,17 +177,9 @@ mod tests {
     #[test]
     fn assertion_passes_only_with_the_expected_value_and_quotes_no_text() {
         for (expect, good, bad) in [
-            (
-                json!({}),
-                &["true", "1"][..],
-                &["false", "0", "2", "secret"][..],
-            ),
+            (json!({}), &["true", "1"][..], &["false", "0", "2", "secret"][..]),
             (json!({"equals": "secret"}), &["secret"], &["secret2", "1"]),
-            (
-                json!({"min": 3}),
-                &["3", "1e3"],
-                &["2.9", "inf", "NaN", "secret"],
-            ),
+            (json!({"min": 3}), &["3", "1e3"], &["2.9", "inf", "NaN", "secret"]),
             (json!({"min": 1, "max": 2}), &["1", "2"], &["0", "3"]),
         ] {
             let spec = json!({"name": "a", "query": "q"});
@@ -269,52 +234,18 @@ mod tests {
         let nine = Some("09:00:00");
         for (spec, point, data, expected) in [
             (json!({"rto": "1m"}), None, None, (RESTORED, Some(7200))),
-            (
-                json!({"rto": "59s"}),
-                None,
-                None,
-                (RTO_EXCEEDED, Some(7200)),
-            ),
+            (json!({"rto": "59s"}), None, None, (RTO_EXCEEDED, Some(7200))),
             (json!({"rpo": "2h"}), None, None, (RESTORED, Some(7200))),
-            (
-                json!({"rpo": "1h"}),
-                None,
-                None,
-                (DATA_AGE_UNKNOWN, Some(7200)),
-            ),
+            (json!({"rpo": "1h"}), None, None, (DATA_AGE_UNKNOWN, Some(7200))),
             (json!({"rpo": "1h"}), None, nine, (RESTORED, Some(3600))),
-            (
-                json!({"rpo": "59m"}),
-                None,
-                nine,
-                (RPO_EXCEEDED, Some(3600)),
-            ),
-            (
-                json!({"rpo": "1s"}),
-                None,
-                Some("10:00:30"),
-                (RESTORED, Some(0)),
-            ),
-            (
-                json!({"rpo": "1m"}),
-                nine,
-                Some("08:59:00"),
-                (RESTORED, Some(60)),
-            ),
+            (json!({"rpo": "59m"}), None, nine, (RPO_EXCEEDED, Some(3600))),
+            (json!({"rpo": "1s"}), None, Some("10:00:30"), (RESTORED, Some(0))),
+            (json!({"rpo": "1m"}), nine, Some("08:59:00"), (RESTORED, Some(60))),
             (json!({"rpo": "9h"}), nine, None, (DATA_AGE_UNKNOWN, None)),
-            (
-                json!({}),
-                nine,
-                Some("09:00:02"),
-                (PAST_POINT_IN_TIME, Some(0)),
-            ),
+            (json!({}), nine, Some("09:00:02"), (PAST_POINT_IN_TIME, Some(0))),
             (json!({}), None, Some("noon"), (DATA_AGE_UNKNOWN, None)),
         ] {
-            assert_eq!(
-                conclude(spec.clone(), point, data),
-                expected,
-                "{spec} {point:?} {data:?}"
-            );
+            assert_eq!(conclude(spec.clone(), point, data), expected, "{spec} {point:?} {data:?}");
         }
     }
 }

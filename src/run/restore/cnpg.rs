@@ -149,11 +149,7 @@ fn latest_backup(restore: &Restore<'_>) -> Option<Timestamp> {
             && it["spec"]["method"] != "volumeSnapshot"
             && it["status"]["phase"] == "completed"
     };
-    let backups = restore
-        .source
-        .backups
-        .iter()
-        .map(crate::object::Object::value);
+    let backups = restore.source.backups.iter().map(crate::object::Object::value);
     let times = backups.filter(is_own).map(|it| &it["status"]["stoppedAt"]);
     let reported = &cluster["status"]["lastSuccessfulBackupByMethod"]["barmanObjectStore"];
     let created = time(&cluster["metadata"]["creationTimestamp"]);
@@ -164,11 +160,7 @@ fn latest_backup(restore: &Restore<'_>) -> Option<Timestamp> {
 
 pub(super) fn progress(instance: &Instance, cluster: &Value) -> Progress {
     let status = &cluster["status"];
-    let phase = format!(
-        "{} {}",
-        text(&status["phase"]),
-        text(&status["phaseReason"])
-    );
+    let phase = format!("{} {}", text(&status["phase"]), text(&status["phaseReason"]));
     if condition(cluster, "Ready")["status"] == "True" {
         instance.ready_server(("cnpg.io/podRole", "instance"), None)
     } else if phase.contains("unrecoverable") {

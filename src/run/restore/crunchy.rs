@@ -10,11 +10,8 @@ use super::reason::Ending;
 use super::{Blueprint, Kind, Restore, postgres};
 use crate::object::Object;
 
-pub(super) const CLUSTER: Kind = (
-    "postgres-operator.crunchydata.com",
-    "v1beta1",
-    "PostgresCluster",
-);
+pub(super) const CLUSTER: Kind =
+    ("postgres-operator.crunchydata.com", "v1beta1", "PostgresCluster");
 pub(super) const CLUSTER_LABEL: &str = "postgres-operator.crunchydata.com/cluster";
 const ROLE_LABEL: &str = "postgres-operator.crunchydata.com/role";
 pub(super) const RESTORE_LABEL: &str = "postgres-operator.crunchydata.com/pgbackrest-restore";
@@ -41,10 +38,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let mut reported = items(&cluster["status"]["pgbackrest"]["repos"]);
     let initial =
         reported.find(|repo| repo["replicaCreateBackupComplete"] == true && repos.is_array());
-    let repo = latest.map_or(
-        &initial.unwrap_or(&repos[0])["name"],
-        |backup| &backup["repo"],
-    );
+    let repo = latest.map_or(&initial.unwrap_or(&repos[0])["name"], |backup| &backup["repo"]);
     if repo.is_null() {
         return Err(restore.no_backup("it has no pgBackRest repository"));
     }
@@ -126,9 +120,7 @@ fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
         Some(claim)
     };
     let tablespace = |it: &Value| json!({"name": it["name"], "dataVolumeClaimSpec": claim(&it["dataVolumeClaimSpec"])});
-    let tablespaces: Vec<Value> = items(&source["tablespaceVolumes"])
-        .map(tablespace)
-        .collect();
+    let tablespaces: Vec<Value> = items(&source["tablespaceVolumes"]).map(tablespace).collect();
     let own = json!({
         "name": "scratch",
         "replicas": 1,

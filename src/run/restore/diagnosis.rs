@@ -80,9 +80,7 @@ fn last_segment(log: &str) -> Option<&str> {
     log.rmatch_indices(RESTORED_SEGMENT).find_map(|(at, sign)| {
         let rest = log.get(at + sign.len()..)?.trim_start_matches(['\\', '"']);
         let name = rest.get(..SEGMENT_NAME_LEN)?;
-        name.bytes()
-            .all(|byte| byte.is_ascii_hexdigit())
-            .then_some(name)
+        name.bytes().all(|byte| byte.is_ascii_hexdigit()).then_some(name)
     })
 }
 
@@ -93,28 +91,13 @@ mod tests {
     #[test]
     fn random_log_is_never_quoted() {
         let signs = CAUSES.iter().flat_map(|cause| cause.signs).copied();
-        let noise = [
-            RESTORED_SEGMENT,
-            "\\",
-            "\"",
-            "000000010000",
-            "€",
-            "row",
-            "\n",
-        ];
+        let noise = [RESTORED_SEGMENT, "\\", "\"", "000000010000", "€", "row", "\n"];
         let parts: Vec<&str> = signs.chain(noise.repeat(12)).collect();
         let (mut random, mut segments) = (fastrand::Rng::with_seed(1), 0);
         for _ in 0..20_000 {
-            let log: String = (0..12)
-                .filter_map(|_| random.choice(&parts).copied())
-                .collect();
-            let message = diagnose(&log)
-                .map(|ending| ending.message)
-                .unwrap_or_default();
-            assert!(
-                !message.contains(['€', '"']) && !message.contains("row"),
-                "{log:?}"
-            );
+            let log: String = (0..12).filter_map(|_| random.choice(&parts).copied()).collect();
+            let message = diagnose(&log).map(|ending| ending.message).unwrap_or_default();
+            assert!(!message.contains(['€', '"']) && !message.contains("row"), "{log:?}");
             segments += usize::from(message.ends_with(')'));
         }
         assert!(segments > 0);

@@ -19,15 +19,8 @@ const POINT_IN_TIME_VARIABLE: &str = "FIREBREAK_POINT_IN_TIME";
 const DEADLINE_GRACE: Duration = Duration::from_mins(5);
 
 /// Volume types that nothing outside the pod depends on.
-const PRIVATE_VOLUMES: [&str; 7] = [
-    "configMap",
-    "downwardAPI",
-    "emptyDir",
-    "ephemeral",
-    "image",
-    "projected",
-    "secret",
-];
+const PRIVATE_VOLUMES: [&str; 7] =
+    ["configMap", "downwardAPI", "emptyDir", "ephemeral", "image", "projected", "secret"];
 
 /// Whether a container is a server, which must become ready. Any other is a task, which must exit.
 pub(super) fn is_server(container: &Value) -> bool {
@@ -45,9 +38,7 @@ pub(crate) fn validate(job: &Field<'_>) -> Vec<Unreadable> {
     let mut errors = Vec::new();
     let mut list = |name| {
         let items = pod.get(name).items();
-        items
-            .map_err(|error| errors.push(error))
-            .unwrap_or_default()
+        items.map_err(|error| errors.push(error)).unwrap_or_default()
     };
     let [containers, _, volumes] = ["containers", "initContainers", "volumes"].map(&mut list);
     if containers.is_empty() {
@@ -92,10 +83,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         merged(it.clone(), &json!({"env": env}))
     };
     let with_label = |it: &Value| match it.get("ephemeral") {
-        Some(_) => merged(
-            it.clone(),
-            &json!({"ephemeral": {"volumeClaimTemplate": label}}),
-        ),
+        Some(_) => merged(it.clone(), &json!({"ephemeral": {"volumeClaimTemplate": label}})),
         None => it.clone(),
     };
     let each = |list: &str, change: &dyn Fn(&Value) -> Value| {
@@ -115,9 +103,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     }});
     let template = merged(merged(template.clone(), &own), &label);
     let deadline = [restore.spec.time_allowed(), restore.time_to_check];
-    let deadline = deadline
-        .into_iter()
-        .fold(DEADLINE_GRACE, Duration::saturating_add);
+    let deadline = deadline.into_iter().fold(DEADLINE_GRACE, Duration::saturating_add);
     let deadline = u32::try_from(deadline.as_secs()).ok();
     Ok(Blueprint {
         pod_labels: template["metadata"]["labels"].clone(),

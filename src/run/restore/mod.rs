@@ -133,10 +133,7 @@ impl<'a> Scratch<'a> {
 
     pub(crate) fn name(self) -> String {
         let letters = self.uid.chars().filter(char::is_ascii_alphanumeric);
-        format!(
-            "{NAME_PREFIX}{}",
-            letters.take(NAME_UID_LEN).collect::<String>()
-        )
+        format!("{NAME_PREFIX}{}", letters.take(NAME_UID_LEN).collect::<String>())
     }
 
     pub(crate) fn reference(self, (group, version, kind): Kind) -> ObjectRef {
@@ -286,15 +283,10 @@ impl Restore<'_> {
         method: RestoreMethod,
         blueprint: &Blueprint,
     ) -> Result<(Vec<Object>, Isolation), Ending> {
-        let policies = NamespacePolicies {
-            scratch: self.scratch,
-            all: self.source.network_policies,
-        };
-        let pods: Vec<&Value> = blueprint
-            .job_labels
-            .iter()
-            .chain([&blueprint.pod_labels])
-            .collect();
+        let policies =
+            NamespacePolicies { scratch: self.scratch, all: self.source.network_policies };
+        let pods: Vec<&Value> =
+            blueprint.job_labels.iter().chain([&blueprint.pod_labels]).collect();
         if let Some(widened) = policies.widened(Direction::Egress, &pods) {
             return Ok((Vec::new(), Isolation::widening(widened)));
         }

@@ -19,10 +19,8 @@ use crate::selector::LabelSelector;
 pub(crate) const NETWORK_POLICY: Kind = ("networking.k8s.io", "v1", "NetworkPolicy");
 
 /// Policies of other APIs that a NetworkPolicy can widen. Their selectors are not read.
-pub(crate) const NAMESPACED_PLUGIN_POLICIES: [Kind; 2] = [
-    ("cilium.io", "v2", "CiliumNetworkPolicy"),
-    ("crd.projectcalico.org", "v1", "NetworkPolicy"),
-];
+pub(crate) const NAMESPACED_PLUGIN_POLICIES: [Kind; 2] =
+    [("cilium.io", "v2", "CiliumNetworkPolicy"), ("crd.projectcalico.org", "v1", "NetworkPolicy")];
 pub(crate) const CLUSTER_PLUGIN_POLICIES: [Kind; 4] = [
     ("cilium.io", "v2", "CiliumClusterwideNetworkPolicy"),
     ("crd.projectcalico.org", "v1", "GlobalNetworkPolicy"),
@@ -183,11 +181,7 @@ impl Isolation {
             ),
             Self::NotInForce(cause) => (CheckOutcome::Unknown, format!("not in force: {cause}")),
         };
-        Check {
-            name: ISOLATION_CHECK.to_owned(),
-            result,
-            seen: super::reason::one_line(&seen),
-        }
+        Check { name: ISOLATION_CHECK.to_owned(), result, seen: super::reason::one_line(&seen) }
     }
 }
 

@@ -31,22 +31,15 @@ const INERT_LIBRARIES: [&str; 13] = [
 const LIBRARIES: &str = "shared_preload_libraries";
 
 /// Parameters that write to an archive, wait for standbys, or make an operator load a library.
-const DROPPED_PREFIXES: [&str; 5] = [
-    "archive_",
-    "pg_failover_slots.",
-    "recovery_",
-    "synchronous_standby_names",
-    LIBRARIES,
-];
+const DROPPED_PREFIXES: [&str; 5] =
+    ["archive_", "pg_failover_slots.", "recovery_", "synchronous_standby_names", LIBRARIES];
 
 /// Returns the source's parameters for an instance that neither archives, waits nor replicates.
 pub(super) fn parameters(source: &Value) -> Value {
     let mut parameters: Map<String, Value> = source.as_object().cloned().unwrap_or_default();
     parameters.retain(|key, _| {
         let key = key.to_lowercase();
-        !DROPPED_PREFIXES
-            .iter()
-            .any(|prefix| key.starts_with(prefix))
+        !DROPPED_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
     });
     parameters.extend(INERT_PARAMETERS.map(|(key, value)| (key.to_owned(), value.into())));
     Value::Object(parameters)

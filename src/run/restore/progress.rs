@@ -124,9 +124,7 @@ impl Instance {
     /// Returns the names of the pod and the containers whose logs may show why the restore fails.
     /// The Barman Cloud plugin restores in a sidecar.
     pub(crate) fn suspect(&self, now: Timestamp) -> Option<(&str, Vec<&str>)> {
-        let failed = self
-            .pods()
-            .filter_map(|pod| Some((pod, failed_status(pod)?)));
+        let failed = self.pods().filter_map(|pod| Some((pod, failed_status(pod)?)));
         let last_failed = failed.max_by_key(|(pod, _)| last_exit(pod));
         let (pod, container) = self.retrying(now).or(last_failed)?;
         let containers = sidecars(pod).chain([container]);
@@ -183,9 +181,7 @@ impl Instance {
         (key, value): (&str, &str),
         after: Option<Timestamp>,
     ) -> Progress {
-        let mut servers = self
-            .pods()
-            .filter(|it| it["metadata"]["labels"][key] == value);
+        let mut servers = self.pods().filter(|it| it["metadata"]["labels"][key] == value);
         match servers.find(|it| condition(it, "Ready")["status"] == "True") {
             Some(pod) => Progress::Up {
                 since: time(&condition(pod, "Ready")["lastTransitionTime"]).max(after),
@@ -210,10 +206,8 @@ impl Instance {
         for container in containers() {
             let status = statuses(pod).find(|it| it["name"] == container["name"]);
             let status = status.unwrap_or(&Value::Null);
-            let (name, has_exited) = (
-                text(&container["name"]),
-                status["state"]["terminated"].is_object(),
-            );
+            let (name, has_exited) =
+                (text(&container["name"]), status["state"]["terminated"].is_object());
             match (job::is_server(container), has_exited) {
                 (true, true) => return failure(&format!("server container {name} exited")),
                 (true, false) if status["ready"] != true => {
@@ -233,10 +227,7 @@ impl Instance {
             _ => last_exit(pod),
         };
         let server = containers().find(|it| job::is_server(it));
-        Progress::Up {
-            since,
-            server: server.map(|container| member(pod, container)),
-        }
+        Progress::Up { since, server: server.map(|container| member(pod, container)) }
     }
 }
 
@@ -286,10 +277,7 @@ fn failed_container(pod: &Value) -> Option<String> {
     let status = failed_status(pod)?;
     let (name, exit) = (text(&status["name"]), &status["state"]["terminated"]);
     let detail = text(exit.get("message").unwrap_or(&exit["reason"]));
-    Some(format!(
-        "container {name} exited with {}: {detail}",
-        exit["exitCode"]
-    ))
+    Some(format!("container {name} exited with {}: {detail}", exit["exitCode"]))
 }
 
 fn member(pod: &Value, container: &Value) -> Member {

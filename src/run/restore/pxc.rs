@@ -35,13 +35,8 @@ const COPIED_FROM_MEMBERS: [&str; 11] = [
     "serviceAccountName",
     "tolerations",
 ];
-const COPIED_FROM_BACKUP: [&str; 5] = [
-    "image",
-    "imagePullPolicy",
-    "imagePullSecrets",
-    "serviceAccountName",
-    "storages",
-];
+const COPIED_FROM_BACKUP: [&str; 5] =
+    ["image", "imagePullPolicy", "imagePullSecrets", "serviceAccountName", "storages"];
 
 /// Keeps restored replication channels and events from running, whatever `SET PERSIST` stored. The
 /// operator's prepare Job reads it too.
@@ -73,10 +68,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     // The restored system users and encrypted tables need the source's Secrets.
     let secret = |key: &str, suffix: &str| {
         let set = source[key].as_str().filter(|it| !it.is_empty());
-        set.map_or_else(
-            || format!("{}-{suffix}", restore.source.name),
-            str::to_owned,
-        )
+        set.map_or_else(|| format!("{}-{suffix}", restore.source.name), str::to_owned)
     };
     let is_plain = source["tls"]["enabled"] == false;
     let own = json!({
@@ -92,10 +84,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     });
     let request = json!({"pxcCluster": name, "backupName": backup, "pitr": binary_logs(restore)?});
     Ok(Blueprint {
-        specs: vec![
-            merged(pick(source, &COPIED), &own),
-            merged(json!({}), &request),
-        ],
+        specs: vec![merged(pick(source, &COPIED), &own), merged(json!({}), &request)],
         claims: vec![claim],
         pod_labels: json!({
             CLUSTER_LABEL: name, COMPONENT_LABEL: "pxc",
@@ -144,10 +133,7 @@ fn binary_logs(restore: &Restore<'_>) -> Result<Option<Value>, Ending> {
 
 /// Returns the source's `my.cnf` without Galera's settings, which could join the source.
 fn configuration(members: &Value) -> String {
-    let lines = members["configuration"]
-        .as_str()
-        .unwrap_or_default()
-        .lines();
+    let lines = members["configuration"].as_str().unwrap_or_default().lines();
     let lines = lines.filter(|it| !it.to_lowercase().contains("wsrep"));
     lines.chain([QUIET]).collect::<Vec<_>>().join("\n")
 }
@@ -191,11 +177,7 @@ pub(crate) fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
 
 pub(super) fn progress(instance: &Instance, cluster: &Value) -> Progress {
     let state = text(&cluster["status"]["state"]);
-    let Some(restore) = instance
-        .objects
-        .get(1)
-        .map(|object| &object.value()["status"])
-    else {
+    let Some(restore) = instance.objects.get(1).map(|object| &object.value()["status"]) else {
         // The operator restores into the volume of a cluster that has started.
         return match state.as_str() {
             "ready" => Progress::NeedsObject,

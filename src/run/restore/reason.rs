@@ -46,12 +46,7 @@ pub(crate) const BY_OUTCOME: [(RunOutcome, &[&str]); 4] = [
     ),
     (
         RunOutcome::Inconclusive,
-        &[
-            DATA_AGE_UNKNOWN,
-            POINT_IN_TIME_NOT_REACHED,
-            QUERIES_INCOMPLETE,
-            UNOBSERVED,
-        ],
+        &[DATA_AGE_UNKNOWN, POINT_IN_TIME_NOT_REACHED, QUERIES_INCOMPLETE, UNOBSERVED],
     ),
     (
         RunOutcome::Error,
@@ -87,10 +82,7 @@ pub(crate) struct Ending {
 
 impl Ending {
     pub(crate) fn new(reason: &'static str, message: impl AsRef<str>) -> Self {
-        Self {
-            reason,
-            message: one_line(message.as_ref()),
-        }
+        Self { reason, message: one_line(message.as_ref()) }
     }
 
     /// Returns the ending for an API server's refusal, if a ResourceQuota caused it.

@@ -99,7 +99,5 @@ fn installed_account(rbac: &ReferencedObjects) -> Option<User> {
     let mut bindings = rbac.all(CLUSTER_ROLE_BINDING).map(Object::value);
     let subject = &bindings.find(|binding| binding["roleRef"]["name"] == CORE_ROLE)?["subjects"][0];
     let (namespace, name) = (subject["namespace"].as_str()?, subject["name"].as_str()?);
-    Some(User::named(format!(
-        "system:serviceaccount:{namespace}:{name}"
-    )))
+    Some(User::named(format!("system:serviceaccount:{namespace}:{name}")))
 }

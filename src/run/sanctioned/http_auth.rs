@@ -4,12 +4,8 @@ use crate::object::{Field, Unreadable};
 use crate::run::spec::probe::{HeaderSpec, HttpAuth};
 
 /// Headers that firebreak sets itself.
-const RESERVED_HEADERS: [&str; 4] = [
-    "content-length",
-    "content-type",
-    "transfer-encoding",
-    "user-agent",
-];
+const RESERVED_HEADERS: [&str; 4] =
+    ["content-length", "content-type", "transfer-encoding", "user-agent"];
 
 pub(super) fn validate(field: &Field<'_>, auth: &HttpAuth) -> Vec<Unreadable> {
     let mut errors = Vec::new();

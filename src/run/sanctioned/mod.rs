@@ -72,9 +72,7 @@ impl CompiledExperiment {
         object: &Object,
         referenced: &ReferencedObjects,
     ) -> Result<Self, Vec<Unreadable>> {
-        policy::compile_spec(object, |object, spec| {
-            Self::from_spec(object, spec, referenced)
-        })
+        policy::compile_spec(object, |object, spec| Self::from_spec(object, spec, referenced))
     }
 
     fn from_spec(
@@ -127,11 +125,7 @@ impl CompiledExperiment {
         };
         let template = self.template.as_ref();
         let base = template.map_or(run, |it| it.reference().clone());
-        ObjectRef {
-            namespace: namespace.to_owned(),
-            name: name.to_owned(),
-            ..base
-        }
+        ObjectRef { namespace: namespace.to_owned(), name: name.to_owned(), ..base }
     }
 }
 
@@ -166,11 +160,7 @@ fn read_fault(
                 }
                 Err(other @ (PinError::Kind { .. } | PinError::Loose(_))) => {
                     let accepted = "a chaos object that can be pinned to its targets";
-                    errors.push(Unreadable::new(
-                        "spec.template",
-                        other.to_string(),
-                        accepted,
-                    ));
+                    errors.push(Unreadable::new("spec.template", other.to_string(), accepted));
                     (None, None)
                 }
             }
@@ -180,16 +170,8 @@ fn read_fault(
             (None, Some(native::experiment(native, reference, &[])))
         }
         (Some(_), Some(_)) | (None, None) => {
-            let found = if spec.native.is_some() {
-                "both"
-            } else {
-                "neither"
-            };
-            errors.push(Unreadable::new(
-                "spec",
-                found,
-                "exactly one of template and native",
-            ));
+            let found = if spec.native.is_some() { "both" } else { "neither" };
+            errors.push(Unreadable::new("spec", found, "exactly one of template and native"));
             (None, None)
         }
     }
@@ -197,10 +179,7 @@ fn read_fault(
 
 /// Rejects templates that never end by themselves, since a run could not wait for them.
 fn validate_finite(experiment: &Experiment) -> Vec<Unreadable> {
-    let endless = experiment
-        .faults
-        .iter()
-        .filter(|it| it.lifetime == Lifetime::Forever);
+    let endless = experiment.faults.iter().filter(|it| it.lifetime == Lifetime::Forever);
     let mut errors: Vec<Unreadable> = endless
         .map(|it| {
             let field = format!("spec.template.{}", it.duration_field);
@@ -215,13 +194,7 @@ fn validate_finite(experiment: &Experiment) -> Vec<Unreadable> {
             "a chaos object that runs once; use spec.schedules to repeat it",
         ));
     }
-    errors.extend(
-        experiment
-            .refusals
-            .iter()
-            .cloned()
-            .map(|it| it.within("spec.template")),
-    );
+    errors.extend(experiment.refusals.iter().cloned().map(|it| it.within("spec.template")));
     errors
 }
 
@@ -248,12 +221,7 @@ fn validate_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
     ];
     for (name, duration) in durations {
         if duration.is_some_and(|it| it.0.is_zero()) {
-            errors.push(
-                field
-                    .get(name)
-                    .get("duration")
-                    .unreadable("a positive duration"),
-            );
+            errors.push(field.get(name).get("duration").unreadable("a positive duration"));
         }
     }
     if let Some(stress) = &native.stress {
@@ -264,14 +232,10 @@ fn validate_native(field: &Field<'_>, native: &NativeSpec) -> Vec<Unreadable> {
 
 /// Requires a stress Job to set both a CPU and a memory limit.
 fn validate_limits(field: &Field<'_>, stress: &StressSpec) -> Vec<Unreadable> {
-    let missing = ["cpu", "memory"]
-        .into_iter()
-        .filter(|name| !stress.limits.contains_key(*name));
+    let missing = ["cpu", "memory"].into_iter().filter(|name| !stress.limits.contains_key(*name));
     missing
         .map(|name| {
-            field
-                .get(name)
-                .unreadable("a quantity, so that the Job cannot exhaust its node")
+            field.get(name).unreadable("a quantity, so that the Job cannot exhaust its node")
         })
         .collect()
 }
@@ -324,9 +288,7 @@ fn validate_frequency(
     let short = gap < minimum;
     short.then(|| {
         let [minimum, gap] = [minimum, gap].map(format_duration);
-        field.unreadable(format!(
-            "ticks at least {minimum} apart (minimumInterval), not {gap}"
-        ))
+        field.unreadable(format!("ticks at least {minimum} apart (minimumInterval), not {gap}"))
     })
 }
 
@@ -351,11 +313,7 @@ fn validate_fields(
         )));
     }
     if spec.database.is_some() == spec.workload.is_some() {
-        errors.push(
-            field
-                .get("database")
-                .unreadable("exactly one of database and workload"),
-        );
+        errors.push(field.get("database").unreadable("exactly one of database and workload"));
     }
     if spec.workload.is_some() && spec.backup != BackupSpec::default() {
         let accepted = "no backup settings with a workload, because only databases have backups";
@@ -363,17 +321,16 @@ fn validate_fields(
     }
     if spec.hypothesis.trim().is_empty() {
         errors.push(
-            field
-                .get("hypothesis")
-                .unreadable("a sentence that states the expected behaviour"),
+            field.get("hypothesis").unreadable("a sentence that states the expected behaviour"),
         );
     }
     let deadline = spec.starting_deadline;
     if deadline.is_some_and(|it| it.0 < MIN_STARTING_DEADLINE) {
-        errors.push(field.get("startingDeadline").unreadable(format!(
-            "at least {}",
-            format_duration(MIN_STARTING_DEADLINE)
-        )));
+        errors.push(
+            field
+                .get("startingDeadline")
+                .unreadable(format!("at least {}", format_duration(MIN_STARTING_DEADLINE))),
+        );
     }
     let recovery = field.get("recovery");
     if spec.recovery.deadline.is_some_and(|it| it.0.is_zero()) {
@@ -382,20 +339,14 @@ fn validate_fields(
     let recovery_deadline = spec.recovery.deadline.unwrap_or(DEFAULT_RECOVERY_DEADLINE);
     let poll = spec.recovery.poll;
     if poll.is_some_and(|it| it.0.is_zero() || it >= recovery_deadline) {
-        errors.push(
-            recovery
-                .get("poll")
-                .unreadable("a positive duration shorter than the deadline"),
-        );
+        errors
+            .push(recovery.get("poll").unreadable("a positive duration shorter than the deadline"));
     }
 }
 
 fn created(object: &Object) -> Timestamp {
-    let text = object
-        .at(&["metadata", "creationTimestamp"])
-        .and_then(Value::as_str);
-    text.and_then(|text| text.parse().ok())
-        .unwrap_or(Timestamp::UNIX_EPOCH)
+    let text = object.at(&["metadata", "creationTimestamp"]).and_then(Value::as_str);
+    text.and_then(|text| text.parse().ok()).unwrap_or(Timestamp::UNIX_EPOCH)
 }
 
 fn timetable(

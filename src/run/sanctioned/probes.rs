@@ -59,11 +59,7 @@ pub(super) fn validate_sql(
     let rows = [
         ("port", sql.port == Some(0), "a port"),
         ("memberPort", sql.member_port == Some(0), "a port"),
-        (
-            "usernameKey",
-            both,
-            "at most one of username and usernameKey",
-        ),
+        ("usernameKey", both, "at most one of username and usernameKey"),
     ];
     let invalid = rows.into_iter().filter(|(_, invalid, _)| *invalid);
     let invalid = invalid.map(|(name, _, expected)| field.get(name).unreadable(expected));
@@ -74,9 +70,8 @@ fn validate_probes(list: &Field<'_>, probes: &[ProbeSpec]) -> Vec<Unreadable> {
     let mut names = BTreeSet::new();
     let fields = list.items().unwrap_or_default();
     let all_errors = fields.iter().zip(probes).flat_map(|(field, probe)| {
-        let mut errors: Vec<_> = validate_name(field, &probe.name, &mut names)
-            .into_iter()
-            .collect();
+        let mut errors: Vec<_> =
+            validate_name(field, &probe.name, &mut names).into_iter().collect();
         errors.extend(validate_probe(field, probe));
         errors
     });
@@ -91,13 +86,9 @@ fn validate_breakers(list: &Field<'_>, safety: &SafetySpec) -> Vec<Unreadable> {
     let fields = list.items().unwrap_or_default();
     let breakers = fields.iter().zip(&safety.circuit_breakers);
     let all_errors = breakers.flat_map(|(field, breaker)| {
-        let mut errors: Vec<_> = validate_name(field, &breaker.name, &mut names)
-            .into_iter()
-            .collect();
-        errors.extend(validate_query(
-            &field.get("prometheus"),
-            &breaker.prometheus,
-        ));
+        let mut errors: Vec<_> =
+            validate_name(field, &breaker.name, &mut names).into_iter().collect();
+        errors.extend(validate_query(&field.get("prometheus"), &breaker.prometheus));
         errors
     });
     all_errors.collect()
@@ -126,11 +117,7 @@ fn validate_probe(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
         errors.push(field.unreadable("exactly one of http, tcp, exec, sql, prometheus, condition"));
     }
     if probe.max_failed_percent.is_some_and(|it| it > 100) {
-        errors.push(
-            field
-                .get("maxFailedPercent")
-                .unreadable("a percentage from 0 to 100"),
-        );
+        errors.push(field.get("maxFailedPercent").unreadable("a percentage from 0 to 100"));
     }
     if let Some(http) = &probe.http {
         errors.extend(validate_url(&field.get("http").get("url"), &http.url));
@@ -167,9 +154,7 @@ fn validate_durations(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
         ),
     ];
     let invalid = rows.into_iter().filter(|(_, invalid, _)| *invalid);
-    invalid
-        .map(|(name, _, expected)| field.get(name).unreadable(expected))
-        .collect()
+    invalid.map(|(name, _, expected)| field.get(name).unreadable(expected)).collect()
 }
 
 /// Returns errors for required fields that are empty or invalid.
@@ -184,20 +169,10 @@ fn validate_required(field: &Field<'_>, probe: &ProbeSpec) -> Vec<Unreadable> {
     }
     if let Some(it) = &probe.condition {
         let version = it.api_version.is_empty() || it.api_version.matches('/').count() > 1;
-        rows.push((
-            "condition",
-            "apiVersion",
-            version,
-            "an API version such as \"apps/v1\"",
-        ));
+        rows.push(("condition", "apiVersion", version, "an API version such as \"apps/v1\""));
         rows.push(("condition", "kind", it.kind.is_empty(), "a kind"));
         rows.push(("condition", "name", it.name.is_empty(), "a name"));
-        rows.push((
-            "condition",
-            "type",
-            it.of_type.is_empty(),
-            "a condition type",
-        ));
+        rows.push(("condition", "type", it.of_type.is_empty(), "a condition type"));
     }
     let invalid = rows.into_iter().filter(|(_, _, invalid, _)| *invalid);
     let errors =
@@ -209,11 +184,7 @@ fn validate_query(field: &Field<'_>, query: &QuerySpec) -> Vec<Unreadable> {
     let mut errors = validate_url(&field.get("url"), &query.url);
     errors.extend(http_auth::validate(field, &query.into()));
     if query.over.is_none() && query.under.is_none() {
-        errors.push(
-            field
-                .get("over")
-                .unreadable("at least one of over and under"),
-        );
+        errors.push(field.get("over").unreadable("at least one of over and under"));
     }
     if query.query.trim().is_empty() {
         errors.push(field.get("query").unreadable("a query"));

@@ -37,12 +37,7 @@ pub(super) fn validate(
     }
     if !restore.queries().is_empty() {
         let (login, database) = (restore.login(ANY_HOST), spec.database.as_ref());
-        errors.extend(probes::validate_sql(
-            &field.get("sql"),
-            &login,
-            database,
-            namespace,
-        ));
+        errors.extend(probes::validate_sql(&field.get("sql"), &login, database, namespace));
     }
     errors
 }
@@ -72,21 +67,9 @@ fn validate_experiment(
             own.is_some_and(|it| it != namespace && !namespace.is_empty()),
             "the experiment's own namespace, in which a restore drill reads the backup",
         ),
-        (
-            root.get("preflight"),
-            spec.preflight != PreflightSpec::default(),
-            unused,
-        ),
-        (
-            root.get("backup"),
-            spec.backup != BackupSpec::default(),
-            unused,
-        ),
-        (
-            root.get("safety"),
-            spec.safety != SafetySpec::default(),
-            unused,
-        ),
+        (root.get("preflight"), spec.preflight != PreflightSpec::default(), unused),
+        (root.get("backup"), spec.backup != BackupSpec::default(), unused),
+        (root.get("safety"), spec.safety != SafetySpec::default(), unused),
     ])
 }
 
@@ -107,11 +90,7 @@ fn validate_restore(
             "the spec of a Job, because spec.database is no Cluster, PostgresCluster or PerconaXtraDBCluster",
         ),
         (
-            field
-                .get("job")
-                .get("template")
-                .get("spec")
-                .get("containers"),
+            field.get("job").get("template").get("spec").get("containers"),
             has_checks && job.is_some_and(|it| !job::has_server(it)),
             "a container with a readinessProbe: the server that the queries and probes check",
         ),
@@ -148,30 +127,25 @@ fn validate_restore(
 fn validate_assertions(list: &Field<'_>, restore: &RestoreSpec) -> Vec<Unreadable> {
     let mut names = BTreeSet::new();
     let fields = list.items().unwrap_or_default();
-    let all = fields
-        .iter()
-        .zip(&restore.assertions)
-        .flat_map(|(field, it)| {
-            let mut all = errors([
-                (field.get("query"), it.query.trim().is_empty(), "a query"),
-                (
-                    field.get("max"),
-                    it.min.zip(it.max).is_some_and(|(min, max)| max < min),
-                    "a number no less than min",
-                ),
-            ]);
-            all.extend(probes::validate_name(field, &it.name, &mut names));
-            all
-        });
+    let all = fields.iter().zip(&restore.assertions).flat_map(|(field, it)| {
+        let mut all = errors([
+            (field.get("query"), it.query.trim().is_empty(), "a query"),
+            (
+                field.get("max"),
+                it.min.zip(it.max).is_some_and(|(min, max)| max < min),
+                "a number no less than min",
+            ),
+        ]);
+        all.extend(probes::validate_name(field, &it.name, &mut names));
+        all
+    });
     all.collect()
 }
 
 /// Rejects a probe of another host, which could pass on the source or write to it.
 fn validate_host(field: &Field<'_>, probe: &ProbeSpec) -> Option<Unreadable> {
     let is_scratch = |url: &str| {
-        let rest = url
-            .split_once("://")
-            .and_then(|it| it.1.strip_prefix(SCRATCH_HOST));
+        let rest = url.split_once("://").and_then(|it| it.1.strip_prefix(SCRATCH_HOST));
         rest.is_some_and(|it| it.is_empty() || it.starts_with([':', '/']))
     };
     let placeholder = format!("the host {SCRATCH_HOST}, which stands for the scratch instance");

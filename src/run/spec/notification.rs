@@ -137,11 +137,7 @@ impl std::fmt::Display for Event {
 
 fn add_optional_events(schema: &mut schemars::Schema) {
     if let Some(variants) = schema.get_mut("oneOf").and_then(|list| list.as_array_mut()) {
-        let events = [
-            Event::ExemptionCreated,
-            Event::StopReleased,
-            Event::RiskFound,
-        ];
+        let events = [Event::ExemptionCreated, Event::StopReleased, Event::RiskFound];
         variants.extend(events.map(|event| serde_json::json!({"type": "string", "const": event})));
     }
 }
@@ -207,6 +203,5 @@ pub(crate) const TEST_ANNOTATION: &str = "firebreak.dev/test";
 
 /// Whether Kubernetes accepts this as a key of a Secret.
 pub(crate) fn is_secret_key(key: &str) -> bool {
-    key.chars()
-        .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+    key.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }

@@ -46,18 +46,14 @@ pub struct RecoveryStatus {
 impl RecoveryStatus {
     /// Returns the bounds of the recovery time in milliseconds. Release 0.1.0 stored only seconds.
     pub(crate) fn bounds(&self) -> Option<BoundsStatus> {
-        self.milliseconds
-            .or(self.seconds.map(|seconds| BoundsStatus {
-                low: seconds.low.saturating_mul(1_000),
-                high: seconds.high.saturating_mul(1_000),
-            }))
+        self.milliseconds.or(self.seconds.map(|seconds| BoundsStatus {
+            low: seconds.low.saturating_mul(1_000),
+            high: seconds.high.saturating_mul(1_000),
+        }))
     }
 
     pub(crate) fn allowed_seconds(&self) -> f64 {
-        self.deadline
-            .0
-            .duration_since(self.clock_start.0)
-            .as_secs_f64()
+        self.deadline.0.duration_since(self.clock_start.0).as_secs_f64()
     }
 }
 
@@ -73,10 +69,7 @@ pub struct BoundsStatus {
 impl BoundsStatus {
     /// Converts the bounds to a larger unit, rounding outwards.
     pub(crate) fn in_units_of(self, unit: u64) -> Self {
-        Self {
-            low: self.low / unit,
-            high: self.high.div_ceil(unit),
-        }
+        Self { low: self.low / unit, high: self.high.div_ceil(unit) }
     }
 
     /// Formats bounds in milliseconds as a range: `0-2.7s`, `45s-1m`.

@@ -33,31 +33,21 @@ impl Suite {
     /// inherits no result.
     pub(crate) fn experiment(&self, group: &Group, step: &StepSpec) -> Option<Object> {
         let subject = SubjectSpec {
-            kind: format!("{}.{}", group.kind, group.api_group)
-                .trim_end_matches('.')
-                .to_owned(),
+            kind: format!("{}.{}", group.kind, group.api_group).trim_end_matches('.').to_owned(),
             name: group.name.to_string(),
             namespace: None,
             unit: (!group.unit.is_empty()).then(|| group.unit.to_string()),
         };
         let uid = group.identity().map_or("", |identity| &identity.uid);
-        let hash = short_hash(&[
-            &self.name,
-            &self.uid,
-            &subject.kind,
-            &group.name,
-            &group.unit,
-            uid,
-        ]);
+        let hash =
+            short_hash(&[&self.name, &self.uid, &subject.kind, &group.name, &group.unit, uid]);
         let suffix = format!("-{}-{hash}", step.name);
         let prefix: String = (group.name.chars())
-            .map(|letter| {
-                if letter.is_ascii_alphanumeric() {
-                    letter.to_ascii_lowercase()
-                } else {
-                    '-'
-                }
-            })
+            .map(
+                |letter| {
+                    if letter.is_ascii_alphanumeric() { letter.to_ascii_lowercase() } else { '-' }
+                },
+            )
             .take(MAX_NAME_LEN.saturating_sub(suffix.len()))
             .collect();
         self.manifest(&(prefix + &suffix), &group.namespace, &subject, step)
@@ -99,14 +89,10 @@ impl Suite {
 
 fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
     let (claim, mut spec) = match step.name.as_str() {
-        "replica-loss" => (
-            "stays available when one replica is deleted",
-            json!({"native": {"podDelete": {}}}),
-        ),
-        "restore" => (
-            "can be restored from its latest backup",
-            json!({"native": {"restore": {}}}),
-        ),
+        "replica-loss" => {
+            ("stays available when one replica is deleted", json!({"native": {"podDelete": {}}}))
+        }
+        "restore" => ("can be restored from its latest backup", json!({"native": {"restore": {}}})),
         "failover" => (
             "fails over without data loss when its primary is deleted",
             json!({"native": {"podDelete": {}}, "targets": "Primary"}),
@@ -140,9 +126,8 @@ fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
 
 /// Returns the best SQL probe that needs only the operator's default Service and Secret.
 fn default_probes(subject: &SubjectSpec, namespace: &str, hits_primary: bool) -> Option<Value> {
-    let (name, mode) = [("writes", "WriteThenRead"), ("reads", "Read")]
-        .into_iter()
-        .find(|(_, mode)| {
+    let (name, mode) =
+        [("writes", "WriteThenRead"), ("reads", "Read")].into_iter().find(|(_, mode)| {
             serde_json::from_value(json!({"mode": mode}))
                 .is_ok_and(|sql| SqlEndpoint::resolve(&sql, Some(subject), namespace).is_ok())
         })?;
@@ -168,16 +153,13 @@ fn default_assertions(subject: &SubjectSpec) -> Option<Value> {
 fn substitute(value: &mut Value, name: &str, namespace: &str) {
     match value {
         Value::String(text) => {
-            *text = text
-                .replace("$(suite.namespace)", namespace)
-                .replace("$(suite.database)", name);
+            *text =
+                text.replace("$(suite.namespace)", namespace).replace("$(suite.database)", name);
         }
-        Value::Array(items) => items
-            .iter_mut()
-            .for_each(|item| substitute(item, name, namespace)),
-        Value::Object(fields) => fields
-            .values_mut()
-            .for_each(|field| substitute(field, name, namespace)),
+        Value::Array(items) => items.iter_mut().for_each(|item| substitute(item, name, namespace)),
+        Value::Object(fields) => {
+            fields.values_mut().for_each(|field| substitute(field, name, namespace))
+        }
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
     }
 }

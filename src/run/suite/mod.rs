@@ -56,19 +56,13 @@ impl Suite {
                 name: object.reference().name.clone(),
                 uid: object.uid().unwrap_or_default().to_owned(),
                 generation: object.generation(),
-                author: object
-                    .annotation(crate::identity::AUTHOR)
-                    .map(str::to_owned),
+                author: object.annotation(crate::identity::AUTHOR).map(str::to_owned),
                 spec,
                 namespaces: read_namespaces(&selector.get("namespaces"))?,
                 labels: read_valid(&selector.get("labels")).map_err(|error| vec![error])?,
             };
             let errors = suite.errors(object);
-            if errors.is_empty() {
-                Ok(suite)
-            } else {
-                Err(errors)
-            }
+            if errors.is_empty() { Ok(suite) } else { Err(errors) }
         })
     }
 
@@ -80,21 +74,9 @@ impl Suite {
                 is_dns_label(&self.name),
                 "at most 63 lower-case letters, digits and '-'",
             ),
-            (
-                field.get("every"),
-                spec.every.0 >= MIN_PERIOD,
-                "at least 10m",
-            ),
-            (
-                field.get("steps"),
-                (1..=8).contains(&spec.steps.len()),
-                "1 to 8 steps",
-            ),
-            (
-                field.get("maxOpenRuns"),
-                (1..=20).contains(&self.max_open_runs()),
-                "1 to 20",
-            ),
+            (field.get("every"), spec.every.0 >= MIN_PERIOD, "at least 10m"),
+            (field.get("steps"), (1..=8).contains(&spec.steps.len()), "1 to 8 steps"),
+            (field.get("maxOpenRuns"), (1..=20).contains(&self.max_open_runs()), "1 to 20"),
             (
                 field.get("selector").get("engines"),
                 !spec.selector.engines.iter().any(Vec::is_empty),
@@ -106,11 +88,8 @@ impl Suite {
             .map(|(field, _, expected)| field.unreadable(expected))
             .collect();
         let mut names = BTreeSet::new();
-        for (step, field) in spec
-            .steps
-            .iter()
-            .zip(field.get("steps").items().unwrap_or_default())
-            .take(8)
+        for (step, field) in
+            spec.steps.iter().zip(field.get("steps").items().unwrap_or_default()).take(8)
         {
             if names.insert(&step.name) && is_dns_label(&step.name) && step.name.len() <= 20 {
                 errors.extend(self.step_errors(step, &field));
@@ -131,10 +110,7 @@ impl Suite {
         if step.experiment.iter().any(|fields| !fields.is_object()) {
             return vec![own.unreadable("fields of a SanctionedExperiment's spec")];
         }
-        if let Some(reserved) = RESERVED_FIELDS
-            .iter()
-            .map(|name| own.get(name))
-            .find(Field::is_set)
+        if let Some(reserved) = RESERVED_FIELDS.iter().map(|name| own.get(name)).find(Field::is_set)
         {
             return vec![reserved.unreadable("nothing, because the suite decides this")];
         }
@@ -177,10 +153,7 @@ impl Suite {
             };
             let skips = [
                 group.annotations.get(SKIP_ANNOTATION),
-                namespace
-                    .annotations
-                    .get(SKIP_ANNOTATION)
-                    .map(String::as_str),
+                namespace.annotations.get(SKIP_ANNOTATION).map(String::as_str),
             ];
             database.holds_data()
                 && !group.is_scratch
@@ -195,33 +168,22 @@ impl Suite {
                     .iter()
                     .all(|engines| engines.contains(&database.engine))
         };
-        inventory
-            .groups()
-            .filter(|(_, group)| is_selected(group))
-            .collect()
+        inventory.groups().filter(|(_, group)| is_selected(group)).collect()
     }
 }
 
 /// Whether the resource of a database can be listed. If not, it may have opted out.
 fn is_readable(group: &Group, inventory: &Inventory) -> bool {
-    inventory
-        .list_error(&group.api_group, &group.kind)
-        .is_none()
+    inventory.list_error(&group.api_group, &group.kind).is_none()
 }
 
 /// Returns the UID of the suite that owns an experiment.
 pub(crate) fn owner_of(experiment: &Object) -> Option<&str> {
-    let owners = experiment
-        .at(&["metadata", "ownerReferences"])?
-        .as_array()?;
+    let owners = experiment.at(&["metadata", "ownerReferences"])?.as_array()?;
     owners.iter().find(|owner| owner["kind"] == KIND)?["uid"].as_str()
 }
 
 /// Joins validation errors into one message.
 pub(crate) fn join_errors(errors: &[Unreadable]) -> String {
-    errors
-        .iter()
-        .map(ToString::to_string)
-        .collect::<Vec<_>>()
-        .join("; ")
+    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
 }

@@ -55,17 +55,11 @@ fn key(group: &Group) -> [&str; 4] {
 
 impl Planner<'_> {
     pub(crate) fn plan(&self, before: &ExperimentSuiteStatus) -> SuitePlan {
-        let mut plan = SuitePlan {
-            status: before.clone(),
-            ..SuitePlan::default()
-        };
+        let mut plan = SuitePlan { status: before.clone(), ..SuitePlan::default() };
         let selected = self.suite.select(self.inventory);
         let pause = self.check_growth(&mut plan.status, selected.len());
-        let mut known: BTreeMap<_, _> = before
-            .databases
-            .iter()
-            .map(|row| (row.key(), row))
-            .collect();
+        let mut known: BTreeMap<_, _> =
+            before.databases.iter().map(|row| (row.key(), row)).collect();
         let (mut rows, mut candidates) = (Vec::new(), Vec::new());
         for (id, group) in selected {
             let steps = match known.remove(&key(group)) {
@@ -83,18 +77,13 @@ impl Planner<'_> {
                 ..DatabaseProgress::default()
             };
             candidates.extend(
-                self.climb(&mut row, id, &mut plan.writes)
-                    .map(|candidate| (rows.len(), candidate)),
+                self.climb(&mut row, id, &mut plan.writes).map(|candidate| (rows.len(), candidate)),
             );
             rows.push(row);
         }
         rows.extend(known.into_values().filter_map(|row| self.missing(row)));
         let wanted: BTreeSet<(&String, &String)> = (rows.iter())
-            .flat_map(|row| {
-                row.steps
-                    .iter()
-                    .map(|cell| (&row.namespace, &cell.experiment))
-            })
+            .flat_map(|row| row.steps.iter().map(|cell| (&row.namespace, &cell.experiment)))
             .collect();
         let owned = &self.observed.experiments;
         plan.deletions = owned
@@ -128,10 +117,8 @@ impl Planner<'_> {
                 ),
             ));
         }
-        let (baseline, is_expected) = (
-            status.baseline,
-            Some(count) <= self.suite.spec.expected_databases,
-        );
+        let (baseline, is_expected) =
+            (status.baseline, Some(count) <= self.suite.spec.expected_databases);
         if status.baseline_at.is_some()
             && !is_expected
             && count > baseline.saturating_add(baseline.max(ALLOWED_GROWTH))
@@ -142,9 +129,7 @@ impl Planner<'_> {
             return Some(("SelectionGrew", message));
         }
         if is_expected && count > baseline
-            || status
-                .baseline_at
-                .is_none_or(|time| after(time.0, BASELINE_INTERVAL) <= self.now)
+            || status.baseline_at.is_none_or(|time| after(time.0, BASELINE_INTERVAL) <= self.now)
         {
             (status.baseline, status.baseline_at) = (count, Some(Rfc3339Time(self.now)));
         }
@@ -176,11 +161,7 @@ impl Planner<'_> {
     }
 
     fn halt(&self, status: &ExperimentSuiteStatus) -> Option<Halt> {
-        let limit = self
-            .suite
-            .spec
-            .stop_after_failures
-            .unwrap_or(DEFAULT_MAX_FAILURES);
+        let limit = self.suite.spec.stop_after_failures.unwrap_or(DEFAULT_MAX_FAILURES);
         if self.suite.spec.suspend {
             Some((SUSPENDED, "spec.suspend is true".to_owned()))
         } else if limit > 0 && status.failing >= limit {
@@ -207,15 +188,7 @@ impl Planner<'_> {
                 cell.tried_at,
             )
         });
-        let Some((
-            row,
-            Candidate {
-                step,
-                not_before,
-                experiment,
-            },
-        )) = first
-        else {
+        let Some((row, Candidate { step, not_before, experiment })) = first else {
             return;
         };
         let turn = plan
@@ -230,15 +203,9 @@ impl Planner<'_> {
         // These stay if the run cannot be created.
         cell.retry_at = Some(Rfc3339Time(after(self.now, self.suite.retry_delay())));
         cell.reason.get_or_insert_with(|| "NoResult".to_owned());
-        let previous = cell
-            .tried_at
-            .map_or(0, |time| time.0.as_second())
-            .to_string();
-        let name = format!(
-            "{}-{}",
-            experiment.name,
-            short_hash(&[&experiment.timetable.uid, &previous])
-        );
+        let previous = cell.tried_at.map_or(0, |time| time.0.as_second()).to_string();
+        let name =
+            format!("{}-{}", experiment.name, short_hash(&[&experiment.timetable.uid, &previous]));
         plan.status.last_start = Some(Rfc3339Time(self.now));
         plan.start = Some((name, experiment));
     }
@@ -256,9 +223,7 @@ impl Planner<'_> {
         let slice = spec.every.0 / WINDOW_SAMPLES;
         let open: Duration = (0..WINDOW_SAMPLES)
             .filter(|index| {
-                self.gate
-                    .closed_window(experiment, after(self.now, slice * *index))
-                    .is_none()
+                self.gate.closed_window(experiment, after(self.now, slice * *index)).is_none()
             })
             .map(|_| slice)
             .sum();
@@ -270,23 +235,14 @@ impl Planner<'_> {
 impl ExperimentSuiteStatus {
     /// Sets the counts and the summary from the databases.
     pub(crate) fn count(&mut self) {
-        let count = |state| {
-            self.databases
-                .iter()
-                .filter(|row| row.state == state)
-                .count()
-        };
+        let count = |state| self.databases.iter().filter(|row| row.state == state).count();
         self.selected = self.databases.len();
         self.proven = count(ProofState::Proven);
         self.due = count(ProofState::Due) + count(ProofState::Running);
         self.failing = count(ProofState::Failing);
         self.cannot_run = count(ProofState::CannotRun);
         let mut reasons = BTreeMap::<&str, usize>::new();
-        for reason in self
-            .databases
-            .iter()
-            .filter_map(|row| row.reason.as_deref())
-        {
+        for reason in self.databases.iter().filter_map(|row| row.reason.as_deref()) {
             *reasons.entry(reason).or_default() += 1;
         }
         let mut reasons = Vec::from_iter(reasons);

@@ -84,16 +84,12 @@ pub(super) fn after(time: Timestamp, duration: Duration) -> Timestamp {
 }
 
 pub(crate) fn key_of(experiment: &Object) -> ExperimentKey {
-    (
-        experiment.reference().namespace.clone(),
-        experiment.reference().name.clone(),
-    )
+    (experiment.reference().namespace.clone(), experiment.reference().name.clone())
 }
 
 impl Suite {
     pub(crate) fn is_proven(&self, step: &StepProgress, now: Timestamp) -> bool {
-        step.passed_at
-            .is_some_and(|passed| now < after(passed.0, self.spec.every.0))
+        step.passed_at.is_some_and(|passed| now < after(passed.0, self.spec.every.0))
     }
 
     /// Returns the delay after a run that injected nothing.
@@ -105,25 +101,15 @@ impl Suite {
 impl DatabaseProgress {
     /// Sets the state of a database that a failure or an open run holds back. Returns whether one does.
     pub(super) fn hold(&mut self) -> bool {
-        if let Some(cell) = self
-            .steps
-            .iter()
-            .find(|cell| cell.state == ProofState::Failing)
-        {
+        if let Some(cell) = self.steps.iter().find(|cell| cell.state == ProofState::Failing) {
             let message = format!(
                 "step {} failed; to continue, run `firebreak resume {}/{}`",
                 cell.name, self.namespace, cell.experiment
             );
-            self.set(
-                ProofState::Failing,
-                Some((cell.reason.clone().unwrap_or_default(), message)),
-            );
+            self.set(ProofState::Failing, Some((cell.reason.clone().unwrap_or_default(), message)));
             return true;
         }
-        let is_running = self
-            .steps
-            .iter()
-            .any(|cell| cell.state == ProofState::Running);
+        let is_running = self.steps.iter().any(|cell| cell.state == ProofState::Running);
         if is_running {
             self.set(ProofState::Running, None);
         }
@@ -132,9 +118,8 @@ impl DatabaseProgress {
 
     pub(super) fn set(&mut self, state: ProofState, cause: Option<Cause>) {
         self.state = state;
-        (self.reason, self.message) = cause
-            .map(|(reason, message)| (reason, truncate_warning(message)))
-            .unzip();
+        (self.reason, self.message) =
+            cause.map(|(reason, message)| (reason, truncate_warning(message))).unzip();
     }
 }
 
@@ -151,11 +136,8 @@ impl Planner<'_> {
         for step in &self.suite.spec.steps {
             let desired = self.suite.experiment(group, step)?;
             let mut cell = carried_over(&before, step, &desired);
-            let stored = self
-                .observed
-                .experiments
-                .get(&key_of(&desired))
-                .map(|(stored, _)| *stored);
+            let stored =
+                self.observed.experiments.get(&key_of(&desired)).map(|(stored, _)| *stored);
             let current = stored.filter(|stored| has_spec_of(stored, &desired));
             self.record_runs(&row.namespace, &mut cell, current.is_some());
             let current = current.filter(|stored| {
@@ -172,10 +154,7 @@ impl Planner<'_> {
             return None;
         }
         row.set(ProofState::Proven, None);
-        let index = row
-            .steps
-            .iter()
-            .position(|cell| cell.state != ProofState::Proven)?;
+        let index = row.steps.iter().position(|cell| cell.state != ProofState::Proven)?;
         let (desired, current) = &experiments[index];
         let candidate = self.candidate(row, index, current.unwrap_or(desired), id);
         current.and(candidate)
@@ -203,29 +182,17 @@ impl Planner<'_> {
             row.set(ProofState::Due, Some(("OutsideWindow".to_owned(), window)));
             return None;
         }
-        row.set(
-            ProofState::Due,
-            self.last_cause(&row.namespace, &row.steps[index]),
-        );
-        let last_run = last_tried
-            .map(|time| time.0)
-            .max(self.observed.last_runs.get(&id).copied());
+        row.set(ProofState::Due, self.last_cause(&row.namespace, &row.steps[index]));
+        let last_run = last_tried.map(|time| time.0).max(self.observed.last_runs.get(&id).copied());
         let rested = last_run.map(|time| after(time, experiment.timetable.minimum_interval));
-        let not_before = rested
-            .max(row.steps[index].retry_at.map(|time| time.0))
-            .unwrap_or(self.now);
-        Some(Candidate {
-            step: index,
-            not_before,
-            experiment,
-        })
+        let not_before =
+            rested.max(row.steps[index].retry_at.map(|time| time.0)).unwrap_or(self.now);
+        Some(Candidate { step: index, not_before, experiment })
     }
 
     fn runs(&self, namespace: &str, cell: &StepProgress) -> &[RunFact] {
-        let stored = self
-            .observed
-            .experiments
-            .get(&(namespace.to_owned(), cell.experiment.clone()));
+        let stored =
+            self.observed.experiments.get(&(namespace.to_owned(), cell.experiment.clone()));
         stored.map_or(&[], |(_, runs)| runs)
     }
 
@@ -234,10 +201,7 @@ impl Planner<'_> {
         let runs = self.runs(namespace, cell);
         let mut has_failed = false;
         for run in runs.iter().take(if is_current { runs.len() } else { 0 }) {
-            let retry_at = |delay| {
-                cell.retry_at
-                    .max(Some(Rfc3339Time(after(run.closed, delay))))
-            };
+            let retry_at = |delay| cell.retry_at.max(Some(Rfc3339Time(after(run.closed, delay))));
             match run.result {
                 RunResult::Passed => {
                     (cell.passed_at, has_failed) =
@@ -254,9 +218,7 @@ impl Planner<'_> {
                 cell.reason = (run.result != RunResult::Passed).then(|| run.cause.0.clone());
             }
         }
-        cell.tried_at = cell
-            .tried_at
-            .max(runs.last().map(|run| Rfc3339Time(run.created)));
+        cell.tried_at = cell.tried_at.max(runs.last().map(|run| Rfc3339Time(run.created)));
         cell.state = if has_failed {
             ProofState::Failing
         } else if runs.iter().any(|run| run.result == RunResult::Open) {
@@ -271,10 +233,7 @@ impl Planner<'_> {
 
     fn last_cause(&self, namespace: &str, cell: &StepProgress) -> Option<Cause> {
         let reason = cell.reason.clone()?;
-        let run = self
-            .runs(namespace, cell)
-            .iter()
-            .rfind(|run| run.cause.0 == reason);
+        let run = self.runs(namespace, cell).iter().rfind(|run| run.cause.0 == reason);
         let detail = run.map_or(&reason, |run| &run.cause.1);
         let message = format!("step {} will be tried again: {detail}", cell.name);
         Some((reason, message))
@@ -289,18 +248,14 @@ impl Planner<'_> {
 
     fn runnable(&self, experiment: &Object, group: &Group) -> Result<CompiledExperiment, Cause> {
         let fail = |reason: &str, message: String| Err((reason.to_owned(), message));
-        if let Some(stop) = self
-            .observed
-            .stops
-            .iter()
-            .find(|stop| stop.covers_group(group, self.inventory))
+        if let Some(stop) =
+            self.observed.stops.iter().find(|stop| stop.covers_group(group, self.inventory))
         {
             return fail("EmergencyStop", stop.to_string());
         }
-        if let (None, Some(cause)) = (
-            experiment.uid(),
-            self.observed.write_errors.get(&key_of(experiment)),
-        ) {
+        if let (None, Some(cause)) =
+            (experiment.uid(), self.observed.write_errors.get(&key_of(experiment)))
+        {
             return Err(cause.clone());
         }
         if let Some(cause) = self.gate.obstacle(experiment) {
@@ -310,10 +265,9 @@ impl Planner<'_> {
             return fail("NotApproved", format!("approve it with: {command}"));
         }
         match self.compile(experiment) {
-            Ok(compiled) if compiled.spec.suspend || experiment.is_terminating() => fail(
-                "Suspended",
-                format!("{} is suspended", experiment.reference()),
-            ),
+            Ok(compiled) if compiled.spec.suspend || experiment.is_terminating() => {
+                fail("Suspended", format!("{} is suspended", experiment.reference()))
+            }
             Ok(compiled) => Ok(compiled),
             Err(errors) => fail("Invalid", join_errors(&errors)),
         }
@@ -322,15 +276,8 @@ impl Planner<'_> {
 
 /// Returns the stored progress of a step, without its results if the step has changed.
 fn carried_over(before: &[StepProgress], step: &StepSpec, desired: &Object) -> StepProgress {
-    let (name, revision) = (
-        &desired.reference().name,
-        short_hash(&[&json!(step).to_string()]),
-    );
-    let mut cell = before
-        .iter()
-        .find(|cell| cell.experiment == *name)
-        .cloned()
-        .unwrap_or_default();
+    let (name, revision) = (&desired.reference().name, short_hash(&[&json!(step).to_string()]));
+    let mut cell = before.iter().find(|cell| cell.experiment == *name).cloned().unwrap_or_default();
     if cell.revision != revision {
         cell = StepProgress {
             name: step.name.clone(),
@@ -346,12 +293,7 @@ fn carried_over(before: &[StepProgress], step: &StepSpec, desired: &Object) -> S
 /// Whether two experiments have the same spec, apart from `suspend`, which is left to the database's team.
 fn has_spec_of(stored: &Object, desired: &Object) -> bool {
     let read = |object| {
-        policy::read(object)
-            .map(|spec| SanctionedExperimentSpec {
-                suspend: false,
-                ..spec
-            })
-            .ok()
+        policy::read(object).map(|spec| SanctionedExperimentSpec { suspend: false, ..spec }).ok()
     };
     read(stored) == read(desired)
 }

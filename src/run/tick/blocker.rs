@@ -55,10 +55,7 @@ impl Timetable {
             return skip("EmergencyStop", detail.clone());
         }
         if late > self.starting_deadline {
-            let (late, deadline) = (
-                format_measured(late),
-                format_duration(self.starting_deadline),
-            );
+            let (late, deadline) = (format_measured(late), format_duration(self.starting_deadline));
             return skip(
                 "TooLate",
                 format!(
@@ -79,10 +76,7 @@ impl Timetable {
         }
         let since = context.last_on_subject.map(|last| elapsed(last, tick));
         if let Some(since) = since.filter(|since| *since < self.minimum_interval) {
-            let (since, minimum) = (
-                format_measured(since),
-                format_duration(self.minimum_interval),
-            );
+            let (since, minimum) = (format_measured(since), format_duration(self.minimum_interval));
             let message = format!(
                 "the last run on this target was due {since} earlier; minimumInterval is {minimum}"
             );
@@ -112,10 +106,8 @@ mod tests {
 
     #[test]
     fn first_blocker_is_reported_and_tick_is_handled() {
-        let failed = SanctionedExperimentStatus {
-            consecutive_failures: 1,
-            ..handled("02T10:00:00")
-        };
+        let failed =
+            SanctionedExperimentStatus { consecutive_failures: 1, ..handled("02T10:00:00") };
         let open = || vec!["drill-1".to_owned()];
         let rows: [(&str, &SanctionedExperimentStatus, TickContext); 6] = [
             (
@@ -136,39 +128,23 @@ mod tests {
                     ..TickContext::default()
                 },
             ),
-            (
-                "Concurrent",
-                &failed,
-                TickContext {
-                    open: open(),
-                    ..TickContext::default()
-                },
-            ),
+            ("Concurrent", &failed, TickContext { open: open(), ..TickContext::default() }),
             ("StoppedAfterFailures", &failed, TickContext::default()),
             (
                 "TooSoon",
                 &handled("02T10:00:00"),
-                TickContext {
-                    last_on_subject: Some(at("03T09:55:00")),
-                    ..TickContext::default()
-                },
+                TickContext { last_on_subject: Some(at("03T09:55:00")), ..TickContext::default() },
             ),
             (
                 "NotApproved",
                 &handled("02T10:00:00"),
-                TickContext {
-                    unapproved: true,
-                    ..TickContext::default()
-                },
+                TickContext { unapproved: true, ..TickContext::default() },
             ),
         ];
         for (reason, before, context) in rows {
             let decision = decide(before, &context, "03T10:00:01");
             assert_eq!(skip_reason(&decision), reason);
-            assert_eq!(
-                decision.status.last_handled_tick,
-                Some(Rfc3339Time(at("03T10:00:00")))
-            );
+            assert_eq!(decision.status.last_handled_tick, Some(Rfc3339Time(at("03T10:00:00"))));
         }
     }
 
@@ -176,10 +152,8 @@ mod tests {
     fn zero_stop_after_failures_never_stops() {
         let mut timetable = daily();
         timetable.stop_after_failures = 0;
-        let failed = SanctionedExperimentStatus {
-            consecutive_failures: 9,
-            ..handled("02T10:00:00")
-        };
+        let failed =
+            SanctionedExperimentStatus { consecutive_failures: 9, ..handled("02T10:00:00") };
         let decision = timetable.decide(&failed, &TickContext::default(), at("03T10:00:01"));
         assert!(matches!(decision.wanted, TickAction::Run { .. }));
     }

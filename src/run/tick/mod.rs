@@ -141,10 +141,7 @@ impl Timetable {
             if self.suspended || self.stopped_after_failures(&next, &self.name).is_some() {
                 Vec::new()
             } else {
-                self.next(now, MAX_NEXT_TICKS)
-                    .into_iter()
-                    .map(Rfc3339Time)
-                    .collect()
+                self.next(now, MAX_NEXT_TICKS).into_iter().map(Rfc3339Time).collect()
             };
         next
     }
@@ -155,11 +152,7 @@ fn new_decision(
     wanted: TickAction,
     wake: Option<Timestamp>,
 ) -> TickDecision {
-    TickDecision {
-        status,
-        wanted,
-        wake,
-    }
+    TickDecision { status, wanted, wake }
 }
 
 #[cfg(test)]
@@ -218,10 +211,7 @@ mod tests {
         let before = handled("02T10:00:00");
         let none = TickContext::default();
         let early = decide(&before, &none, "03T09:59:59");
-        assert_eq!(
-            (early.wanted, early.wake),
-            (TickAction::Nothing, Some(at("03T10:00:00")))
-        );
+        assert_eq!((early.wanted, early.wake), (TickAction::Nothing, Some(at("03T10:00:00"))));
         let due = decide(&before, &none, "03T10:00:01");
         let tick = at("03T10:00:00");
         let name = format!("drill-{}", tick.as_second() / 60);
@@ -239,10 +229,7 @@ mod tests {
         assert_eq!(soon.status.missed_ticks, 3);
         assert!(matches!(soon.wanted, TickAction::Run { .. }));
         let late = decide(&before, &none, "06T10:06:00");
-        assert_eq!(
-            (skip_reason(&late), late.status.missed_ticks),
-            ("TooLate", 3)
-        );
+        assert_eq!((skip_reason(&late), late.status.missed_ticks), ("TooLate", 3));
     }
 
     #[test]
@@ -251,10 +238,7 @@ mod tests {
         timetable.jitter = Duration::from_mins(2);
         let none = TickContext::default();
         let decide_at = |now: &str| timetable.decide(&handled("02T10:00:00"), &none, at(now));
-        assert!(matches!(
-            decide_at("03T10:05:00").wanted,
-            TickAction::Run { .. }
-        ));
+        assert!(matches!(decide_at("03T10:05:00").wanted, TickAction::Run { .. }));
         assert_eq!(skip_reason(&decide_at("03T10:05:01")), "TooLate");
     }
 
@@ -282,10 +266,7 @@ mod tests {
         let mut timetable = daily();
         timetable.concurrency = ConcurrencyPolicy::Replace;
         let open = vec!["drill-1".to_owned()];
-        let context = TickContext {
-            open: open.clone(),
-            ..TickContext::default()
-        };
+        let context = TickContext { open: open.clone(), ..TickContext::default() };
         let before = handled("02T10:00:00");
         let first = timetable.decide(&before, &context, at("03T10:00:01"));
         assert_eq!(first.wanted, TickAction::Abort(open));
@@ -331,10 +312,8 @@ mod tests {
         let mut timetable = daily();
         timetable.schedules =
             vec![Schedule::parse("*/10 * * * *", Dialect::Ours, &TimeZone::UTC).unwrap()];
-        let context = TickContext {
-            last_on_subject: Some(at("03T10:00:00")),
-            ..TickContext::default()
-        };
+        let context =
+            TickContext { last_on_subject: Some(at("03T10:00:00")), ..TickContext::default() };
         // The previous run started slightly late.
         let decision = timetable.decide(&handled("03T10:00:00"), &context, at("03T10:10:00"));
         assert!(matches!(decision.wanted, TickAction::Run { .. }));
@@ -342,10 +321,7 @@ mod tests {
 
     #[test]
     fn suspended_experiment_skips_tick_and_lists_no_next_ticks() {
-        let timetable = Timetable {
-            suspended: true,
-            ..daily()
-        };
+        let timetable = Timetable { suspended: true, ..daily() };
         let (before, none) = (handled("02T10:00:00"), TickContext::default());
         let due = timetable.decide(&before, &none, at("03T10:00:01"));
         assert_eq!(skip_reason(&due), "Suspended");
@@ -354,17 +330,11 @@ mod tests {
 
     #[test]
     fn jittered_tick_waits_for_its_delay() {
-        let timetable = Timetable {
-            jitter: Duration::from_mins(2),
-            ..daily()
-        };
+        let timetable = Timetable { jitter: Duration::from_mins(2), ..daily() };
         let (tick, none) = (at("03T10:00:00"), TickContext::default());
         let starts_at = tick + timetable.delay(tick);
         let early = timetable.decide(&handled("02T10:00:00"), &none, tick);
-        assert_eq!(
-            (early.wanted, early.wake),
-            (TickAction::Nothing, Some(starts_at))
-        );
+        assert_eq!((early.wanted, early.wake), (TickAction::Nothing, Some(starts_at)));
         let due = timetable.decide(&early.status, &none, starts_at);
         let name = timetable.run_name(tick);
         assert_eq!(due.wanted, TickAction::Run { name, tick });

@@ -81,9 +81,7 @@ impl Timetable {
     /// Returns the latest tick at or before `now`.
     pub(super) fn latest(&self, now: Timestamp) -> Option<Timestamp> {
         let schedules = self.schedules.iter();
-        schedules
-            .filter_map(|it| it.previous_before_or_at(now))
-            .max()
+        schedules.filter_map(|it| it.previous_before_or_at(now)).max()
     }
 
     /// Returns the time at which the next tick starts its run, unless it is blocked.
@@ -126,9 +124,8 @@ mod tests {
         let mut timetable = daily();
         timetable.jitter = Duration::from_mins(10);
         let days = 1..=28;
-        let delays: Vec<u64> = days
-            .map(|day| timetable.delay(at(&format!("{day:02}T10:00:00"))).as_secs())
-            .collect();
+        let delays: Vec<u64> =
+            days.map(|day| timetable.delay(at(&format!("{day:02}T10:00:00"))).as_secs()).collect();
         let again = timetable.delay(at("01T10:00:00")).as_secs();
         assert_eq!(again, delays[0]);
         let (min, max) = (delays.iter().min().unwrap(), delays.iter().max().unwrap());

@@ -10,11 +10,7 @@ use crate::run::observed::ToolState;
 /// paused.
 fn is_instant(object: &Object) -> bool {
     let read = fault::read(object, ReferencedObjects::NONE).ok().flatten();
-    read.is_some_and(|it| {
-        it.faults
-            .iter()
-            .all(|fault| fault.lifetime == Lifetime::Instant)
-    })
+    read.is_some_and(|it| it.faults.iter().all(|fault| fault.lifetime == Lifetime::Instant))
 }
 
 pub(super) fn state(object: &Object) -> ToolState {
@@ -63,10 +59,7 @@ pub(super) fn failure(object: &Object) -> Option<String> {
 
 /// Describes the error of the last attempt to inject or recover.
 pub(crate) fn error(object: &Object) -> Option<String> {
-    Some(format!(
-        "Chaos Mesh reports: {}",
-        fault::recorded_error(object)?
-    ))
+    Some(format!("Chaos Mesh reports: {}", fault::recorded_error(object)?))
 }
 
 /// Returns the objects with rules that the daemon has yet to apply for an experiment. It would apply

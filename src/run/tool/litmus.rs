@@ -15,15 +15,10 @@ pub(super) fn state(object: &Object) -> ToolState {
     let reported = text(status.get("engineStatus").string().ok().flatten());
     let requested = text(object.spec().get("engineState").string().ok().flatten());
     let experiments = status.get("experiments").items().unwrap_or_default();
-    let statuses: Vec<&str> = experiments
-        .iter()
-        .filter_map(|it| it.get("status").string().ok().flatten())
-        .collect();
-    let failed = statuses.iter().find(|it| {
-        FAILED_STATUSES
-            .iter()
-            .any(|failure| it.starts_with(failure))
-    });
+    let statuses: Vec<&str> =
+        experiments.iter().filter_map(|it| it.get("status").string().ok().flatten()).collect();
+    let failed =
+        statuses.iter().find(|it| FAILED_STATUSES.iter().any(|failure| it.starts_with(failure)));
     let error = |it: &Field<'_>| it.get("verdict").string().ok().flatten() == Some("Error");
     match (requested.as_str(), reported.as_str()) {
         (_, "completed") if experiments.iter().any(error) => ToolState::Void,
@@ -53,9 +48,7 @@ pub(super) fn failure(object: &Object) -> Option<String> {
         ))
     });
     let has_passed = !experiments.is_empty()
-        && experiments
-            .iter()
-            .all(|experiment| experiment["verdict"] == "Pass");
+        && experiments.iter().all(|experiment| experiment["verdict"] == "Pass");
     let has_no_verdict = status["engineStatus"] == "completed" && !has_passed;
     failed.or_else(|| {
         has_no_verdict.then(|| {

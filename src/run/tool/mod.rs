@@ -72,9 +72,7 @@ fn adapter_for(object: &Object) -> Option<&'static ToolAdapter> {
         adapter.kinds.is_empty() || kinds.any(|kind| *kind == object.reference().kind)
     };
     let group = &object.reference().group;
-    ADAPTERS
-        .iter()
-        .find(|adapter| adapter.group == group && handles_kind(adapter))
+    ADAPTERS.iter().find(|adapter| adapter.group == group && handles_kind(adapter))
 }
 
 /// Returns the state of a run's chaos object. To find out whether it was started again, count its
@@ -172,46 +170,22 @@ mod tests {
                 json!({"experiment": {"desiredPhase": "Stop", "containerRecords": "none"}}),
                 ToolState::Beginning,
             ),
-            (
-                &fail,
-                records("Run", &["Not Injected"]),
-                ToolState::Beginning,
-            ),
-            (
-                &fail,
-                records("Run", &["Injected", "Not Injected/Wait"]),
-                ToolState::Beginning,
-            ),
+            (&fail, records("Run", &["Not Injected"]), ToolState::Beginning),
+            (&fail, records("Run", &["Injected", "Not Injected/Wait"]), ToolState::Beginning),
             (&fail, records("Run", &["Injected"]), ToolState::InEffect),
             (&fail, records("Stop", &["Injected"]), ToolState::InEffect),
-            (
-                &fail,
-                records("Stop", &["Injected/Wait"]),
-                ToolState::InEffect,
-            ),
-            (
-                &fail,
-                records("Stop", &["Not Injected/Wait"]),
-                ToolState::InEffect,
-            ),
+            (&fail, records("Stop", &["Injected/Wait"]), ToolState::InEffect),
+            (&fail, records("Stop", &["Not Injected/Wait"]), ToolState::InEffect),
             (&fail, records("Stop", &["Not Injected"]), ToolState::Over),
             (&fail, finished_after(1), ToolState::Over),
             (&fail, finished_after(0), ToolState::Void),
             (&fail, records("Stop", &[]), ToolState::Void),
             (&kill, records("Run", &["Injected"]), ToolState::Over),
-            (
-                &kill,
-                records("Run", &["Not Injected"]),
-                ToolState::Beginning,
-            ),
+            (&kill, records("Run", &["Not Injected"]), ToolState::Beginning),
         ];
         for (spec, status, state) in rows {
             let object = chaos("PodChaos", spec, &status);
-            assert_eq!(
-                object_state(&object, "run", Some("f")).state,
-                state,
-                "{status}"
-            );
+            assert_eq!(object_state(&object, "run", Some("f")).state, state, "{status}");
         }
     }
 
@@ -219,21 +193,13 @@ mod tests {
     fn litmus_state_is_read_from_engine_status() {
         let rows = [
             ("active", json!({}), ToolState::Beginning),
-            (
-                "active",
-                json!({"engineStatus": "initialized"}),
-                ToolState::Beginning,
-            ),
+            ("active", json!({"engineStatus": "initialized"}), ToolState::Beginning),
             (
                 "active",
                 json!({"engineStatus": "initialized", "experiments": [{"status": "Running"}]}),
                 ToolState::InEffect,
             ),
-            (
-                "active",
-                json!({"engineStatus": "completed"}),
-                ToolState::Over,
-            ),
+            ("active", json!({"engineStatus": "completed"}), ToolState::Over),
             (
                 "stop",
                 json!({"engineStatus": "completed", "experiments": [{"verdict": "Error"}]}),
@@ -244,25 +210,13 @@ mod tests {
                 json!({"engineStatus": "completed", "experiments": [{"verdict": "Pass"}]}),
                 ToolState::Over,
             ),
-            (
-                "stop",
-                json!({"engineStatus": "initialized"}),
-                ToolState::InEffect,
-            ),
-            (
-                "stop",
-                json!({"engineStatus": "stopped"}),
-                ToolState::Stopped,
-            ),
+            ("stop", json!({"engineStatus": "initialized"}), ToolState::InEffect),
+            ("stop", json!({"engineStatus": "stopped"}), ToolState::Stopped),
             ("stop", json!({}), ToolState::Over),
         ];
         for (state, status, expected) in rows {
             let object = chaos("ChaosEngine", &json!({"engineState": state}), &status);
-            assert_eq!(
-                object_state(&object, "run", Some("f")).state,
-                expected,
-                "{state} {status}"
-            );
+            assert_eq!(object_state(&object, "run", Some("f")).state, expected, "{state} {status}");
         }
         let missing = json!({"experiments": [{"status": "ChaosExperiment Not Found"}]});
         let object = chaos("ChaosEngine", &json!({"engineState": "active"}), &missing);
@@ -279,11 +233,7 @@ mod tests {
             ("run", None, false),
             ("other", Some("f"), false),
         ] {
-            assert_eq!(
-                object_state(&object, uid, fence).own,
-                own,
-                "{uid} {fence:?}"
-            );
+            assert_eq!(object_state(&object, uid, fence).own, own, "{uid} {fence:?}");
         }
     }
 
@@ -307,11 +257,7 @@ mod tests {
         ];
         for (kind, status, expected) in rows {
             let object = chaos(kind, &json!({}), &status);
-            assert_eq!(
-                object_state(&object, "run", Some("f")).state,
-                expected,
-                "{kind} {status}"
-            );
+            assert_eq!(object_state(&object, "run", Some("f")).state, expected, "{kind} {status}");
         }
     }
 
@@ -321,10 +267,7 @@ mod tests {
         let rows = [
             (json!({"active": 2, "ready": 1}), ToolState::Beginning),
             (json!({"active": 2, "ready": 2}), ToolState::InEffect),
-            (
-                json!({"active": 1, "conditions": suspended}),
-                ToolState::Beginning,
-            ),
+            (json!({"active": 1, "conditions": suspended}), ToolState::Beginning),
             (json!({"conditions": suspended}), ToolState::Over),
         ];
         for (status, expected) in rows {
@@ -344,10 +287,7 @@ mod tests {
         let kill = json!({"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["db"]}});
         assert_eq!(stop(&chaos("PodChaos", &kill, &json!({}))), None);
         let engine = chaos("ChaosEngine", &json!({}), &json!({}));
-        assert_eq!(
-            stop(&engine),
-            Some(json!({"spec": {"engineState": "stop"}}))
-        );
+        assert_eq!(stop(&engine), Some(json!({"spec": {"engineState": "stop"}})));
         let forced = json!({"metadata": {"finalizers": null}});
         assert_eq!(force(&engine), Some(forced));
         let forced = json!({"metadata": {"annotations":
@@ -391,10 +331,7 @@ mod tests {
         let object = chaos("NetworkChaos", &json!({"action": "partition"}), &status);
         let state = object_state(&object, "run", Some("f"));
         assert_eq!(state.state, ToolState::Beginning);
-        assert_eq!(
-            state.failure.unwrap(),
-            "Chaos Mesh reports: cannot find daemonIP"
-        );
+        assert_eq!(state.failure.unwrap(), "Chaos Mesh reports: cannot find daemonIP");
         assert!(chaos_mesh::has_only_pending_rules(&object));
         let pending = chaos_mesh::pending_rules(&object);
         assert_eq!(pending[0].to_string(), "PodNetworkChaos db/pg-1");

@@ -60,15 +60,10 @@ pub(super) fn degraded_cnpg(states: &str) -> Vec<Value> {
     let spec = json!({"instances": 3, "minSyncReplicas": 1, "maxSyncReplicas": 1});
     let status = json!({"phase": "Waiting for the instances to become active", "readyInstances": 2,
         "currentPrimary": "pg-0", "targetPrimary": "pg-0"});
-    let cluster = with_status(
-        &resource("postgresql.cnpg.io/v1", "Cluster", "pg", &spec),
-        &status,
-    );
+    let cluster = with_status(&resource("postgresql.cnpg.io/v1", "Cluster", "pg", &spec), &status);
     let labels = json!({"cnpg.io/cluster": "pg", "cnpg.io/podRole": "instance"});
     let pods = members(states, &cluster).into_iter();
-    pods.map(|it| with_labels(&it, &labels))
-        .chain([cluster])
-        .collect()
+    pods.map(|it| with_labels(&it, &labels)).chain([cluster]).collect()
 }
 
 /// Builds an Exemption of PodChaos from `primary: Never`, between two times of day.
@@ -84,20 +79,12 @@ fn own_effect_of_a_fault_is_no_breach() {
     let partition = labelled(&network_policy("cut"));
     for (chaos, states) in [
         (live_failure(), &["PRR", "PrR"][..]),
-        (
-            engine("drill", "role=replica"),
-            &["PRR", "PrR", "P-R", "PnR"],
-        ),
+        (engine("drill", "role=replica"), &["PRR", "PrR", "P-R", "PnR"]),
         (partition, &["PRR", "PrR"]),
     ] {
         for states in states {
             let cluster = Cluster::new(&database(states), std::slice::from_ref(&chaos));
-            assert_eq!(
-                reasons(&cluster, &[strict()]),
-                NONE,
-                "{} {states}",
-                chaos["kind"]
-            );
+            assert_eq!(reasons(&cluster, &[strict()]), NONE, "{} {states}", chaos["kind"]);
         }
     }
 }
@@ -109,10 +96,7 @@ fn victim_that_exits_cleanly_is_no_breach() {
         let mut members = database("PrR");
         members[1]["status"]["phase"] = json!("Succeeded");
         members[1]["metadata"]["deletionTimestamp"] = json!("2026-11-21T10:00:30Z");
-        assert_eq!(
-            reasons(&Cluster::new(&members, &[chaos]), &[strict()]),
-            NONE
-        );
+        assert_eq!(reasons(&Cluster::new(&members, &[chaos]), &[strict()]), NONE);
     }
 }
 
@@ -133,10 +117,7 @@ fn rules_of_a_partition_are_not_experiments_of_their_own() {
     let [left, right] = ["pg-1", "pg-2"].map(|pod| network_rules(pod, &["cut"]));
     let cluster = Cluster::with(&[partition("cut"), left, right]);
     assert_eq!(cluster.inventory.active().len(), 1);
-    assert_eq!(
-        reasons(&cluster, &[limits(&json!({"maxConcurrent": 1}))]),
-        NONE
-    );
+    assert_eq!(reasons(&cluster, &[limits(&json!({"maxConcurrent": 1}))]), NONE);
 }
 
 #[test]
@@ -149,11 +130,7 @@ fn failure_of_another_member_is_a_breach() {
         for states in states {
             let cluster = Cluster::new(&database(states), std::slice::from_ref(&chaos));
             let found = reasons(&cluster, &[strict()]);
-            assert!(
-                found.contains(&"MinHealthyBreached"),
-                "{} {states}: {found:?}",
-                chaos["kind"]
-            );
+            assert!(found.contains(&"MinHealthyBreached"), "{} {states}: {found:?}", chaos["kind"]);
         }
     }
 }
@@ -177,12 +154,8 @@ fn pod_delete_does_not_account_for_a_member_that_it_cannot_select() {
 
 #[test]
 fn unhealthy_operator_status_is_a_breach_only_with_another_failure() {
-    let found = |states| {
-        reasons(
-            &Cluster::new(&degraded_cnpg(states), &[live_failure()]),
-            &[strict()],
-        )
-    };
+    let found =
+        |states| reasons(&Cluster::new(&degraded_cnpg(states), &[live_failure()]), &[strict()]);
     assert_eq!(found("PrR"), NONE);
     assert_eq!(found("PRR"), NONE);
     for reason in ["DatabaseUnhealthy", "QuorumLost"] {
@@ -193,9 +166,7 @@ fn unhealthy_operator_status_is_a_breach_only_with_another_failure() {
 #[test]
 fn parallel_workflow_steps_are_judged_together_and_end_with_their_workflow() {
     let chaos = [&[workflow("w")][..], &step("a", "w", 1), &step("b", "w", 2)].concat();
-    let rules = [limits(
-        &json!({"minHealthy": 2, "maxConcurrent": 1, "maxDuration": "10m"}),
-    )];
+    let rules = [limits(&json!({"minHealthy": 2, "maxConcurrent": 1, "maxDuration": "10m"}))];
     let found = |states| reasons(&Cluster::new(&database(states), &chaos), &rules);
     assert_eq!(found("PRRR"), NONE);
     assert_eq!(found("PrrR"), NONE);
@@ -206,20 +177,14 @@ fn parallel_workflow_steps_are_judged_together_and_end_with_their_workflow() {
 fn target_that_becomes_the_primary_is_a_breach() {
     for states in ["RPR", "RpR"] {
         let cluster = Cluster::new(&database(states), &[live_failure()]);
-        assert_eq!(
-            reasons(&cluster, &[strict()]),
-            ["PrimaryAtRisk"],
-            "{states}"
-        );
+        assert_eq!(reasons(&cluster, &[strict()]), ["PrimaryAtRisk"], "{states}");
     }
 }
 
 #[test]
 fn tightened_limit_is_a_breach_unless_it_only_governs_the_start() {
-    let cluster = Cluster::new(
-        &database("PrrR"),
-        &[recorded(&failure("drill"), &[1, 2], "Injected")],
-    );
+    let cluster =
+        Cluster::new(&database("PrrR"), &[recorded(&failure("drill"), &[1, 2], "Injected")]);
     for (tightened, expected) in [
         (json!({"protected": true}), Some("ProtectedTarget")),
         (json!({"maxPods": 1}), Some("MaxPodsExceeded")),
@@ -229,11 +194,7 @@ fn tightened_limit_is_a_breach_unless_it_only_governs_the_start() {
         (json!({"accounts": {"allow": ["group:sre"]}}), None),
         (json!({"minInterval": "1h"}), None),
     ] {
-        assert_eq!(
-            reasons(&cluster, &[limits(&tightened)]),
-            expected.as_slice(),
-            "{tightened}"
-        );
+        assert_eq!(reasons(&cluster, &[limits(&tightened)]), expected.as_slice(), "{tightened}");
     }
 }
 
@@ -275,14 +236,8 @@ fn policy_chooses_the_action_and_only_a_denying_policy_is_breached() {
 fn exemption_lifts_a_breach_if_it_covers_the_fault_to_its_end() {
     let whole_day = exemption("09:00", "18:00");
     for (exemption, is_lifted) in [
-        (
-            with_spec(&whole_day, &json!({"accounts": {"allow": ["group:dba"]}})),
-            true,
-        ),
-        (
-            with_spec(&whole_day, &json!({"objects": {"names": ["other"]}})),
-            false,
-        ),
+        (with_spec(&whole_day, &json!({"accounts": {"allow": ["group:dba"]}})), true),
+        (with_spec(&whole_day, &json!({"objects": {"names": ["other"]}})), false),
         (whole_day, true),
         (exemption("09:00", "10:04"), true),
         (exemption("09:00", "10:01"), false),
@@ -324,10 +279,7 @@ struct Random(u64);
 
 impl Random {
     fn pick<T: Copy>(&mut self, values: &[T]) -> T {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1);
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         values[usize::try_from(self.0 >> 33).unwrap() % values.len()]
     }
 }
@@ -337,10 +289,7 @@ fn admitted_chaos_has_no_breach_before_or_after_its_victims_fail() {
     let (mut random, mut admitted) = (Random(30), 0);
     for _ in 0..300 {
         let states = random.pick(&["PR", "PRR", "RPRR", "PRRRR", "PRRr", "PrRRR"]);
-        let (count, role) = (
-            random.pick(&[1_usize, 1, 2]),
-            random.pick(&[Some("replica"), None]),
-        );
+        let (count, role) = (random.pick(&[1_usize, 1, 2]), random.pick(&[Some("replica"), None]));
         let rules = [limits(&json!({
             "minHealthy": random.pick(&[1, 2]), "maxSharePercent": random.pick(&[50, 100]), "maxDuration": "5m",
             "database": {"primary": random.pick(&["Never", "WithHealthyStandby"]), "state": "Any"}}))];
@@ -353,9 +302,7 @@ fn admitted_chaos_has_no_breach_before_or_after_its_victims_fail() {
             continue;
         }
         admitted += 1;
-        let candidates = states
-            .char_indices()
-            .filter(|it| role.is_none() || it.1 != 'P');
+        let candidates = states.char_indices().filter(|it| role.is_none() || it.1 != 'P');
         let mut victims: Vec<usize> = candidates.map(|it| it.0).collect();
         while victims.len() > count {
             let spared = random.pick(&victims);
@@ -366,11 +313,8 @@ fn admitted_chaos_has_no_breach_before_or_after_its_victims_fail() {
             after[*victim..=*victim].make_ascii_lowercase();
         }
         let injected = recorded(&chaos, &victims, "Injected");
-        for (current, chaos) in [
-            (states, &chaos),
-            (states, &injected),
-            (after.as_str(), &injected),
-        ] {
+        for (current, chaos) in [(states, &chaos), (states, &injected), (after.as_str(), &injected)]
+        {
             let cluster = Cluster::new(&database(current), std::slice::from_ref(chaos));
             assert_eq!(
                 reasons(&cluster, &rules),

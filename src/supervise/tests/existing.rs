@@ -14,10 +14,7 @@ use crate::supervise::existing::ChaosObject;
 const NONE: [&str; 0] = [];
 
 fn names(objects: &[&ChaosObject<'_>]) -> Vec<String> {
-    let mut names: Vec<_> = objects
-        .iter()
-        .map(|it| it.reference().name.clone())
-        .collect();
+    let mut names: Vec<_> = objects.iter().map(|it| it.reference().name.clone()).collect();
     names.sort();
     names
 }
@@ -25,11 +22,7 @@ fn names(objects: &[&ChaosObject<'_>]) -> Vec<String> {
 /// Returns the names of the objects that a stop with this spec covers.
 fn covered(objects: &[Value], spec: &Value) -> Vec<String> {
     let (cluster, stop) = (Cluster::with(objects), object(&emergency_stop(spec)));
-    names(
-        &cluster
-            .chaos()
-            .covered_by(&ActiveStop::read(&stop), &cluster.inventory),
-    )
+    names(&cluster.chaos().covered_by(&ActiveStop::read(&stop), &cluster.inventory))
 }
 
 fn all_covered(objects: &[Value]) -> Vec<String> {
@@ -39,11 +32,7 @@ fn all_covered(objects: &[Value]) -> Vec<String> {
 /// Returns the names of the objects that are stopped together with one object.
 fn family(objects: &[Value], name: &str) -> Vec<String> {
     let cluster = Cluster::with(objects);
-    names(
-        &cluster
-            .chaos()
-            .active_families(|it| it.reference().name == name),
-    )
+    names(&cluster.chaos().active_families(|it| it.reference().name == name))
 }
 
 #[test]
@@ -82,10 +71,7 @@ fn stop_skips_chaos_that_has_ended() {
         recorded(&kill("a"), &[1], "Injected"),
         paused(&schedule("a")),
         with_status(&workflow("a"), &condition("Accomplished")),
-        with_spec(
-            &engine("a", "role=replica"),
-            &json!({"engineState": "stop"}),
-        ),
+        with_spec(&engine("a", "role=replica"), &json!({"engineState": "stop"})),
         with_spec(&chaos_schedule("a"), &json!({"scheduleState": "halt"})),
         with_status(&labelled(&job("a")), &condition("Complete")),
         with_spec(&labelled(&job("a")), &suspend),
@@ -113,12 +99,7 @@ fn stop_never_covers_ordinary_objects() {
         labelled(&owned(&pod("web-1-a"), &replica_set)),
         argo_workflow("etl"),
         cron_workflow("nightly-etl"),
-        labelled(&resource(
-            super::ARGO,
-            "WorkflowTemplate",
-            "template",
-            template,
-        )),
+        labelled(&resource(super::ARGO, "WorkflowTemplate", "template", template)),
         resource(super::LITMUS, "ChaosResult", "result", &json!({})),
         web,
     ];
@@ -128,12 +109,7 @@ fn stop_never_covers_ordinary_objects() {
 /// Operators copy the labels of a database to its Jobs. Suspending this one keeps a member away.
 #[test]
 fn stop_does_not_cover_an_operators_job_that_inherits_a_label() {
-    let cluster = resource(
-        "postgresql.cnpg.io/v1",
-        "Cluster",
-        "orders",
-        &json!({"instances": 3}),
-    );
+    let cluster = resource("postgresql.cnpg.io/v1", "Cluster", "orders", &json!({"instances": 3}));
     let join = labelled(&owned(&job("orders-2-join"), &cluster));
     assert_eq!(all_covered(&[join]), NONE);
 }
@@ -173,11 +149,7 @@ fn family_of_a_step_includes_its_workflow_and_the_schedule_of_that() {
 #[test]
 fn objects_that_own_each_other_are_all_covered() {
     let (a, b) = (schedule("a"), schedule("b"));
-    let objects = [
-        owned(&a, &b),
-        owned(&b, &a),
-        owned(&schedule("c"), &schedule("c")),
-    ];
+    let objects = [owned(&a, &b), owned(&b, &a), owned(&schedule("c"), &schedule("c"))];
     assert_eq!(all_covered(&objects), ["a", "b", "c"]);
     assert!(family(&objects, "a").contains(&"a".to_owned()));
 }
@@ -185,9 +157,8 @@ fn objects_that_own_each_other_are_all_covered() {
 #[test]
 fn job_and_helper_of_a_scheduled_engine_are_covered_even_after_the_engine_has_stopped() {
     let of_schedule = |it: Value| with_labels(&it, &json!({"chaosUID": "uid-s"}));
-    let mut objects = [engine("e", "role=replica"), job("job"), pod("helper")]
-        .map(of_schedule)
-        .to_vec();
+    let mut objects =
+        [engine("e", "role=replica"), job("job"), pod("helper")].map(of_schedule).to_vec();
     objects.push(chaos_schedule("s"));
     assert_eq!(family(&objects, "e"), ["e", "helper", "job", "s"]);
     objects[0]["spec"]["engineState"] = json!("stop");
@@ -214,8 +185,5 @@ fn workflow_of_a_labelled_cron_workflow_is_covered() {
 #[test]
 fn stop_does_not_cover_a_network_policy_of_the_litmus_installation() {
     let labels = json!({"app.kubernetes.io/part-of": "litmus"});
-    assert_eq!(
-        all_covered(&[with_labels(&network_policy("portal"), &labels)]),
-        NONE
-    );
+    assert_eq!(all_covered(&[with_labels(&network_policy("portal"), &labels)]), NONE);
 }

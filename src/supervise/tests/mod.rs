@@ -91,11 +91,7 @@ fn members(states: &str, owner: &Value) -> Vec<Value> {
             'R' => Some("replica"),
             _ => None,
         };
-        let ready = if state.is_uppercase() {
-            "True"
-        } else {
-            "False"
-        };
+        let ready = if state.is_uppercase() { "True" } else { "False" };
         let pod = resource("v1", "Pod", &name, &json!({"containers": [{"name": "db"}]}));
         let pod = with_labels(&pod, &json!({"app": "pg", "pod": name, "role": role}));
         let status =
@@ -125,10 +121,7 @@ fn failure(name: &str) -> Value {
 }
 
 fn kill(name: &str) -> Value {
-    with_spec(
-        &failure(name),
-        &json!({"action": "pod-kill", "duration": null}),
-    )
+    with_spec(&failure(name), &json!({"action": "pod-kill", "duration": null}))
 }
 
 /// Adds Chaos Mesh's records for these members. `Not Injected` means that they have recovered.
@@ -146,11 +139,7 @@ fn partition(name: &str) -> Value {
     let select = |pod: &str| json!({"pods": {"db": [pod]}});
     let spec = json!({"action": "partition", "mode": "all", "duration": "5m", "direction": "both",
         "selector": select("pg-1"), "target": {"mode": "all", "selector": select("pg-2")}});
-    recorded(
-        &resource(MESH, "NetworkChaos", name, &spec),
-        &[1, 2],
-        "Injected",
-    )
+    recorded(&resource(MESH, "NetworkChaos", name, &spec), &[1, 2], "Injected")
 }
 
 /// Builds the object in which Chaos Mesh keeps the rules that these experiments have for a pod.

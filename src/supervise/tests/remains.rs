@@ -39,15 +39,9 @@ fn child_is_not_paused_while_its_schedule_would_unpause_it() {
     let family = [schedule("s"), child.clone()];
     let held = instead_of_request(&family, &failed(StopErrorKind::Permanent)).unwrap();
     let progress = progress(&[child, schedule("s")], &held);
-    assert_eq!(
-        (progress.state, progress.command),
-        (StopState::NotStoppable, None)
-    );
+    assert_eq!((progress.state, progress.command), (StopState::NotStoppable, None));
     assert!(progress.message.contains("Schedule db/s would restart it"));
-    assert_eq!(
-        instead_of_request(&family, &Attempt::Accepted),
-        Some(Attempt::LeftToParent)
-    );
+    assert_eq!(instead_of_request(&family, &Attempt::Accepted), Some(Attempt::LeftToParent));
     // The Schedule was paused earlier, and Chaos Mesh has not passed that on.
     assert_eq!(instead_of_request(&family, &Attempt::NotSent), None);
 }
@@ -55,33 +49,21 @@ fn child_is_not_paused_while_its_schedule_would_unpause_it() {
 #[test]
 fn step_is_not_deleted_while_its_workflow_would_create_it_again() {
     let [node, failure] = step("a", "w", 1);
-    let kill = merged(
-        &failure,
-        &json!({"spec": kill("a")["spec"], "status": null}),
-    );
+    let kill = merged(&failure, &json!({"spec": kill("a")["spec"], "status": null}));
     let refused = failed(StopErrorKind::Permanent);
     let with_step = |step| [workflow("w"), node.clone(), step];
     assert_eq!(instead_of_request(&with_step(failure), &refused), None);
-    assert!(matches!(
-        instead_of_request(&with_step(kill), &refused),
-        Some(Attempt::Failed(_))
-    ));
+    assert!(matches!(instead_of_request(&with_step(kill), &refused), Some(Attempt::Failed(_))));
 }
 
 #[test]
 fn command_after_a_refusal_is_one_that_chaos_mesh_accepts() {
     let chaos = [recorded(&failure("a"), &[1], "Injected")];
     for (kind, expected) in [
-        (
-            StopErrorKind::UpdateRefused,
-            "kubectl delete podchaos.chaos-mesh.org/a -n db",
-        ),
+        (StopErrorKind::UpdateRefused, "kubectl delete podchaos.chaos-mesh.org/a -n db"),
         (StopErrorKind::ToolDown, "kubectl delete pod/pg-1 -n db"),
     ] {
-        assert_eq!(
-            progress(&chaos, &failed(kind)).command.as_deref(),
-            Some(expected)
-        );
+        assert_eq!(progress(&chaos, &failed(kind)).command.as_deref(), Some(expected));
     }
 }
 
@@ -94,10 +76,7 @@ fn failed_recovery_shows_the_error_and_the_pods_to_delete() {
     let progress = progress(&[chaos], &Attempt::NotSent);
     assert_eq!(progress.state, StopState::Stopping);
     assert!(progress.message.contains(NO_DAEMON), "{}", progress.message);
-    assert_eq!(
-        progress.command.unwrap(),
-        "kubectl delete pod/pg-1 pod/pg-2 -n db"
-    );
+    assert_eq!(progress.command.unwrap(), "kubectl delete pod/pg-1 pod/pg-2 -n db");
 }
 
 #[test]
@@ -124,20 +103,11 @@ fn engine_is_not_stopped_while_its_pods_run() {
     let engine = with_status(&stopped(&engine("e", "role=replica")), &status);
     let running = with_status(&job("experiment"), &json!({"active": 1}));
     for workload in [pod("helper"), running] {
-        let objects = [
-            engine.clone(),
-            with_labels(&workload, &json!({"chaosUID": "uid-e"})),
-        ];
+        let objects = [engine.clone(), with_labels(&workload, &json!({"chaosUID": "uid-e"}))];
         assert!(active(&objects).contains(&"e".to_owned()));
         let progress = progress(&objects, &Attempt::NotSent);
         assert_eq!(progress.state, StopState::Stopping);
-        assert_eq!(
-            progress.command.unwrap(),
-            "kubectl delete pod,job -n db -l chaosUID=uid-e"
-        );
+        assert_eq!(progress.command.unwrap(), "kubectl delete pod,job -n db -l chaosUID=uid-e");
     }
-    assert_eq!(
-        progress(&[engine], &Attempt::NotSent).state,
-        StopState::Stopped
-    );
+    assert_eq!(progress(&[engine], &Attempt::NotSent).state, StopState::Stopped);
 }

@@ -10,28 +10,16 @@ fn old_timeline_during_a_fault_is_no_breach() {
     let mut objects = degraded_cnpg("PrR");
     let timelines = json!({"timelineID": 2, "instancesReportedState": {"pg-2": {"timeLineID": 1}}});
     objects[3] = with_status(&objects[3], &timelines);
-    assert_eq!(
-        reasons(&Cluster::new(&objects, &[live_failure()]), &[strict()]),
-        NONE
-    );
+    assert_eq!(reasons(&Cluster::new(&objects, &[live_failure()]), &[strict()]), NONE);
 }
 
 #[test]
 fn write_stall_is_a_breach_only_after_another_member_fails() {
-    let rules = [limits(
-        &json!({"database": {"writeStalls": "Deny", "state": "Any"}}),
-    )];
-    for (states, expected) in [
-        ("PRR", None),
-        ("PrR", None),
-        ("Prr", Some("WritesCanStall")),
-    ] {
+    let rules = [limits(&json!({"database": {"writeStalls": "Deny", "state": "Any"}}))];
+    for (states, expected) in [("PRR", None), ("PrR", None), ("Prr", Some("WritesCanStall"))] {
         let mut objects = database(states);
         objects[3]["metadata"]["annotations"]["firebreak.dev/synchronous"] = json!("any 1");
-        let found = find(
-            &Cluster::new(&objects, &[labelled(&network_policy("cut"))]),
-            &rules,
-        );
+        let found = find(&Cluster::new(&objects, &[labelled(&network_policy("cut"))]), &rules);
         let reason = found.first().map(|breach| breach.violation.reason_name());
         assert_eq!(reason, expected, "{states}");
     }

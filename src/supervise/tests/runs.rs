@@ -9,10 +9,7 @@ use crate::supervise::runs::progress;
 
 /// Returns the state of a run, given the state of one PodChaos.
 fn state(status: &Value, name: &str, of_object: StopState) -> StopState {
-    let (run, chaos) = (
-        resource(FIREBREAK, "ExperimentRun", "r", &json!({})),
-        failure(name),
-    );
+    let (run, chaos) = (resource(FIREBREAK, "ExperimentRun", "r", &json!({})), failure(name));
     let listed = StoppedObject::new(object(&chaos).reference(), of_object, String::new(), None);
     let status = serde_json::from_value(status.clone()).unwrap();
     let found = progress(object(&run).reference(), &status, &[listed]);
@@ -35,11 +32,7 @@ fn run_stops_with_its_own_chaos_object() {
         ("Verifying", "own", Stopped, Stopped),
     ] {
         let status = json!({"phase": phase, "chaosObject": own});
-        assert_eq!(
-            state(&status, name, of_object),
-            expected,
-            "{phase} {name} {of_object:?}"
-        );
+        assert_eq!(state(&status, name, of_object), expected, "{phase} {name} {of_object:?}");
     }
 }
 

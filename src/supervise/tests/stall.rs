@@ -22,39 +22,14 @@ fn find(objects: &[Value], now: &str) -> Vec<Stall> {
 fn schedule_is_stalled_shortly_after_a_missed_tick() {
     for (cron, last, on_time, late) in [
         ("0 * * * *", None, "21T10:00:05", "21T10:00:15"),
-        (
-            "0 * * * *",
-            Some("21T10:00:01"),
-            "21T11:00:05",
-            "21T11:00:15",
-        ),
+        ("0 * * * *", Some("21T10:00:01"), "21T11:00:05", "21T11:00:15"),
         // The last run started late.
-        (
-            "0 * * * *",
-            Some("21T10:07:31"),
-            "21T11:00:05",
-            "21T11:00:15",
-        ),
+        ("0 * * * *", Some("21T10:07:31"), "21T11:00:05", "21T11:00:15"),
         ("@every 10m", None, "21T10:08:05", "21T10:08:15"),
-        (
-            "@every 10m",
-            Some("21T10:03:20"),
-            "21T10:13:25",
-            "21T10:13:35",
-        ),
-        (
-            "CRON_TZ=Asia/Tokyo 0 3 * * *",
-            Some("21T18:00:00"),
-            "22T18:00:05",
-            "22T18:00:15",
-        ),
+        ("@every 10m", Some("21T10:03:20"), "21T10:13:25", "21T10:13:35"),
+        ("CRON_TZ=Asia/Tokyo 0 3 * * *", Some("21T18:00:00"), "22T18:00:05", "22T18:00:15"),
         // The controller is two hours ahead of UTC, and the clocks may change.
-        (
-            "0 3 * * *",
-            Some("22T01:00:00"),
-            "23T02:00:05",
-            "23T02:00:15",
-        ),
+        ("0 3 * * *", Some("22T01:00:00"), "23T02:00:05", "23T02:00:15"),
     ] {
         let objects = [fired(cron, last)];
         assert_eq!(find(&objects, on_time), [], "{cron} {last:?}");
@@ -86,9 +61,5 @@ fn stall_names_the_tick_and_the_command_that_restarts_the_schedule() {
     let violation = &found[0].violation;
     assert_eq!(violation.reason, Reason::ScheduleStalled);
     assert!(violation.message.contains("2026-11-21T10:00:00Z"));
-    assert!(
-        violation
-            .remedy
-            .contains("kubectl annotate schedule.chaos-mesh.org/s -n db")
-    );
+    assert!(violation.remedy.contains("kubectl annotate schedule.chaos-mesh.org/s -n db"));
 }

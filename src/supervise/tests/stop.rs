@@ -24,14 +24,8 @@ fn method(chaos: &Value) -> StopMethod {
 pub(super) fn stopped(chaos: &Value) -> Value {
     let annotations = json!({"firebreak.dev/created-by": "jane"});
     let stop = emergency_stop(&json!({"reason": "outage"}));
-    let stop = object(&merged(
-        &stop,
-        &json!({"metadata": {"annotations": annotations}}),
-    ));
-    merged(
-        chaos,
-        &method(chaos).patch(&object(chaos), &StopCause::of_stop(&stop)),
-    )
+    let stop = object(&merged(&stop, &json!({"metadata": {"annotations": annotations}})));
+    merged(chaos, &method(chaos).patch(&object(chaos), &StopCause::of_stop(&stop)))
 }
 
 /// Returns how far the first of these objects has stopped.
@@ -76,10 +70,7 @@ fn cases() -> Vec<Case> {
     };
     let injected = recorded(&failure("a"), &[1], "Injected");
     let recovered = recorded(&injected, &[1], "Not Injected")["status"].clone();
-    let engine = with_status(
-        &engine("a", "role=replica"),
-        &json!({"engineStatus": "initialized"}),
-    );
+    let engine = with_status(&engine("a", "role=replica"), &json!({"engineStatus": "initialized"}));
     let aborted = Some(json!({"engineStatus": "stopped"}));
     let job = with_status(&labelled(&job("a")), &json!({"active": 1}));
     let idle = merged(&condition("Suspended"), &json!({"active": 0}));
@@ -90,21 +81,9 @@ fn cases() -> Vec<Case> {
         case(schedule("a"), PAUSE, json!("true"), None, true),
         case(workflow("a"), ABORT, json!("true"), done, false),
         case(engine, "/spec/engineState", json!("stop"), aborted, true),
-        case(
-            chaos_schedule("a"),
-            "/spec/scheduleState",
-            json!("halt"),
-            None,
-            true,
-        ),
+        case(chaos_schedule("a"), "/spec/scheduleState", json!("halt"), None, true),
         case(argo, "/spec/shutdown", json!("Stop"), Some(failed), false),
-        case(
-            labelled(&cron_workflow("a")),
-            suspend,
-            json!(true),
-            None,
-            true,
-        ),
+        case(labelled(&cron_workflow("a")), suspend, json!(true), None, true),
         case(labelled(&cron_job("a")), suspend, json!(true), None, true),
         case(job, suspend, json!(true), Some(idle), true),
     ]
@@ -114,10 +93,8 @@ fn cases() -> Vec<Case> {
 /// denial.
 fn denial(old: &Value, new: &Value) -> Vec<Reason> {
     let cluster = Cluster::with(&[old.clone(), emergency_stop(&json!({}))]);
-    let policy = object(
-        &json!({"apiVersion": super::FIREBREAK, "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"protected": true}}}),
-    );
+    let policy = object(&json!({"apiVersion": super::FIREBREAK, "kind": "BlastRadiusPolicy",
+        "metadata": {"name": "p"}, "spec": {"limits": {"protected": true}}}));
     let request = Request {
         operation: Operation::Update,
         old_object: Some(object(old)),
@@ -125,37 +102,20 @@ fn denial(old: &Value, new: &Value) -> Vec<Reason> {
     };
     let policies = PolicySet::compile([&policy]).unwrap();
     let verdict = judge(&cluster.inventory, &policies, &request, now());
-    let violations = verdict
-        .violations
-        .iter()
-        .filter(|_| verdict.decision == Decision::Deny);
+    let violations = verdict.violations.iter().filter(|_| verdict.decision == Decision::Deny);
     violations.map(|it| it.reason).collect()
 }
 
 #[test]
 fn patch_sets_the_tools_field_and_records_the_cause() {
-    for Case {
-        chaos,
-        field,
-        value,
-        ..
-    } in cases()
-    {
+    for Case { chaos, field, value, .. } in cases() {
         let after = stopped(&chaos);
         assert_eq!(after.pointer(field), Some(&value), "{after}");
         let (method, after) = (method(&chaos), object(&after));
-        assert!(
-            !method.is_requested(&object(&chaos)) && method.is_requested(&after),
-            "{chaos}"
-        );
+        assert!(!method.is_requested(&object(&chaos)) && method.is_requested(&after), "{chaos}");
         assert_eq!(
             [STOPPED_BY, STOP_REASON, STOPPED_BY_STOP].map(|it| after.annotation(it)),
-            [
-                "EmergencyStop incident, created by jane",
-                "outage",
-                "incident"
-            ]
-            .map(Some)
+            ["EmergencyStop incident, created by jane", "outage", "incident"].map(Some)
         );
     }
 }
@@ -170,12 +130,7 @@ fn patch_is_admitted_during_a_stop() {
 
 #[test]
 fn object_is_stopped_only_once_its_tool_confirms() {
-    for Case {
-        chaos,
-        confirmation,
-        ..
-    } in cases()
-    {
+    for Case { chaos, confirmation, .. } in cases() {
         assert_eq!(state(&chaos), StopState::Stopping, "{chaos}");
         let mut after = stopped(&chaos);
         if let Some(status) = confirmation {
@@ -198,13 +153,7 @@ fn partial_recovery_is_not_a_confirmation() {
 
 #[test]
 fn resume_patch_undoes_the_stop_and_is_denied_while_the_stop_exists() {
-    for Case {
-        chaos,
-        is_resumable,
-        confirmation,
-        ..
-    } in cases()
-    {
+    for Case { chaos, is_resumable, confirmation, .. } in cases() {
         let before = with_status(&stopped(&chaos), &confirmation.unwrap_or_else(|| json!({})));
         let patch = method(&chaos).resume_patch(&object(&before));
         assert_eq!(patch.is_some(), is_resumable, "{chaos}");
@@ -213,22 +162,14 @@ fn resume_patch_undoes_the_stop_and_is_denied_while_the_stop_exists() {
         };
         assert!(!method(&chaos).is_requested(&object(&after)), "{after}");
         assert_eq!(after["metadata"]["annotations"], json!({}));
-        assert!(
-            denial(&before, &after).contains(&Reason::EmergencyStop),
-            "{after}"
-        );
+        assert!(denial(&before, &after).contains(&Reason::EmergencyStop), "{after}");
     }
 }
 
 #[test]
 fn chaos_that_cannot_be_paused_is_deleted_and_is_stopping_until_it_is_gone() {
     let deletion = json!({"metadata": {"deletionTimestamp": "2026-11-21T10:00:00Z"}});
-    for chaos in [
-        kill("a"),
-        paused(&kill("a")),
-        blade("a"),
-        labelled(&network_policy("a")),
-    ] {
+    for chaos in [kill("a"), paused(&kill("a")), blade("a"), labelled(&network_policy("a"))] {
         assert_eq!(method(&chaos), StopMethod::Delete, "{chaos}");
         assert!(!method(&chaos).is_requested(&object(&chaos)));
         assert_eq!(method(&chaos).resume_patch(&object(&chaos)), None);
@@ -239,10 +180,7 @@ fn chaos_that_cannot_be_paused_is_deleted_and_is_stopping_until_it_is_gone() {
 /// `Stop` would run the exit handlers that the user has chosen to skip.
 #[test]
 fn terminated_argo_workflow_is_not_patched_again() {
-    let chaos = with_spec(
-        &labelled(&argo_workflow("a")),
-        &json!({"shutdown": "Terminate"}),
-    );
+    let chaos = with_spec(&labelled(&argo_workflow("a")), &json!({"shutdown": "Terminate"}));
     assert!(method(&chaos).is_requested(&object(&chaos)));
 }
 
@@ -255,10 +193,7 @@ fn chaoskube_and_permanent_errors_are_not_stoppable() {
         (StopErrorKind::Transient, StopState::Stopping),
     ] {
         let message = "forbidden".to_owned();
-        let progress = progress(
-            &[schedule("a")],
-            &Attempt::Failed(StopError { message, kind }),
-        );
+        let progress = progress(&[schedule("a")], &Attempt::Failed(StopError { message, kind }));
         assert_eq!(progress.state, expected);
         assert!(progress.message.contains("forbidden") && progress.command.is_some());
     }
@@ -298,9 +233,6 @@ fn kubectl_name_quotes_shell_characters() {
         ("a b;$c", "'pod/a b;$c' -n db"),
         ("it's", r"'pod/it'\''s' -n db"),
     ] {
-        assert_eq!(
-            kubectl_name(object(&super::pod(name)).reference()),
-            expected
-        );
+        assert_eq!(kubectl_name(object(&super::pod(name)).reference()), expected);
     }
 }

@@ -39,11 +39,7 @@ impl Exemplars {
         let pairs = row.labels.iter().zip(labels);
         let labels = pairs.map(|(name, value)| format!("{name}=\"{value}\","));
         let series = format!("{}_bucket{{{}", row.name, labels.collect::<String>());
-        let exemplar = Exemplar {
-            trace_id: trace_id.to_owned(),
-            seconds,
-            at: Timestamp::now(),
-        };
+        let exemplar = Exemplar { trace_id: trace_id.to_owned(), seconds, at: Timestamp::now() };
         let mut exemplars = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         exemplars.insert((series, bound), exemplar);
     }

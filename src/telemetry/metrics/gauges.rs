@@ -62,27 +62,17 @@ pub(super) const OPEN_PHASES: [RunPhase; 9] = [
 type LastRunGauge = (Family, fn(&ExperimentRunStatus) -> Option<f64>);
 
 const LAST_RUN_GAUGES: &[LastRunGauge] = &[
-    (Family::LastRecovery, |it| {
-        recovery_seconds(it.recovery.as_ref()?)
-    }),
+    (Family::LastRecovery, |it| recovery_seconds(it.recovery.as_ref()?)),
     (Family::Deadline, |it| {
         let recovery = it.recovery.as_ref()?;
         seconds_between(recovery.clock_start.0, Some(recovery.deadline))
     }),
-    (Family::InjectionVerified, |it| {
-        Some(f64::from(it.injection.as_ref()?.verified))
-    }),
+    (Family::InjectionVerified, |it| Some(f64::from(it.injection.as_ref()?.verified))),
     (Family::Score, |it| Some(f64::from(it.score?) / 100.0)),
-    (Family::LastDowntime, |it| {
-        it.metrics.as_ref()?.downtime_seconds
-    }),
+    (Family::LastDowntime, |it| it.metrics.as_ref()?.downtime_seconds),
     (Family::LastSuccess, |it| it.metrics.as_ref()?.success_rate),
-    (Family::Drop, |it| {
-        it.metrics.as_ref()?.throughput_drop_ratio
-    }),
-    (Family::LagPeak, |it| {
-        it.metrics.as_ref()?.replication_lag_seconds
-    }),
+    (Family::Drop, |it| it.metrics.as_ref()?.throughput_drop_ratio),
+    (Family::LagPeak, |it| it.metrics.as_ref()?.replication_lag_seconds),
 ];
 
 /// State of one experiment, as input to the gauges.
@@ -134,11 +124,7 @@ impl RunGaugeInput<'_> {
     /// Returns the labels of the run's experiment.
     #[must_use]
     pub fn labels(&self) -> ExperimentLabels {
-        ExperimentLabels::new(
-            self.namespace,
-            &self.spec.experiment,
-            self.spec.frozen.as_deref(),
-        )
+        ExperimentLabels::new(self.namespace, &self.spec.experiment, self.spec.frozen.as_deref())
     }
 }
 
@@ -159,11 +145,7 @@ pub fn experiment_gauges(
             samples.extend(last_run_samples(run));
         }
         if run.status.outcome == Some(RunOutcome::Passed) && passed.insert(labels) {
-            samples.extend(timestamp_sample(
-                Family::LastPass,
-                &labels,
-                run.status.since,
-            ));
+            samples.extend(timestamp_sample(Family::LastPass, &labels, run.status.since));
         }
     }
     samples.extend(coverage(experiments, &passed));
@@ -174,11 +156,7 @@ pub fn experiment_gauges(
 fn coverage(experiments: &[ExperimentGaugeInput], passed: &BTreeSet<[&str; 2]>) -> Vec<Sample> {
     let mut scenarios: BTreeMap<(&str, &str), bool> = BTreeMap::new();
     for it in experiments {
-        let ExperimentLabels {
-            namespace,
-            experiment,
-            ..
-        } = &it.whose;
+        let ExperimentLabels { namespace, experiment, .. } = &it.whose;
         if let Some(scenario) = &it.scenario {
             let covered = scenarios.entry((namespace.as_str(), scenario.as_str()));
             *covered.or_default() |= passed.contains(&[namespace.as_str(), experiment.as_str()]);
@@ -191,11 +169,7 @@ fn coverage(experiments: &[ExperimentGaugeInput], passed: &BTreeSet<[&str; 2]>) 
         *total += 1;
     }
     let to_sample = |(namespace, (covered_count, total)): (&str, (u32, u32))| {
-        sample(
-            Family::Coverage,
-            &[namespace],
-            f64::from(covered_count) / f64::from(total),
-        )
+        sample(Family::Coverage, &[namespace], f64::from(covered_count) / f64::from(total))
     };
     counts.into_iter().map(to_sample).collect()
 }
@@ -251,15 +225,8 @@ fn experiment_samples(it: &ExperimentGaugeInput) -> Vec<Sample> {
         Some(sample(Family::Suspended, &labels, suspended)),
         Some(it.whose.sample(Family::Stuck, &[], 0.0)),
     ];
-    let target = it
-        .target
-        .iter()
-        .flat_map(|target| target_samples(it, target));
-    schedule_samples
-        .into_iter()
-        .flatten()
-        .chain(target)
-        .collect()
+    let target = it.target.iter().flat_map(|target| target_samples(it, target));
+    schedule_samples.into_iter().flatten().chain(target).collect()
 }
 
 /// Returns the mean interval between `ticks`, in seconds.
@@ -277,10 +244,7 @@ fn target_samples(it: &ExperimentGaugeInput, target: &TargetGaugeInput) -> Vec<S
         (Family::Minimum, Some(f64::from(target.minimum))),
         (Family::Desired, Some(f64::from(target.desired))),
         (Family::Lag, target.lag),
-        (
-            Family::Backup,
-            seconds_between(Timestamp::UNIX_EPOCH, backup),
-        ),
+        (Family::Backup, seconds_between(Timestamp::UNIX_EPOCH, backup)),
     ];
     let samples = values.into_iter().filter_map(|(family, value)| {
         let value = value?;
@@ -293,19 +257,12 @@ fn open_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
     let (labels, status) = (run.labels(), run.status);
     let phase = |phase: RunPhase| {
         let is_current = f64::from(u8::from(status.phase == phase));
-        labels.sample(
-            Family::Phase,
-            &[run.name, &format!("{phase:?}")],
-            is_current,
-        )
+        labels.sample(Family::Phase, &[run.name, &format!("{phase:?}")], is_current)
     };
     let mut samples: Vec<Sample> = OPEN_PHASES.into_iter().map(phase).collect();
     if status.phase == RunPhase::Active {
         let watched = status.watch.as_ref().and_then(|it| it.last_sample);
-        let timestamps = [
-            (Family::FaultEnd, status.fault_ends_at),
-            (Family::Watched, watched),
-        ];
+        let timestamps = [(Family::FaultEnd, status.fault_ends_at), (Family::Watched, watched)];
         samples.extend(timestamps.into_iter().filter_map(|(family, at)| {
             let at = seconds_between(Timestamp::UNIX_EPOCH, at)?;
             Some(labels.sample(family, &[run.name], at))
@@ -324,9 +281,7 @@ fn open_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
 /// Computes the gauges of the newest run that was not skipped.
 fn last_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
     let (labels, status) = (run.labels(), run.status);
-    let outcome = status
-        .outcome
-        .map_or_else(String::new, |it| format!("{it:?}"));
+    let outcome = status.outcome.map_or_else(String::new, |it| format!("{it:?}"));
     let reason = base_reason(status.reason.as_deref().unwrap_or_default());
     let ended = seconds_between(Timestamp::UNIX_EPOCH, status.since);
     let ended = ended.map(|at| labels.sample(Family::LastRun, &[&outcome, reason], at));
@@ -391,16 +346,11 @@ mod tests {
             "faultEndsAt": "2026-10-01T10:02:00Z",
             "watch": {"lastSample": "2026-10-01T10:01:05Z"}});
         let open = encode(&[("drill-1", active)]);
-        let phases = open
-            .lines()
-            .filter(|it| it.starts_with("firebreak_run_phase{"));
+        let phases = open.lines().filter(|it| it.starts_with("firebreak_run_phase{"));
         let current: Vec<&str> = phases.filter(|it| it.ends_with(" 1")).collect();
         assert_eq!(current.len(), 1, "{open}");
         assert!(current[0].contains("phase=\"Active\"") && current[0].contains("run=\"drill-1\""));
-        assert_eq!(
-            open.matches("firebreak_run_phase{").count(),
-            OPEN_PHASES.len()
-        );
+        assert_eq!(open.matches("firebreak_run_phase{").count(), OPEN_PHASES.len());
         let ends: Timestamp = "2026-10-01T10:02:00Z".parse().unwrap();
         let line = format!("}} {}", ends.as_second());
         assert!(open.contains(&line), "{open}");
@@ -427,10 +377,7 @@ mod tests {
         let last = last.filter(|it| it.starts_with("firebreak_last_run_timestamp_seconds{"));
         let last: Vec<&str> = last.collect();
         assert_eq!(last.len(), 1, "{text}");
-        assert!(
-            last[0].contains("outcome=\"Failed\",reason=\"Probe\""),
-            "{text}"
-        );
+        assert!(last[0].contains("outcome=\"Failed\",reason=\"Probe\""), "{text}");
         let labels = "{database=\"StatefulSet db/ledger\",experiment=\"drill\",fault=\"PodKill\",namespace=\"db\"}";
         for (family, value) in [
             ("firebreak_last_recovery_seconds", "130"),
@@ -446,10 +393,7 @@ mod tests {
         let passed: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let labels = "{experiment=\"drill\",namespace=\"db\"}";
         for (family, value) in [
-            (
-                "firebreak_schedule_last_success_timestamp_seconds",
-                passed.as_second(),
-            ),
+            ("firebreak_schedule_last_success_timestamp_seconds", passed.as_second()),
             ("firebreak_schedule_period_seconds", 36 * 3600),
             ("firebreak_schedule_suspended", 0),
         ] {
@@ -473,9 +417,7 @@ mod tests {
         let stuck = json!({"phase": "Reverting", "revert": {"reason": "DurationOver",
             "requestedAt": "2026-10-01T10:00:00Z", "stuckSince": "2026-10-01T10:02:00Z"}});
         let text = encode(&[("drill-1", stuck)]);
-        let lines = text
-            .lines()
-            .filter(|it| it.starts_with("firebreak_cleanup_stuck{"));
+        let lines = text.lines().filter(|it| it.starts_with("firebreak_cleanup_stuck{"));
         let values: Vec<&str> = lines.filter_map(|it| it.rsplit(' ').next()).collect();
         assert_eq!(values, ["1"]);
     }
@@ -484,9 +426,7 @@ mod tests {
     fn unreadable_emergency_stops_count_as_engaged() {
         let values = |created: Option<&[Timestamp]>| {
             let samples = emergency_stop_gauges(created).into_iter();
-            samples
-                .map(|it| (it.family, it.number.to_string()))
-                .collect::<Vec<_>>()
+            samples.map(|it| (it.family, it.number.to_string())).collect::<Vec<_>>()
         };
         let one = |value: &str| vec![(Family::Stopped, value.to_owned())];
         assert_eq!(values(None), one("1"));

@@ -30,26 +30,17 @@ impl ExperimentLabels {
             namespace: namespace.to_owned(),
             experiment: name.to_owned(),
             database: target.map_or_else(unknown, |it| display_name(it, namespace)),
-            fault: spec
-                .and_then(first_action)
-                .map_or_else(unknown, str::to_owned),
+            fault: spec.and_then(first_action).map_or_else(unknown, str::to_owned),
         }
     }
 
     /// Builds a sample with these labels, followed by `extra_labels`.
     pub(super) fn sample(&self, family: Family, extra_labels: &[&str], value: f64) -> Sample {
-        let base = [
-            &self.namespace,
-            &self.experiment,
-            &self.database,
-            &self.fault,
-        ];
+        let base = [&self.namespace, &self.experiment, &self.database, &self.fault];
         let base = base.into_iter().cloned();
         Sample {
             family,
-            labels: base
-                .chain(extra_labels.iter().map(|it| (*it).to_owned()))
-                .collect(),
+            labels: base.chain(extra_labels.iter().map(|it| (*it).to_owned())).collect(),
             number: value,
         }
     }
@@ -60,11 +51,7 @@ fn display_name(it: &SubjectSpec, namespace: &str) -> String {
     let kind = it.kind.split('.').next().unwrap_or_default();
     let target_namespace = it.namespace.as_deref().unwrap_or(namespace);
     let unit = it.unit.as_ref().map(|unit| format!(" ({unit})"));
-    format!(
-        "{kind} {target_namespace}/{}{}",
-        it.name,
-        unit.unwrap_or_default()
-    )
+    format!("{kind} {target_namespace}/{}{}", it.name, unit.unwrap_or_default())
 }
 
 #[cfg(test)]
@@ -75,9 +62,7 @@ mod tests {
 
     fn labels_for(target: &Value, fault_spec: &Value) -> ExperimentLabels {
         let mut spec = json!({"hypothesis": "it holds"});
-        for (key, value) in [target, fault_spec]
-            .into_iter()
-            .flat_map(|it| it.as_object().unwrap())
+        for (key, value) in [target, fault_spec].into_iter().flat_map(|it| it.as_object().unwrap())
         {
             spec[key] = value.clone();
         }
@@ -101,18 +86,8 @@ mod tests {
         let rows = [
             (&set, &delete, "StatefulSet db/ledger", "PodKill"),
             (&set, &delay, "StatefulSet db/ledger", "NetworkDelay"),
-            (
-                &shard,
-                &engine,
-                "PerconaServerMongoDB mongo/shop (rs0)",
-                "PodKill",
-            ),
-            (
-                &set,
-                &json!({"template": {"kind": 3}}),
-                "StatefulSet db/ledger",
-                "unknown",
-            ),
+            (&shard, &engine, "PerconaServerMongoDB mongo/shop (rs0)", "PodKill"),
+            (&set, &json!({"template": {"kind": 3}}), "StatefulSet db/ledger", "unknown"),
         ];
         for (target, fault_spec, database, fault) in rows {
             let labels = labels_for(target, fault_spec);
@@ -128,9 +103,6 @@ mod tests {
     fn missing_spec_yields_unknown_labels() {
         let labels = ExperimentLabels::new("db", "drill", None);
         assert_eq!(labels.experiment, "drill");
-        assert_eq!(
-            (labels.database, labels.fault),
-            ("unknown".into(), "unknown".into())
-        );
+        assert_eq!((labels.database, labels.fault), ("unknown".into(), "unknown".into()));
     }
 }

@@ -78,9 +78,7 @@ pub struct Metrics {
 impl Default for Metrics {
     fn default() -> Self {
         let registry = Registry::new();
-        let series = FAMILIES
-            .iter()
-            .map(|row| FamilySeries::register(row, &registry));
+        let series = FAMILIES.iter().map(|row| FamilySeries::register(row, &registry));
         Self {
             series: series.collect(),
             registry,
@@ -112,8 +110,7 @@ impl Metrics {
     /// Attaches a trace ID as an exemplar to the bucket that contains `elapsed`.
     pub fn add_exemplar(&self, family: Family, labels: &[&str], elapsed: Duration, trace_id: &str) {
         self.with_family(family, |series| {
-            self.exemplars
-                .record(series.info, labels, elapsed, trace_id);
+            self.exemplars.record(series.info, labels, elapsed, trace_id);
         });
     }
 
@@ -152,10 +149,7 @@ impl Metrics {
     /// Clears the leader-only gauges, which the new leader reports from now on.
     pub fn clear_leader_gauges(&self) {
         let _guard = self.lock_updates();
-        let leader_only = self
-            .series
-            .iter()
-            .filter(|it| it.info.kind == MetricKind::ByLeader);
+        let leader_only = self.series.iter().filter(|it| it.info.kind == MetricKind::ByLeader);
         leader_only.for_each(FamilySeries::clear);
     }
 
@@ -206,9 +200,7 @@ impl Metrics {
     }
 
     fn lock_updates(&self) -> MutexGuard<'_, ()> {
-        self.update_lock
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.update_lock.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -271,14 +263,10 @@ mod tests {
             metrics.count(Family::Exempted, &[&format!("name-{index}")]);
         }
         let text = metrics.encode();
-        let series = text
-            .lines()
-            .filter(|it| it.starts_with("firebreak_exemption_uses_total{"));
+        let series = text.lines().filter(|it| it.starts_with("firebreak_exemption_uses_total{"));
         assert_eq!(series.count(), MAX_SERIES + 1);
-        let other = format!(
-            "firebreak_exemption_uses_total{{exemption=\"other\"}} {}",
-            9 * MAX_SERIES
-        );
+        let other =
+            format!("firebreak_exemption_uses_total{{exemption=\"other\"}} {}", 9 * MAX_SERIES);
         assert!(text.contains(&other));
     }
 
@@ -287,19 +275,13 @@ mod tests {
         let metrics = Metrics::default();
         metrics.count(Family::Conflicts, &["one", "too", "many"]);
         metrics.count(Family::Verdicts, &[]);
-        assert!(
-            !metrics
-                .encode()
-                .contains("firebreak_admission_requests_total{")
-        );
+        assert!(!metrics.encode().contains("firebreak_admission_requests_total{"));
     }
 
     fn downtime_sample(name: &str) -> Sample {
         Sample {
             family: Family::Downtime,
-            labels: ["db", name, "StatefulSet db/ledger", "PodKill"]
-                .map(str::to_owned)
-                .to_vec(),
+            labels: ["db", name, "StatefulSet db/ledger", "PodKill"].map(str::to_owned).to_vec(),
             number: 1.5,
         }
     }
@@ -340,10 +322,7 @@ mod tests {
         metrics.count(Family::Exempted, &["drill"]);
         metrics.clear_leader_gauges();
         let text = metrics.encode();
-        assert!(
-            !text.contains("\"all\"") && text.contains("drill"),
-            "{text}"
-        );
+        assert!(!text.contains("\"all\"") && text.contains("drill"), "{text}");
     }
 
     #[test]
@@ -351,17 +330,10 @@ mod tests {
         let metrics = Metrics::default();
         metrics.set(Family::Orphans, &["Job"], 1.0);
         metrics.set(Family::Unprotected, &["all"], 3.0);
-        let pod = Sample {
-            family: Family::Orphans,
-            labels: vec!["Pod".to_owned()],
-            number: 2.0,
-        };
+        let pod = Sample { family: Family::Orphans, labels: vec!["Pod".to_owned()], number: 2.0 };
         metrics.replace(&[Family::Orphans], &[pod]);
         let text = metrics.encode();
-        assert!(
-            !text.contains("\"Job\"") && text.contains("\"all\""),
-            "{text}"
-        );
+        assert!(!text.contains("\"Job\"") && text.contains("\"all\""), "{text}");
         assert!(text.contains("firebreak_orphans{kind=\"Pod\"} 2"), "{text}");
     }
 }

@@ -57,11 +57,7 @@ pub fn probe_samples(
     });
     let good = traffic.asked.saturating_sub(traffic.failed);
     let requests = [("Good", good), ("Failed", traffic.failed)].map(|(outcome, count)| {
-        experiment.sample(
-            Family::ProbeRequests,
-            &[outcome],
-            super::runs::to_f64(count),
-        )
+        experiment.sample(Family::ProbeRequests, &[outcome], super::runs::to_f64(count))
     });
     success.chain(latency).chain(requests).collect()
 }
@@ -134,9 +130,6 @@ mod tests {
         assert!(has(["outcome=\"Good\"", "} 12"]) && has(["outcome=\"Failed\"", "} 4"]));
         metrics.retain_runs(|_, name| name != "drill-1");
         let text = metrics.encode();
-        assert!(
-            !text.contains("drill-1") && text.contains("drill"),
-            "{text}"
-        );
+        assert!(!text.contains("drill-1") && text.contains("drill"), "{text}");
     }
 }

@@ -17,22 +17,14 @@ pub fn record_verdict(request: &Request, verdict: &Verdict, elapsed: Duration) {
         None => verdict.decision.name(),
     };
     let dry_run = if request.dry_run { "true" } else { "false" };
-    let labels = [
-        verdict.subject.kind.as_str(),
-        operation_label(request.operation),
-        decision,
-        dry_run,
-    ];
+    let labels =
+        [verdict.subject.kind.as_str(), operation_label(request.operation), decision, dry_run];
     metrics.count(Family::Verdicts, &labels);
     if request.dry_run {
         return;
     }
     for violation in &verdict.violations {
-        let labels = [
-            &violation.policy,
-            violation.reason_name(),
-            enforcement_label(violation),
-        ];
+        let labels = [&violation.policy, violation.reason_name(), enforcement_label(violation)];
         metrics.count(Family::Violations, &labels);
     }
 }

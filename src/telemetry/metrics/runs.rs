@@ -20,9 +20,7 @@ const MEASUREMENTS: &[Measurement] = &[
     (Family::Downtime, |it| it.downtime_seconds),
     (Family::DataLoss, |it| it.data_loss_bytes.map(to_f64)),
     (Family::SplitBrains, |it| it.split_brain_events.map(to_f64)),
-    (Family::RoleChanges, |it| {
-        it.role_change_seconds.map(|_| 1.0)
-    }),
+    (Family::RoleChanges, |it| it.role_change_seconds.map(|_| 1.0)),
     (Family::RoleChangeTime, |it| it.role_change_seconds),
 ];
 
@@ -46,9 +44,7 @@ pub fn change_samples(change: &RunStatusChange<'_>) -> Vec<Sample> {
         // A restore drill injects no fault, and its end is no abort.
         let parts = [phase_samples, revert_samples, outcome_samples];
         let samples = parts.iter().flat_map(|part| part(change));
-        return samples
-            .filter(|it| it.family != Family::AbortTime)
-            .collect();
+        return samples.filter(|it| it.family != Family::AbortTime).collect();
     }
     let parts = [
         phase_samples,
@@ -90,11 +86,7 @@ pub(super) fn tick_sample(namespace: &str, name: &str, outcome: &str, value: f64
 }
 
 pub(super) fn sample(family: Family, labels: &[&str], value: f64) -> Sample {
-    Sample {
-        family,
-        labels: labels.iter().map(|it| (*it).to_owned()).collect(),
-        number: value,
-    }
+    Sample { family, labels: labels.iter().map(|it| (*it).to_owned()).collect(), number: value }
 }
 
 impl RunStatusChange<'_> {

@@ -47,11 +47,7 @@ impl FamilySeries {
             registry.register(vector.collector())?;
             Ok(vector)
         });
-        Self {
-            info,
-            by_labels: Mutex::default(),
-            vector: vector.ok(),
-        }
+        Self { info, by_labels: Mutex::default(), vector: vector.ok() }
     }
 
     /// Whether the family was registered successfully.
@@ -81,9 +77,7 @@ impl FamilySeries {
             let labels = labels.iter().map(|it| it.as_ref().to_owned());
             series.insert(hash, (labels.collect(), metric));
         } else {
-            vector
-                .get_or_create(&vec![OTHER; labels.len()])
-                .record(value);
+            vector.get_or_create(&vec![OTHER; labels.len()]).record(value);
         }
     }
 
@@ -111,9 +105,7 @@ impl FamilySeries {
     }
 
     fn lock_series(&self) -> MutexGuard<'_, HashMap<u64, (Vec<String>, Metric)>> {
-        self.by_labels
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.by_labels.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -33,22 +33,19 @@ const LATENCY_BUCKETS: &[f64] = &[
 ];
 
 /// Buckets for waits on API requests, up to the point where a review is denied.
-const WAIT_BUCKETS: &[f64] = &[
-    0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0, 3.0,
-];
+const WAIT_BUCKETS: &[f64] =
+    &[0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0, 3.0];
 
 /// Buckets for durations of seconds to minutes.
 const SHORT_BUCKETS: &[f64] = &[1.0, 2.0, 5.0, 10.0, 15.0, 30.0, 60.0, 120.0, 300.0, 600.0];
 
 /// Buckets for a run or one of its phases.
-const RUN_BUCKETS: &[f64] = &[
-    5.0, 15.0, 30.0, 60.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0, 3600.0, 7200.0,
-];
+const RUN_BUCKETS: &[f64] =
+    &[5.0, 15.0, 30.0, 60.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0, 3600.0, 7200.0];
 
 /// Buckets for recovery times, aligned with common objectives.
-const RECOVERY_BUCKETS: &[f64] = &[
-    5.0, 15.0, 30.0, 60.0, 90.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0,
-];
+const RECOVERY_BUCKETS: &[f64] =
+    &[5.0, 15.0, 30.0, 60.0, 90.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0];
 
 /// The findings of `firebreak risks`. [`Family`] cannot get more variants, because callers match it.
 pub(crate) const DATABASE_RISK: FamilyInfo = FamilyInfo {

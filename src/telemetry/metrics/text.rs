@@ -25,11 +25,7 @@ impl ExpositionFormat {
     pub fn negotiate(accept: &str) -> Self {
         let is_openmetrics =
             |range: &str| range.split(';').next().map(str::trim) == Some(OPENMETRICS_MEDIA_TYPE);
-        if accept.split(',').any(is_openmetrics) {
-            Self::Open
-        } else {
-            Self::Classic
-        }
+        if accept.split(',').any(is_openmetrics) { Self::Open } else { Self::Classic }
     }
 
     /// Returns the `Content-Type` of the response.
@@ -97,10 +93,7 @@ mod tests {
             application/openmetrics-text;version=0.0.1;q=0.75,text/plain;version=0.0.4;q=0.5,*/*;q=0.1";
         let rows = [
             (prometheus, ExpositionFormat::Open),
-            (
-                "text/plain, application/openmetrics-text",
-                ExpositionFormat::Open,
-            ),
+            ("text/plain, application/openmetrics-text", ExpositionFormat::Open),
             ("text/plain;version=0.0.4", ExpositionFormat::Classic),
             ("*/*", ExpositionFormat::Classic),
             ("", ExpositionFormat::Classic),
@@ -150,11 +143,7 @@ b_seconds_bucket{x=\"y\",le=\"+Inf\"} 1
             let series = format!("{family}{{webhook=\"validate\",le=\"{bound}\"}} ");
             let mut lines = exposition.lines();
             let line = lines.find_map(|it| it.strip_prefix(&series)).unwrap();
-            line.split(' ')
-                .skip(1)
-                .take(3)
-                .collect::<Vec<_>>()
-                .join(" ")
+            line.split(' ').skip(1).take(3).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(exemplar_of("0.005"), "# {trace_id=\"new\"} 0.004");
         assert_eq!(exemplar_of("+Inf"), "# {trace_id=\"slow\"} 2");

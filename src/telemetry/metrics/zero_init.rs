@@ -86,20 +86,14 @@ const OUTCOME_REASONS: &[(&str, &[&str])] = &[
             "WouldBreachMinimum",
         ],
     ),
-    (
-        "Error",
-        &["Invalid", "NameTaken", "NotInjected", "StatusTampered"],
-    ),
+    ("Error", &["Invalid", "NameTaken", "NotInjected", "StatusTampered"]),
 ];
 
 /// Per-experiment counters and the values of their `outcome` label.
 const EXPERIMENT_COUNTERS: &[(Family, &[&str])] = &[
     (Family::Backups, &["Made", "Fresh", "Failed"]),
     (Family::Recoveries, &["InTime", "Late", "Unseen"]),
-    (
-        Family::Faults,
-        &["Confirmed", "Unconfirmed", "Failed", "NotMade"],
-    ),
+    (Family::Faults, &["Confirmed", "Unconfirmed", "Failed", "NotMade"]),
     (Family::ProbeRequests, &["Good", "Failed"]),
     (Family::Downtime, &[]),
     (Family::DataLoss, &[]),
@@ -110,24 +104,19 @@ const EXPERIMENT_COUNTERS: &[(Family, &[&str])] = &[
 ];
 
 /// Per-experiment histograms.
-const EXPERIMENT_HISTOGRAMS: [Family; 3] = [
-    Family::RecoveryTime,
-    Family::Detection,
-    Family::RoleChangeTime,
-];
+const EXPERIMENT_HISTOGRAMS: [Family; 3] =
+    [Family::RecoveryTime, Family::Detection, Family::RoleChangeTime];
 
 /// Returns empty samples for all counters and histograms of an experiment.
 #[must_use]
 pub fn experiment_zeros(experiment: &ExperimentLabels) -> Vec<Sample> {
-    let counters = EXPERIMENT_COUNTERS
-        .iter()
-        .flat_map(|(family, outcomes)| match outcomes {
-            [] => vec![experiment.sample(*family, &[], 0.0)],
-            outcomes => {
-                let to_sample = |label: &&str| experiment.sample(*family, &[label], 0.0);
-                outcomes.iter().map(to_sample).collect()
-            }
-        });
+    let counters = EXPERIMENT_COUNTERS.iter().flat_map(|(family, outcomes)| match outcomes {
+        [] => vec![experiment.sample(*family, &[], 0.0)],
+        outcomes => {
+            let to_sample = |label: &&str| experiment.sample(*family, &[label], 0.0);
+            outcomes.iter().map(to_sample).collect()
+        }
+    });
     let finished = OUTCOME_REASONS.iter().flat_map(|(outcome, _)| {
         let labels = [&experiment.fault, *outcome];
         [
@@ -138,11 +127,7 @@ pub fn experiment_zeros(experiment: &ExperimentLabels) -> Vec<Sample> {
     let histograms = EXPERIMENT_HISTOGRAMS.map(|family| experiment.sample(family, &[], f64::NAN));
     let ticks = ["Started", "Missed"]
         .map(|outcome| tick_sample(&experiment.namespace, &experiment.experiment, outcome, 0.0));
-    counters
-        .chain(finished)
-        .chain(histograms)
-        .chain(ticks)
-        .collect()
+    counters.chain(finished).chain(histograms).chain(ticks).collect()
 }
 
 /// Returns empty samples for the counters and histograms that all experiments share.
@@ -154,14 +139,11 @@ pub fn global_zeros() -> Vec<Sample> {
         let to_sample = |reason: &&str| sample(Family::Reasons, &[outcome, reason], 0.0);
         reasons.iter().map(to_sample)
     });
-    let drills = restore::reason::BY_OUTCOME
-        .iter()
-        .flat_map(|(outcome, reasons)| {
-            let to_sample = move |reason: &&str| {
-                sample(Family::Reasons, &[&format!("{outcome:?}"), reason], 0.0)
-            };
-            reasons.iter().map(to_sample)
-        });
+    let drills = restore::reason::BY_OUTCOME.iter().flat_map(|(outcome, reasons)| {
+        let to_sample =
+            move |reason: &&str| sample(Family::Reasons, &[&format!("{outcome:?}"), reason], 0.0);
+        reasons.iter().map(to_sample)
+    });
     let reverts = ["Reverted", "Stuck"].map(|it| sample(Family::Reverts, &[it], 0.0));
     let phases = OPEN_PHASES.map(|it| sample(Family::PhaseTime, &[&format!("{it:?}")], f64::NAN));
     let abort_latency = [sample(Family::AbortTime, &[], f64::NAN)];

@@ -54,11 +54,7 @@ impl SpanContext {
         let trace = u128::from_str_radix(&digits, 16).ok();
         let trace = trace.filter(|it| digits.len() == 32 && *it != 0)?;
         let low_bits = u64::try_from(trace & u128::from(u64::MAX)).ok()?;
-        Some(Self {
-            trace,
-            span: low_bits.max(1),
-            sampled: true,
-        })
+        Some(Self { trace, span: low_bits.max(1), sampled: true })
     }
 
     /// Returns the trace ID in hexadecimal.
@@ -81,10 +77,7 @@ mod tests {
     fn w3c_example_header_is_parsed() {
         let context = SpanContext::parse(HEADER).unwrap();
         assert_eq!(context.trace_id(), "0af7651916cd43dd8448eb211c80319c");
-        assert_eq!(
-            (context.span, context.sampled),
-            (0xb7ad_6b71_6920_3331, true)
-        );
+        assert_eq!((context.span, context.sampled), (0xb7ad_6b71_6920_3331, true));
         let unsampled = SpanContext::parse(&HEADER.replace("-01", "-00")).unwrap();
         assert!(!unsampled.sampled && !SpanContext::child_of(Some(unsampled)).sampled);
         let later = HEADER.replace("00-0", "01-0") + "-more";

@@ -64,10 +64,7 @@ pub(super) fn encode_batch(spans: &[Span]) -> Vec<u8> {
         ("service.version", version),
         ("service.instance.id", &host),
     ];
-    let resource: Vec<Value> = resource
-        .iter()
-        .map(|(key, value)| attribute(key, value))
-        .collect();
+    let resource: Vec<Value> = resource.iter().map(|(key, value)| attribute(key, value)).collect();
     let batch = json!({"resourceSpans": [{
         "resource": {"attributes": resource},
         "scopeSpans": [{
@@ -85,10 +82,7 @@ fn attribute(key: &str, value: &str) -> Value {
 fn encode_span(it: &Span) -> Value {
     // OTLP span kinds: 1 is internal, 2 is server.
     let kind = if it.is_server { 2 } else { 1 };
-    let attributes = it
-        .attributes
-        .iter()
-        .map(|(key, value)| attribute(key, value));
+    let attributes = it.attributes.iter().map(|(key, value)| attribute(key, value));
     let mut span = json!({
         "traceId": it.context.trace_id(),
         "spanId": format!("{:016x}", it.context.span),

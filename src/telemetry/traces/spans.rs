@@ -37,10 +37,7 @@ pub fn trace_injection(traced: TracedRequest<'_>, injection: &Injection, elapsed
         vec![
             ("defaults", injection.defaults.clone().unwrap_or_default()),
             ("added", injection.patch.len().to_string()),
-            (
-                "left",
-                skipped.map_or("", |skipped| skipped.why.name()).to_owned(),
-            ),
+            ("left", skipped.map_or("", |skipped| skipped.why.name()).to_owned()),
         ]
     };
     trace_review("mutate", traced, elapsed, attributes);
@@ -94,9 +91,7 @@ pub fn trace_run(
     let Some(root) = root else {
         return;
     };
-    let attributes = attributes
-        .iter()
-        .map(|(key, value)| (*key, (*value).to_owned()));
+    let attributes = attributes.iter().map(|(key, value)| (*key, (*value).to_owned()));
     let mut attributes: Vec<(&'static str, String)> = attributes.collect();
     if let Some(outcome) = after.outcome {
         attributes.push(("outcome", format!("{outcome:?}")));

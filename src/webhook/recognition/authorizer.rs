@@ -38,10 +38,7 @@ pub(crate) struct Authorizer {
 
 impl Authorizer {
     pub(super) fn new(client: Client) -> Self {
-        Self {
-            reviews: Api::all(client),
-            cache: Mutex::default(),
-        }
+        Self { reviews: Api::all(client), cache: Mutex::default() }
     }
 
     /// Checks these permissions concurrently.
@@ -53,10 +50,7 @@ impl Authorizer {
     ) -> Decisions<'p> {
         let each = permissions.into_iter().map(|permission| async move {
             let decision = timeout_at(deadline, self.is_granted(user, permission)).await;
-            (
-                permission,
-                decision.unwrap_or_else(|_| Err("timed out".to_owned())),
-            )
+            (permission, decision.unwrap_or_else(|_| Err("timed out".to_owned())))
         });
         join_all(each).await.into_iter().collect()
     }

@@ -55,11 +55,7 @@ pub(crate) struct ControllerRecognizer {
 
 impl ControllerRecognizer {
     pub(crate) fn new(client: Client, events: Denials) -> Self {
-        Self {
-            authorizer: Authorizer::new(client),
-            events,
-            suspects: Mutex::default(),
-        }
+        Self { authorizer: Authorizer::new(client), events, suspects: Mutex::default() }
     }
 
     /// Judges a request, with its sender recognized by authorization. Updates `view` with that recognition.
@@ -105,9 +101,7 @@ impl ControllerRecognizer {
     /// Returns true if a database's operator writes its custom resource.
     pub(crate) async fn is_operator(&self, request: &Request) -> bool {
         let (user, target) = (&request.user, &request.target);
-        let resources = DATABASE_OPERATORS
-            .iter()
-            .filter(|it| it.group == target.group);
+        let resources = DATABASE_OPERATORS.iter().filter(|it| it.group == target.group);
         let checks =
             resources.flat_map(|it| controller::operator_checks(it, &target.namespace, user));
         let checks: Vec<Check> = checks.collect();
@@ -120,12 +114,7 @@ impl ControllerRecognizer {
         let deadline = Instant::now() + REVIEW_TIMEOUT;
         let decisions = self.authorizer.decide(user, permissions, deadline).await;
         let recognition = controller::recognize(checks, |it| decisions.get(it)?.clone().ok());
-        recognition.ok_or_else(|| {
-            decisions
-                .into_values()
-                .find_map(Result::err)
-                .unwrap_or_default()
-        })
+        recognition.ok_or_else(|| decisions.into_values().find_map(Result::err).unwrap_or_default())
     }
 
     /// Recognizes the sender by the cached RBAC objects, or else by name, after a SubjectAccessReview failed.
@@ -137,11 +126,7 @@ impl ControllerRecognizer {
         now: Timestamp,
     ) -> Recognition {
         let user = &request.user;
-        tracing::warn!(
-            user = user.name,
-            error,
-            "failed to create SubjectAccessReview"
-        );
+        tracing::warn!(user = user.name, error, "failed to create SubjectAccessReview");
         let cached = controller::recognize_by_rbac(request, &view.inventory);
         if !is_status_update(request) {
             return cached.unwrap_or(Recognition::ByName);
@@ -156,9 +141,7 @@ impl ControllerRecognizer {
 
     fn is_looping(&self, request: &Request) -> bool {
         let suspects = self.suspects();
-        let suspect = suspects
-            .get(&request.user.name)
-            .filter(|_| is_status_update(request));
+        let suspect = suspects.get(&request.user.name).filter(|_| is_status_update(request));
         suspect
             .is_some_and(|it| it.denials >= LOOP_DENIAL_THRESHOLD && it.last.elapsed() < DENIAL_TTL)
     }
@@ -189,14 +172,12 @@ impl ControllerRecognizer {
         self.track(&request.user, 0);
         let user_name = &request.user.name;
         let (label, problem) = match cause {
-            Cause::RepeatedDenials => (
-                "RepeatedDenials",
-                "its status updates keep being denied".to_owned(),
-            ),
-            Cause::AuthorizationFailed(error) => (
-                "AuthorizationFailed",
-                format!("the SubjectAccessReview failed: {error}"),
-            ),
+            Cause::RepeatedDenials => {
+                ("RepeatedDenials", "its status updates keep being denied".to_owned())
+            }
+            Cause::AuthorizationFailed(error) => {
+                ("AuthorizationFailed", format!("the SubjectAccessReview failed: {error}"))
+            }
         };
         let note = format!(
             "if {user_name} is a chaos tool's controller, add it to the setting accounts.tools; \

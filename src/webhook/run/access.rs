@@ -19,33 +19,17 @@ pub(crate) async fn access_denial(
     requirements: &[Requirement],
     authorizer: &Authorizer,
 ) -> Option<Verdict> {
-    let permissions = requirements
-        .iter()
-        .flat_map(|required| &required.any_of)
-        .collect();
-    let decisions = authorizer
-        .decide(&request.user, permissions, Instant::now() + REVIEW_TIMEOUT)
-        .await;
+    let permissions = requirements.iter().flat_map(|required| &required.any_of).collect();
+    let decisions =
+        authorizer.decide(&request.user, permissions, Instant::now() + REVIEW_TIMEOUT).await;
     let is_granted = |permission| decisions.get(permission) == Some(&Ok(true));
-    let unmet = requirements
-        .iter()
-        .find(|required| !required.any_of.iter().any(is_granted))?;
-    let needed = unmet
-        .any_of
-        .iter()
-        .map(Permission::to_string)
-        .collect::<Vec<_>>()
-        .join(" or ");
+    let unmet = requirements.iter().find(|required| !required.any_of.iter().any(is_granted))?;
+    let needed = unmet.any_of.iter().map(Permission::to_string).collect::<Vec<_>>().join(" or ");
     let error =
         (unmet.any_of.iter()).find_map(|permission| decisions.get(permission)?.as_ref().err());
     let cause = match error {
         Some(error) => format!("failed to check whether you may {needed}: {error}"),
         None => format!("{}, so you must be allowed to {needed}", unmet.cause),
     };
-    Some(judge::forbid(
-        request,
-        Reason::AccountDenied,
-        unmet.field,
-        &cause,
-    ))
+    Some(judge::forbid(request, Reason::AccountDenied, unmet.field, &cause))
 }

@@ -70,30 +70,20 @@ impl Fence {
         };
         match result {
             FenceResult::Matches => None,
-            FenceResult::AlreadyJudged => Some(Verdict::passed(
-                request,
-                "it is a part of a run, which was judged",
-            )),
-            FenceResult::Denied(reason) => Some(judge::forbid(
-                request,
-                Reason::NotOfItsRun,
-                LABELS_FIELD,
-                &reason,
-            )),
+            FenceResult::AlreadyJudged => {
+                Some(Verdict::passed(request, "it is a part of a run, which was judged"))
+            }
+            FenceResult::Denied(reason) => {
+                Some(judge::forbid(request, Reason::NotOfItsRun, LABELS_FIELD, &reason))
+            }
         }
     }
 
     async fn check(&self, object: &Object) -> FenceResult {
         let it = object.reference();
-        let namespace = object
-            .annotation(RUN_NAMESPACE_ANNOTATION)
-            .unwrap_or(&it.namespace);
+        let namespace = object.annotation(RUN_NAMESPACE_ANNOTATION).unwrap_or(&it.namespace);
         let name = object.label(pin::RUN_LABEL).unwrap_or(&it.name);
-        match self
-            .client
-            .get(&firebreak_ref(RUN_KIND, namespace, name))
-            .await
-        {
+        match self.client.get(&firebreak_ref(RUN_KIND, namespace, name)).await {
             Ok(Some(run)) => match StoredRun::read(run) {
                 Ok(run) => check_against_run(object, &run),
                 Err(problem) => FenceResult::Denied(format!(
@@ -127,20 +117,13 @@ fn covers(object: &Value, expected: &Value) -> bool {
     match (object, expected) {
         (Value::Object(object), Value::Object(expected)) => {
             expected.iter().all(|(name, expected)| {
-                let same = if name == "limits" {
-                    has_same_limits
-                } else {
-                    covers
-                };
+                let same = if name == "limits" { has_same_limits } else { covers };
                 object.get(name).is_some_and(|it| same(it, expected))
             })
         }
         (Value::Array(object), Value::Array(expected)) => {
             object.len() == expected.len()
-                && object
-                    .iter()
-                    .zip(expected)
-                    .all(|(it, expected)| covers(it, expected))
+                && object.iter().zip(expected).all(|(it, expected)| covers(it, expected))
         }
         _ => object == expected,
     }
@@ -159,10 +142,7 @@ fn has_same_limits(object: &Value, expected: &Value) -> bool {
 /// labels of a ChaosEngine to its Job, its pods and its ChaosResult, but no annotations.
 fn claiming_object(request: &Request) -> Option<&Object> {
     let creates = request.operation == Operation::Create && request.subresource.is_empty();
-    let object = request
-        .object
-        .as_ref()
-        .filter(|_| creates && !request.dry_run)?;
+    let object = request.object.as_ref().filter(|_| creates && !request.dry_run)?;
     let fenced = object.annotation(FENCE_ANNOTATION).is_some();
     let is_derived = object.is("batch", "Job") || object.is("litmuschaos.io", "ChaosResult");
     let of_engine = is_derived && !fenced;
@@ -199,10 +179,7 @@ fn check_against_run(object: &Object, run: &StoredRun) -> FenceResult {
         return FenceResult::Matches;
     }
     let [actual, expected] = [object.value(), &recorded.object].map(|it| it.get("spec"));
-    if actual
-        .zip(expected)
-        .is_some_and(|(actual, expected)| covers(actual, expected))
-    {
+    if actual.zip(expected).is_some_and(|(actual, expected)| covers(actual, expected)) {
         FenceResult::AlreadyJudged
     } else {
         deny("creates this object with a different spec")
@@ -276,21 +253,12 @@ mod tests {
         // The API server adds defaults for omitted fields.
         job["spec"]["suspend"] = json!(false);
         job["spec"]["limits"] = json!({"cpu": "1"});
-        assert_eq!(
-            check_against_run(&object(job.clone()), &of_job),
-            FenceResult::AlreadyJudged
-        );
+        assert_eq!(check_against_run(&object(job.clone()), &of_job), FenceResult::AlreadyJudged);
         let mut unlimited = job.clone();
         unlimited["spec"]["limits"] = json!({});
-        assert!(matches!(
-            check_against_run(&object(unlimited), &of_job),
-            FenceResult::Denied(_)
-        ));
+        assert!(matches!(check_against_run(&object(unlimited), &of_job), FenceResult::Denied(_)));
         job["spec"]["action"] = json!("all");
-        assert!(matches!(
-            check_against_run(&object(job), &of_job),
-            FenceResult::Denied(_)
-        ));
+        assert!(matches!(check_against_run(&object(job), &of_job), FenceResult::Denied(_)));
         let policy = run("NetworkPolicy", &json!({}));
         assert_eq!(
             check_against_run(&object(chaos("NetworkPolicy")), &policy),

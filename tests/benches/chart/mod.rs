@@ -42,22 +42,12 @@ impl Chart<'_> {
         for decade in scales[0].decades() {
             let x = scales[0].coordinate(decade);
             draw_grid_line(&mut svg, [x, top], [x, bottom]);
-            draw_text(
-                &mut svg,
-                [x, bottom + 18.0],
-                "middle",
-                &format_number(decade),
-            );
+            draw_text(&mut svg, [x, bottom + 18.0], "middle", &format_number(decade));
         }
         for decade in scales[1].decades() {
             let y = scales[1].coordinate(decade);
             draw_grid_line(&mut svg, [left, y], [right, y]);
-            draw_text(
-                &mut svg,
-                [left - 8.0, y + 4.0],
-                "end",
-                &format_number(decade),
-            );
+            draw_text(&mut svg, [left - 8.0, y + 4.0], "end", &format_number(decade));
         }
         for (index, (line, colour)) in self.lines.iter().zip(COLOURS).enumerate() {
             line.draw(&mut svg, index, colour, &scales);
@@ -96,34 +86,23 @@ impl Scale {
     fn decades(&self) -> impl Iterator<Item = f64> + use<> {
         let high = self.high;
         let all = std::iter::successors(Some(self.low), |it| Some(it + 1.0));
-        all.take_while(move |it| *it <= high + 0.5)
-            .map(|it| 10_f64.powf(it))
+        all.take_while(move |it| *it <= high + 0.5).map(|it| 10_f64.powf(it))
     }
 }
 
 impl Line<'_> {
     fn draw(&self, svg: &mut String, index: usize, colour: &str, scales: &[Scale; 2]) {
-        let to_position = |point: &[f64; 2]| {
-            [
-                scales[0].coordinate(point[0]),
-                scales[1].coordinate(point[1]),
-            ]
-        };
+        let to_position =
+            |point: &[f64; 2]| [scales[0].coordinate(point[0]), scales[1].coordinate(point[1])];
         let positions: Vec<[f64; 2]> = self.points.iter().map(to_position).collect();
-        let path: Vec<String> = positions
-            .iter()
-            .map(|[x, y]| format!("{x:.1},{y:.1}"))
-            .collect();
+        let path: Vec<String> = positions.iter().map(|[x, y]| format!("{x:.1},{y:.1}")).collect();
         let path = path.join(" ");
         _ = writeln!(
             svg,
             "<polyline points=\"{path}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"2\"/>"
         );
         for [x, y] in positions {
-            _ = writeln!(
-                svg,
-                "<circle cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"3.5\" fill=\"{colour}\"/>"
-            );
+            _ = writeln!(svg, "<circle cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"3.5\" fill=\"{colour}\"/>");
         }
         let y = (0..index).fold(FRAME[1] + 14.0, |y, _| y + 18.0);
         let x = FRAME[0] + 12.0;
@@ -137,17 +116,11 @@ impl Line<'_> {
 }
 
 fn draw_text(svg: &mut String, [x, y]: [f64; 2], anchor: &str, text: &str) {
-    _ = writeln!(
-        svg,
-        "<text x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\">{text}</text>"
-    );
+    _ = writeln!(svg, "<text x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\">{text}</text>");
 }
 
 fn draw_grid_line(svg: &mut String, [x1, y1]: [f64; 2], [x2, y2]: [f64; 2]) {
-    _ = writeln!(
-        svg,
-        "<path class=\"grid\" d=\"M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}\"/>"
-    );
+    _ = writeln!(svg, "<path class=\"grid\" d=\"M{x1:.1} {y1:.1}L{x2:.1} {y2:.1}\"/>");
 }
 
 /// Formats a number with thousands separators, as in the documentation.

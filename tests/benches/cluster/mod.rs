@@ -11,18 +11,10 @@ const PER_NODE: usize = 30;
 /// Number of ReplicaSets per Deployment, including the current one.
 const REVISIONS: usize = 10;
 
-const CONDITIONS: [&str; 5] = [
-    "PodReadyToStartContainers",
-    "Initialized",
-    "Ready",
-    "ContainersReady",
-    "PodScheduled",
-];
+const CONDITIONS: [&str; 5] =
+    ["PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"];
 const MANAGERS: [&str; 3] = ["kube-controller-manager", "kubelet", "calico"];
-const TAINTS: [&str; 2] = [
-    "node.kubernetes.io/not-ready",
-    "node.kubernetes.io/unreachable",
-];
+const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
 /// Generates all objects of a cluster with this many pods.
 pub(crate) fn objects(pods: usize) -> impl Iterator<Item = Value> {
@@ -46,11 +38,7 @@ fn has_profile(index: usize) -> bool {
 /// Returns the name of a workload's application, and the labels that all its pods share.
 fn app_and_labels(index: usize) -> (&'static str, Value) {
     let name = format!("service-{index}");
-    let app = if index.is_multiple_of(3) {
-        "postgresql"
-    } else {
-        "api"
-    };
+    let app = if index.is_multiple_of(3) { "postgresql" } else { "api" };
     let mut labels = json!({"app.kubernetes.io/name": app, "app.kubernetes.io/instance": name,
         "app.kubernetes.io/managed-by": "Helm", "helm.sh/chart": format!("{app}-1.2.3")});
     if has_profile(index) {
@@ -71,24 +59,10 @@ fn workload(index: usize) -> Vec<Value> {
     if stateful {
         let spec = json!({"replicas": REPLICAS, "template": template, "serviceName": name,
             "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": {}}]});
-        all.push(object_with_status(
-            "apps/v1",
-            "StatefulSet",
-            &ns,
-            &name,
-            &labels,
-            &spec,
-        ));
+        all.push(object_with_status("apps/v1", "StatefulSet", &ns, &name, &labels, &spec));
     } else {
         let spec = json!({"replicas": REPLICAS, "template": template});
-        all.push(object_with_status(
-            "apps/v1",
-            "Deployment",
-            &ns,
-            &name,
-            &labels,
-            &spec,
-        ));
+        all.push(object_with_status("apps/v1", "Deployment", &ns, &name, &labels, &spec));
         all.extend((0..REVISIONS).map(|revision| replica_set(&ns, &name, revision, &template)));
     }
     all.extend((0..REPLICAS).map(|ordinal| pod(index, ordinal)));
@@ -106,14 +80,8 @@ fn replica_set(ns: &str, name: &str, revision: usize, template: &Value) -> Value
     let labels = template["metadata"]["labels"].clone();
     let replicas = if revision == 0 { REPLICAS } else { 0 };
     let spec = json!({"replicas": replicas, "template": template});
-    let mut object = object_with_status(
-        "apps/v1",
-        "ReplicaSet",
-        ns,
-        &format!("{name}-{hash}"),
-        &labels,
-        &spec,
-    );
+    let mut object =
+        object_with_status("apps/v1", "ReplicaSet", ns, &format!("{name}-{hash}"), &labels, &spec);
     object["metadata"]["ownerReferences"] = json!([
         {"apiVersion": "apps/v1", "kind": "Deployment", "name": name, "controller": true}
     ]);
@@ -138,10 +106,7 @@ fn pod(index: usize, ordinal: usize) -> Value {
         labels["pod-template-hash"] = json!(hash(0));
         let set = format!("{workload}-{}", hash(0));
         let suffix = (index * 31 + ordinal * 7) % 60_466_176;
-        (
-            format!("{set}-{suffix:05x}"),
-            json!({"kind": "ReplicaSet", "name": set}),
-        )
+        (format!("{set}-{suffix:05x}"), json!({"kind": "ReplicaSet", "name": set}))
     };
     let number = index * REPLICAS + ordinal;
     let [high, middle, low] = [number / 65_536, number / 256 % 256, number % 256];
@@ -153,11 +118,7 @@ fn pod(index: usize, ordinal: usize) -> Value {
     metadata["ownerReferences"] = json!([{"apiVersion": "apps/v1", "kind": owner["kind"],
         "name": owner["name"], "uid": format!("{index:032x}"), "controller": true,
         "blockOwnerDeletion": true}]);
-    let pvc = if stateful {
-        format!("data-{name}")
-    } else {
-        String::new()
-    };
+    let pvc = if stateful { format!("data-{name}") } else { String::new() };
     let mut spec = pod_spec(app, &workload, &pvc);
     spec["nodeName"] = json!(format!("node-{}", number / PER_NODE));
     let status = |name: &str| {

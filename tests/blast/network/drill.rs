@@ -86,18 +86,16 @@ impl Drill {
     fn chaos_mesh(&self, direction: Option<&str>) -> (&'static str, &'static str, Value) {
         let (kind, mut spec) = match self.harm {
             Harm::Kill => ("PodChaos", json!({"action": "pod-kill"})),
-            Harm::Cpu(load) => (
-                "StressChaos",
-                json!({"stressors": {"cpu": {"workers": 1, "load": load}}}),
-            ),
+            Harm::Cpu(load) => {
+                ("StressChaos", json!({"stressors": {"cpu": {"workers": 1, "load": load}}}))
+            }
             Harm::Delay(millis) => (
                 "NetworkChaos",
                 json!({"action": "delay", "delay": {"latency": format!("{millis}ms")}}),
             ),
-            Harm::Loss(percent) => (
-                "NetworkChaos",
-                json!({"action": "loss", "loss": {"loss": percent.to_string()}}),
-            ),
+            Harm::Loss(percent) => {
+                ("NetworkChaos", json!({"action": "loss", "loss": {"loss": percent.to_string()}}))
+            }
             Harm::Memory(size) => (
                 "StressChaos",
                 json!({"stressors": {"memory": {"workers": 1, "size": format!("{size}%")}}}),
@@ -127,11 +125,7 @@ impl Drill {
             Harm::Cpu(load) => ("pod-cpu-hog", "CPU_LOAD", load),
             Harm::Memory(size) => ("pod-memory-hog", "MEMORY_CONSUMPTION", size * 10),
             Harm::Delay(millis) => ("pod-network-latency", "NETWORK_LATENCY", millis),
-            Harm::Loss(percent) => (
-                "pod-network-loss",
-                "NETWORK_PACKET_LOSS_PERCENTAGE",
-                percent,
-            ),
+            Harm::Loss(percent) => ("pod-network-loss", "NETWORK_PACKET_LOSS_PERCENTAGE", percent),
             Harm::Partition => ("pod-network-loss", "NETWORK_PACKET_LOSS_PERCENTAGE", 100),
         };
         let env = [
@@ -143,11 +137,9 @@ impl Drill {
             ("DESTINATION_IPS", self.ips().join(",")),
         ];
         let env = env.map(|(name, value)| json!({"name": name, "value": value}));
-        Some(
-            json!({"engineState": "active", "terminationGracePeriodSeconds": 30,
+        Some(json!({"engineState": "active", "terminationGracePeriodSeconds": 30,
             "appinfo": {"appns": "shop", "applabel": "env=prod", "appkind": "statefulset"},
-            "experiments": [{"name": name, "spec": {"components": {"env": env}}}]}),
-        )
+            "experiments": [{"name": name, "spec": {"components": {"env": env}}}]}))
     }
 
     fn chaosblade(&self) -> Option<Value> {
@@ -170,10 +162,8 @@ impl Drill {
         matchers.extend(self.count.map(|count| ("evict-count", count.to_string())));
         let matchers = matchers.iter().filter(|(_, value)| !value.is_empty());
         let matchers = matchers.map(|(name, value)| json!({"name": name, "value": [value]}));
-        Some(
-            json!({"experiments": [{"scope": "pod", "target": target, "action": action,
-            "matchers": matchers.collect::<Vec<_>>()}]}),
-        )
+        Some(json!({"experiments": [{"scope": "pod", "target": target, "action": action,
+            "matchers": matchers.collect::<Vec<_>>()}]}))
     }
 
     fn policy(&self) -> Option<Value> {

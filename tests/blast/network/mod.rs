@@ -48,10 +48,8 @@ fn world() -> Vec<Value> {
         if !engine.is_empty() {
             metadata["annotations"] = json!({"firebreak.dev/database": engine});
         }
-        all.push(
-            json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": metadata,
-            "spec": {"replicas": size}, "status": {"replicas": size, "readyReplicas": size}}),
-        );
+        all.push(json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": metadata,
+            "spec": {"replicas": size}, "status": {"replicas": size, "readyReplicas": size}}));
         for (at, name) in members(group).iter().enumerate() {
             let mut labels = json!({"env": "prod", "app": group, "name": name});
             if has_primary {
@@ -72,9 +70,7 @@ fn world() -> Vec<Value> {
 fn synchronous_world(pg: &str, mysql: &str) -> Vec<Value> {
     let mut all = world();
     for (name, mode) in [("pg", pg), ("mysql", mysql)] {
-        let set = all
-            .iter_mut()
-            .find(|object| object["metadata"]["name"] == name);
+        let set = all.iter_mut().find(|object| object["metadata"]["name"] == name);
         set.unwrap()["metadata"]["annotations"]["firebreak.dev/synchronous"] = json!(mode);
     }
     all
@@ -106,9 +102,5 @@ fn verdict(object: Value, inventory: &Inventory, policies: &PolicySet) -> Verdic
 }
 
 fn reasons(verdict: &Verdict) -> BTreeSet<&'static str> {
-    verdict
-        .violations
-        .iter()
-        .map(|it| it.reason.name())
-        .collect()
+    verdict.violations.iter().map(|it| it.reason.name()).collect()
 }

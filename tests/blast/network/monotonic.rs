@@ -21,10 +21,8 @@ fn policy_sets() -> [PolicySet; 4] {
     [
         default_policies(),
         policy(&json!({"maxPods": 2, "minHealthy": 2, "maxSharePercent": 40, "database": {}})),
-        policy(
-            &json!({"database": {"primary": "WithHealthyStandby", "writeStalls": "Deny"},
-                "maxSharePercent": 50, "maxDuration": "5m"}),
-        ),
+        policy(&json!({"database": {"primary": "WithHealthyStandby", "writeStalls": "Deny"},
+                "maxSharePercent": 50, "maxDuration": "5m"})),
         policy(&json!({"effects": ["Degraded"], "intensity": {"cpuPercent": 50}})),
     ]
 }
@@ -72,11 +70,7 @@ fn random_drill(rng: &mut Rng) -> Drill {
         drill.far_end.clear();
     }
     drill.count = (rng.u8(..4) == 0).then(|| rng.usize(1..=drill.pods.len()));
-    drill.seconds = if rng.u8(..4) == 0 {
-        rng.u32(2..7200)
-    } else {
-        60
-    };
+    drill.seconds = if rng.u8(..4) == 0 { rng.u32(2..7200) } else { 60 };
     drill
 }
 
@@ -137,13 +131,8 @@ fn assert_monotonic(world: Vec<Value>) {
         let narrower = narrower(&mut rng, &drill);
         let at = rng.usize(..policy_sets.len());
         for (syntax, compared) in syntaxes.iter().zip(&mut compared) {
-            let judge = |it: &Drill| {
-                Some(verdict(
-                    it.written_as(*syntax)?,
-                    &inventory,
-                    &policy_sets[at],
-                ))
-            };
+            let judge =
+                |it: &Drill| Some(verdict(it.written_as(*syntax)?, &inventory, &policy_sets[at]));
             if judge(&drill).is_none_or(|it| it.decision == Decision::Deny) {
                 continue;
             }
@@ -157,10 +146,7 @@ fn assert_monotonic(world: Vec<Value>) {
             }
         }
     }
-    assert!(
-        compared.iter().all(|it| *it >= 50),
-        "too few comparisons: {compared:?}"
-    );
+    assert!(compared.iter().all(|it| *it >= 50), "too few comparisons: {compared:?}");
 }
 
 #[test]

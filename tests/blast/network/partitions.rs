@@ -29,12 +29,7 @@ fn assert_reasons(drill: &Drill, expected: &[&str]) {
     for object in TOOLS.iter().filter_map(|it| drill.written_as(*it)) {
         let verdict = verdict(object.clone(), &inventory, &policies);
         let expected: BTreeSet<&str> = expected.iter().copied().collect();
-        assert_eq!(
-            reasons(&verdict),
-            expected,
-            "{object}\n{}",
-            verdict.explain()
-        );
+        assert_eq!(reasons(&verdict), expected, "{object}\n{}", verdict.explain());
     }
 }
 
@@ -64,14 +59,8 @@ fn every_split_of_a_database_loses_the_members_outside_its_largest_side() {
                 let verdict = verdict(drill.written_as(syntax).unwrap(), &inventory, &policies);
                 let context = format!("{syntax:?}: {drill:?}\n{}", verdict.explain());
                 let impact = impact_on(group, &verdict, &inventory).expect(&context);
-                let lost = impact
-                    .witness
-                    .iter()
-                    .map(|it| inventory.pod(*it).name.to_string());
-                assert!(
-                    lost.eq(minority.iter().map(ToString::to_string)),
-                    "{context}"
-                );
+                let lost = impact.witness.iter().map(|it| inventory.pod(*it).name.to_string());
+                assert!(lost.eq(minority.iter().map(ToString::to_string)), "{context}");
                 assert_eq!(impact.hits as usize, minority.len(), "{context}");
                 let is_quorum_lost = impact.quorum_kept == Some(false);
                 assert_eq!(is_quorum_lost, near.len() == far.len(), "{context}");
@@ -84,37 +73,22 @@ fn every_split_of_a_database_loses_the_members_outside_its_largest_side() {
 
 #[test]
 fn minority_partition_is_allowed_whichever_side_is_selected() {
-    assert_reasons(
-        &Drill::new(Harm::Partition, &["zk-0"], &["zk-1", "zk-2"]),
-        &[],
-    );
-    assert_reasons(
-        &Drill::new(Harm::Partition, &["zk-1", "zk-2"], &["zk-0"]),
-        &[],
-    );
+    assert_reasons(&Drill::new(Harm::Partition, &["zk-0"], &["zk-1", "zk-2"]), &[]);
+    assert_reasons(&Drill::new(Harm::Partition, &["zk-1", "zk-2"], &["zk-0"]), &[]);
     assert_reasons(&Drill::new(Harm::Partition, &["zk-0"], ALL_TRAFFIC), &[]);
 }
 
 #[test]
 fn partition_of_every_member_from_every_other_loses_quorum() {
     let drill = Drill::new(Harm::Partition, &members("zk"), &members("zk"));
-    assert_reasons(
-        &drill,
-        &["MaxShareExceeded", "MinHealthyBreached", "QuorumLost"],
-    );
+    assert_reasons(&drill, &["MaxShareExceeded", "MinHealthyBreached", "QuorumLost"]);
 }
 
 #[test]
 fn primary_is_at_risk_only_without_a_majority() {
     for harm in [Harm::Partition, Harm::Delay(50)] {
-        assert_reasons(
-            &Drill::new(harm, &["pg-0"], &["pg-1", "pg-2"]),
-            &["PrimaryAtRisk"],
-        );
-        assert_reasons(
-            &Drill::new(harm, &["pg-1", "pg-2"], &["pg-0"]),
-            &["PrimaryAtRisk"],
-        );
+        assert_reasons(&Drill::new(harm, &["pg-0"], &["pg-1", "pg-2"]), &["PrimaryAtRisk"]);
+        assert_reasons(&Drill::new(harm, &["pg-1", "pg-2"], &["pg-0"]), &["PrimaryAtRisk"]);
         assert_reasons(&Drill::new(harm, &["pg-1"], &["pg-0"]), &[]);
         assert_reasons(&Drill::new(harm, &["pg-0"], &["pg-1"]), &[]);
     }
@@ -125,9 +99,7 @@ fn remedy_for_a_primary_that_is_cut_off_from_its_replicas_removes_the_violation(
     let (inventory, policies) = (inventory(world()), default_policies());
     let remedy = |syntax, pods: &[&str], far_end: &str| {
         let object = Drill::new(Harm::Partition, pods, &[far_end]).written_as(syntax);
-        let mut violations = verdict(object.unwrap(), &inventory, &policies)
-            .violations
-            .into_iter();
+        let mut violations = verdict(object.unwrap(), &inventory, &policies).violations.into_iter();
         let violation = violations.find(|it| it.reason == Reason::PrimaryAtRisk);
         violation.map(|it| it.remedy)
     };
@@ -150,11 +122,7 @@ fn fault_on_the_traffic_of_one_client_hits_only_that_client() {
     for harm in [Harm::Delay(50), Harm::Loss(100), Harm::Partition] {
         let drill = Drill::new(harm, &["web-0"], &members("pg"));
         assert_reasons(&drill, &[]);
-        let verdict = verdict(
-            drill.written_as(BOTH).unwrap(),
-            &inventory,
-            &default_policies(),
-        );
+        let verdict = verdict(drill.written_as(BOTH).unwrap(), &inventory, &default_policies());
         assert_eq!(impact_on("web", &verdict, &inventory).unwrap().hits, 1);
         assert_eq!(impact_on("pg", &verdict, &inventory), None);
     }
@@ -164,20 +132,13 @@ fn fault_on_the_traffic_of_one_client_hits_only_that_client() {
 fn member_is_hit_by_a_fault_on_its_traffic_with_clients() {
     for harm in [Harm::Delay(50), Harm::Partition] {
         assert_reasons(&Drill::new(harm, &["pg-0"], &["web-0"]), &["PrimaryAtRisk"]);
-        assert_reasons(
-            &Drill::new(harm, &["pg-0"], &["pg-1", "web-0"]),
-            &["PrimaryAtRisk"],
-        );
+        assert_reasons(&Drill::new(harm, &["pg-0"], &["pg-1", "web-0"]), &["PrimaryAtRisk"]);
     }
 }
 
 #[test]
 fn zone_partition_keeps_quorum_on_the_selected_side() {
-    let drill = Drill::new(
-        Harm::Partition,
-        &["zk-1", "zk-2", "web-1"],
-        &["zk-0", "web-0"],
-    );
+    let drill = Drill::new(Harm::Partition, &["zk-1", "zk-2", "web-1"], &["zk-0", "web-0"]);
     assert_reasons(&drill, &["MaxShareExceeded"]);
 }
 
@@ -190,58 +151,38 @@ fn member_with_unknown_ip_may_be_at_the_far_end() {
     let drill = Drill::new(Harm::Partition, &["zk-0", "zk-1"], &["web-0"]);
     let object = drill.written_as(Syntax::Litmus).unwrap();
     let verdict = verdict(object, &inventory(objects), &default_policies());
-    assert!(
-        reasons(&verdict).contains("QuorumLost"),
-        "{}",
-        verdict.explain()
-    );
+    assert!(reasons(&verdict).contains("QuorumLost"), "{}", verdict.explain());
 }
 
 #[test]
 fn litmus_ports_and_hosts_add_to_the_affected_traffic() {
     let drill = Drill::new(Harm::Partition, &["zk-0", "zk-1"], &["zk-2"]);
-    for (name, value) in [
-        ("DESTINATION_PORTS", "2888"),
-        ("SOURCE_PORTS", "!22"),
-        ("DESTINATION_HOSTS", "zk-1.zk"),
-    ] {
+    for (name, value) in
+        [("DESTINATION_PORTS", "2888"), ("SOURCE_PORTS", "!22"), ("DESTINATION_HOSTS", "zk-1.zk")]
+    {
         let mut object = drill.written_as(Syntax::Litmus).unwrap();
         let env = &mut object["spec"]["experiments"][0]["spec"]["components"]["env"];
-        env.as_array_mut()
-            .unwrap()
-            .push(json!({"name": name, "value": value}));
+        env.as_array_mut().unwrap().push(json!({"name": name, "value": value}));
         let verdict = verdict(object, &inventory(world()), &default_policies());
-        assert!(
-            reasons(&verdict).contains("QuorumLost"),
-            "{}",
-            verdict.explain()
-        );
+        assert!(reasons(&verdict).contains("QuorumLost"), "{}", verdict.explain());
     }
 }
 
 #[test]
 fn delay_and_loss_share_the_draws_of_both_ends() {
     let one = json!({"mode": "one", "selector": {"labelSelectors": {"app": "zk"}}});
-    let mut object = Drill::new(Harm::Loss(25), &members("zk"), ALL_TRAFFIC)
-        .written_as(BOTH)
-        .unwrap();
+    let mut object =
+        Drill::new(Harm::Loss(25), &members("zk"), ALL_TRAFFIC).written_as(BOTH).unwrap();
     let spec = &mut object["spec"];
     (spec["action"], spec["mode"]) = (json!("netem"), json!("one"));
     (spec["delay"], spec["target"]) = (json!({"latency": "50ms"}), one);
     let verdict = verdict(object, &inventory(world()), &default_policies());
-    let lines: Vec<&str> = verdict
-        .headline
-        .iter()
-        .map(|it| it.sentence.as_str())
-        .collect();
+    let lines: Vec<&str> = verdict.headline.iter().map(|it| it.sentence.as_str()).collect();
     let expected = [
         "it can hit 1 of 3 pods of StatefulSet shop/zk for 1m (mode one)",
         "it affects traffic among 2 of 3 pods of StatefulSet shop/zk; only one side counts as hit",
     ];
-    assert_eq!(
-        (verdict.decision, lines),
-        (Decision::Allow, expected.to_vec())
-    );
+    assert_eq!((verdict.decision, lines), (Decision::Allow, expected.to_vec()));
 }
 
 #[test]
@@ -262,27 +203,11 @@ fn live_partition_counts_by_its_recorded_sides() {
         let mut live = recorded(&live, records, "Injected");
         live["metadata"]["name"] = json!("live");
         let inventory = inventory([world(), vec![live]].concat());
-        let verdict = verdict(
-            kill.written_as(BOTH).unwrap(),
-            &inventory,
-            &default_policies(),
-        );
-        let is_concurrent = !verdict
-            .assessment
-            .as_ref()
-            .unwrap()
-            .blast
-            .concurrent
-            .is_empty();
-        (
-            impact_on("mysql", &verdict, &inventory).unwrap().remaining,
-            is_concurrent,
-        )
+        let verdict = verdict(kill.written_as(BOTH).unwrap(), &inventory, &default_policies());
+        let is_concurrent = !verdict.assessment.as_ref().unwrap().blast.concurrent.is_empty();
+        (impact_on("mysql", &verdict, &inventory).unwrap().remaining, is_concurrent)
     };
-    assert_eq!(
-        remaining(&[(".", "web-0"), (".Target", "mysql-2")]),
-        (4, false)
-    );
+    assert_eq!(remaining(&[(".", "web-0"), (".Target", "mysql-2")]), (4, false));
     let split = [(".", "mysql-2"), (".", "mysql-3"), (".Target", "mysql-4")];
     assert_eq!(remaining(&split), (3, true));
     // Without records for the other side, Chaos Mesh drops all traffic.
@@ -303,13 +228,7 @@ fn unrecognized_controller_may_record_each_side_only_from_its_own_selector() {
         let policies = default_policies().with_recognition(Recognition::Looping);
         judge(&inventory(world()), &policies, &request, now()).decision
     };
-    assert_eq!(
-        decision(&[(".", "web-0"), (".Target", "pg-0")]),
-        Decision::Allow
-    );
-    assert_eq!(
-        decision(&[(".Target", "web-0"), (".", "pg-0")]),
-        Decision::Deny
-    );
+    assert_eq!(decision(&[(".", "web-0"), (".Target", "pg-0")]), Decision::Allow);
+    assert_eq!(decision(&[(".Target", "web-0"), (".", "pg-0")]), Decision::Deny);
     assert_eq!(decision(&[(".Target", "pg-0")]), Decision::Deny);
 }

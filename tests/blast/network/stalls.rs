@@ -10,25 +10,18 @@ const ALL_TRAFFIC: [&str; 0] = [];
 
 fn stalls(verdict: &Verdict) -> bool {
     let messages = verdict.violations.iter().map(|found| &found.message);
-    messages
-        .chain(&verdict.warnings)
-        .any(|text| text.contains("can stall"))
+    messages.chain(&verdict.warnings).any(|text| text.contains("can stall"))
 }
 
 /// Returns the reasons for which the default policies deny an object.
 fn denial(object: Value, world: Vec<Value>) -> String {
     let verdict = verdict(object, &inventory(world), &default_policies());
-    let reasons = verdict
-        .violations
-        .iter()
-        .map(firebreak::policy::Violation::reason_name);
+    let reasons = verdict.violations.iter().map(firebreak::policy::Violation::reason_name);
     reasons.collect::<Vec<_>>().join(" ")
 }
 
 fn chaos(harm: Harm, pods: &[&str]) -> Value {
-    Drill::new(harm, pods, &ALL_TRAFFIC)
-        .written_as(TOOLS[2])
-        .unwrap()
+    Drill::new(harm, pods, &ALL_TRAFFIC).written_as(TOOLS[2]).unwrap()
 }
 
 /// Returns the world in which a resource of this kind, with these fields, manages the pods of `pg`.
@@ -53,10 +46,7 @@ fn operated(kind: &str, fields: &Value) -> Vec<Value> {
         ),
     };
     let mut all = world();
-    for object in all
-        .iter_mut()
-        .filter(|object| object["metadata"]["labels"]["app"] == "pg")
-    {
+    for object in all.iter_mut().filter(|object| object["metadata"]["labels"]["app"] == "pg") {
         let own = &mut object["metadata"]["labels"];
         own[role_label] = own["role"].clone();
         json_patch::merge(own, &labels);
@@ -73,9 +63,7 @@ fn operated(kind: &str, fields: &Value) -> Vec<Value> {
 
 /// Sets the annotation in which a Patroni member reports its status.
 fn set_status(world: &mut [Value], pod: &str, status: &Value) {
-    let pod = world
-        .iter_mut()
-        .find(|object| object["metadata"]["name"] == pod);
+    let pod = world.iter_mut().find(|object| object["metadata"]["name"] == pod);
     pod.unwrap()["metadata"]["annotations"] = json!({"status": status.to_string()});
 }
 
@@ -111,11 +99,7 @@ fn replication_mode_decides_how_many_silent_standbys_stall_writes() {
             let judge = |harm| verdict(chaos(harm, pods), &inventory, &policies);
             let cut = judge(Harm::Partition);
             assert_eq!(cut.decision, Decision::Allow, "{line}");
-            assert_eq!(
-                stalls(&cut),
-                pods.len() >= cells[0].parse().unwrap(),
-                "{line}: {pods:?}"
-            );
+            assert_eq!(stalls(&cut), pods.len() >= cells[0].parse().unwrap(), "{line}: {pods:?}");
             assert!(!stalls(&judge(Harm::Kill)), "{line}");
         }
     }
@@ -123,15 +107,10 @@ fn replication_mode_decides_how_many_silent_standbys_stall_writes() {
 
 #[test]
 fn default_policy_denies_cutting_off_a_synchronous_standby_but_not_killing_it() {
-    let mut world = operated(
-        "postgresql",
-        &json!({"spec": {"patroni": {"synchronous_mode": true}}}),
-    );
+    let mut world =
+        operated("postgresql", &json!({"spec": {"patroni": {"synchronous_mode": true}}}));
     let from_primary = Drill::new(Harm::Partition, &["pg-1"], &["pg-0"]);
-    for object in TOOLS
-        .iter()
-        .filter_map(|syntax| from_primary.written_as(*syntax))
-    {
+    for object in TOOLS.iter().filter_map(|syntax| from_primary.written_as(*syntax)) {
         assert_eq!(denial(object, world.clone()), "WritesCanStall");
     }
     for (harm, expected) in [
@@ -141,11 +120,7 @@ fn default_policy_denies_cutting_off_a_synchronous_standby_but_not_killing_it() 
         (Harm::Loss(5), ""),
         (Harm::Loss(60), "WritesCanStall"),
     ] {
-        assert_eq!(
-            denial(chaos(harm, &["pg-1"]), world.clone()),
-            expected,
-            "{harm:?}"
-        );
+        assert_eq!(denial(chaos(harm, &["pg-1"]), world.clone()), expected, "{harm:?}");
     }
     set_status(&mut world, "pg-1", &json!({"tags": {"nosync": true}}));
     assert_eq!(denial(chaos(Harm::Partition, &["pg-1"]), world), "");
@@ -162,11 +137,7 @@ fn freezing_a_standby_or_losing_its_node_stalls_writes() {
             {"name": "names", "value": ["pg-1"]}, {"name": "timeout", "value": ["60"]}]);
         let experiment =
             json!({"scope": scope, "target": target, "action": action, "matchers": matchers});
-        object(
-            "chaosblade.io/v1alpha1",
-            "ChaosBlade",
-            json!({"experiments": [experiment]}),
-        )
+        object("chaosblade.io/v1alpha1", "ChaosBlade", json!({"experiments": [experiment]}))
     };
     let mesh = |kind: &str, mut spec: Value| {
         let target =
@@ -175,10 +146,7 @@ fn freezing_a_standby_or_losing_its_node_stalls_writes() {
         object("chaos-mesh.org/v1alpha1", kind, spec)
     };
     let disk = |delay: &str| {
-        mesh(
-            "IOChaos",
-            json!({"action": "latency", "delay": delay, "volumePath": "/data"}),
-        )
+        mesh("IOChaos", json!({"action": "latency", "delay": delay, "volumePath": "/data"}))
     };
     let node = |name: &str| {
         let env = json!([{"name": "TARGET_NODE", "value": "node-1"}]);
@@ -201,11 +169,7 @@ fn freezing_a_standby_or_losing_its_node_stalls_writes() {
     ] {
         let verdict = verdict(object.clone(), &inventory, &policies);
         let context = format!("{object}\n{}", verdict.explain());
-        assert_eq!(
-            (verdict.decision, stalls(&verdict)),
-            (Decision::Allow, expected),
-            "{context}"
-        );
+        assert_eq!((verdict.decision, stalls(&verdict)), (Decision::Allow, expected), "{context}");
     }
 }
 
@@ -215,49 +179,20 @@ fn stall_that_is_not_certain_is_only_a_warning() {
     let policies = policy(&json!({"database": {"writeStalls": "Deny"}}));
     for (world, syntax, expected) in [
         (world(), TOOLS[0], (Decision::Allow, true)),
-        (
-            synchronous_world("none", "none"),
-            TOOLS[0],
-            (Decision::Allow, false),
-        ),
-        (
-            synchronous_world("misspelt", "none"),
-            TOOLS[0],
-            (Decision::Deny, true),
-        ),
-        (
-            synchronous_world("first 1", "none"),
-            Syntax::NetworkPolicy,
-            (Decision::Allow, true),
-        ),
+        (synchronous_world("none", "none"), TOOLS[0], (Decision::Allow, false)),
+        (synchronous_world("misspelt", "none"), TOOLS[0], (Decision::Deny, true)),
+        (synchronous_world("first 1", "none"), Syntax::NetworkPolicy, (Decision::Allow, true)),
     ] {
-        let verdict = verdict(
-            drill.written_as(syntax).unwrap(),
-            &inventory(world),
-            &policies,
-        );
-        assert_eq!(
-            (verdict.decision, stalls(&verdict)),
-            expected,
-            "{}",
-            verdict.explain()
-        );
+        let verdict = verdict(drill.written_as(syntax).unwrap(), &inventory(world), &policies);
+        assert_eq!((verdict.decision, stalls(&verdict)), expected, "{}", verdict.explain());
     }
 }
 
 #[test]
 fn standbys_that_live_chaos_takes_cannot_confirm() {
-    let (mut world, policies) = (
-        synchronous_world("any 1", "none"),
-        policy(&json!({"maxPods": 9})),
-    );
-    let judge = |world| {
-        verdict(
-            chaos(Harm::Partition, &["pg-1"]),
-            &inventory(world),
-            &policies,
-        )
-    };
+    let (mut world, policies) =
+        (synchronous_world("any 1", "none"), policy(&json!({"maxPods": 9})));
+    let judge = |world| verdict(chaos(Harm::Partition, &["pg-1"]), &inventory(world), &policies);
     assert!(!stalls(&judge(world.clone())));
     let mut live = chaos(Harm::Partition, &["pg-2"]);
     live["metadata"]["name"] = json!("live");
@@ -270,10 +205,7 @@ fn standbys_that_live_chaos_takes_cannot_confirm() {
 fn stalls_of_partitions_match_brute_force() {
     let subset = |bits: u32| -> Vec<String> {
         let numbered = members("mysql").into_iter().zip(0..);
-        numbered
-            .filter(|(_, bit)| bits & (1 << bit) != 0)
-            .map(|(pod, _)| pod)
-            .collect()
+        numbered.filter(|(_, bit)| bits & (1 << bit) != 0).map(|(pod, _)| pod).collect()
     };
     let policies = policy(&json!({"maxPods": 9}));
     for (mode, spare) in [("first 1", 0), ("any 3", 1), ("any 1", 3)] {
@@ -284,11 +216,7 @@ fn stalls_of_partitions_match_brute_force() {
             let is_cut = |from: u32, to: u32| near & (1 << from) != 0 && far & (1 << to) != 0;
             let silent = (1..5).filter(|standby| is_cut(0, *standby) || is_cut(*standby, 0));
             let verdict = verdict(drill.written_as(TOOLS[2]).unwrap(), &inventory, &policies);
-            assert_eq!(
-                stalls(&verdict),
-                silent.count() > spare,
-                "{mode}: {drill:?}"
-            );
+            assert_eq!(stalls(&verdict), silent.count() > spare, "{mode}: {drill:?}");
         }
     }
 }
@@ -298,25 +226,17 @@ fn replica_on_an_old_timeline_is_no_standby_and_may_be_killed() {
     for (timeline, expected) in [(4, "QuorumLost"), (7, ""), (0, "")] {
         let fields = json!({"spec": {"postgresql": {"synchronous": {"method": "any", "number": 1}}},
             "status": {"timelineID": 7, "instancesReportedState": {"pg-2": {"timeLineID": timeline}}}});
-        let mut patroni = operated(
-            "postgresql",
-            &json!({"spec": {"patroni": {"synchronous_mode": true}}}),
-        );
+        let mut patroni =
+            operated("postgresql", &json!({"spec": {"patroni": {"synchronous_mode": true}}}));
         set_status(&mut patroni, "pg-0", &json!({"timeline": 7}));
         set_status(&mut patroni, "pg-2", &json!({"timeline": timeline}));
         for world in [operated("Cluster", &fields), patroni] {
-            assert_eq!(
-                denial(chaos(Harm::Kill, &["pg-1"]), world.clone()),
-                expected
-            );
+            assert_eq!(denial(chaos(Harm::Kill, &["pg-1"]), world.clone()), expected);
             assert_eq!(denial(chaos(Harm::Kill, &["pg-2"]), world.clone()), "");
             let two =
                 policy(&json!({"database": {"primary": "WithHealthyStandby", "minStandbys": 2}}));
             let failover = verdict(chaos(Harm::Kill, &["pg-0"]), &inventory(world), &two);
-            assert_eq!(
-                super::reasons(&failover).contains("StandbysTooFew"),
-                timeline == 4
-            );
+            assert_eq!(super::reasons(&failover).contains("StandbysTooFew"), timeline == 4);
         }
     }
 }

@@ -28,9 +28,7 @@ impl Scenario {
     pub(super) fn random(rng: &mut Rng) -> (Self, Inventory) {
         let (world, inventory) = World::random(rng);
         let live = [0, 0, 1, 1, 2][rng.usize(..5)];
-        let live = (0..live)
-            .map(|_| LiveExperiment::random(rng, &inventory))
-            .collect();
+        let live = (0..live).map(|_| LiveExperiment::random(rng, &inventory)).collect();
         let scenario = Self { world, live };
         let inventory = scenario.with_live(inventory);
         (scenario, inventory)
@@ -42,11 +40,7 @@ impl Scenario {
 
     /// Adds the live experiments to `inventory`.
     fn with_live(&self, inventory: Inventory) -> Inventory {
-        let live = self
-            .live
-            .iter()
-            .map(|live| live.active(&inventory))
-            .collect();
+        let live = self.live.iter().map(|live| live.active(&inventory)).collect();
         inventory.with_active(live)
     }
 
@@ -72,13 +66,8 @@ impl LiveExperiment {
             let pod = inventory.pods().nth(rng.usize(..inventory.pods().len()));
             pod.map(|(_, pod)| (pod.namespace.to_string(), pod.name.to_string()))
         };
-        let records = rng
-            .bool()
-            .then(|| (0..rng.usize(..4)).filter_map(|_| name(rng)).collect());
-        Self {
-            experiment,
-            records,
-        }
+        let records = rng.bool().then(|| (0..rng.usize(..4)).filter_map(|_| name(rng)).collect());
+        Self { experiment, records }
     }
 
     fn active(&self, inventory: &Inventory) -> ActiveExperiment {
@@ -115,10 +104,11 @@ impl Case {
             smaller.experiment.faults.remove(at);
             smaller
         });
-        let scenarios = self.scenario.simpler().into_iter().map(|scenario| Self {
-            scenario,
-            experiment: self.experiment.clone(),
-        });
+        let scenarios = self
+            .scenario
+            .simpler()
+            .into_iter()
+            .map(|scenario| Self { scenario, experiment: self.experiment.clone() });
         faults.chain(scenarios).collect()
     }
 

@@ -19,9 +19,7 @@ fn check_eq<T: PartialEq + Debug>(label: &str, found: &T, expected: &T) -> Check
     if found == expected {
         return Ok(());
     }
-    Err(format!(
-        "{label}: found {found:?}, brute force {expected:?}"
-    ))
+    Err(format!("{label}: found {found:?}, brute force {expected:?}"))
 }
 
 pub(super) fn check_at_least<T: PartialOrd + Debug + Copy>(
@@ -32,9 +30,7 @@ pub(super) fn check_at_least<T: PartialOrd + Debug + Copy>(
     if found >= min {
         return Ok(());
     }
-    Err(format!(
-        "{label}: found {found:?}, brute force at least {min:?}"
-    ))
+    Err(format!("{label}: found {found:?}, brute force at least {min:?}"))
 }
 
 /// Brute-force model of an experiment in an inventory.
@@ -54,14 +50,8 @@ impl<'a> BruteForce<'a> {
     pub(super) fn new(experiment: &'a Experiment, inventory: &'a Inventory) -> Self {
         let Experiment { faults, tool, .. } = experiment;
         let own = draws(faults, *tool, inventory);
-        let live: Vec<_> = inventory
-            .active()
-            .iter()
-            .map(|it| live(it, inventory))
-            .collect();
-        let alone = faults
-            .iter()
-            .map(|fault| draws(std::slice::from_ref(fault), *tool, inventory));
+        let live: Vec<_> = inventory.active().iter().map(|it| live(it, inventory)).collect();
+        let alone = faults.iter().map(|fault| draws(std::slice::from_ref(fault), *tool, inventory));
         let healthy = inventory.pods().filter(|(_, pod)| pod.healthy);
         Self {
             experiment,
@@ -106,52 +96,28 @@ impl<'a> BruteForce<'a> {
         let groups = self.groups(candidates);
         let impacts = found.impacts.iter().map(|it| it.group.0).collect();
         check_eq("groups", &impacts, &groups)?;
-        found
-            .impacts
-            .iter()
-            .try_for_each(|impact| self.check_impact(impact))?;
+        found.impacts.iter().try_for_each(|impact| self.check_impact(impact))?;
         self.check_budgets(&found.budgets)?;
         let concurrent = found.concurrent.iter().map(|it| (it.active, it.group.0));
         let expected = self.live.iter().enumerate().flat_map(|(at, draws)| {
             let both = &self.groups(selected_pods(draws)) & &groups;
             both.into_iter().map(move |group| (at, group))
         });
-        check_eq(
-            "concurrent",
-            &concurrent.collect::<Vec<_>>(),
-            &expected.collect(),
-        )
+        check_eq("concurrent", &concurrent.collect::<Vec<_>>(), &expected.collect())
     }
 
     fn check_armed(&self, found: &BlastRadius) -> CheckResult {
-        let mut faults = self
-            .experiment
-            .faults
-            .iter()
-            .zip(&self.alone)
-            .zip(&found.faults);
+        let mut faults = self.experiment.faults.iter().zip(&self.alone).zip(&found.faults);
         faults.try_for_each(|((fault, alone), reach)| {
-            check_eq(
-                "armed",
-                &reach.armed,
-                &is_armed(fault, alone, reach.nodes.len()),
-            )
+            check_eq("armed", &reach.armed, &is_armed(fault, alone, reach.nodes.len()))
         })
     }
 
     /// Checks that the measurement is an upper bound, which is all it claims for node-wide faults.
     fn check_upper_bound(&self, found: &BlastRadius) -> CheckResult {
         let candidates = selected_pods(&self.own);
-        check_at_least(
-            "candidates",
-            set(&found.candidates) & candidates,
-            candidates,
-        )?;
-        check_at_least(
-            "pods",
-            found.pods,
-            max_count(&hits(&self.own, Pods::MAX), Pods::MAX),
-        )?;
+        check_at_least("candidates", set(&found.candidates) & candidates, candidates)?;
+        check_at_least("pods", found.pods, max_count(&hits(&self.own, Pods::MAX), Pods::MAX))?;
         for group in self.groups(candidates) {
             let mut impacts = found.impacts.iter();
             let Some(impact) = impacts.find(|it| it.group.0 == group) else {
@@ -169,10 +135,7 @@ impl<'a> BruteForce<'a> {
     }
 
     fn groups(&self, pods: Pods) -> BTreeSet<u32> {
-        let listed = self
-            .inventory
-            .pods()
-            .filter(|(id, _)| pods >> id.0 & 1 == 1);
+        let listed = self.inventory.pods().filter(|(id, _)| pods >> id.0 & 1 == 1);
         listed.map(|(_, pod)| pod.group.0).collect()
     }
 
@@ -198,11 +161,7 @@ impl<'a> BruteForce<'a> {
         check_eq("lost", &found.lost, &lost)?;
         check_eq("remaining", &found.remaining, &(healthy - lost))?;
         if lost > 0 {
-            check_eq(
-                "unhealthy pods in witness",
-                &(set(&found.witness) & !self.healthy),
-                &0,
-            )?;
+            check_eq("unhealthy pods in witness", &(set(&found.witness) & !self.healthy), &0)?;
             check_witness("lost", &found.witness, lost, &states)?;
         } else {
             check_witness("hits", &found.witness, found.hits, &hits)?;
@@ -272,19 +231,14 @@ impl<'a> BruteForce<'a> {
                 })
             })
             .collect();
-        let found: Vec<_> = found
-            .iter()
-            .map(|it| (it.budget, it.lost, it.allowed))
-            .collect();
+        let found: Vec<_> = found.iter().map(|it| (it.budget, it.lost, it.allowed)).collect();
         check_eq("budgets", &found, &expected)
     }
 
     /// Returns these pods plus all members of their databases and workloads.
     fn with_group_members(&self, pods: &[PodId]) -> Pods {
         let groups = pods.iter().map(|id| self.inventory.pod(*id).group);
-        groups.fold(set(pods), |related, id| {
-            related | set(&self.inventory.group(id).members)
-        })
+        groups.fold(set(pods), |related, id| related | set(&self.inventory.group(id).members))
     }
 }
 
@@ -293,9 +247,7 @@ fn selected_pods(draws: &[Draw]) -> Pods {
 }
 
 fn max_count(states: &States, counted: Pods) -> u32 {
-    let lost = states
-        .iter()
-        .map(|state: State| (state & !PRIMARY_DEGRADED & counted).count_ones());
+    let lost = states.iter().map(|state: State| (state & !PRIMARY_DEGRADED & counted).count_ones());
     lost.max().unwrap_or(0)
 }
 
@@ -306,9 +258,7 @@ fn check_witness(label: &str, witness: &[PodId], size: u32, states: &States) -> 
     if fits && states.iter().any(|state| state & pods == pods) {
         return Ok(());
     }
-    Err(format!(
-        "{label}: witness {witness:?} is not {size} pods of one joint draw"
-    ))
+    Err(format!("{label}: witness {witness:?} is not {size} pods of one joint draw"))
 }
 
 fn is_armed(fault: &Fault, draws: &[Draw], nodes: usize) -> bool {
@@ -327,11 +277,7 @@ fn is_armed(fault: &Fault, draws: &[Draw], nodes: usize) -> bool {
         }
         // A machine that is not a node now will not become one later.
         FaultTarget::Nodes(target) => {
-            nodes == 0
-                && target
-                    .nodes
-                    .as_ref()
-                    .is_none_or(|it| it.machines.is_empty())
+            nodes == 0 && target.nodes.as_ref().is_none_or(|it| it.machines.is_empty())
         }
         FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => false,
     }

@@ -44,20 +44,14 @@ fn postgres() -> Vec<Value> {
 }
 
 fn inventory() -> Inventory {
-    Inventory::from_objects(
-        &crate::inventory::clusters::to_objects(postgres()),
-        Origin::Recorded,
-    )
+    Inventory::from_objects(&crate::inventory::clusters::to_objects(postgres()), Origin::Recorded)
 }
 
 /// Returns an inventory of the PostgreSQL cluster plus `more`.
 fn inventory_with(more: impl IntoIterator<Item = Value>) -> Inventory {
     let mut objects = postgres();
     objects.extend(more);
-    Inventory::from_objects(
-        &crate::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    )
+    Inventory::from_objects(&crate::inventory::clusters::to_objects(objects), Origin::Recorded)
 }
 
 /// Returns a target that hits all pods with these names.
@@ -70,10 +64,7 @@ fn named(names: &[&str]) -> Target {
 }
 
 fn target(query: PodQuery) -> Target {
-    let selection = Selection {
-        queries: vec![query],
-        ..Selection::default()
-    };
+    let selection = Selection { queries: vec![query], ..Selection::default() };
     Target {
         selection,
         mode: Mode::All,
@@ -163,11 +154,7 @@ fn standby_fault_combines_with_live_fault_on_primary() {
     assert_eq!((found.primary, found.standbys_left), (false, Some(1)));
     assert_eq!((found.lost, found.hits), (2, 1));
     let found = live(&["pg-0", "pg-2"], Some("pg-0"));
-    assert_eq!(
-        (found.lost, found.standbys_left),
-        (2, Some(1)),
-        "only the recorded pod counts"
-    );
+    assert_eq!((found.lost, found.standbys_left), (2, Some(1)), "only the recorded pod counts");
     assert_eq!(live(&["pg-2"], None).standbys_left, None);
 }
 
@@ -178,26 +165,17 @@ fn partition_between_members_counts_against_primary_pdb() {
         panic!("expected one PDB: {:?}", inside.budgets);
     };
     assert_eq!((budget.lost, budget.allowed), (1, 0));
-    assert!(
-        radius(vec![cut(&["pg-0"], named(&["load-0"]))])
-            .budgets
-            .is_empty()
-    );
+    assert!(radius(vec![cut(&["pg-0"], named(&["load-0"]))]).budgets.is_empty());
 }
 
 #[test]
 fn partition_from_external_address_degrades_and_is_not_armed() {
-    let outside = target(PodQuery {
-        addresses: Some(vec!["192.0.2.1".to_owned()]),
-        ..PodQuery::default()
-    });
+    let outside =
+        target(PodQuery { addresses: Some(vec!["192.0.2.1".to_owned()]), ..PodQuery::default() });
     let found = radius(vec![cut(&["pg-0"], outside)]);
     assert!(!found.faults[0].armed);
     let found = cluster_impact(&found, &inventory());
-    assert_eq!(
-        (found.effect, found.lost, found.hits),
-        (Effect::Degraded, 0, 1)
-    );
+    assert_eq!((found.effect, found.lost, found.hits), (Effect::Degraded, 0, 1));
     assert!(radius(vec![cut(&["pg-0"], named(&["missing"]))]).faults[0].armed);
 }
 
@@ -207,15 +185,11 @@ fn members_partitioned_from_api_server_service_are_lost() {
     objects.push(json!({"apiVersion": "v1", "kind": "Service",
         "metadata": {"name": "kubernetes", "namespace": "default"},
         "spec": {"clusterIP": "10.96.0.1"}}));
-    let inventory = Inventory::from_objects(
-        &crate::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    );
+    let inventory =
+        Inventory::from_objects(&crate::inventory::clusters::to_objects(objects), Origin::Recorded);
     for address in ["10.96.0.1", "kubernetes.default.svc"] {
-        let api_server = target(PodQuery {
-            addresses: Some(vec![address.to_owned()]),
-            ..PodQuery::default()
-        });
+        let api_server =
+            target(PodQuery { addresses: Some(vec![address.to_owned()]), ..PodQuery::default() });
         let partition = experiment(vec![cut(&["pg-0", "pg-1"], api_server)]);
         let found = measure(&partition, &inventory);
         assert_eq!(found.faults[0].cuts.len(), 1, "{address}");
@@ -237,20 +211,14 @@ fn members_partitioned_from_api_server_pods_are_lost() {
     objects.push(server("api", json!({"component": "kube-apiserver"})));
     objects.push(server("second", json!({"component": "kube-apiserver"})));
     objects.push(server("dns", json!({"k8s-app": "kube-dns"})));
-    let inventory = Inventory::from_objects(
-        &crate::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    );
+    let inventory =
+        Inventory::from_objects(&crate::inventory::clusters::to_objects(objects), Origin::Recorded);
     let members: &[&str] = &["pg-0", "pg-1"];
     let cases: [(&[&str], &[&str], _); 7] = [
         (members, &["api"], (Effect::Isolated, 2, 2)),
         (members, &["api", "dns"], (Effect::Isolated, 2, 2)),
         (&["api"], members, (Effect::Isolated, 2, 2)),
-        (
-            &["api"],
-            &["second", "pg-0", "pg-1"],
-            (Effect::Isolated, 2, 2),
-        ),
+        (&["api"], &["second", "pg-0", "pg-1"], (Effect::Isolated, 2, 2)),
         // A pod that does not use the API server for leader election is only degraded.
         (&["pg-0", "pg-1", "dns"], &["api"], (Effect::Isolated, 2, 2)),
         // A member on the far side does not bring the API server back.
@@ -261,16 +229,9 @@ fn members_partitioned_from_api_server_pods_are_lost() {
         let found = measure(&experiment(vec![cut(from, named(to))]), &inventory);
         let other_effects = found.impacts.iter().filter(|it| it.size == 1);
         let other_effects: Vec<Effect> = other_effects.map(|it| it.effect).collect();
-        assert!(
-            other_effects.iter().all(|it| *it == Effect::Degraded),
-            "{other_effects:?}"
-        );
+        assert!(other_effects.iter().all(|it| *it == Effect::Degraded), "{other_effects:?}");
         let found = cluster_impact(&found, &inventory);
-        assert_eq!(
-            (found.effect, found.lost, found.hits),
-            expected,
-            "{from:?} {to:?}"
-        );
+        assert_eq!((found.effect, found.lost, found.hits), expected, "{from:?} {to:?}");
     }
     // Exactly one of the two pods is drawn, and it may be the member.
     let mut drawn = cut(&["pg-0", "dns"], named(&["api"]));
@@ -295,21 +256,15 @@ fn pod_without_leader_election_does_not_need_the_api_server() {
 
 #[test]
 fn inactive_fault_does_not_share_a_draw_with_an_active_one() {
-    let never = Fault {
-        lifetime: Lifetime::Never,
-        ..down(&["pg-0"])
-    };
+    let never = Fault { lifetime: Lifetime::Never, ..down(&["pg-0"]) };
     assert_eq!(impact(vec![never.clone(), down(&["pg-0"])]).lost, 1);
     assert!(radius(vec![never]).impacts.is_empty());
 }
 
 #[test]
 fn fault_on_missing_node_is_armed_and_may_reach_every_group() {
-    let query = NodeQuery {
-        names: vec!["missing".to_owned()],
-        labels: None,
-        ..NodeQuery::default()
-    };
+    let query =
+        NodeQuery { names: vec!["missing".to_owned()], labels: None, ..NodeQuery::default() };
     let nodes = NodeTarget {
         nodes: Some(query.clone()),
         hosting: None,
@@ -319,10 +274,7 @@ fn fault_on_missing_node_is_armed_and_may_reach_every_group() {
     let found = radius(vec![fault(Effect::Down, FaultTarget::Nodes(nodes))]);
     let reach = &found.faults[0];
     assert!(reach.armed && reach.addressable.len() == inventory().groups().len());
-    let on_missing = target(PodQuery {
-        nodes: Some(query),
-        ..PodQuery::default()
-    });
+    let on_missing = target(PodQuery { nodes: Some(query), ..PodQuery::default() });
     let found = radius(vec![fault(Effect::Down, FaultTarget::Pods(on_missing))]);
     assert!(found.faults[0].armed && found.pods == 0);
 }
@@ -331,23 +283,10 @@ fn fault_on_missing_node_is_armed_and_may_reach_every_group() {
 fn per_set_selection_on_missing_node_fails_like_the_tool() {
     let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "one"}});
     let drawn = |node: &str| {
-        let query = NodeQuery {
-            names: vec![node.to_owned()],
-            ..NodeQuery::default()
-        };
-        let target = target(PodQuery {
-            nodes: Some(query),
-            ..PodQuery::default()
-        });
+        let query = NodeQuery { names: vec![node.to_owned()], ..NodeQuery::default() };
+        let target = target(PodQuery { nodes: Some(query), ..PodQuery::default() });
         let (sets, max) = (SetGrouping::Owners, 1);
-        fault(
-            Effect::Down,
-            FaultTarget::Each {
-                target,
-                sets,
-                most: max,
-            },
-        )
+        fault(Effect::Down, FaultTarget::Each { target, sets, most: max })
     };
     let drawn = experiment(vec![drawn("missing"), drawn("one")]);
     let found = measure(&drawn, &inventory_with([node]));
@@ -357,10 +296,8 @@ fn per_set_selection_on_missing_node_fails_like_the_tool() {
 
 #[test]
 fn fault_on_unmounted_pvc_is_not_armed() {
-    let pvc_target = target(PodQuery {
-        claims: Some(vec!["data".to_owned()]),
-        ..PodQuery::default()
-    });
+    let pvc_target =
+        target(PodQuery { claims: Some(vec!["data".to_owned()]), ..PodQuery::default() });
     let found = radius(vec![fault(Effect::Down, FaultTarget::Pods(pvc_target))]);
     assert_eq!((found.faults[0].armed, found.pods), (false, 0));
 }
@@ -420,10 +357,8 @@ fn database_without_quorum_has_no_quorum_result() {
 fn unhealthy_or_completed_pods_are_hit_but_not_lost() {
     let mut objects = postgres();
     objects[2]["status"]["phase"] = json!("Pending");
-    let inventory = Inventory::from_objects(
-        &crate::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    );
+    let inventory =
+        Inventory::from_objects(&crate::inventory::clusters::to_objects(objects), Origin::Recorded);
     let all_pods = target(PodQuery::default());
     let all = experiment(vec![fault(Effect::Down, FaultTarget::Pods(all_pods))]);
     let found = measure(&all, &inventory);
@@ -463,12 +398,7 @@ fn assumed_pods_are_lost_with_whichever_node_is_drawn() {
         &crate::inventory::clusters::to_objects(objects),
         Origin::Manifests,
     );
-    let nodes = NodeTarget {
-        nodes: None,
-        hosting: None,
-        mode: Mode::One,
-        field: String::new(),
-    };
+    let nodes = NodeTarget { nodes: None, hosting: None, mode: Mode::One, field: String::new() };
     let drain = experiment(vec![fault(Effect::Down, FaultTarget::Nodes(nodes))]);
     let found = cluster_impact(&measure(&drain, &inventory), &inventory);
     assert_eq!((found.lost, found.hits), (3, 3));
@@ -480,16 +410,11 @@ fn cpu_and_memory_stress_share_one_draw() {
                       "stressors": {"cpu": {"workers": 1}, "memory": {"size": "1GB"}}});
     let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "StressChaos",
                         "metadata": {"name": "stress", "namespace": "db"}, "spec": spec});
-    let experiment = read(&Object::new(object).unwrap(), ReferencedObjects::NONE)
-        .unwrap()
-        .unwrap();
+    let experiment = read(&Object::new(object).unwrap(), ReferencedObjects::NONE).unwrap().unwrap();
     assert_eq!(experiment.faults.len(), 2);
     let found = measure(&experiment, &inventory());
     let cluster = cluster_impact(&found, &inventory());
-    assert_eq!(
-        (found.pods, cluster.lost, cluster.standbys_left),
-        (1, 1, Some(2))
-    );
+    assert_eq!((found.pods, cluster.lost, cluster.standbys_left), (1, 1, Some(2)));
 }
 
 /// Returns the PostgreSQL cluster plus a pod from another namespace on the primary's node.
@@ -499,24 +424,16 @@ fn with_a_neighbour(host_network: bool) -> Inventory {
         "metadata": {"name": "proxy", "namespace": "web"},
         "spec": {"nodeName": "on-pg-0", "hostNetwork": host_network},
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}));
-    Inventory::from_objects(
-        &crate::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    )
+    Inventory::from_objects(&crate::inventory::clusters::to_objects(objects), Origin::Recorded)
 }
 
 /// Returns a fault that targets the neighbouring pod.
 fn neighbour_fault(action: Action, effect: Effect, node_disk: bool) -> Fault {
-    let query = PodQuery {
-        namespaces: Namespaces::Named(vec!["web".to_owned()]),
-        ..PodQuery::default()
-    };
+    let query =
+        PodQuery { namespaces: Namespaces::Named(vec!["web".to_owned()]), ..PodQuery::default() };
     Fault {
         action,
-        intensity: Intensity {
-            node_disk,
-            ..Intensity::default()
-        },
+        intensity: Intensity { node_disk, ..Intensity::default() },
         ..fault(effect, FaultTarget::Pods(target(query)))
     }
 }
@@ -547,12 +464,7 @@ fn network_fault_on_host_network_pod_affects_the_node() {
 
 #[test]
 fn node_fault_reports_no_host_network_pod() {
-    let nodes = NodeTarget {
-        nodes: None,
-        hosting: None,
-        mode: Mode::All,
-        field: String::new(),
-    };
+    let nodes = NodeTarget { nodes: None, hosting: None, mode: Mode::All, field: String::new() };
     let slow = Fault {
         action: Action::NetworkDelay,
         ..fault(Effect::Degraded, FaultTarget::Nodes(nodes))
@@ -564,10 +476,8 @@ fn node_fault_reports_no_host_network_pod() {
 #[test]
 fn partition_of_host_network_pod_applies_to_all_pods_on_its_node() {
     let partitioned = |host_network| {
-        let cut = Fault {
-            action: Action::NetworkLoss,
-            ..cut(&["proxy"], named(&["pg-1", "pg-2"]))
-        };
+        let cut =
+            Fault { action: Action::NetworkLoss, ..cut(&["proxy"], named(&["pg-1", "pg-2"])) };
         let inventory = with_a_neighbour(host_network);
         let found = measure(&experiment(vec![cut]), &inventory).impacts;
         let cluster = found.iter().find(|it| it.size == 3)?;
@@ -580,15 +490,9 @@ fn partition_of_host_network_pod_applies_to_all_pods_on_its_node() {
 #[test]
 fn block_device_and_node_disk_faults_affect_all_pods_on_the_node() {
     let slow = neighbour_fault(Action::BlockDelay, Effect::Degraded, false);
-    assert_eq!(
-        neighbour_impact(false, slow),
-        Some((Effect::Degraded, 1, 0))
-    );
+    assert_eq!(neighbour_impact(false, slow), Some((Effect::Degraded, 1, 0)));
     let full = |node_disk| neighbour_fault(Action::DiskFill, Effect::Down, node_disk);
-    assert_eq!(
-        neighbour_impact(false, full(true)),
-        Some((Effect::Down, 1, 1))
-    );
+    assert_eq!(neighbour_impact(false, full(true)), Some((Effect::Down, 1, 1)));
     assert_eq!(neighbour_impact(false, full(false)), None);
 }
 
@@ -597,10 +501,8 @@ fn faults_share_a_draw_even_if_only_one_affects_the_node() {
     let mut all_pods = target(PodQuery::default());
     all_pods.mode = Mode::One;
     let kill = fault(Effect::Down, FaultTarget::Pods(all_pods));
-    let fill = Fault {
-        aim: kill.aim.clone(),
-        ..neighbour_fault(Action::DiskFill, Effect::Down, true)
-    };
+    let fill =
+        Fault { aim: kill.aim.clone(), ..neighbour_fault(Action::DiskFill, Effect::Down, true) };
     let inventory = with_a_neighbour(false);
     let found = measure(&experiment(vec![kill, fill]), &inventory);
     let cluster = cluster_impact(&found, &inventory);

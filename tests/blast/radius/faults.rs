@@ -70,12 +70,7 @@ fn sharing_draw_with(rng: &mut Rng, other: &Fault) -> Fault {
     } else {
         (other.lifetime, other.overlap)
     };
-    Fault {
-        effect: fault.effect,
-        lifetime,
-        overlap,
-        ..other.clone()
-    }
+    Fault { effect: fault.effect, lifetime, overlap, ..other.clone() }
 }
 
 fn fault(rng: &mut Rng, at: usize) -> Fault {
@@ -97,11 +92,7 @@ fn fault(rng: &mut Rng, at: usize) -> Fault {
         | FaultTarget::Isolation(_)
         | FaultTarget::Unknown(_) => one_of(rng, &effects),
     };
-    let lifetimes = [
-        Lifetime::For(Duration::from_mins(5)),
-        Lifetime::Instant,
-        Lifetime::Forever,
-    ];
+    let lifetimes = [Lifetime::For(Duration::from_mins(5)), Lifetime::Instant, Lifetime::Forever];
     let lifetime = match rng.u8(..12) {
         0 => Lifetime::Never,
         _ => one_of(rng, &lifetimes),
@@ -129,10 +120,7 @@ fn aim(rng: &mut Rng) -> FaultTarget {
     match rng.u8(..16) {
         0..=6 => FaultTarget::Pods(target(rng)),
         7 => per_set_aim(rng),
-        8..=11 => FaultTarget::Cut {
-            from: target(rng),
-            to: far_side(rng),
-        },
+        8..=11 => FaultTarget::Cut { from: target(rng), to: far_side(rng) },
         12..=14 => FaultTarget::Nodes(nodes(rng)),
         _ => FaultTarget::Unknown("target is outside the cluster".to_owned()),
     }
@@ -151,11 +139,7 @@ fn per_set_aim(rng: &mut Rng) -> FaultTarget {
     if bounded {
         target.mode = Mode::All;
     }
-    FaultTarget::Each {
-        target,
-        sets,
-        most: if bounded { rng.u32(..3) } else { u32::MAX },
-    }
+    FaultTarget::Each { target, sets, most: if bounded { rng.u32(..3) } else { u32::MAX } }
 }
 
 fn target(rng: &mut Rng) -> Target {
@@ -172,15 +156,9 @@ fn far_side(rng: &mut Rng) -> Target {
     if rng.u8(..4) != 0 {
         return target(rng);
     }
-    let query = PodQuery {
-        addresses: Some(vec![address(rng)]),
-        ..PodQuery::default()
-    };
+    let query = PodQuery { addresses: Some(vec![address(rng)]), ..PodQuery::default() };
     Target {
-        selection: Selection {
-            queries: vec![query],
-            ..Selection::default()
-        },
+        selection: Selection { queries: vec![query], ..Selection::default() },
         mode: Mode::All,
         ..target(rng)
     }
@@ -199,10 +177,7 @@ pub(super) fn mode(rng: &mut Rng) -> Mode {
         5 => Mode::Percent(one_of(rng, &[0, 1, 34, 50, 100])),
         6 => Mode::UpToPercent(one_of(rng, &[1, 50, 100])),
         7 => Mode::AtLeastOne(one_of(rng, &[0, 50, 100])),
-        _ => Mode::Nearest {
-            percent: one_of(rng, &[0, 10, 49, 50, 100]),
-            most: rng.u64(..4),
-        },
+        _ => Mode::Nearest { percent: one_of(rng, &[0, 10, 49, 50, 100]), most: rng.u64(..4) },
     }
 }
 
@@ -210,11 +185,7 @@ fn selection(rng: &mut Rng) -> Selection {
     let queries = one_of(rng, &[0, 1, 1, 1, 1, 1, 1, 2]);
     Selection {
         queries: (0..queries).map(|_| query(rng)).collect(),
-        list: if rng.u8(..6) == 0 {
-            Listing::ByName
-        } else {
-            Listing::WithRepeats
-        },
+        list: if rng.u8(..6) == 0 { Listing::ByName } else { Listing::WithRepeats },
     }
 }
 
@@ -231,9 +202,7 @@ fn query(rng: &mut Rng) -> PodQuery {
         _ => None,
     };
     let requirements = requirement.map(|(key, value)| Requirement::equals(key, value));
-    query.labels = LabelSelector {
-        requirements: requirements.into_iter().collect(),
-    };
+    query.labels = LabelSelector { requirements: requirements.into_iter().collect() };
     match rng.u8(..10) {
         0 => query.phases.include = vec!["Running".to_owned()],
         1 => query.phases = Phases::default(),
@@ -250,11 +219,7 @@ fn query(rng: &mut Rng) -> PodQuery {
 fn node_query(rng: &mut Rng) -> NodeQuery {
     if rng.bool() {
         let names = (0..rng.usize(1..=2)).map(|_| one_of(rng, &NODES).to_owned());
-        return NodeQuery {
-            names: names.collect(),
-            labels: None,
-            ..NodeQuery::default()
-        };
+        return NodeQuery { names: names.collect(), labels: None, ..NodeQuery::default() };
     }
     let zone = Requirement::equals("topology.kubernetes.io/zone", "z0");
     let requirements = vec![zone];
@@ -287,11 +252,8 @@ fn object(kind: &str, spec: &Value) -> Object {
 pub(super) fn chaos_mesh(rng: &mut Rng) -> Experiment {
     loop {
         let (kind, spec) = chaos(rng);
-        let object = if rng.u8(..4) == 0 {
-            scheduled(rng, kind, spec)
-        } else {
-            object(kind, &spec)
-        };
+        let object =
+            if rng.u8(..4) == 0 { scheduled(rng, kind, spec) } else { object(kind, &spec) };
         // The reader rejects some combinations.
         if let Ok(Some(experiment)) = read(&object, ReferencedObjects::NONE) {
             return experiment;

@@ -62,10 +62,7 @@ fn parse_crds(text: &str) -> Vec<Crd> {
 /// Typical JSON values by field name, used most of the time. Without them few objects would hit
 /// anything.
 const TYPICAL_VALUES: [(&str, &[&str]); 19] = [
-    (
-        "appinfo",
-        &[r#"{"appns": "a", "applabel": "app=x", "appkind": "statefulset"}"#],
-    ),
+    ("appinfo", &[r#"{"appns": "a", "applabel": "app=x", "appkind": "statefulset"}"#]),
     ("children", &[r#"["step"]"#, r#"["step", "entry"]"#, "[]"]),
     ("chaosServiceAccount", &[r#""litmus-admin""#]),
     ("deadline", &[r#""10m""#, r#""1s""#]),
@@ -81,50 +78,21 @@ const TYPICAL_VALUES: [(&str, &[&str]); 19] = [
             r#"[{"name": "pod-network-loss", "spec": {"components": {"env": [{"name": "PODS_AFFECTED_PERC", "value": "50"}]}}}]"#,
         ],
     ),
-    (
-        "labelSelectors",
-        &[r#"{"app": "x"}"#, r#"{"app": "y"}"#, "{}"],
-    ),
+    ("labelSelectors", &[r#"{"app": "x"}"#, r#"{"app": "y"}"#, "{}"]),
     (
         "mode",
-        &[
-            r#""one""#,
-            r#""all""#,
-            r#""fixed""#,
-            r#""fixed-percent""#,
-            r#""random-max-percent""#,
-        ],
+        &[r#""one""#, r#""all""#, r#""fixed""#, r#""fixed-percent""#, r#""random-max-percent""#],
     ),
     ("name", &[r#""entry""#, r#""step""#, r#""x""#]),
-    (
-        "namespaces",
-        &[r#"["a"]"#, r#"["a", "b"]"#, "[]", r#"["a", "a"]"#],
-    ),
+    ("namespaces", &[r#"["a"]"#, r#"["a", "b"]"#, "[]", r#"["a", "a"]"#]),
     ("podPhaseSelectors", &[r#"["Running"]"#, "[]"]),
     ("pods", &[r#"{"a": ["x-0", "y-1"]}"#, "{}"]),
-    (
-        "schedule",
-        &[r#""* * * * *""#, r#""@every 1h""#, r#""0 2 * * 1""#],
-    ),
+    ("schedule", &[r#""* * * * *""#, r#""@every 1h""#, r#""0 2 * * 1""#]),
     (
         "templateType",
-        &[
-            r#""Serial""#,
-            r#""Parallel""#,
-            r#""PodChaos""#,
-            r#""NetworkChaos""#,
-            r#""Suspend""#,
-        ],
+        &[r#""Serial""#, r#""Parallel""#, r#""PodChaos""#, r#""NetworkChaos""#, r#""Suspend""#],
     ),
-    (
-        "type",
-        &[
-            r#""PodChaos""#,
-            r#""NetworkChaos""#,
-            r#""StressChaos""#,
-            r#""Workflow""#,
-        ],
-    ),
+    ("type", &[r#""PodChaos""#, r#""NetworkChaos""#, r#""StressChaos""#, r#""Workflow""#]),
     ("value", &[r#""1""#, r#""2""#, r#""50""#, r#""100""#]),
 ];
 
@@ -197,15 +165,11 @@ impl Generator<'_> {
 
     /// Adds the field that `type` or `templateType` selects in Schedules and workflow steps.
     fn add_typed_field(&mut self, map: &mut Map<String, Value>, fields: &Map<String, Value>) {
-        let kind = ["type", "templateType"]
-            .iter()
-            .find_map(|key| map.get(*key));
+        let kind = ["type", "templateType"].iter().find_map(|key| map.get(*key));
         let Some(kind) = kind.and_then(Value::as_str) else {
             return;
         };
-        let field = fields
-            .iter()
-            .find(|(key, _)| key.eq_ignore_ascii_case(kind));
+        let field = fields.iter().find(|(key, _)| key.eq_ignore_ascii_case(kind));
         if let (Some((key, schema)), true) = (field, self.budget > 0) {
             let value = self.value(key, schema);
             map.insert(key.clone(), value);
@@ -225,10 +189,7 @@ fn has_type(text: &str, kind: &str) -> bool {
 
 fn generate_object(rng: &mut Rng) -> Object {
     let crd = &CRDS[rng.usize(..CRDS.len())];
-    let mut generator = Generator {
-        rng,
-        budget: MAX_VALUES,
-    };
+    let mut generator = Generator { rng, budget: MAX_VALUES };
     let spec = generator.value("spec", &crd.spec);
     let value = json!({"apiVersion": crd.version, "kind": crd.kind,
         "metadata": {"name": "chaos", "namespace": "a"}, "spec": spec});
@@ -273,29 +234,15 @@ fn generated_objects_get_a_verdict_and_match_brute_force() {
             if is_small(&experiment) {
                 compared += 1;
                 let found = measure(&experiment, &inventory);
-                if BruteForce::new(&experiment, &inventory)
-                    .check(&found)
-                    .is_err()
-                {
+                if BruteForce::new(&experiment, &inventory).check(&found).is_err() {
                     let scenario = scenario.clone();
-                    let case = Case {
-                        scenario,
-                        experiment,
-                    }
-                    .shrink(|case| check(case).is_err());
+                    let case = Case { scenario, experiment }.shrink(|case| check(case).is_err());
                     let difference = check(&case).unwrap_err();
-                    panic!(
-                        "seed {seed}: {difference}\n{}\n{}",
-                        object.value(),
-                        case.describe()
-                    );
+                    panic!("seed {seed}: {difference}\n{}\n{}", object.value(), case.describe());
                 }
             }
         }
     }
     println!("{cases} objects: {denied} denied, {compared} compared with brute force");
-    assert!(
-        denied > cases / 20 && compared > cases / 20,
-        "{denied} {compared}"
-    );
+    assert!(denied > cases / 20 && compared > cases / 20, "{denied} {compared}");
 }

@@ -19,24 +19,14 @@ pub(super) struct Network {
 
 impl Network {
     pub(super) fn with_down(down: Pods) -> Self {
-        Self {
-            down,
-            ..Self::default()
-        }
+        Self { down, ..Self::default() }
     }
 
     pub(super) fn with_cut(sources: Pods, far_end: Pods) -> Self {
         let peers = |pod: usize| {
-            if sources >> pod & 1 == 1 {
-                far_end & !(1 << pod)
-            } else {
-                0
-            }
+            if sources >> pod & 1 == 1 { far_end & !(1 << pod) } else { 0 }
         };
-        Self {
-            down: 0,
-            unreachable: std::array::from_fn(peers),
-        }
+        Self { down: 0, unreachable: std::array::from_fn(peers) }
     }
 
     fn and(self, other: Self) -> Self {
@@ -67,9 +57,7 @@ fn networks(draws: &[Draw], members: Pods) -> BTreeSet<Network> {
     for draw in draws {
         let (once, copies) = draw.networks(members);
         for _ in 0..copies {
-            let joined = all
-                .iter()
-                .flat_map(|it| once.iter().map(|other| it.and(*other)));
+            let joined = all.iter().flat_map(|it| once.iter().map(|other| it.and(*other)));
             let joined: BTreeSet<Network> = joined.collect();
             if std::mem::replace(&mut all, joined) == all {
                 break;
@@ -113,10 +101,7 @@ impl LinkModel<'_> {
         };
         for network in networks(self.all, members) {
             check_at_least("largest side", network.best(healthy), found.remaining)?;
-            if let Some(left) = found
-                .standbys_left
-                .filter(|_| network.down & primaries != 0)
-            {
+            if let Some(left) = found.standbys_left.filter(|_| network.down & primaries != 0) {
                 check_at_least("standbys on one side", network.best(standbys), left)?;
             }
         }
@@ -125,9 +110,7 @@ impl LinkModel<'_> {
                 check_at_least("takes down", found.effect.takes_down(), true)?;
             }
             if !found.primary {
-                let sides = network
-                    .sides(healthy)
-                    .filter(|it| it & primaries == primaries);
+                let sides = network.sides(healthy).filter(|it| it & primaries == primaries);
                 let largest = sides.map(Pods::count_ones).max();
                 check_at_least("side of the primary", largest, Some(found.remaining))?;
             }
@@ -139,15 +122,8 @@ impl LinkModel<'_> {
         for (at, budget) in self.inventory.budgets().iter().enumerate() {
             let covered = set(&budget.pods) & members & self.healthy;
             let reported = found.budgets.iter().find(|it| it.budget == at);
-            let draws = if reported.is_some() {
-                self.all
-            } else {
-                self.own
-            };
-            let left = networks(draws, covered)
-                .into_iter()
-                .map(|it| it.best(covered))
-                .min();
+            let draws = if reported.is_some() { self.all } else { self.own };
+            let left = networks(draws, covered).into_iter().map(|it| it.best(covered)).min();
             let lost = covered.count_ones() - left.unwrap_or(0);
             check_at_least("lost by a budget", reported.map_or(0, |it| it.lost), lost)?;
         }

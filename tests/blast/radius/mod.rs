@@ -40,45 +40,30 @@ fn for_each_scenario(
     for seed in crate::blast::worst_case::seeds(cases.div_ceil(EXPERIMENTS_PER_SCENARIO)) {
         let mut rng = Rng::with_seed(seed);
         let (scenario, inventory) = Scenario::random(&mut rng);
-        let experiments = (0..EXPERIMENTS_PER_SCENARIO)
-            .map(|_| experiment(&mut rng))
-            .collect();
+        let experiments = (0..EXPERIMENTS_PER_SCENARIO).map(|_| experiment(&mut rng)).collect();
         check(&mut rng, seed, (&scenario, &inventory), experiments);
     }
 }
 
 /// Compares measurements with brute force.
 fn compare(cases: u64, experiment: fn(&mut Rng) -> Experiment) {
-    for_each_scenario(
-        cases,
-        experiment,
-        |_, seed, (scenario, inventory), experiments| {
-            for experiment in experiments {
-                let found = measure(&experiment, inventory);
-                if BruteForce::new(&experiment, inventory)
-                    .check(&found)
-                    .is_ok()
-                {
-                    continue;
-                }
-                let scenario = scenario.clone();
-                let case = Case {
-                    scenario,
-                    experiment,
-                }
-                .shrink(|case| check(case).is_err());
-                let difference = check(&case).unwrap_err();
-                panic!("seed {seed}: {difference}\n{}", case.describe());
+    for_each_scenario(cases, experiment, |_, seed, (scenario, inventory), experiments| {
+        for experiment in experiments {
+            let found = measure(&experiment, inventory);
+            if BruteForce::new(&experiment, inventory).check(&found).is_ok() {
+                continue;
             }
-        },
-    );
+            let scenario = scenario.clone();
+            let case = Case { scenario, experiment }.shrink(|case| check(case).is_err());
+            let difference = check(&case).unwrap_err();
+            panic!("seed {seed}: {difference}\n{}", case.describe());
+        }
+    });
 }
 
 #[test]
 fn blast_radius_matches_brute_force() {
-    compare(crate::blast::worst_case::cases() * 3 / 4, |rng| {
-        faults::experiment(rng, 3)
-    });
+    compare(crate::blast::worst_case::cases() * 3 / 4, |rng| faults::experiment(rng, 3));
 }
 
 #[test]
@@ -93,19 +78,14 @@ fn blast_radius_bounds_brute_force_for_node_wide_faults() {
 
 #[test]
 fn blast_radius_bounds_brute_force_for_memory_stress() {
-    compare(
-        crate::blast::worst_case::cases() / 10,
-        faults::memory_stress,
-    );
+    compare(crate::blast::worst_case::cases() / 10, faults::memory_stress);
 }
 
 /// Returns the experiment with one fault drawing more targets, or overlapping more often. Faults
 /// with the same field change too, so that shared draws stay shared.
 fn enlarge(rng: &mut Rng, experiment: &Experiment) -> Experiment {
     let mut larger = experiment.clone();
-    let field = larger.faults[rng.usize(..larger.faults.len())]
-        .field
-        .clone();
+    let field = larger.faults[rng.usize(..larger.faults.len())].field.clone();
     let variant = rng.u8(..3);
     for fault in larger.faults.iter_mut().filter(|it| it.field == field) {
         match (&mut fault.aim, variant) {
@@ -133,10 +113,9 @@ fn widen_mode(mode: Mode) -> Mode {
         Mode::Percent(percentage) => Mode::Percent((percentage + 30).min(100)),
         Mode::UpToPercent(percentage) => Mode::UpToPercent((percentage + 30).min(100)),
         Mode::AtLeastOne(percentage) => Mode::AtLeastOne((percentage + 30).min(100)),
-        Mode::Nearest { percent, most: max } => Mode::Nearest {
-            percent: (percent + 30).min(100),
-            most: max + 1,
-        },
+        Mode::Nearest { percent, most: max } => {
+            Mode::Nearest { percent: (percent + 30).min(100), most: max + 1 }
+        }
         Mode::All => Mode::All,
     }
 }
@@ -187,10 +166,7 @@ fn larger_draw_never_shrinks_the_blast_radius() {
                 if faults.any(|(less, more)| less != more && is_partition(less)) {
                     continue;
                 }
-                assert!(
-                    includes(&more, &less),
-                    "seed {seed}: {experiment:?}\n{less:?}\n{more:?}"
-                );
+                assert!(includes(&more, &less), "seed {seed}: {experiment:?}\n{less:?}\n{more:?}");
             }
         },
     );

@@ -37,10 +37,7 @@ pub(super) struct States {
 
 impl States {
     fn of(states: impl IntoIterator<Item = State>) -> Self {
-        let mut found = Self {
-            present: [false; STATE_COUNT],
-            all: Vec::new(),
-        };
+        let mut found = Self { present: [false; STATE_COUNT], all: Vec::new() };
         for state in states {
             if !std::mem::replace(&mut found.present[state as usize], true) {
                 found.all.push(state);
@@ -55,9 +52,7 @@ impl States {
 
     /// Returns the union of every pair of states from `self` and `other`.
     fn join(&self, other: &Self) -> Self {
-        let pairs = self
-            .iter()
-            .flat_map(|one| other.iter().map(move |it| one | it));
+        let pairs = self.iter().flat_map(|one| other.iter().map(move |it| one | it));
         Self::of(pairs)
     }
 }
@@ -102,13 +97,7 @@ impl Draw {
     }
 
     fn hits(&self, scope: Pods) -> States {
-        self.join_copies(
-            self.victims
-                .drawn(scope)
-                .iter()
-                .map(|(one, other)| one | other)
-                .collect(),
-        )
+        self.join_copies(self.victims.drawn(scope).iter().map(|(one, other)| one | other).collect())
     }
 
     /// Returns the possible states of a group. The draw must not be a partition.
@@ -152,12 +141,7 @@ impl Draw {
             true => one.count_ones(),
             false => (one | other).count_ones(),
         };
-        self.victims
-            .drawn(group)
-            .into_iter()
-            .map(hits)
-            .max()
-            .unwrap_or(0)
+        self.victims.drawn(group).into_iter().map(hits).max().unwrap_or(0)
     }
 
     /// Returns the effects of the faults that share the draw, if it can hit one of these pods.
@@ -168,9 +152,7 @@ impl Draw {
     }
 
     pub(super) fn takes_down(&self, pods: Pods) -> bool {
-        self.effects_on(pods)
-            .iter()
-            .any(|effect| effect.takes_down())
+        self.effects_on(pods).iter().any(|effect| effect.takes_down())
     }
 
     fn nodes(&self) -> (u32, u32) {
@@ -238,14 +220,7 @@ pub(super) fn draws(faults: &[Fault], tool: Tool, inventory: &Inventory) -> Vec<
         shared.extend(victims_of(fault, inventory).map(|victims| {
             let effects = vec![fault.effect];
             let victims = spread_to_nodes(victims, spread, stresses_memory, inventory, fault.later);
-            (
-                fault,
-                Draw {
-                    victims,
-                    copies,
-                    effects,
-                },
-            )
+            (fault, Draw { victims, copies, effects })
         }));
     }
     shared.into_iter().map(|(_, draw)| draw).collect()
@@ -259,10 +234,7 @@ pub(super) fn live(active: &ActiveExperiment, inventory: &Inventory) -> Vec<Draw
         return draws(faults, *tool, inventory);
     };
     let effects = active.experiment.faults.iter().map(|fault| fault.effect);
-    let choice = Choice {
-        among: set(records),
-        max: u32::MAX,
-    };
+    let choice = Choice { among: set(records), max: u32::MAX };
     vec![Draw {
         victims: spread_to_nodes(
             DrawVictims::Pods(choice),
@@ -281,28 +253,19 @@ fn is_memory_stress(fault: &Fault) -> bool {
 }
 
 fn victims_of(fault: &Fault, inventory: &Inventory) -> Option<DrawVictims> {
-    let view = if fault.later {
-        SelectionTime::Later
-    } else {
-        SelectionTime::Now
-    };
+    let view = if fault.later { SelectionTime::Later } else { SelectionTime::Now };
     let choice = |target: &Target| {
         let mut found = inventory.select(&target.selection, view);
         if found.fails {
             found = inventory.select(&target.selection, SelectionTime::Later);
         }
-        Choice {
-            among: set(&found.pods),
-            max: max_draws(target.mode, found.listed),
-        }
+        Choice { among: set(&found.pods), max: max_draws(target.mode, found.listed) }
     };
     match &fault.aim {
         FaultTarget::Pods(target) => Some(DrawVictims::Pods(choice(target))),
-        FaultTarget::Each {
-            target,
-            sets,
-            most: max,
-        } => Some(per_set_victims(inventory, target, sets, *max, view)),
+        FaultTarget::Each { target, sets, most: max } => {
+            Some(per_set_victims(inventory, target, sets, *max, view))
+        }
         FaultTarget::Cut { from, to } => Some(DrawVictims::Cut(choice(from), choice(to))),
         FaultTarget::Nodes(target) => {
             let nodes = inventory.select_nodes(target, view);
@@ -336,25 +299,15 @@ fn per_set_victims(
             (SetGrouping::Owners, _) => vec![format!("{id:?}")],
         }
     };
-    let all: Vec<(String, PodId)> = found
-        .pods
-        .iter()
-        .flat_map(|id| keys(id).into_iter().map(|key| (key, *id)))
-        .collect();
+    let all: Vec<(String, PodId)> =
+        found.pods.iter().flat_map(|id| keys(id).into_iter().map(|key| (key, *id))).collect();
     let repeats = found.listed.saturating_sub(found.pods.len());
     let mut names: Vec<&String> = all.iter().map(|(key, _)| key).collect();
     names.sort();
     names.dedup();
     let set_of = |name: &String| {
-        let members: Vec<PodId> = all
-            .iter()
-            .filter(|it| it.0 == *name)
-            .map(|it| it.1)
-            .collect();
-        Choice {
-            among: set(&members),
-            max: self::max_draws(target.mode, members.len() + repeats),
-        }
+        let members: Vec<PodId> = all.iter().filter(|it| it.0 == *name).map(|it| it.1).collect();
+        Choice { among: set(&members), max: self::max_draws(target.mode, members.len() + repeats) }
     };
     DrawVictims::Each(names.into_iter().map(set_of).collect(), max)
 }
@@ -369,10 +322,7 @@ fn max_draws(mode: Mode, listed: usize) -> u32 {
         Mode::Fixed(count) => listed.min(u32::try_from(count).unwrap()),
         Mode::Percent(pct) | Mode::UpToPercent(pct) => percent(pct).div_ceil(100),
         Mode::AtLeastOne(pct) => (percent(pct) / 100).max(1).min(listed),
-        Mode::Nearest {
-            percent: pct,
-            most: max,
-        } => {
+        Mode::Nearest { percent: pct, most: max } => {
             let (quotient, remainder) = (percent(pct) / 100, percent(pct) % 100);
             let up = u32::from(remainder >= 50);
             listed.min(quotient + up).min(u32::try_from(max).unwrap())

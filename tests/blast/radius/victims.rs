@@ -58,10 +58,7 @@ impl DrawVictims {
             Self::Nodes(hosts, _) => (hosts.iter().fold(0, |all, (_, pods)| all | pods), 0),
             Self::NodeWide(drawn, neighbours) => {
                 let (one, other) = drawn.sides();
-                (
-                    with_neighbours(one, neighbours),
-                    with_neighbours(other, neighbours),
-                )
+                (with_neighbours(one, neighbours), with_neighbours(other, neighbours))
             }
         }
     }
@@ -93,10 +90,7 @@ impl DrawVictims {
                 let mut all: Vec<Pods> = vec![0];
                 for set in sets {
                     let joined = |one: Pods| set.draws(scope).map(move |other| one | other);
-                    all = all
-                        .iter()
-                        .flat_map(|one| joined(*one).collect::<Vec<_>>())
-                        .collect();
+                    all = all.iter().flat_map(|one| joined(*one).collect::<Vec<_>>()).collect();
                     all.sort_unstable();
                     all.dedup();
                 }
@@ -106,10 +100,7 @@ impl DrawVictims {
             Self::Nodes(hosts, max) => {
                 let sets = (0_u32..1 << hosts.len()).filter(|set| set.count_ones() <= *max);
                 let taken = |set: u32| {
-                    let taken = hosts
-                        .iter()
-                        .enumerate()
-                        .filter(|(at, _)| set >> at & 1 == 1);
+                    let taken = hosts.iter().enumerate().filter(|(at, _)| set >> at & 1 == 1);
                     taken.fold(0, |all, (_, (_, pods))| all | pods & scope)
                 };
                 sets.map(|set| (taken(set), 0)).collect()
@@ -118,9 +109,8 @@ impl DrawVictims {
                 // A pod in scope may be affected because a pod outside the scope was drawn.
                 let drawn = drawn.drawn(Pods::MAX).into_iter();
                 let affected = |pods| with_neighbours(pods, neighbours) & scope;
-                let affected: BTreeSet<_> = drawn
-                    .map(|(one, other)| (affected(one), affected(other)))
-                    .collect();
+                let affected: BTreeSet<_> =
+                    drawn.map(|(one, other)| (affected(one), affected(other))).collect();
                 affected.into_iter().collect()
             }
         }
@@ -155,10 +145,7 @@ pub(super) fn spread_to_nodes(
     let mut neighbours = [0; MAX_PODS];
     let first = (later && inventory.nodes().len() > 0).then_some(NodeId(0));
     for (id, pod) in shared {
-        neighbours[id.0 as usize] = pod
-            .node
-            .or(first)
-            .map_or(0, |node| pods_on(inventory, node));
+        neighbours[id.0 as usize] = pod.node.or(first).map_or(0, |node| pods_on(inventory, node));
     }
     DrawVictims::NodeWide(Box::new(victims), neighbours)
 }

@@ -62,17 +62,8 @@ struct WorldBuilder<'r> {
 impl<'r> WorldBuilder<'r> {
     fn new(rng: &'r mut Rng) -> Self {
         let assumed = rng.u8(..8) == 0;
-        let origin = if assumed {
-            Origin::Manifests
-        } else {
-            Origin::Recorded
-        };
-        Self {
-            rng,
-            origin,
-            objects: Vec::new(),
-            pods: BTreeSet::new(),
-        }
+        let origin = if assumed { Origin::Manifests } else { Origin::Recorded };
+        Self { rng, origin, objects: Vec::new(), pods: BTreeSet::new() }
     }
 
     fn build(mut self) -> World {
@@ -94,10 +85,7 @@ impl<'r> WorldBuilder<'r> {
         }
         let service = json!({"clusterIP": "10.96.0.1", "selector": {"app": "x"}});
         self.add("v1", "Service", "a", "x", json!({"spec": service}));
-        World {
-            objects: crate::inventory::clusters::to_objects(self.objects),
-            origin: self.origin,
-        }
+        World { objects: crate::inventory::clusters::to_objects(self.objects), origin: self.origin }
     }
 
     fn add(&mut self, version: &str, kind: &str, namespace: &str, name: &str, body: Value) {
@@ -117,13 +105,7 @@ impl<'r> WorldBuilder<'r> {
         }
         for name in &NODES[..self.rng.usize(1..NODES.len())] {
             let labels = json!({"topology.kubernetes.io/zone": format!("z{}", self.rng.u8(..2))});
-            self.add(
-                "v1",
-                "Node",
-                "",
-                name,
-                json!({"metadata": {"labels": labels}}),
-            );
+            self.add("v1", "Node", "", name, json!({"metadata": {"labels": labels}}));
         }
     }
 
@@ -145,16 +127,8 @@ impl<'r> WorldBuilder<'r> {
         labels.extend(extra.as_object().cloned().unwrap_or_default());
         let phases = ["Running", "Running", "Pending", "Failed", "Succeeded"];
         let healthy = self.rng.u8(..5) != 0;
-        let phase = if healthy {
-            "Running"
-        } else {
-            phases[self.rng.usize(..phases.len())]
-        };
-        let ready = if healthy || self.rng.bool() {
-            "True"
-        } else {
-            "False"
-        };
+        let phase = if healthy { "Running" } else { phases[self.rng.usize(..phases.len())] };
+        let ready = if healthy || self.rng.bool() { "True" } else { "False" };
         let mut spec = json!({"containers": [{"name": "main"}]});
         if labels["tier"] == LIMITED_TIER {
             spec["containers"][0]["resources"] = memory_limit();
@@ -217,13 +191,7 @@ impl<'r> WorldBuilder<'r> {
         self.add("apps/v1", "ReplicaSet", namespace, &set, body);
         let template = json!({"metadata": {"labels": {"app": name}}});
         let spec = json!({"replicas": replicas, "template": template});
-        self.add(
-            "apps/v1",
-            "Deployment",
-            namespace,
-            name,
-            json!({"spec": spec}),
-        );
+        self.add("apps/v1", "Deployment", namespace, name, json!({"spec": spec}));
     }
 
     /// Adds a StatefulSet. If `marked`, it is a database, with or without role labels.
@@ -238,11 +206,7 @@ impl<'r> WorldBuilder<'r> {
         };
         let set = owner("apps/v1", "StatefulSet", name);
         let replicas = self.members(namespace, name, &set, role);
-        let mark = if marked {
-            json!({"firebreak.dev/database": engine})
-        } else {
-            json!({})
-        };
+        let mark = if marked { json!({"firebreak.dev/database": engine}) } else { json!({}) };
         let template = json!({"metadata": {"labels": {"app": name}}});
         let spec = json!({"replicas": replicas, "template": template});
         let body = json!({"metadata": {"annotations": mark}, "spec": spec});
@@ -280,20 +244,9 @@ impl<'r> WorldBuilder<'r> {
                    "app.kubernetes.io/instance": name, "app.kubernetes.io/component": "pxc"})
         };
         let set = format!("{name}-pxc");
-        let size = self.members(
-            namespace,
-            &set,
-            &owner("apps/v1", "StatefulSet", &set),
-            labels,
-        );
+        let size = self.members(namespace, &set, &owner("apps/v1", "StatefulSet", &set), labels);
         let body = json!({"spec": {"pxc": {"size": size, "resources": memory_limit()}}});
-        self.add(
-            "pxc.percona.com/v1",
-            "PerconaXtraDBCluster",
-            namespace,
-            name,
-            body,
-        );
+        self.add("pxc.percona.com/v1", "PerconaXtraDBCluster", namespace, name, body);
     }
 
     fn budget(&mut self, at: usize) {
@@ -304,11 +257,7 @@ impl<'r> WorldBuilder<'r> {
             json!({"matchLabels": {"cnpg.io/instanceRole": "primary"}}),
         ];
         let selector = selectors[self.rng.usize(..selectors.len())].clone();
-        let min_available = if self.rng.bool() {
-            json!("50%")
-        } else {
-            json!(self.rng.u8(..3))
-        };
+        let min_available = if self.rng.bool() { json!("50%") } else { json!(self.rng.u8(..3)) };
         let namespace = NAMESPACES[self.rng.usize(..NAMESPACES.len())];
         let spec = json!({"selector": selector, "minAvailable": min_available});
         let name = format!("budget-{at}");

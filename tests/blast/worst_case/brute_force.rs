@@ -11,9 +11,7 @@ pub(super) type Outcomes = u64;
 fn subsets(choice: &Choice) -> Vec<u8> {
     let candidates = set(choice.candidates.iter().copied());
     let size = choice.most.min(candidates.count_ones());
-    (0..=u8::MAX)
-        .filter(|s| s & !candidates == 0 && s.count_ones() == size)
-        .collect()
+    (0..=u8::MAX).filter(|s| s & !candidates == 0 && s.count_ones() == size).collect()
 }
 
 /// Returns every subset of a possible draw.
@@ -40,9 +38,7 @@ pub(super) fn pod_sets(outcomes: Outcomes) -> impl Iterator<Item = Pods> + Clone
 
 impl Case {
     pub(super) fn pods_on(&self, node: u32) -> Vec<u32> {
-        (0..PODS)
-            .filter(|pod| self.node_of[*pod as usize] == node)
-            .collect()
+        (0..PODS).filter(|pod| self.node_of[*pod as usize] == node).collect()
     }
 
     /// Returns every set of pods that one draw takes. `cut` gives the outcomes of a partition
@@ -55,21 +51,14 @@ impl Case {
                 subsets(choice).into_iter().map(hosted).collect()
             }
             Victims::Each { sets, most: max } => {
-                let one = |choice| {
-                    subsets_up_to(choice)
-                        .into_iter()
-                        .fold(0, |all, set| all | 1 << set)
-                };
+                let one =
+                    |choice| subsets_up_to(choice).into_iter().fold(0, |all, set| all | 1 << set);
                 let all = sets.iter().map(one).fold(1, join);
-                pod_sets(all)
-                    .filter(|set| set.count_ones() <= *max)
-                    .collect()
+                pod_sets(all).filter(|set| set.count_ones() <= *max).collect()
             }
             Victims::Cut { from, to } => {
                 let (from, to) = (subsets(from), subsets(to));
-                from.iter()
-                    .flat_map(|one| to.iter().flat_map(|two| cut(*one, *two)))
-                    .collect()
+                from.iter().flat_map(|one| to.iter().flat_map(|two| cut(*one, *two))).collect()
             }
         };
         sets.into_iter().fold(0, |all, set| all | 1 << set)

@@ -42,15 +42,8 @@ fn random_set(rng: &mut Rng, of: Pods) -> Pods {
 
 fn random_choice(rng: &mut Rng, below: u32) -> Choice {
     let candidates = members(random_set(rng, set(0..below)));
-    let max = if rng.u8(..8) == 0 {
-        u32::MAX
-    } else {
-        rng.u32(0..=3)
-    };
-    Choice {
-        candidates,
-        most: max,
-    }
+    let max = if rng.u8(..8) == 0 { u32::MAX } else { rng.u32(0..=3) };
+    Choice { candidates, most: max }
 }
 
 fn random_draw(rng: &mut Rng) -> Draw {
@@ -58,10 +51,7 @@ fn random_draw(rng: &mut Rng) -> Draw {
         0 | 1 => Victims::Pods(random_choice(rng, PODS)),
         4 => random_sets(rng),
         2 => Victims::Nodes(random_choice(rng, NODES)),
-        _ => Victims::Cut {
-            from: random_choice(rng, PODS),
-            to: random_choice(rng, PODS),
-        },
+        _ => Victims::Cut { from: random_choice(rng, PODS), to: random_choice(rng, PODS) },
     };
     let copies = *rng.choice(&[1, 1, 1, 1, 2, 3, 0, u32::MAX]).unwrap();
     Draw { victims, copies }
@@ -70,9 +60,7 @@ fn random_draw(rng: &mut Rng) -> Draw {
 /// Generates either per-set limits or a total limit. With both the result is only a bound, which
 /// has its own test.
 fn random_sets(rng: &mut Rng) -> Victims {
-    let mut sets: Vec<Choice> = (0..rng.usize(..3))
-        .map(|_| random_choice(rng, PODS))
-        .collect();
+    let mut sets: Vec<Choice> = (0..rng.usize(..3)).map(|_| random_choice(rng, PODS)).collect();
     let bounded = rng.bool();
     if bounded {
         for set in &mut sets {
@@ -120,35 +108,23 @@ pub(super) fn simpler(case: &Case) -> Vec<Case> {
             standbys: case.standbys & mask,
             ..case.clone()
         });
-        all.push(Case {
-            writers: case.writers & mask,
-            ..case.clone()
-        });
-        all.push(Case {
-            standbys: case.standbys & mask,
-            ..case.clone()
-        });
-        all.push(Case {
-            healthy: case.healthy & mask,
-            ..case.clone()
-        });
+        all.push(Case { writers: case.writers & mask, ..case.clone() });
+        all.push(Case { standbys: case.standbys & mask, ..case.clone() });
+        all.push(Case { healthy: case.healthy & mask, ..case.clone() });
     }
     all.retain(|smaller| smaller != case);
     all
 }
 
 fn simpler_draws(draw: &Draw) -> Vec<Draw> {
-    let with = |victims| Draw {
-        victims,
-        copies: draw.copies,
-    };
+    let with = |victims| Draw { victims, copies: draw.copies };
     let mut all: Vec<Draw> = match &draw.victims {
-        Victims::Pods(choice) => simpler_choices(choice)
-            .map(|smaller| with(Victims::Pods(smaller)))
-            .collect(),
-        Victims::Nodes(choice) => simpler_choices(choice)
-            .map(|smaller| with(Victims::Nodes(smaller)))
-            .collect(),
+        Victims::Pods(choice) => {
+            simpler_choices(choice).map(|smaller| with(Victims::Pods(smaller))).collect()
+        }
+        Victims::Nodes(choice) => {
+            simpler_choices(choice).map(|smaller| with(Victims::Nodes(smaller))).collect()
+        }
         Victims::Each { sets, most: max } => {
             let fewer = (0..sets.len()).map(|at| {
                 let mut sets = sets.clone();
@@ -159,21 +135,14 @@ fn simpler_draws(draw: &Draw) -> Vec<Draw> {
         }
         Victims::Cut { from, to } => {
             let cut = |from: &Choice, to: &Choice| {
-                with(Victims::Cut {
-                    from: from.clone(),
-                    to: to.clone(),
-                })
+                with(Victims::Cut { from: from.clone(), to: to.clone() })
             };
             let left = simpler_choices(from).map(|smaller| cut(&smaller, to));
-            left.chain(simpler_choices(to).map(|smaller| cut(from, &smaller)))
-                .collect()
+            left.chain(simpler_choices(to).map(|smaller| cut(from, &smaller))).collect()
         }
     };
     let fewer = draw.copies.min(PODS).saturating_sub(1);
-    all.push(Draw {
-        copies: fewer,
-        ..draw.clone()
-    });
+    all.push(Draw { copies: fewer, ..draw.clone() });
     all
 }
 
@@ -184,8 +153,5 @@ fn simpler_choices(choice: &Choice) -> impl Iterator<Item = Choice> {
         smaller
     });
     let fewer = choice.most.min(PODS).saturating_sub(1);
-    without.chain([Choice {
-        most: fewer,
-        ..choice.clone()
-    }])
+    without.chain([Choice { most: fewer, ..choice.clone() }])
 }

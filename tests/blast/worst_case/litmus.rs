@@ -81,15 +81,7 @@ fn cluster(rng: &mut Rng) -> Vec<Pod> {
 fn engine(rng: &mut Rng, pods: &[Pod]) -> Engine {
     let namespace = one_of(rng, &["db", "web"]);
     let label = |rng: &mut Rng| {
-        one_of(
-            rng,
-            &[
-                ("app", "pg"),
-                ("app", "my"),
-                ("role", "primary"),
-                ("role", "standby"),
-            ],
-        )
+        one_of(rng, &[("app", "pg"), ("app", "my"), ("role", "primary"), ("role", "standby")])
     };
     let target = match rng.u8(..4) {
         0 => {
@@ -121,9 +113,7 @@ fn candidates<'p>(engine: &Engine, pods: &'p [Pod]) -> Vec<&'p Pod> {
     let mut list: Vec<&Pod> = match &engine.target {
         // Named pods are not filtered by node.
         EngineTarget::Named(namespace, names) => {
-            return within(namespace)
-                .filter(|pod| names.contains(&pod.name))
-                .collect();
+            return within(namespace).filter(|pod| names.contains(&pod.name)).collect();
         }
         EngineTarget::Labels(namespace, labels) => {
             let each = labels.iter();
@@ -132,9 +122,9 @@ fn candidates<'p>(engine: &Engine, pods: &'p [Pod]) -> Vec<&'p Pod> {
             })
             .collect()
         }
-        EngineTarget::Workload(namespace, owner) => within(namespace)
-            .filter(|pod| pod.owner == *owner)
-            .collect(),
+        EngineTarget::Workload(namespace, owner) => {
+            within(namespace).filter(|pod| pod.owner == *owner).collect()
+        }
         EngineTarget::Namespace(namespace) => within(namespace).collect(),
     };
     if let Some(zone) = engine.zone {
@@ -171,10 +161,7 @@ fn max_hits(engine: &Engine, list: &[&Pod]) -> usize {
             let mut runs: BTreeSet<BTreeSet<&str>> = BTreeSet::from([BTreeSet::new()]);
             for _ in 0..duration.div_ceil(interval) {
                 let more = |run: &BTreeSet<_>| once.iter().map(|round| run | round).collect();
-                runs = runs
-                    .iter()
-                    .flat_map(|run| -> Vec<_> { more(run) })
-                    .collect();
+                runs = runs.iter().flat_map(|run| -> Vec<_> { more(run) }).collect();
             }
             runs.iter().map(BTreeSet::len).max().unwrap_or(0)
         }
@@ -218,16 +205,13 @@ impl Engine {
             EngineTarget::Namespace(namespace) => spec["appinfo"] = json!({"appns": namespace}),
         }
         let env = env.as_object().into_iter().flatten();
-        let env: Vec<Value> = env
-            .map(|(name, value)| json!({"name": name, "value": value}))
-            .collect();
+        let env: Vec<Value> =
+            env.map(|(name, value)| json!({"name": name, "value": value})).collect();
         let components = json!({"components": {"env": env}});
         spec["experiments"] = json!([{"name": name, "spec": components}]);
         let metadata = json!({"name": "x", "namespace": "db"});
-        Object::new(
-            json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
-                           "metadata": metadata, "spec": spec}),
-        )
+        Object::new(json!({"apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine",
+                           "metadata": metadata, "spec": spec}))
         .unwrap()
     }
 }
@@ -247,11 +231,8 @@ fn inventory(pods: &[Pod]) -> Inventory {
                "spec": {"nodeName": pod.node},
                "status": {"phase": "Running", "conditions": [ready]}})
     });
-    let objects: Vec<Object> = nodes
-        .into_iter()
-        .chain(pods)
-        .map(|value| Object::new(value).unwrap())
-        .collect();
+    let objects: Vec<Object> =
+        nodes.into_iter().chain(pods).map(|value| Object::new(value).unwrap()).collect();
     Inventory::from_objects(&objects, Origin::Recorded)
 }
 
@@ -276,24 +257,17 @@ fn compare(rng: &mut Rng) -> Result<bool, String> {
         return Ok(false);
     }
     let blast = measure(&experiment, &inventory);
-    let reached: BTreeSet<&str> = blast
-        .candidates
-        .iter()
-        .map(|id| inventory.pod(*id).name.as_str())
-        .collect();
+    let reached: BTreeSet<&str> =
+        blast.candidates.iter().map(|id| inventory.pod(*id).name.as_str()).collect();
     let expected: BTreeSet<&str> = list.iter().map(|pod| pod.name.as_str()).collect();
     // Rounds run later, and by then a pod may be on another node.
     let moved = engine.zone.is_some() && experiment.faults.iter().any(|fault| fault.later);
     if !(reached == expected || moved && reached.is_superset(&expected)) {
-        return Err(with_context(format!(
-            "candidates are {reached:?}, Litmus has {expected:?}"
-        )));
+        return Err(with_context(format!("candidates are {reached:?}, Litmus has {expected:?}")));
     }
     let (found, max) = (blast.pods as usize, max_hits(&engine, &list));
     if !(found == max || moved && found >= max) {
-        return Err(with_context(format!(
-            "hits {found} pods, Litmus hits {max}"
-        )));
+        return Err(with_context(format!("hits {found} pods, Litmus hits {max}")));
     }
     Ok(max > 0)
 }
@@ -308,8 +282,5 @@ fn blast_radius_of_engines_matches_simulated_litmus() {
             Err(difference) => panic!("seed {seed}: {difference}"),
         }
     }
-    assert!(
-        hitting >= cases / 2,
-        "only {hitting} of {cases} cases hit any pod"
-    );
+    assert!(hitting >= cases / 2, "only {hitting} of {cases} cases hit any pod");
 }

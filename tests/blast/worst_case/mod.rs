@@ -31,9 +31,7 @@ fn check_loss(
     }
     let distinct = witness.count_ones() as usize == found.witness.len();
     if !distinct || !sets.clone().any(|set| set & witness == witness) {
-        return Err(format!(
-            "{label}: no draw contains the witness of {found:?}"
-        ));
+        return Err(format!("{label}: no draw contains the witness of {found:?}"));
     }
     Ok(())
 }
@@ -43,11 +41,8 @@ fn check(case: &Case, effort: Option<usize>) -> Result<(), String> {
     let group = members(case.members);
     let node_of = |pod: u32| case.node_of.get(pod as usize).copied();
     let mut problem = Problem::of_group(&group, &case.draws, node_of);
-    let mut touched = Problem::of_classes(
-        &case.draws,
-        |pod| case.class_of[pod as usize],
-        |n| case.pods_on(n),
-    );
+    let mut touched =
+        Problem::of_classes(&case.draws, |pod| case.class_of[pod as usize], |n| case.pods_on(n));
     if let Some(steps) = effort {
         (problem, touched) = (problem.with_effort(steps), touched.with_effort(steps));
     }
@@ -55,11 +50,7 @@ fn check(case: &Case, effort: Option<usize>) -> Result<(), String> {
     let hits = case.hits();
     let loss = problem.loss(|pod| case.healthy >> pod & 1 == 1);
     let classes = touched.loss(|_| true);
-    check_loss(
-        "loss",
-        &loss,
-        &pod_sets(losses).map(|lost| lost & case.healthy),
-    )?;
+    check_loss("loss", &loss, &pod_sets(losses).map(|lost| lost & case.healthy))?;
     let touched = pod_sets(hits).map(|hit| case.classes(hit));
     check_loss("classes", &classes, &touched)?;
     let hit = max_pods_hit(&case.draws, |n| case.pods_on(n));
@@ -71,14 +62,10 @@ fn check(case: &Case, effort: Option<usize>) -> Result<(), String> {
         .map(|lost| (case.standbys & !lost).count_ones())
         .min();
     if found.is_some() != expected.is_some() || found > expected {
-        return Err(format!(
-            "standbys: found {found:?}, brute force {expected:?}"
-        ));
+        return Err(format!("standbys: found {found:?}, brute force {expected:?}"));
     }
     if effort.is_none() && !(loss.is_exact() && classes.is_exact() && found == expected) {
-        return Err(format!(
-            "not exact: {loss:?}, {classes:?}, {found:?}, expected {expected:?}"
-        ));
+        return Err(format!("not exact: {loss:?}, {classes:?}, {found:?}, expected {expected:?}"));
     }
     Ok(())
 }
@@ -93,17 +80,11 @@ fn shrink(mut case: Case, fails: impl Fn(&Case) -> bool) -> Case {
 
 fn env_number(variable: &str) -> Option<u64> {
     let text = std::env::var(variable).ok()?;
-    Some(
-        text.parse()
-            .unwrap_or_else(|_| panic!("{variable} is {text:?}, not a number")),
-    )
+    Some(text.parse().unwrap_or_else(|_| panic!("{variable} is {text:?}, not a number")))
 }
 
 /// Returns `count` consecutive seeds, and prints the first.
-#[expect(
-    clippy::print_stdout,
-    reason = "the seed is needed to reproduce a failure"
-)]
+#[expect(clippy::print_stdout, reason = "the seed is needed to reproduce a failure")]
 pub(crate) fn seeds(count: u64) -> impl Iterator<Item = u64> {
     let first = env_number("FIREBREAK_SEED").unwrap_or(20_260_101);
     println!("{count} seeds starting at {first}");
@@ -150,31 +131,19 @@ fn bound_is_never_below_brute_force_when_effort_runs_out() {
 // ── examples ─────────────────────────────────────────────────────────────────────────────────
 
 fn choice(candidates: impl IntoIterator<Item = u32>, max: u32) -> Choice {
-    Choice {
-        candidates: candidates.into_iter().collect(),
-        most: max,
-    }
+    Choice { candidates: candidates.into_iter().collect(), most: max }
 }
 
 fn pods(candidates: impl IntoIterator<Item = u32>, max: u32) -> Draw {
-    Draw {
-        victims: Victims::Pods(choice(candidates, max)),
-        copies: 1,
-    }
+    Draw { victims: Victims::Pods(choice(candidates, max)), copies: 1 }
 }
 
 fn nodes(candidates: impl IntoIterator<Item = u32>, max: u32) -> Draw {
-    Draw {
-        victims: Victims::Nodes(choice(candidates, max)),
-        copies: 1,
-    }
+    Draw { victims: Victims::Nodes(choice(candidates, max)), copies: 1 }
 }
 
 fn cut(from: Choice, to: Choice) -> Draw {
-    Draw {
-        victims: Victims::Cut { from, to },
-        copies: 1,
-    }
+    Draw { victims: Victims::Cut { from, to }, copies: 1 }
 }
 
 fn group(members: &[u32], draws: &[Draw]) -> Problem {
@@ -197,13 +166,7 @@ fn candidates_outside_the_group_do_not_dilute_a_draw() {
 fn a_pod_that_two_draws_hit_is_lost_once() {
     assert_eq!(lost(&[1, 2, 3], &[pods([1], 1), pods([1], 1)]), 1);
     assert_eq!(lost(&[1, 2, 3], &[pods([1, 2], 1), pods([1], 1)]), 2);
-    assert_eq!(
-        lost(
-            &[1, 2, 3],
-            &[pods([1, 2], 1), pods([2, 3], 1), pods([1, 3], 1)]
-        ),
-        3
-    );
+    assert_eq!(lost(&[1, 2, 3], &[pods([1, 2], 1), pods([2, 3], 1), pods([1, 3], 1)]), 3);
 }
 
 #[test]
@@ -229,28 +192,16 @@ fn sets_are_drawn_separately_up_to_a_total_limit() {
 
 #[test]
 fn draws_that_overlap_in_time_add_up() {
-    let draw = Draw {
-        copies: 2,
-        ..pods(0..9, 2)
-    };
+    let draw = Draw { copies: 2, ..pods(0..9, 2) };
     assert_eq!(lost(&[1, 2, 3, 4, 5, 6], &[draw]), 4);
-    let draw = Draw {
-        copies: u32::MAX,
-        ..pods(0..9, 2)
-    };
+    let draw = Draw { copies: u32::MAX, ..pods(0..9, 2) };
     assert_eq!(lost(&[1, 2, 3, 4, 5, 6], &[draw]), 6);
 }
 
 #[test]
 fn an_unhealthy_member_cannot_be_lost() {
     let loss = group(&[1, 2, 3], &[pods([1, 2], 2)]).loss(|pod| pod != 2);
-    assert_eq!(
-        loss,
-        Loss {
-            lost: 1,
-            witness: vec![1]
-        }
-    );
+    assert_eq!(loss, Loss { lost: 1, witness: vec![1] });
 }
 
 #[test]
@@ -266,22 +217,10 @@ fn drawn_node_loses_every_member_on_it() {
 #[test]
 fn partition_loses_its_larger_side_only_within_the_group() {
     let members = [1, 2, 3, 4, 5];
-    assert_eq!(
-        lost(&members, &[cut(choice([1, 2], 9), choice([3, 4, 5], 9))]),
-        3
-    );
-    assert_eq!(
-        lost(&members, &[cut(choice([1, 2], 9), choice([3, 4, 5], 1))]),
-        2
-    );
-    assert_eq!(
-        lost(&members, &[cut(choice([1, 2], 9), choice([7, 8, 9], 9))]),
-        0
-    );
-    let never = Draw {
-        copies: 0,
-        ..cut(choice([1, 2], 9), choice([3, 4, 5], 9))
-    };
+    assert_eq!(lost(&members, &[cut(choice([1, 2], 9), choice([3, 4, 5], 9))]), 3);
+    assert_eq!(lost(&members, &[cut(choice([1, 2], 9), choice([3, 4, 5], 1))]), 2);
+    assert_eq!(lost(&members, &[cut(choice([1, 2], 9), choice([7, 8, 9], 9))]), 0);
+    let never = Draw { copies: 0, ..cut(choice([1, 2], 9), choice([3, 4, 5], 9)) };
     assert_eq!(lost(&members, &[never]), 0);
 }
 
@@ -306,11 +245,7 @@ fn single_pod_draw_cannot_hit_both_primary_and_standby() {
 #[test]
 fn a_group_of_thousands_is_measured_exactly() {
     let members: Vec<u32> = (0..5000).collect();
-    let draws = [
-        pods(0..5000, 1500),
-        nodes(0..5000, 1000),
-        pods((0..5000).step_by(2), 900),
-    ];
+    let draws = [pods(0..5000, 1500), nodes(0..5000, 1000), pods((0..5000).step_by(2), 900)];
     assert_eq!(lost(&members, &draws), 3400);
     assert_eq!(lost(&members, &draws[..1]), 1500);
 }
@@ -347,10 +282,7 @@ fn maximum_number_of_classes_hit_is_counted() {
     let no_pods = |_| Vec::new();
     assert_eq!(max_classes_hit(&[pods(0..100, 2)], zone, no_pods).lost, 2);
     assert_eq!(max_classes_hit(&[pods(0..100, 7)], zone, no_pods).lost, 3);
-    assert_eq!(
-        max_classes_hit(&[pods([0, 3, 6], 3)], zone, no_pods).lost,
-        1
-    );
+    assert_eq!(max_classes_hit(&[pods([0, 3, 6], 3)], zone, no_pods).lost, 1);
     let rack = |node: u32| vec![node, node + 1];
     assert_eq!(max_classes_hit(&[nodes([0, 1], 1)], zone, rack).lost, 2);
 }

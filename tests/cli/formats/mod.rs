@@ -101,11 +101,7 @@ fn assert_golden(name: &str, actual: &str) {
     if std::env::var_os("UPDATE").is_some() {
         fs::write(root().join(&path), actual).unwrap();
     }
-    assert_eq!(
-        source(&path).text,
-        actual,
-        "{path} differs; run with UPDATE=1 to regenerate it"
-    );
+    assert_eq!(source(&path).text, actual, "{path} differs; run with UPDATE=1 to regenerate it");
 }
 
 #[test]
@@ -162,17 +158,8 @@ fn sarif_is_valid_and_points_at_the_offending_field() {
     let found = results(&run);
     let has = |rule: &str, level: &str, location: (&str, u64), lifted| {
         let (file, line) = location;
-        let wanted = (
-            rule.to_owned(),
-            level.to_owned(),
-            file.to_owned(),
-            line,
-            lifted,
-        );
-        assert!(
-            found.contains(&wanted),
-            "{wanted:?} not found in {found:#?}"
-        );
+        let wanted = (rule.to_owned(), level.to_owned(), file.to_owned(), line, lifted);
+        assert!(found.contains(&wanted), "{wanted:?} not found in {found:#?}");
     };
     // The lines of `value`, `mode`, the unclosed bracket and the start of the database object.
     has("MaxShareExceeded", "error", ("chaos/half.yaml", 7), 0);
@@ -197,19 +184,10 @@ fn schema_validator_rejects_invalid_sarif() {
     let corruptions = [
         ("/version", json!("2.0.0")),
         (&*format!("{result}/level"), json!("fatal")),
-        (
-            &*format!("{result}/locations/0/physicalLocation/region/startLine"),
-            json!(0),
-        ),
+        (&*format!("{result}/locations/0/physicalLocation/region/startLine"), json!(0)),
         (&*format!("{result}/message"), json!({})),
-        (
-            &*format!("{result}/suppressions"),
-            json!([{"kind": "external", "by": "me"}]),
-        ),
-        (
-            "/runs/0/tool/driver/rules/0/helpUri",
-            json!("not an address"),
-        ),
+        (&*format!("{result}/suppressions"), json!([{"kind": "external", "by": "me"}])),
+        ("/runs/0/tool/driver/rules/0/helpUri", json!("not an address")),
     ];
     for (pointer, value) in corruptions {
         let mut log = log.clone();
@@ -240,10 +218,7 @@ fn fingerprints_survive_line_and_value_changes() {
 #[test]
 fn docs_flag_sets_the_base_url_of_links() {
     let dir = examples();
-    let docs = [
-        "--docs",
-        "https://git.example.com/sre/firebreak/blob/main/docs/",
-    ];
+    let docs = ["--docs", "https://git.example.com/sre/firebreak/blob/main/docs/"];
     let link = "https://git.example.com/sre/firebreak/blob/main/docs/checks.md#maxshareexceeded";
     let run = sarif(&dir, &docs);
     let rules = run["tool"]["driver"]["rules"].as_array().unwrap();
@@ -258,11 +233,7 @@ fn docs_flag_sets_the_base_url_of_links() {
 fn junit(text: &str) -> Element {
     let root = xml(text);
     assert_eq!(root.name, "testsuites");
-    let outcomes = [
-        ("failures", "failure"),
-        ("errors", "error"),
-        ("skipped", "skipped"),
-    ];
+    let outcomes = [("failures", "failure"), ("errors", "error"), ("skipped", "skipped")];
     for suite in root.all("testsuite").into_iter().chain([&root]) {
         assert!(!suite.attributes["name"].is_empty());
         assert_eq!(suite.number("tests"), suite.all("testcase").len());
@@ -302,12 +273,10 @@ fn junit_has_one_suite_per_file_and_one_case_per_object() {
     let denied = report.all("failure");
     assert_eq!(denied.len(), 1);
     let text_output = check(&dir, "text", &[]).out;
-    let (_, denial) = text_output
-        .split_once("kill-half is denied")
-        .expect("text output has the denial");
-    let (denial, _) = denial
-        .split_once("the request would be allowed")
-        .expect("denial has a suggestion");
+    let (_, denial) =
+        text_output.split_once("kill-half is denied").expect("text output has the denial");
+    let (denial, _) =
+        denial.split_once("the request would be allowed").expect("denial has a suggestion");
     assert!(denied[0].text.contains(denial), "{}", denied[0].text);
 }
 
@@ -321,15 +290,9 @@ fn annotations(log: &str) -> (Vec<WorkflowCommand>, usize) {
     }
     let allowed_properties = ["col", "file", "line", "title"];
     for command in &commands {
+        assert!(["error", "warning", "notice"].contains(&&*command.name), "{command:?}");
         assert!(
-            ["error", "warning", "notice"].contains(&&*command.name),
-            "{command:?}"
-        );
-        assert!(
-            command
-                .properties
-                .keys()
-                .all(|it| allowed_properties.contains(&&**it)),
+            command.properties.keys().all(|it| allowed_properties.contains(&&**it)),
             "{command:?}"
         );
     }
@@ -346,11 +309,7 @@ fn github_annotations_are_sorted_by_severity() {
         kinds.is_sorted_by_key(|it| ["error", "warning", "notice"].iter().position(|k| k == it))
     );
     assert_eq!((kinds.last(), others), (Some(&"notice"), 0));
-    assert!(
-        commands
-            .iter()
-            .all(|it| !it.properties["title"].contains("drill"))
-    );
+    assert!(commands.iter().all(|it| !it.properties["title"].contains("drill")));
     let summary = &commands.last().unwrap().data;
     assert!(summary.contains("1 denied"), "{summary}");
 }
@@ -367,10 +326,7 @@ fn findings_over_the_github_limit_go_to_the_log() {
     let files: BTreeSet<&String> = errors.map(|it| &it.properties["file"]).collect();
     assert_eq!(files.len(), 10, "each error must be for a different object");
     let summary = &commands.last().unwrap().data;
-    assert!(
-        summary.contains(&format!("{others} more in the log")),
-        "{summary}"
-    );
+    assert!(summary.contains(&format!("{others} more in the log")), "{summary}");
     assert!(others > 50, "{others}");
 }
 
@@ -380,22 +336,13 @@ fn gitlab(ended: &CommandOutput) -> Vec<Value> {
     let mut fingerprints = BTreeSet::new();
     for issue in &issues {
         for field in ["description", "check_name", "fingerprint", "severity"] {
-            assert!(
-                issue[field].as_str().is_some_and(|it| !it.is_empty()),
-                "{issue}"
-            );
+            assert!(issue[field].as_str().is_some_and(|it| !it.is_empty()), "{issue}");
         }
         let severities = ["info", "minor", "major", "critical", "blocker"];
-        assert!(
-            severities.contains(&issue["severity"].as_str().unwrap()),
-            "{issue}"
-        );
+        assert!(severities.contains(&issue["severity"].as_str().unwrap()), "{issue}");
         let path = issue["location"]["path"].as_str().unwrap();
         assert!(!path.starts_with("./") && !path.starts_with('/'), "{issue}");
-        assert!(
-            issue["location"]["lines"]["begin"].as_u64().unwrap() > 0,
-            "{issue}"
-        );
+        assert!(issue["location"]["lines"]["begin"].as_u64().unwrap() > 0, "{issue}");
         assert!(
             fingerprints.insert(issue["fingerprint"].to_string()),
             "duplicate fingerprint: {issue}"
@@ -419,13 +366,7 @@ fn markdown_has_a_row_and_details_for_each_object() {
     let (head, rows) = comment.rows.split_first().expect("comment has a table");
     assert_eq!(head.len(), 4);
     let decisions: Vec<&str> = rows.iter().map(|it| &*it[0]).collect();
-    let expected = [
-        "unreadable",
-        "denied",
-        "allowed, with warnings",
-        "not judged",
-        "allowed",
-    ];
+    let expected = ["unreadable", "denied", "allowed, with warnings", "not judged", "allowed"];
     assert_eq!(decisions, expected);
     // One for each row, and one for the policies.
     assert_eq!(comment.blocks.len(), rows.len() + 1);
@@ -438,21 +379,14 @@ fn long_markdown_is_truncated_with_a_notice() {
     let dir = examples();
     let mut many = String::new();
     for number in 0..2_000 {
-        let _ = write!(
-            many,
-            "---\n{}",
-            pod_failure(&format!("all-{number}"), "mode: all")
-        );
+        let _ = write!(many, "---\n{}", pod_failure(&format!("all-{number}"), "mode: all"));
     }
     dir.add("chaos/many.yaml", &many);
     let text = check(&dir, "markdown", &[]).out;
     let length = text.chars().count();
     assert!((50_000..=60_000).contains(&length), "{length}");
     let comment = markdown(&text);
-    for notice in [
-        "more rows omitted for length",
-        "more explanations omitted for length",
-    ] {
+    for notice in ["more rows omitted for length", "more explanations omitted for length"] {
         assert!(comment.text.contains(notice), "{notice}");
     }
     let count = |tag: &str| comment.tags.iter().filter(|it| *it == tag).count();
@@ -473,14 +407,8 @@ fn paths_are_relative_to_the_repository_root() {
         gitlab(&ended)[0]["location"]["path"].clone()
     };
     assert_eq!(path_from("chaos", "broken.yaml"), "chaos/broken.yaml");
-    assert_eq!(
-        path_from("chaos/deeper", "../broken.yaml"),
-        "chaos/broken.yaml"
-    );
-    assert_eq!(
-        path_from("shop", "./../chaos/broken.yaml"),
-        "chaos/broken.yaml"
-    );
+    assert_eq!(path_from("chaos/deeper", "../broken.yaml"), "chaos/broken.yaml");
+    assert_eq!(path_from("shop", "./../chaos/broken.yaml"), "chaos/broken.yaml");
     let absolute = dir.path().join("chaos/broken.yaml").display().to_string();
     assert_eq!(path_from("shop", &absolute), "chaos/broken.yaml");
 }
@@ -508,31 +436,19 @@ fn hostile_names_are_escaped_in_every_format() {
     let object = format!("PodChaos payments/{escaped}");
     let run = sarif(&dir, &[]);
     let location = &run["results"][0]["locations"][0];
-    assert_eq!(
-        location["logicalLocations"][0]["fullyQualifiedName"],
-        object
-    );
+    assert_eq!(location["logicalLocations"][0]["fullyQualifiedName"], object);
     let uri = location["physicalLocation"]["artifactLocation"]["uri"].as_str();
     let expected = "chaos/it%27s%2050%25%2C%20a%3Ab%7C%60%C3%A9%60%0A%3Cx%3E%26.json";
     assert_eq!(uri, Some(expected));
     let report = junit(&check(&dir, "junit", &[]).out);
     let case = report.all("testcase")[0];
-    assert_eq!(
-        (&*case.attributes["name"], &*case.attributes["classname"]),
-        (&*object, file)
-    );
+    assert_eq!((&*case.attributes["name"], &*case.attributes["classname"]), (&*object, file));
     assert!(report.all("failure")[0].text.contains(&escaped));
     let (commands, _) = annotations(&check(&dir, "github", &[]).out);
-    assert!(
-        commands[0].properties["title"].starts_with(&object),
-        "{commands:?}"
-    );
+    assert!(commands[0].properties["title"].starts_with(&object), "{commands:?}");
     assert_eq!(commands[0].properties["file"], file);
     let issue = &gitlab(&check(&dir, "gitlab", &[]))[0];
-    assert!(
-        issue["description"].as_str().unwrap().starts_with(&object),
-        "{issue}"
-    );
+    assert!(issue["description"].as_str().unwrap().starts_with(&object), "{issue}");
     assert_eq!(issue["location"]["path"], file);
     let comment = markdown(&check(&dir, "markdown", &[]).out);
     assert_eq!(comment.rows.len(), 2, "{comment:#?}");
@@ -541,20 +457,9 @@ fn hostile_names_are_escaped_in_every_format() {
     let shown = escaped.replace("##[", "# #[");
     assert!(comment.blocks[0].contains(&shown), "{comment:#?}");
     assert!(comment.links.is_empty());
-    let tags = [
-        "!-- firebreak check --",
-        "code",
-        "/code",
-        "details",
-        "/details",
-        "summary",
-        "/summary",
-    ];
-    assert!(
-        comment.tags.iter().all(|it| tags.contains(&&**it)),
-        "{:?}",
-        comment.tags
-    );
+    let tags =
+        ["!-- firebreak check --", "code", "/code", "details", "/details", "summary", "/summary"];
+    assert!(comment.tags.iter().all(|it| tags.contains(&&**it)), "{:?}", comment.tags);
 }
 
 #[test]
@@ -603,21 +508,10 @@ fn no_format_leaks_other_fields_of_an_object() {
     let annotation =
         "annotations: {kubectl.kubernetes.io/last-applied-configuration: hunter2}, name: ";
     dir.add("shop/orders.yaml", &ORDERS.replace("name: ", annotation));
-    dir.add(
-        "chaos/half.yaml",
-        &kill_half().replace("name: ", annotation),
-    );
+    dir.add("chaos/half.yaml", &kill_half().replace("name: ", annotation));
     for (format, _) in FORMATS {
         let ended = check(&dir, format, &[]);
-        assert!(
-            ended.out.contains("kill-half"),
-            "{format}: {}",
-            ended.describe()
-        );
-        assert!(
-            !ended.describe().contains("hunter2"),
-            "{format}: {}",
-            ended.describe()
-        );
+        assert!(ended.out.contains("kill-half"), "{format}: {}", ended.describe());
+        assert!(!ended.describe().contains("hunter2"), "{format}: {}", ended.describe());
     }
 }

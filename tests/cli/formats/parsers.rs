@@ -54,9 +54,7 @@ pub(super) fn xml(text: &str) -> Element {
     let mut reader = Reader::from_str(text);
     let mut open = vec![Element::default()];
     loop {
-        let event = reader
-            .read_event()
-            .unwrap_or_else(|error| panic!("{error}:\n{text}"));
+        let event = reader.read_event().unwrap_or_else(|error| panic!("{error}:\n{text}"));
         let current = open.last_mut().expect("an element is open");
         if let Event::Start(start) = &event {
             open.push(Element::from_start_tag(start));
@@ -66,15 +64,10 @@ pub(super) fn xml(text: &str) -> Element {
             current.text.push_str(&part.decode().unwrap());
         } else if let Event::GeneralRef(reference) = &event {
             let reference = format!("&{};", reference.decode().unwrap());
-            current
-                .text
-                .push_str(&escape::unescape(&reference).unwrap());
+            current.text.push_str(&escape::unescape(&reference).unwrap());
         } else if let Event::End(_) = &event {
             let done = open.pop().expect("an element is open");
-            open.last_mut()
-                .expect("element has a parent")
-                .children
-                .push(done);
+            open.last_mut().expect("element has a parent").children.push(done);
         } else if event == Event::Eof {
             break;
         }
@@ -94,10 +87,7 @@ pub(super) struct WorkflowCommand {
 /// Parses the workflow command in a log line, as the runner does.
 pub(super) fn command(line: &str) -> Option<WorkflowCommand> {
     // The runner recognizes the legacy `##[` syntax anywhere in a line.
-    assert!(
-        line.trim_start().starts_with("::") || !line.contains("##["),
-        "{line}"
-    );
+    assert!(line.trim_start().starts_with("::") || !line.contains("##["), "{line}");
     let (head, data) = line.trim_start().strip_prefix("::")?.split_once("::")?;
     let (name, properties) = head.split_once(' ').unwrap_or((head, ""));
     let properties = properties.split(',').filter(|it| !it.is_empty());
@@ -141,11 +131,7 @@ pub(super) fn markdown(text: &str) -> RenderedMarkdown {
             Part::Start(Tag::TableHead | Tag::TableRow) => rendered.rows.push(Vec::new()),
             Part::Start(Tag::TableCell) => {
                 in_cell = true;
-                rendered
-                    .rows
-                    .last_mut()
-                    .expect("cell is inside a row")
-                    .push(String::new());
+                rendered.rows.last_mut().expect("cell is inside a row").push(String::new());
             }
             Part::End(TagEnd::TableCell) => in_cell = false,
             Part::Start(Tag::CodeBlock(_)) => {
@@ -186,8 +172,7 @@ impl RenderedMarkdown {
             if !tag.is_empty() {
                 self.tags.push(tag.to_owned());
             }
-            self.text
-                .push_str(&escape::unescape(text).expect("character references are valid"));
+            self.text.push_str(&escape::unescape(text).expect("character references are valid"));
         }
     }
 }

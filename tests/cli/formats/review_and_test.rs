@@ -33,15 +33,10 @@ tests:
 /// one unchanged. Also creates two tests of the new version, one of which fails.
 fn versions() -> TempDir {
     let policy = |limits: &str| POLICY.replace("maxSharePercent: 25, respectBudgets: true", limits);
-    let long = kill_one()
-        .replace("kill-one", "kill-long")
-        .replace("5m", "10m");
+    let long = kill_one().replace("kill-one", "kill-long").replace("5m", "10m");
     TempDir::with(&[
         ("old/policy.yaml", &policy("maxPods: 2")),
-        (
-            "new/policy.yaml",
-            &policy("maxPods: 6, maxDuration: 6m, minHealthy: 1"),
-        ),
+        ("new/policy.yaml", &policy("maxPods: 6, maxDuration: 6m, minHealthy: 1")),
         ("world/ledger.yaml", LEDGER),
         ("chaos/half.yaml", &kill_half()),
         ("chaos/long.yaml", &long),
@@ -82,18 +77,14 @@ fn review_and_test_output_matches_golden_files_and_parses() {
 /// Returns the rule, level, file and line of every result.
 fn findings(run: &Value) -> Vec<(String, String, String, u64)> {
     let all = results(run).into_iter();
-    all.map(|(rule, level, file, line, _)| (rule, level, file, line))
-        .collect()
+    all.map(|(rule, level, file, line, _)| (rule, level, file, line)).collect()
 }
 
 fn assert_finding(run: &Value, rule: &str, level: &str, file: &str, line: u64) {
     let wanted = [rule, level, file].map(str::to_owned);
     let [rule, level, file] = wanted;
     let (wanted, found) = ((rule, level, file, line), findings(run));
-    assert!(
-        found.contains(&wanted),
-        "{wanted:?} not found in {found:#?}"
-    );
+    assert!(found.contains(&wanted), "{wanted:?} not found in {found:#?}");
 }
 
 #[test]
@@ -122,11 +113,7 @@ fn failed_test_is_reported_at_its_location() {
     let report = junit(&run_with_format(&dir, &TEST, "junit").out);
     let failed = report.all("failure");
     assert_eq!(failed.len(), 1);
-    assert!(
-        failed[0].text.contains("\n-Allow\n+Deny\n"),
-        "{}",
-        failed[0].text
-    );
+    assert!(failed[0].text.contains("\n-Allow\n+Deny\n"), "{}", failed[0].text);
 }
 
 /// Otherwise a job whose tests all pass would exit with 1 without any explanation.

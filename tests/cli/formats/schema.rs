@@ -5,14 +5,8 @@ use regex::Regex;
 use serde_json::Value;
 
 /// Keywords that do not constrain a value.
-const ANNOTATION_KEYWORDS: [&str; 6] = [
-    "$schema",
-    "id",
-    "title",
-    "description",
-    "default",
-    "definitions",
-];
+const ANNOTATION_KEYWORDS: [&str; 6] =
+    ["$schema", "id", "title", "description", "default", "definitions"];
 
 /// A schema with its definitions.
 pub(super) struct Schema(pub(super) Value);
@@ -90,10 +84,7 @@ fn satisfies(keyword: &str, constraint: &Value, value: &Value) -> bool {
     let items = value.as_array();
     let text = value.as_str();
     match keyword {
-        "type" => has_type(
-            constraint.as_str().expect("`type` is a single string"),
-            value,
-        ),
+        "type" => has_type(constraint.as_str().expect("`type` is a single string"), value),
         "enum" => constraint.as_array().unwrap().contains(value),
         "required" => value.as_object().is_none_or(|fields| {
             let mut constraint = constraint.as_array().unwrap().iter();
@@ -104,17 +95,11 @@ fn satisfies(keyword: &str, constraint: &Value, value: &Value) -> bool {
             let mut numbered = it.iter().enumerate();
             numbered.all(|(index, item)| !it[..index].contains(item))
         }),
-        "minimum" => value
-            .as_f64()
-            .is_none_or(|it| it >= constraint.as_f64().unwrap()),
-        "maximum" => value
-            .as_f64()
-            .is_none_or(|it| it <= constraint.as_f64().unwrap()),
-        "pattern" => text.is_none_or(|it| {
-            Regex::new(constraint.as_str().unwrap())
-                .unwrap()
-                .is_match(it)
-        }),
+        "minimum" => value.as_f64().is_none_or(|it| it >= constraint.as_f64().unwrap()),
+        "maximum" => value.as_f64().is_none_or(|it| it <= constraint.as_f64().unwrap()),
+        "pattern" => {
+            text.is_none_or(|it| Regex::new(constraint.as_str().unwrap()).unwrap().is_match(it))
+        }
         "format" => text.is_none_or(|it| has_format(constraint.as_str().unwrap(), it)),
         _ => panic!("unsupported keyword {keyword}"),
     }

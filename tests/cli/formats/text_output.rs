@@ -35,10 +35,7 @@ fn hostile_inputs() -> TempDir {
         ("new/rules.json", &policy.to_string()),
         ("world/ledger.yaml", LEDGER),
         ("tests.json", &tests.to_string()),
-        (
-            "list.json",
-            &json!([{"scenario": HOSTILE_NAME}]).to_string(),
-        ),
+        ("list.json", &json!([{"scenario": HOSTILE_NAME}]).to_string()),
     ])
 }
 
@@ -49,16 +46,7 @@ fn text_output_escapes_control_characters_and_commands() {
     let calls: [&[&str]; 6] = [
         &["check", "chaos.json", other, "world", "--policy", "new"],
         &["plan", "chaos.json", other, "--world", "world"],
-        &[
-            "review",
-            "--from",
-            "old",
-            "--to",
-            "new",
-            "chaos.json",
-            other,
-            "world",
-        ],
+        &["review", "--from", "old", "--to", "new", "chaos.json", other, "world"],
         &["test", "tests.json"],
         &["dr", "coverage", "list.json"],
         &["check", "no\n::error::such.json"],

@@ -27,9 +27,7 @@ pub(crate) async fn api_request(
     let bytes = body.map(|it| it.to_string().into_bytes());
     let request = Request::builder().method(method).uri(path);
     let request = request.header("content-type", content_type);
-    let request = request
-        .body(bytes.unwrap_or_default())
-        .expect("the request should be valid");
+    let request = request.body(bytes.unwrap_or_default()).expect("the request should be valid");
     let response: Result<Value, kube::Error> = client.request(request).await;
     response.map_err(|error| error.to_string())
 }
@@ -54,11 +52,7 @@ impl TestCluster {
         let client = self.api.get_or_init(|| self.admin_client());
         let response =
             async { timeout(REQUEST_TIMEOUT, api_request(client, method, path, body)).await };
-        let timed_out = |_| {
-            Err(format!(
-                "{method} {path}: no response within {REQUEST_TIMEOUT:?}"
-            ))
-        };
+        let timed_out = |_| Err(format!("{method} {path}: no response within {REQUEST_TIMEOUT:?}"));
         self.block_on(response).unwrap_or_else(timed_out)
     }
 
@@ -99,9 +93,7 @@ impl TestCluster {
 
 /// Returns the collection path for an object's kind and namespace.
 fn collection_path(object: &Value, plural: &str) -> String {
-    let version = object["apiVersion"]
-        .as_str()
-        .expect("the object should have an apiVersion");
+    let version = object["apiVersion"].as_str().expect("the object should have an apiVersion");
     let root = if version.contains('/') { "apis" } else { "api" };
     match object["metadata"]["namespace"].as_str() {
         Some(namespace) => format!("/{root}/{version}/namespaces/{namespace}/{plural}"),

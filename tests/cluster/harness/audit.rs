@@ -74,9 +74,7 @@ impl TestCluster {
     pub(crate) fn audit_events(&self) -> Vec<AuditEvent> {
         let mut audit_log = lock(&self.audit_log);
         let log = self.dir().join("audit.log");
-        audit_log
-            .read_new_events(&log)
-            .expect("the audit log should be readable");
+        audit_log.read_new_events(&log).expect("the audit log should be readable");
         audit_log.events.clone()
     }
 }

@@ -58,10 +58,7 @@ impl Balancer {
     pub(crate) fn new(backends: Vec<Backend>) -> Self {
         let listener =
             TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a loopback port should be free");
-        let port = listener
-            .local_addr()
-            .expect("the listener should have an address")
-            .port();
+        let port = listener.local_addr().expect("the listener should have an address").port();
         let shared = Arc::new(Shared {
             backends: Mutex::new(backends),
             mode: Mutex::new(Mode::Pass),
@@ -178,9 +175,7 @@ impl Shared {
         let counter = self.next_backend.fetch_add(1, Ordering::SeqCst);
         let from = counter.checked_rem(backends.len())?;
         let mut rotation = backends.iter().cycle().skip(from).take(backends.len());
-        rotation
-            .find(|backend| backend.probe.is_none_or(is_ready))
-            .cloned()
+        rotation.find(|backend| backend.probe.is_none_or(is_ready)).cloned()
     }
 }
 
@@ -191,10 +186,7 @@ pub(crate) fn is_ready(probe: SocketAddr) -> bool {
 
 /// Sends a plain HTTP `GET` and returns the raw response, including headers.
 pub(crate) fn get(address: SocketAddr, path: &str) -> io::Result<String> {
-    request(
-        address,
-        &format!("GET {path} HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n"),
-    )
+    request(address, &format!("GET {path} HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n"))
 }
 
 /// Sends a plain HTTP `POST` with a JSON body and returns the raw response, including headers.

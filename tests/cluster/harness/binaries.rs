@@ -7,14 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// Names of the binaries that a control plane needs.
-const BINARIES: [&str; 6] = [
-    "etcd",
-    "kube-apiserver",
-    "kube-controller-manager",
-    "kube-scheduler",
-    "kubectl",
-    "kwok",
-];
+const BINARIES: [&str; 6] =
+    ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl", "kwok"];
 
 /// Paths of the control plane binaries, by name.
 #[derive(Clone)]
@@ -27,18 +21,13 @@ impl Binaries {
     /// Returns a message that says what is missing and how to provide it.
     pub(crate) fn find() -> Result<Self, String> {
         let mut found = assets();
-        let missing: Vec<&str> = BINARIES
-            .into_iter()
-            .filter(|name| !found.contains_key(name))
-            .collect();
+        let missing: Vec<&str> =
+            BINARIES.into_iter().filter(|name| !found.contains_key(name)).collect();
         if missing.is_empty() {
             return Ok(Self(found));
         }
         if !found.is_empty() {
-            println!(
-                "KUBEBUILDER_ASSETS has no {}; building from source",
-                missing.join(", no ")
-            );
+            println!("KUBEBUILDER_ASSETS has no {}; building from source", missing.join(", no "));
         }
         let version = env::var("FIREBREAK_KUBERNETES").ok();
         let dir = build(version.as_deref())?;
@@ -70,20 +59,15 @@ fn assets() -> BTreeMap<&'static str, PathBuf> {
         return BTreeMap::new();
     };
     let candidates = BINARIES.map(|name| (name, dir.join(name)));
-    candidates
-        .into_iter()
-        .filter(|(_, path)| path.is_file())
-        .collect()
+    candidates.into_iter().filter(|(_, path)| path.is_file()).collect()
 }
 
 fn build(target: Option<&str>) -> Result<PathBuf, String> {
     let go = Command::new("go").arg("version").output();
     if !go.is_ok_and(|output| output.status.success()) {
-        return Err(
-            "Go is required to build the control plane; install Go 1.24 or later, or set \
+        return Err("Go is required to build the control plane; install Go 1.24 or later, or set \
              KUBEBUILDER_ASSETS to a directory with its binaries"
-                .to_owned(),
-        );
+            .to_owned());
     }
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cluster/controlplane/build");
     let output = Command::new(&script)

@@ -58,13 +58,9 @@ impl TestCa {
 
     fn issue(&self, params: &CertificateParams) -> IssuedCert {
         let key = KeyPair::generate().expect("key generation should succeed");
-        let certificate = params
-            .signed_by(&key, &self.0)
-            .expect("the CA should sign the certificate");
-        IssuedCert {
-            certificate: certificate.pem(),
-            key: key.serialize_pem(),
-        }
+        let certificate =
+            params.signed_by(&key, &self.0).expect("the CA should sign the certificate");
+        IssuedCert { certificate: certificate.pem(), key: key.serialize_pem() }
     }
 }
 

@@ -47,19 +47,10 @@ impl ControlPlane {
         let this = Self {
             dir: dir.to_owned(),
             binaries,
-            ports: Ports {
-                etcd,
-                peer,
-                api,
-                controllers,
-                scheduler,
-            },
+            ports: Ports { etcd, peer, api, controllers, scheduler },
             client_ca: TestCa::new("firebreak test: clients"),
             webhook_client_ca: TestCa::new("firebreak test: webhook clients"),
-            endpoint: ApiEndpoint {
-                url: format!("https://127.0.0.1:{api}"),
-                ca: server_ca.pem(),
-            },
+            endpoint: ApiEndpoint { url: format!("https://127.0.0.1:{api}"), ca: server_ca.pem() },
             running: Mutex::default(),
         };
         this.write_files(&server_ca);
@@ -138,9 +129,7 @@ impl ControlPlane {
 
     /// Panics with the tail of the log if a started component has exited.
     pub(crate) fn assert_running(&self) {
-        lock(&self.running)
-            .values_mut()
-            .for_each(Process::assert_running);
+        lock(&self.running).values_mut().for_each(Process::assert_running);
     }
 
     /// Kills all processes.
@@ -162,11 +151,7 @@ impl ControlPlane {
         // same.
         write("proxies.crt", &TestCa::new("firebreak test: proxies").pem());
         let identities = [
-            (
-                "kube-controller-manager",
-                "system:kube-controller-manager",
-                None,
-            ),
+            ("kube-controller-manager", "system:kube-controller-manager", None),
             ("kube-scheduler", "system:kube-scheduler", None),
             ("kwok", "system:node:kwok", Some("system:masters")),
         ];
@@ -217,10 +202,7 @@ impl ControlPlane {
 
     fn api_server_flags(&self) -> Vec<String> {
         flags(&[
-            (
-                "etcd-servers",
-                &format!("http://127.0.0.1:{}", self.ports.etcd),
-            ),
+            ("etcd-servers", &format!("http://127.0.0.1:{}", self.ports.etcd)),
             ("bind-address", "127.0.0.1"),
             ("advertise-address", "127.0.0.1"),
             ("secure-port", &self.ports.api.to_string()),
@@ -231,18 +213,12 @@ impl ControlPlane {
             ("requestheader-client-ca-file", &self.path("proxies.crt")),
             ("service-account-issuer", &self.endpoint.url),
             ("service-account-key-file", &self.path("accounts.pub")),
-            (
-                "service-account-signing-key-file",
-                &self.path("accounts.key"),
-            ),
+            ("service-account-signing-key-file", &self.path("accounts.key")),
             ("service-cluster-ip-range", "10.96.0.0/16"),
             ("authorization-mode", "RBAC"),
             ("allow-privileged", "true"),
             ("disable-admission-plugins", "ServiceAccount"),
-            (
-                "admission-control-config-file",
-                &self.path("admission.yaml"),
-            ),
+            ("admission-control-config-file", &self.path("admission.yaml")),
             ("audit-policy-file", &self.path("audit.yaml")),
             ("audit-log-path", &self.path("audit.log")),
             // In MB. Prevents rotation, because tests read the log as one file.
@@ -253,19 +229,13 @@ impl ControlPlane {
 
     fn controller_manager_flags(&self) -> Vec<String> {
         flags(&[
-            (
-                "kubeconfig",
-                &self.path("kube-controller-manager.kubeconfig"),
-            ),
+            ("kubeconfig", &self.path("kube-controller-manager.kubeconfig")),
             ("bind-address", "127.0.0.1"),
             ("secure-port", &self.ports.controllers.to_string()),
             ("cert-dir", &self.path("controllers")),
             ("leader-elect", "false"),
             ("root-ca-file", &self.path("servers.crt")),
-            (
-                "service-account-private-key-file",
-                &self.path("accounts.key"),
-            ),
+            ("service-account-private-key-file", &self.path("accounts.key")),
             ("use-service-account-credentials", "true"),
             // Simulated nodes send no heartbeats while the host stalls, but must stay Ready.
             ("node-monitor-grace-period", "5m"),
@@ -328,7 +298,5 @@ fn flags(pairs: &[(&str, &str)]) -> Vec<String> {
 
 /// Locks a mutex, even if a failed test has poisoned it.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex
-        .lock()
-        .unwrap_or_else(std::sync::PoisonError::into_inner)
+    mutex.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
 }

@@ -117,12 +117,8 @@ const FIREBREAK_KINDS: KindFamily = KindFamily {
 /// Returns the directories with upstream CRDs, if any are available.
 pub(crate) fn upstream_crd_dirs() -> Vec<PathBuf> {
     let entries = fs::read_dir(upstream::dir()).into_iter().flatten();
-    let dirs = entries.map(|entry| {
-        entry
-            .expect("the directory entry should be readable")
-            .path()
-            .join("crds")
-    });
+    let dirs = entries
+        .map(|entry| entry.expect("the directory entry should be readable").path().join("crds"));
     let mut dirs: Vec<PathBuf> = dirs.filter(|dir| dir.is_dir()).collect();
     dirs.sort();
     dirs
@@ -132,8 +128,7 @@ impl TestCluster {
     /// Installs the third-party CRDs and firebreak's own, and waits until all are served. The
     /// third-party CRDs are installed once. The others may have been removed by an uninstall.
     pub(crate) fn install_crds(&self) {
-        self.third_party_crds
-            .call_once_force(|_| self.install_third_party_crds());
+        self.third_party_crds.call_once_force(|_| self.install_third_party_crds());
         self.install_own_crds();
     }
 
@@ -167,22 +162,11 @@ impl TestCluster {
     fn install_third_party_crds(&self) {
         let dirs = upstream_crd_dirs();
         let stubbed = if dirs.is_empty() { FAMILIES } else { &[] };
-        self.apply_all(
-            stubbed
-                .iter()
-                .chain(STUB_ONLY)
-                .flat_map(KindFamily::stub_crds),
-        );
-        let mut apply = vec![
-            "apply",
-            "--server-side",
-            "--force-conflicts",
-            "--validate=false",
-        ];
+        self.apply_all(stubbed.iter().chain(STUB_ONLY).flat_map(KindFamily::stub_crds));
+        let mut apply = vec!["apply", "--server-side", "--force-conflicts", "--validate=false"];
         let files = dirs.iter().flat_map(|dir| current_crd_files(dir));
-        let paths: Vec<String> = files
-            .map(|file| format!("--filename={}", file.display()))
-            .collect();
+        let paths: Vec<String> =
+            files.map(|file| format!("--filename={}", file.display())).collect();
         apply.extend(paths.iter().map(String::as_str));
         if !paths.is_empty() {
             let output = self.kubectl(&apply).run();
@@ -212,11 +196,7 @@ impl TestCluster {
 /// an older release install it themselves.
 fn current_crd_files(dir: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(dir).expect("the directory should be readable");
-    let files = entries.map(|entry| {
-        entry
-            .expect("the directory entry should be readable")
-            .path()
-    });
+    let files = entries.map(|entry| entry.expect("the directory entry should be readable").path());
     let is_current = |file: &PathBuf| {
         let name = file.file_stem().and_then(|it| it.to_str());
         let is_yaml = file.extension().is_some_and(|it| it == "yaml");
@@ -236,9 +216,7 @@ fn is_expected_error(errors: &str) -> bool {
 
 impl KindFamily {
     fn stub_crds(&self) -> impl Iterator<Item = Value> {
-        self.kinds
-            .iter()
-            .map(|(kind, plural)| self.stub_crd(kind, plural))
+        self.kinds.iter().map(|(kind, plural)| self.stub_crd(kind, plural))
     }
 
     /// Returns a stub CRD that accepts any fields.

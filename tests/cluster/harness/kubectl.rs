@@ -10,10 +10,8 @@ use serde_json::Value;
 use super::{WAIT_TIMEOUT, is_timeout};
 
 /// Commands that may succeed despite a timeout, each with the error that a retry then gets.
-const ALREADY_APPLIED: [(&str, &str); 2] = [
-    ("kubectl create", "(AlreadyExists)"),
-    ("kubectl delete", "(NotFound)"),
-];
+const ALREADY_APPLIED: [(&str, &str); 2] =
+    [("kubectl create", "(AlreadyExists)"), ("kubectl delete", "(NotFound)")];
 
 /// Builder of a `kubectl` command.
 pub(crate) struct Kubectl {
@@ -138,9 +136,6 @@ impl KubectlOutput {
 
     /// Formats the command, its exit code and both streams for assertion messages.
     pub(crate) fn describe(&self) -> String {
-        format!(
-            "{}: {:?}\n{}{}",
-            self.command_line, self.code, self.stdout, self.stderr
-        )
+        format!("{}: {:?}\n{}{}", self.command_line, self.code, self.stdout, self.stderr)
     }
 }

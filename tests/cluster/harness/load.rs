@@ -97,30 +97,25 @@ impl TestCluster {
     /// Waits for `at_least` correct responses or too many errors, then stops the load.
     pub(crate) fn finish_load(&self, load: Load, at_least: usize) -> Tally {
         let mut last = (0, Instant::now());
-        within(
-            LOAD_TIMEOUT,
-            "enough admission requests get a correct response",
-            || {
-                let tally = lock(&load.shared.tally);
-                if tally.correct > last.0 {
-                    last = (tally.correct, Instant::now());
-                }
-                assert!(
-                    last.1.elapsed() < STALL_TIMEOUT,
-                    "no more correct responses after the first {}",
-                    last.0
-                );
-                if tally.correct >= at_least || tally.has_too_many_errors() {
-                    Ok(())
-                } else {
-                    Err(tally.correct)
-                }
-            },
-        );
+        within(LOAD_TIMEOUT, "enough admission requests get a correct response", || {
+            let tally = lock(&load.shared.tally);
+            if tally.correct > last.0 {
+                last = (tally.correct, Instant::now());
+            }
+            assert!(
+                last.1.elapsed() < STALL_TIMEOUT,
+                "no more correct responses after the first {}",
+                last.0
+            );
+            if tally.correct >= at_least || tally.has_too_many_errors() {
+                Ok(())
+            } else {
+                Err(tally.correct)
+            }
+        });
         load.shared.stopped.store(true, Ordering::SeqCst);
         for client in load.clients {
-            self.block_on(client)
-                .expect("the client task should not panic");
+            self.block_on(client).expect("the client task should not panic");
         }
         std::mem::take(&mut lock(&load.shared.tally))
     }
@@ -141,10 +136,7 @@ impl Tally {
     /// Asserts that every request got the expected verdict, apart from a few timeouts.
     pub(crate) fn assert_correct(&self) {
         let (mismatches, failed) = (&self.mismatches, &self.failed);
-        println!(
-            "{} correct responses, {} ledger timeouts",
-            self.correct, self.timed_out
-        );
+        println!("{} correct responses, {} ledger timeouts", self.correct, self.timed_out);
         assert!(
             self.timed_out * CORRECT_PER_TIMEOUT <= self.correct,
             "too many ledger timeouts: {}",
@@ -227,9 +219,8 @@ impl Shared {
             let request = Request::post("/validate?timeout=30s")
                 .header(header::HOST, HOST)
                 .header(header::CONTENT_TYPE, "application/json");
-            let request = request
-                .body(Full::from(body.clone()))
-                .expect("the request should be valid");
+            let request =
+                request.body(Full::from(body.clone())).expect("the request should be valid");
             match connection.sender.try_send_request(request).await {
                 Ok(response) => {
                     let close = response.headers().get(header::CONNECTION);
@@ -257,9 +248,8 @@ impl Shared {
         let name = ServerName::try_from(HOST).expect("the host name should be valid");
         let stream = connector.connect(name, stream).await;
         let stream = stream.map_err(|error| format!("handshake: {error}"))?;
-        let (sender, connection) = handshake(TokioIo::new(stream))
-            .await
-            .map_err(|error| format!("http: {error}"))?;
+        let (sender, connection) =
+            handshake(TokioIo::new(stream)).await.map_err(|error| format!("http: {error}"))?;
         tokio::spawn(connection);
         Ok(Connection { sender, used: 0 })
     }
@@ -268,13 +258,7 @@ impl Shared {
 async fn read_body(response: Response<Incoming>) -> Result<String, String> {
     let status = response.status();
     let body = response.into_body().collect().await;
-    let body = body
-        .map_err(|error| format!("response body: {error}"))?
-        .to_bytes();
+    let body = body.map_err(|error| format!("response body: {error}"))?.to_bytes();
     let text = String::from_utf8_lossy(&body).into_owned();
-    if status == StatusCode::OK {
-        Ok(text)
-    } else {
-        Err(format!("{status}: {text}"))
-    }
+    if status == StatusCode::OK { Ok(text) } else { Err(format!("{status}: {text}")) }
 }

@@ -171,13 +171,7 @@ impl TestCluster {
 
     /// Deletes a namespace and everything in it.
     pub(crate) fn delete_namespace(&self, namespace: &str) {
-        let delete = [
-            "delete",
-            "namespace",
-            namespace,
-            "--ignore-not-found",
-            "--timeout=5m",
-        ];
+        let delete = ["delete", "namespace", namespace, "--ignore-not-found", "--timeout=5m"];
         self.kubectl(&delete).succeeds();
     }
 
@@ -185,14 +179,10 @@ impl TestCluster {
     pub(crate) fn compact_etcd(&self) {
         let etcd = self.control_plane.etcd_address();
         let range = balancer::post(etcd, "/v3/kv/range", r#"{"key": "AA=="}"#).expect("etcd");
-        let revision = range
-            .split_once("\"revision\":")
-            .expect("the etcd response should have a revision")
-            .1;
-        let compaction = format!(
-            "{{\"revision\": {}, \"physical\": true}}",
-            first_quoted(revision)
-        );
+        let revision =
+            range.split_once("\"revision\":").expect("the etcd response should have a revision").1;
+        let compaction =
+            format!("{{\"revision\": {}, \"physical\": true}}", first_quoted(revision));
         let response = balancer::post(etcd, "/v3/kv/compaction", &compaction).expect("etcd");
         assert!(response.starts_with("HTTP/1.1 200"), "{response}");
     }

@@ -11,11 +11,8 @@ use crate::support::runs::text;
 pub(crate) const IGNORED_BY_KWOK: &str = "takes-its-time";
 
 /// Name and zone of each node. There is one node per zone.
-pub(crate) const NODES: [(&str, &str); 3] = [
-    ("worker-1a", "us-east-1a"),
-    ("worker-1c", "us-east-1c"),
-    ("worker-1d", "us-east-1d"),
-];
+pub(crate) const NODES: [(&str, &str); 3] =
+    [("worker-1a", "us-east-1a"), ("worker-1c", "us-east-1c"), ("worker-1d", "us-east-1d")];
 
 impl TestCluster {
     /// Ensures that three nodes in three zones exist and are ready. Idempotent.
@@ -31,13 +28,7 @@ impl TestCluster {
             return;
         }
         self.apply_all(NODES.map(|(name, zone)| node(name, zone)));
-        let wait = [
-            "wait",
-            "--for=condition=Ready",
-            "--timeout=5m",
-            "node",
-            "--all",
-        ];
+        let wait = ["wait", "--for=condition=Ready", "--timeout=5m", "node", "--all"];
         self.kubectl(&wait).succeeds();
     }
 
@@ -50,34 +41,21 @@ impl TestCluster {
 
     /// Waits until exactly `replicas` pods labelled `app=<name>` are ready and not terminating.
     pub(crate) fn wait_pods_ready(&self, namespace: &str, name: &str, replicas: usize) {
-        until(
-            &format!("{replicas} pods of {namespace}/{name} are ready"),
-            || {
-                let ready = self.ready_pods(namespace, &format!("app={name}")).len();
-                if ready == replicas {
-                    Ok(())
-                } else {
-                    Err(ready)
-                }
-            },
-        );
+        until(&format!("{replicas} pods of {namespace}/{name} are ready"), || {
+            let ready = self.ready_pods(namespace, &format!("app={name}")).len();
+            if ready == replicas { Ok(()) } else { Err(ready) }
+        });
     }
 
     /// Returns the name and UID of each pod that matches the selector, is ready and is not
     /// terminating.
     pub(crate) fn ready_pods(&self, namespace: &str, selector: &str) -> Vec<(String, String)> {
-        let list = self.list(&format!(
-            "/api/v1/namespaces/{namespace}/pods?labelSelector={selector}"
-        ));
+        let list =
+            self.list(&format!("/api/v1/namespaces/{namespace}/pods?labelSelector={selector}"));
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         list.iter()
             .filter(|pod| is_ready(pod))
-            .map(|pod| {
-                (
-                    text(&pod["metadata"]["name"]),
-                    text(&pod["metadata"]["uid"]),
-                )
-            })
+            .map(|pod| (text(&pod["metadata"]["name"]), text(&pod["metadata"]["uid"])))
             .collect()
     }
 

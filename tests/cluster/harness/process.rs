@@ -57,38 +57,24 @@ impl Process {
         let writer = writer.unwrap_or_else(|error| panic!("{}: {error}", log.display()));
         let supervisor = command
             .stdin(Stdio::piped())
-            .stdout(
-                writer
-                    .try_clone()
-                    .expect("the log file handle should be cloned"),
-            )
+            .stdout(writer.try_clone().expect("the log file handle should be cloned"))
             .stderr(writer)
             // Ctrl-C should reach only the test process. The child exits when that does.
             .process_group(0)
             .spawn()
             .unwrap_or_else(|error| panic!("{name}: {error}"));
-        Self {
-            name: name.to_owned(),
-            log,
-            supervisor,
-        }
+        Self { name: name.to_owned(), log, supervisor }
     }
 
     /// Sends a signal, such as `TERM`, `STOP` or `CONT`.
     pub(crate) fn signal(&self, signal: &str) {
-        let mut input = self
-            .supervisor
-            .stdin
-            .as_ref()
-            .expect("stdin should be open until drop");
+        let mut input = self.supervisor.stdin.as_ref().expect("stdin should be open until drop");
         writeln!(input, "{signal}").unwrap_or_else(|error| panic!("{}: {error}", self.name));
     }
 
     /// Returns the exit status, or `None` while the process is running.
     pub(crate) fn exit_status(&mut self) -> Option<ExitStatus> {
-        self.supervisor
-            .try_wait()
-            .expect("the supervisor should be our child")
+        self.supervisor.try_wait().expect("the supervisor should be our child")
     }
 
     /// Returns the peak resident memory in KiB, if `/proc` reports it.

@@ -72,19 +72,11 @@ impl Replica {
 
     /// Waits until a probe endpoint returns 200.
     pub(crate) fn wait_probe_ok(&mut self, path: &str) {
-        within(
-            WAIT_TIMEOUT,
-            &format!("{} returns 200 for {path}", self.name),
-            || {
-                self.process.assert_running();
-                let response = self.probe(path)?;
-                if response.starts_with("HTTP/1.1 200") {
-                    Ok(())
-                } else {
-                    Err(response)
-                }
-            },
-        );
+        within(WAIT_TIMEOUT, &format!("{} returns 200 for {path}", self.name), || {
+            self.process.assert_running();
+            let response = self.probe(path)?;
+            if response.starts_with("HTTP/1.1 200") { Ok(()) } else { Err(response) }
+        });
     }
 
     /// Sends SIGTERM, waits for a clean exit, and starts the replica again.
@@ -124,10 +116,7 @@ impl Replica {
     }
 
     pub(crate) fn backend(&self) -> Backend {
-        Backend {
-            address: self.listen,
-            probe: Some(self.ops),
-        }
+        Backend { address: self.listen, probe: Some(self.ops) }
     }
 }
 
@@ -142,10 +131,7 @@ impl Replicas {
     /// Waits until a replica is the leader, and returns its index.
     pub(crate) fn leader(&self) -> usize {
         until("a replica is the leader", || {
-            self.all
-                .iter()
-                .position(Replica::is_leader)
-                .ok_or("no leader")
+            self.all.iter().position(Replica::is_leader).ok_or("no leader")
         })
     }
 }
@@ -167,10 +153,7 @@ impl TestCluster {
         let flags = self.replica_flags(settings);
         let name = |index: usize| format!("firebreak-{index}");
         let start = |index: usize| Replica::start(name(index), self.dir(), &flags, settings.script);
-        let mut replicas = Replicas {
-            balancer,
-            all: (0..count).map(start).collect(),
-        };
+        let mut replicas = Replicas { balancer, all: (0..count).map(start).collect() };
         let backends = replicas.all.iter().map(Replica::backend);
         replicas.balancer.set_backends(backends.collect());
         replicas.wait_ready();
@@ -195,10 +178,7 @@ impl TestCluster {
     fn replica_flags(&self, settings: &ReplicaSettings<'_>) -> Vec<String> {
         let kubeconfig = self.guard_kubeconfig(settings.proxy_port);
         let mut flags = vec![
-            flag(
-                "kubeconfig",
-                &self.write_file("guard.kubeconfig", &kubeconfig.to_string()),
-            ),
+            flag("kubeconfig", &self.write_file("guard.kubeconfig", &kubeconfig.to_string())),
             format!("--drain-delay={}", settings.drain_delay.unwrap_or("0s")),
         ];
         if let Some(server_ca) = settings.server_ca {
@@ -217,10 +197,7 @@ impl TestCluster {
 
     /// Writes a certificate and its key to the files that the replicas read.
     pub(crate) fn write_serving_cert(&self, cert: &IssuedCert) -> [PathBuf; 2] {
-        [
-            self.write_file("guard.crt", &cert.certificate),
-            self.write_file("guard.key", &cert.key),
-        ]
+        [self.write_file("guard.crt", &cert.certificate), self.write_file("guard.key", &cert.key)]
     }
 
     /// Returns a kubeconfig for the shipped ServiceAccount, and applies its RBAC rules and confinement.
@@ -237,9 +214,7 @@ impl TestCluster {
         }
         until("the ClusterRole has aggregated its rules", || {
             let role = self.get("/apis/rbac.authorization.k8s.io/v1/clusterroles/firebreak");
-            let has_rules = role["rules"]
-                .as_array()
-                .is_some_and(|rules| !rules.is_empty());
+            let has_rules = role["rules"].as_array().is_some_and(|rules| !rules.is_empty());
             if has_rules { Ok(()) } else { Err(role) }
         });
         kubeconfig

@@ -36,10 +36,7 @@ pub(crate) fn assert_stays(duration: Duration, mut poll: impl FnMut() -> Result<
     let started = Instant::now();
     while started.elapsed() < duration {
         poll().unwrap_or_else(|error| {
-            panic!(
-                "condition stopped holding after {:?}: {error}",
-                started.elapsed()
-            )
+            panic!("condition stopped holding after {:?}: {error}", started.elapsed())
         });
         thread::sleep(POLL_INTERVAL);
     }

@@ -50,22 +50,14 @@ impl TestCluster {
     pub(crate) fn start_in_process_webhook(&self, routes: axum::Router) -> InProcessGuard {
         let certificate = EphemeralCa::new(&[HOST]).expect("the certificate should be generated");
         let serving_cert = Some(Arc::clone(&certificate.live));
-        let bounds = ConnectionLimits {
-            handshake: Duration::from_mins(1),
-            ..ConnectionLimits::default()
-        };
+        let bounds =
+            ConnectionLimits { handshake: Duration::from_mins(1), ..ConnectionLimits::default() };
         let webhook =
             Listener::bind("127.0.0.1:0", serving_cert, bounds).expect("the listener should bind");
-        let address = webhook
-            .address()
-            .expect("the listener should have an address");
+        let address = webhook.address().expect("the listener should have an address");
         let (phase, phases) = watch::channel(ListenerPhase::Serving);
-        self.runtime
-            .spawn(webhook.serve(routes, phases, Duration::ZERO));
-        let backend = Backend {
-            address,
-            probe: None,
-        };
+        self.runtime.spawn(webhook.serve(routes, phases, Duration::ZERO));
+        let backend = Backend { address, probe: None };
         InProcessGuard {
             balancer: Balancer::new(vec![backend]),
             ca: certificate.authority,
@@ -99,10 +91,7 @@ impl TestCluster {
                 }
             }
         }
-        let registration = WebhookRegistration {
-            cluster: self,
-            configurations,
-        };
+        let registration = WebhookRegistration { cluster: self, configurations };
         registration.reapply();
         registration.wait_in_effect();
         registration
@@ -129,11 +118,7 @@ impl WebhookRegistration<'_> {
             let output = self.cluster.kubectl(&create).input(probe.to_string()).run();
             let text = output.describe();
             let was_called = text.contains("firebreak") || text.contains(NO_POLICY_WARNING);
-            if was_called {
-                Ok(())
-            } else {
-                Err(output.describe())
-            }
+            if was_called { Ok(()) } else { Err(output.describe()) }
         });
     }
 }
@@ -143,9 +128,8 @@ impl Drop for WebhookRegistration<'_> {
         for configuration in &self.configurations {
             let name = configuration["metadata"]["name"].as_str();
             let name = name.expect("the configuration should have a name");
-            let kind = configuration["kind"]
-                .as_str()
-                .expect("the configuration should have a kind");
+            let kind =
+                configuration["kind"].as_str().expect("the configuration should have a kind");
             let delete = ["delete", "--ignore-not-found", kind, name];
             let output = self.cluster.kubectl(&delete).run();
             if output.code != Some(0) {
@@ -168,25 +152,19 @@ fn service() -> Value {
 
 /// Reads shipped webhook configurations from `manifests/`.
 pub(crate) fn webhook_configurations(file: &str) -> Vec<Value> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("manifests")
-        .join(file);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests").join(file);
     let text = std::fs::read_to_string(&path).expect("the manifest should be readable");
     let reading = ManifestReader::default().read_text(file, &text);
     assert!(reading.failures.is_empty(), "{:?}", reading.failures);
     let objects = reading.manifests.into_iter();
-    objects
-        .map(|manifest| manifest.object.value().clone())
-        .collect()
+    objects.map(|manifest| manifest.object.value().clone()).collect()
 }
 
 /// Like [`webhook_configurations`], but with the maximum timeout on every webhook. For tests that
 /// need every verdict, including those of fail-open webhooks.
 pub(crate) fn with_max_timeouts(file: &str) -> Vec<Value> {
     let mut configurations = webhook_configurations(file);
-    let webhooks = configurations
-        .iter_mut()
-        .filter_map(|it| it["webhooks"].as_array_mut());
+    let webhooks = configurations.iter_mut().filter_map(|it| it["webhooks"].as_array_mut());
     for webhook in webhooks.flatten() {
         webhook["timeoutSeconds"] = json!(MAX_TIMEOUT_SECONDS);
     }

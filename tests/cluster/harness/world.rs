@@ -11,14 +11,8 @@ use serde_json::{Value, json};
 use super::{TestCluster, until};
 
 /// Metadata fields that were set by the API server of the recording.
-const SERVER_FIELDS: [&str; 6] = [
-    "creationTimestamp",
-    "generation",
-    "managedFields",
-    "resourceVersion",
-    "selfLink",
-    "uid",
-];
+const SERVER_FIELDS: [&str; 6] =
+    ["creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"];
 
 /// Group, kind, namespace and name.
 type Key = (String, String, String, String);
@@ -73,8 +67,7 @@ impl TestCluster {
         for namespace in ["default", "kube-system"] {
             let namespace = format!("--namespace={namespace}");
             let kinds = "statefulset,deployment,replicaset,daemonset,cronjob,job,pod,poddisruptionbudget,persistentvolumeclaim";
-            self.kubectl(&["delete", kinds, "--all", &namespace])
-                .succeeds();
+            self.kubectl(&["delete", kinds, "--all", &namespace]).succeeds();
         }
     }
 
@@ -103,14 +96,10 @@ impl Loader {
         let owners = object["metadata"]["ownerReferences"].take();
         let owner_namespace = namespace(&object);
         let owners = owners.as_array().into_iter().flatten();
-        let references: Vec<Value> = owners
-            .filter_map(|owner| self.remap_owner(owner, &owner_namespace))
-            .collect();
+        let references: Vec<Value> =
+            owners.filter_map(|owner| self.remap_owner(owner, &owner_namespace)).collect();
         if references.is_empty() {
-            object["metadata"]
-                .as_object_mut()
-                .expect("metadata")
-                .remove("ownerReferences");
+            object["metadata"].as_object_mut().expect("metadata").remove("ownerReferences");
         } else {
             object["metadata"]["ownerReferences"] = references.into();
         }
@@ -129,12 +118,7 @@ impl Loader {
         let group = group(&text(&owner["apiVersion"]));
         let uid_in = |owner_namespace: &str| {
             let name = text(&owner["name"]);
-            self.uids.get(&(
-                group.clone(),
-                text(&owner["kind"]),
-                owner_namespace.to_owned(),
-                name,
-            ))
+            self.uids.get(&(group.clone(), text(&owner["kind"]), owner_namespace.to_owned(), name))
         };
         let uid = uid_in(owner_namespace).or_else(|| uid_in(""))?;
         let mut owner = owner.clone();
@@ -214,10 +198,7 @@ fn adapt(object: &Value, all: &[Value]) -> Value {
     let mut object = object.clone();
     let metadata = object["metadata"].as_object_mut().expect("metadata");
     metadata.retain(|field, _| !SERVER_FIELDS.contains(&field.as_str()));
-    object
-        .as_object_mut()
-        .expect("the manifest should be an object")
-        .remove("status");
+    object.as_object_mut().expect("the manifest should be an object").remove("status");
     match kind(&object).as_str() {
         // Handwritten recordings omit the template of a ReplicaSet.
         "ReplicaSet" if object["spec"]["template"].is_null() => {
@@ -225,27 +206,21 @@ fn adapt(object: &Value, all: &[Value]) -> Value {
                 let mut template = deployment["spec"]["template"].clone();
                 let labels = object["spec"]["selector"]["matchLabels"].as_object();
                 let template_labels = template["metadata"]["labels"].as_object_mut();
-                template_labels
-                    .expect("labels")
-                    .extend(labels.cloned().unwrap_or_default());
+                template_labels.expect("labels").extend(labels.cloned().unwrap_or_default());
                 object["spec"]["template"] = template;
             }
         }
         // The pods were not created from this template, so the controller would replace them, and
         // with volumes that do not exist here.
         "StatefulSet" | "DaemonSet" => {
-            let spec = object["spec"]
-                .as_object_mut()
-                .expect("the workload should have a spec");
+            let spec = object["spec"].as_object_mut().expect("the workload should have a spec");
             spec.remove("volumeClaimTemplates");
             spec.insert("updateStrategy".to_owned(), json!({"type": "OnDelete"}));
         }
         // The CronJob would otherwise run the last schedule that it missed since the recording.
         "CronJob" => object["spec"]["startingDeadlineSeconds"] = json!(10),
         "Service" if object["spec"]["clusterIP"] != "None" => {
-            let spec = object["spec"]
-                .as_object_mut()
-                .expect("the Service should have a spec");
+            let spec = object["spec"].as_object_mut().expect("the Service should have a spec");
             spec.retain(|field, _| !field.starts_with("clusterIP"));
         }
         _ => {}
@@ -273,12 +248,7 @@ fn type_key(object: &Value) -> (String, String) {
 fn key(object: &Value) -> Key {
     let name = text(&object["metadata"]["name"]);
     let namespace = text(&object["metadata"]["namespace"]);
-    (
-        group(&text(&object["apiVersion"])),
-        kind(object),
-        namespace,
-        name,
-    )
+    (group(&text(&object["apiVersion"])), kind(object), namespace, name)
 }
 
 fn group(api_version: &str) -> String {

@@ -43,10 +43,7 @@ pub(super) fn shorten(mut experiment: Value) -> Value {
         }
     }
     let variables = spec.pointer_mut("/template/spec/experiments/0/spec/components/env");
-    let variables = variables
-        .and_then(Value::as_array_mut)
-        .into_iter()
-        .flatten();
+    let variables = variables.and_then(Value::as_array_mut).into_iter().flatten();
     for variable in variables.filter(|it| text(it, "/name") == "TOTAL_CHAOS_DURATION") {
         variable["value"] = json!(FAULT_DURATION.trim_end_matches('s'));
     }
@@ -72,10 +69,8 @@ pub(super) fn assert_declared_outcomes(cluster: &TestCluster, experiments: &[Val
     });
     assert_eq!(full_runs.len() + dry_runs.len(), SCENARIOS);
     let dry_runs: Vec<Entry> = dry_runs.into_iter().map(|it| (it, true)).collect();
-    let mut failures = run_lanes(
-        cluster,
-        dry_runs.chunks(DRY_RUNS_PER_LANE).map(<[Entry]>::to_vec),
-    );
+    let mut failures =
+        run_lanes(cluster, dry_runs.chunks(DRY_RUNS_PER_LANE).map(<[Entry]>::to_vec));
     let mut lanes: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
     for experiment in full_runs {
         let engine = experiment["metadata"]["labels"][ENGINE_LABEL].as_str();
@@ -101,9 +96,7 @@ fn run_lanes<'e>(
         let handles = lanes.map(|lane| scope.spawn(|| run_lane(cluster, lane)));
         let handles: Vec<_> = handles.collect();
         let handles = handles.into_iter();
-        handles
-            .flat_map(|it| it.join().expect("the lane should not panic"))
-            .collect()
+        handles.flat_map(|it| it.join().expect("the lane should not panic")).collect()
     })
 }
 
@@ -122,10 +115,7 @@ fn run_lane(cluster: &TestCluster, lane: Vec<Entry<'_>>) -> Vec<String> {
 
 /// Returns the injection mechanism: the kind of a chaos object, or a native fault.
 fn mechanism(experiment: &Value) -> String {
-    let native = experiment["spec"]["native"]
-        .as_object()
-        .into_iter()
-        .flatten();
+    let native = experiment["spec"]["native"].as_object().into_iter().flatten();
     let native: Vec<&str> = native.map(|(fault, _)| fault.as_str()).collect();
     text(experiment, "/spec/template/kind").to_owned() + &native.concat()
 }

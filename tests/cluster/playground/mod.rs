@@ -28,10 +28,7 @@ use crate::support::tools::FakeTools;
 const EXPERIMENTS: [&str; 2] = ["manifests/experiments", "examples/playground"];
 /// Directories with the cluster that the library is written for: the example cluster with one node
 /// per member, and all other targets of the experiments.
-const WORLD: [&str; 2] = [
-    "tests/data/experiments/world",
-    "tests/data/experiments/extra",
-];
+const WORLD: [&str; 2] = ["tests/data/experiments/world", "tests/data/experiments/extra"];
 /// Namespace of the playground's own experiment.
 const EXPERIMENT_NAMESPACE: &str = "experiments";
 /// RBAC objects that let firebreak inject faults, and read the database for one experiment's probe.
@@ -80,25 +77,16 @@ struct Playground<'a> {
 impl<'a> Playground<'a> {
     fn start(cluster: &'a TestCluster, experiments: &[Value]) -> Self {
         cluster.install_crds();
-        cluster.load_world(&simulation::pin_to_nodes(prepare_world(read_objects(
-            &WORLD,
-        ))));
-        cluster.apply_all(
-            of_kind("BlastRadiusPolicy")
-                .into_iter()
-                .map(without_blackouts),
-        );
+        cluster.load_world(&simulation::pin_to_nodes(prepare_world(read_objects(&WORLD))));
+        cluster.apply_all(of_kind("BlastRadiusPolicy").into_iter().map(without_blackouts));
         cluster.apply_all(of_kind("Exemption").into_iter().map(valid_today));
         cluster.ensure_namespace(EXPERIMENT_NAMESPACE);
         cluster.ensure_namespace(CHAOS_NAMESPACE);
         cluster.apply_all(experiments.iter().flat_map(chaos_experiments));
         cluster.apply_all(experiments.iter().cloned().map(without_probes));
         let balancer = Balancer::new(Vec::new());
-        let registration = cluster.register(
-            webhook_configurations("webhooks.yaml"),
-            balancer.port(),
-            None,
-        );
+        let registration =
+            cluster.register(webhook_configurations("webhooks.yaml"), balancer.port(), None);
         let guards = cluster.serve_behind(balancer, 2, &ReplicaSettings::default());
         for grant in GRANTS {
             cluster.kubectl(&[&["create"], grant].concat()).succeeds();
@@ -160,18 +148,13 @@ fn start_prometheus(playground: &Playground<'_>, port: &str) -> Process {
     let replicas = playground.guards.all.iter();
     let ports = replicas.map(|it| it.ops.port().to_string());
     let mut process = Process::start("prometheus", playground.cluster.dir(), &script, ports);
-    let address: SocketAddr = format!("127.0.0.1:{port}")
-        .parse()
-        .expect("PROMETHEUS_PORT should be a port number");
+    let address: SocketAddr =
+        format!("127.0.0.1:{port}").parse().expect("PROMETHEUS_PORT should be a port number");
     until("Prometheus has scraped both replicas", || {
         process.assert_running();
         let query = "/api/v1/query?query=count(firebreak_build_info)";
         let response = get(address, query).map_err(|error| error.to_string())?;
-        if response.contains("\"2\"]") {
-            Ok(())
-        } else {
-            Err(response)
-        }
+        if response.contains("\"2\"]") { Ok(()) } else { Err(response) }
     });
     process
 }
@@ -200,21 +183,15 @@ fn assert_example_verdicts(cluster: &TestCluster) {
     for (example, allowed) in EXAMPLES {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(example);
         let path = path.display().to_string();
-        let output = cluster
-            .kubectl(&["apply", "--dry-run=server", "-f", &path])
-            .run();
+        let output = cluster.kubectl(&["apply", "--dry-run=server", "-f", &path]).run();
         assert_eq!(output.code == Some(0), allowed, "{}", output.describe());
     }
 }
 
 /// Returns the objects of the example cluster.
 pub(crate) fn example_world() -> Vec<Value> {
-    let manifests = examples::world()
-        .expect("the examples should parse")
-        .into_iter();
-    manifests
-        .map(|manifest| manifest.object.value().clone())
-        .collect()
+    let manifests = examples::world().expect("the examples should parse").into_iter();
+    manifests.map(|manifest| manifest.object.value().clone()).collect()
 }
 
 /// Prepares a cluster for the experiment library: every namespace opts in to chaos, and databases
@@ -283,9 +260,7 @@ fn without_probes(mut experiment: Value) -> Value {
 
 /// Removes the blackouts of a policy, so that experiments can also run during backup windows.
 fn without_blackouts(mut policy: Value) -> Value {
-    let spec = policy["spec"]
-        .as_object_mut()
-        .expect("the policy should have a spec");
+    let spec = policy["spec"].as_object_mut().expect("the policy should have a spec");
     spec.remove("windows");
     policy
 }
@@ -317,16 +292,8 @@ fn exercise_playground(cluster: &TestCluster) {
     assert_example_verdicts(cluster);
     allow_concurrent_runs(cluster);
     library::assert_declared_outcomes(cluster, &experiments);
-    let run = [
-        "run",
-        "experiments/pxc-pod-delete",
-        "--wait",
-        "--timeout=8m",
-    ];
-    let output = playground
-        .command(&run)
-        .output()
-        .expect("firebreak should start");
+    let run = ["run", "experiments/pxc-pod-delete", "--wait", "--timeout=8m"];
+    let output = playground.command(&run).output().expect("firebreak should start");
     assert_eq!(output.status.code(), Some(0), "{}", describe(&output));
     assert!(
         describe(&output).contains("Passed (Recovered): recovered in "),
@@ -335,9 +302,8 @@ fn exercise_playground(cluster: &TestCluster) {
     );
     let printed = describe(&output);
     let run = printed.lines().find_map(|it| it.strip_suffix(" created"));
-    let (namespace, run) = run
-        .and_then(|it| it.split_once('/'))
-        .expect("the output should name the created run");
+    let (namespace, run) =
+        run.and_then(|it| it.split_once('/')).expect("the output should name the created run");
     runbook::assert_diagnosis_commands(cluster, namespace, "pxc-pod-delete", run);
 }
 

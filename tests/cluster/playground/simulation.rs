@@ -30,11 +30,7 @@ const BACKUPS: [(&str, CompletedStatus); 2] = [
 /// Adapts a recorded cluster so that pods return to the nodes that hold their volumes. Drops the
 /// pod of a Job, so that the Job creates its own.
 pub(super) fn pin_to_nodes(world: Vec<Value>) -> Vec<Value> {
-    let pods: Vec<Value> = world
-        .iter()
-        .filter(|it| it["kind"] == "Pod")
-        .cloned()
-        .collect();
+    let pods: Vec<Value> = world.iter().filter(|it| it["kind"] == "Pod").cloned().collect();
     let pinned = world.into_iter().filter_map(|mut object| {
         if text(&object, "/metadata/ownerReferences/0/kind") == "Job" {
             return None;
@@ -98,9 +94,7 @@ pub(super) fn spawn_operators(cluster: &TestCluster) -> BackgroundTask {
 
 /// Returns the manifest from which a pod can be recreated.
 fn pod_manifest(mut pod: Value) -> Value {
-    pod.as_object_mut()
-        .expect("the pod should be an object")
-        .remove("status");
+    pod.as_object_mut().expect("the pod should be an object").remove("status");
     let metadata = pod["metadata"].as_object_mut().expect("metadata");
     let retained = ["name", "namespace", "labels", "ownerReferences"];
     metadata.retain(|field, _| retained.contains(&field.as_str()));
@@ -111,15 +105,9 @@ fn pod_manifest(mut pod: Value) -> Value {
 
 /// Creates a pod if it does not exist.
 async fn ensure_pod(client: &Client, pod: &Value) -> Result<(), String> {
-    let path = format!(
-        "/api/v1/namespaces/{}/pods",
-        text(pod, "/metadata/namespace")
-    );
+    let path = format!("/api/v1/namespaces/{}/pods", text(pod, "/metadata/namespace"));
     let object_path = format!("{path}/{}", text(pod, "/metadata/name"));
-    if api_request(client, "GET", &object_path, None)
-        .await
-        .is_err()
-    {
+    if api_request(client, "GET", &object_path, None).await.is_err() {
         api_request(client, "POST", &path, Some(pod)).await?;
     }
     Ok(())
@@ -134,9 +122,8 @@ async fn complete_backups(
     let all = api_request(client, "GET", path, None).await?;
     let all = all["items"].as_array().into_iter().flatten();
     for backup in all.filter(|it| it["status"].is_null()) {
-        let (group_path, plural) = path
-            .rsplit_once('/')
-            .expect("the path should end in a resource name");
+        let (group_path, plural) =
+            path.rsplit_once('/').expect("the path should end in a resource name");
         let (namespace, name) = namespace_and_name(backup);
         let object_path = format!("{group_path}/namespaces/{namespace}/{plural}/{name}/status");
         let status =

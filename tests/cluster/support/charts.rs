@@ -32,12 +32,7 @@ impl<'a> Account<'a> {
         let role = |(index, grant)| role(&format!("{namespace}-{name}-{index}"), grant, &user);
         let rbac: Vec<Value> = grants.iter().enumerate().flat_map(role).collect();
         cluster.apply_all(rbac.iter().cloned());
-        let account = Self {
-            cluster,
-            user,
-            client,
-            rbac,
-        };
+        let account = Self { cluster, user, client, rbac };
         for grant in grants {
             account.wait_for(grant);
         }
@@ -75,11 +70,7 @@ impl Drop for Account<'_> {
     fn drop(&mut self) {
         let documents: Vec<String> = self.rbac.iter().map(Value::to_string).collect();
         let delete = self.cluster.kubectl(&["delete", "-f", "-"]);
-        drop(
-            delete
-                .input(format!("---\n{}", documents.join("\n---\n")))
-                .run(),
-        );
+        drop(delete.input(format!("---\n{}", documents.join("\n---\n"))).run());
     }
 }
 

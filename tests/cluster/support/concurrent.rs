@@ -24,10 +24,7 @@ pub(crate) struct ConcurrentTests {
 
 impl ConcurrentTests {
     pub(crate) fn new(selected: Vec<ConcurrentTest>) -> Self {
-        Self {
-            selected,
-            threads: Mutex::default(),
-        }
+        Self { selected, threads: Mutex::default() }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -39,29 +36,18 @@ impl ConcurrentTests {
     pub(crate) fn wait(&self, name: &str, cluster: &'static TestCluster) {
         let mut threads = lock(&self.threads);
         let threads = threads.get_or_insert_with(|| self.spawn_all(cluster));
-        let test = threads
-            .remove(name)
-            .expect("the test should have been started");
+        let test = threads.remove(name).expect("the test should have been started");
         if let Err(failure) = test.join() {
             resume_unwind(failure);
         }
     }
 
     fn spawn_all(&self, cluster: &'static TestCluster) -> BTreeMap<&'static str, JoinHandle<()>> {
-        let runs = Arc::new(RunFixture::start(
-            cluster,
-            REPLICAS,
-            Some(GUARDED_NAMESPACE),
-        ));
+        let runs = Arc::new(RunFixture::start(cluster, REPLICAS, Some(GUARDED_NAMESPACE)));
         let spawn = |(name, test): &ConcurrentTest| {
             let (runs, test) = (Arc::clone(&runs), *test);
             let thread = thread::Builder::new().name((*name).to_owned());
-            (
-                *name,
-                thread
-                    .spawn(move || test(&runs))
-                    .expect("the test thread should spawn"),
-            )
+            (*name, thread.spawn(move || test(&runs)).expect("the test thread should spawn"))
         };
         self.selected.iter().map(spawn).collect()
     }

@@ -42,14 +42,7 @@ impl<'a> ForeignChaos<'a> {
         objects.extend(litmus());
         objects.extend(argo());
         objects.extend([blade(), chaoskube()]);
-        let command = json!([
-            "kubectl",
-            "delete",
-            "pod",
-            "web-0",
-            "--namespace",
-            NAMESPACE
-        ]);
+        let command = json!(["kubectl", "delete", "pod", "web-0", "--namespace", NAMESPACE]);
         objects.extend(built_in("chaos", &command).map(|mut it| {
             it["metadata"]["labels"] = json!({"chaos-experiment": "drill"});
             it
@@ -60,11 +53,7 @@ impl<'a> ForeignChaos<'a> {
         let spec = json!({"entrypoint": "main", "templates": [step]});
         ordinary.push(object(ARGO, "Workflow", "ordinary-workflow", &spec));
         let ordinary = ordinary.iter().map(create).collect();
-        Self {
-            sandbox,
-            chaos,
-            ordinary,
-        }
+        Self { sandbox, chaos, ordinary }
     }
 
     /// Returns the API path of a chaos object.
@@ -198,11 +187,7 @@ fn argo() -> [Value; 2] {
 }
 
 fn blade() -> Value {
-    let matchers = [
-        ("namespace", NAMESPACE),
-        ("names", "web-0"),
-        ("timeout", "1800"),
-    ];
+    let matchers = [("namespace", NAMESPACE), ("names", "web-0"), ("timeout", "1800")];
     let matchers = matchers.map(|(name, value)| json!({"name": name, "value": [value]}));
     json!({"apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade",
         "metadata": {"name": "stops-blade", "finalizers": ["finalizer.chaosblade.io"]},
@@ -236,11 +221,6 @@ fn built_in(prefix: &str, command: &Value) -> [Value; 3] {
     [
         object("batch/v1", "Job", &job_name, &job),
         object("batch/v1", "CronJob", &cron_name, &cron),
-        object(
-            "networking.k8s.io/v1",
-            "NetworkPolicy",
-            &policy_name,
-            &isolation,
-        ),
+        object("networking.k8s.io/v1", "NetworkPolicy", &policy_name, &isolation),
     ]
 }

@@ -59,10 +59,7 @@ pub(crate) fn review_cases() -> Vec<ReviewCase> {
         (chaos("all", PODS), Some("MinHealthyBreached")),
         (chaos("again", 2), Some("MinHealthyBreached")),
     ];
-    let case = |(object, denied): (Value, _)| ReviewCase {
-        review: review(&object),
-        denied,
-    };
+    let case = |(object, denied): (Value, _)| ReviewCase { review: review(&object), denied };
     rows.map(case).into()
 }
 
@@ -80,12 +77,7 @@ impl<'a> GuardedCluster<'a> {
         count: usize,
         settings: &ReplicaSettings<'_>,
     ) -> Self {
-        Self::with_webhooks(
-            cluster,
-            count,
-            settings,
-            webhook_configurations("webhooks.yaml"),
-        )
+        Self::with_webhooks(cluster, count, settings, webhook_configurations("webhooks.yaml"))
     }
 
     /// Like [`Self::start`], with these webhook configurations.
@@ -103,20 +95,13 @@ impl<'a> GuardedCluster<'a> {
         let port = balancer.port();
         let ca = settings.server_ca.map(TestCa::pem);
         let registration = cluster.register(configurations, port, ca.as_deref());
-        Self {
-            guards: cluster.serve_behind(balancer, count, settings),
-            cluster,
-            registration,
-        }
+        Self { guards: cluster.serve_behind(balancer, count, settings), cluster, registration }
     }
 
     /// Creates an object as a server-side dry run.
     pub(crate) fn dry_run(&self, object: &Value) -> KubectlOutput {
         let create = ["create", "--dry-run=server", "-f", "-"];
-        self.cluster
-            .kubectl(&create)
-            .input(object.to_string())
-            .run()
+        self.cluster.kubectl(&create).input(object.to_string()).run()
     }
 
     pub(crate) fn create(&self, name: &str, pods: usize) -> Result<String, String> {
@@ -131,10 +116,7 @@ impl<'a> GuardedCluster<'a> {
     /// Waits until the guard's cache is in sync: chaos on one pod is allowed, and on two is denied.
     pub(crate) fn wait_synced(&self) {
         within(SYNC_TIMEOUT, "verdicts reflect the cluster state", || {
-            let (one, two) = (
-                self.dry_run(&chaos("dry", 1)),
-                self.dry_run(&chaos("dry", 2)),
-            );
+            let (one, two) = (self.dry_run(&chaos("dry", 1)), self.dry_run(&chaos("dry", 2)));
             let denied = two.code != Some(0) && two.stderr.contains("MinHealthyBreached");
             if one.code == Some(0) && denied {
                 Ok(())
@@ -155,23 +137,13 @@ impl<'a> GuardedCluster<'a> {
         until("the reservation is confirmed", || {
             let ledgers = self.ledgers();
             let state = ledgers.pointer("/0/spec/reservations/0/state");
-            if state == Some(&json!("Confirmed")) {
-                Ok(())
-            } else {
-                Err(ledgers.to_string())
-            }
+            if state == Some(&json!("Confirmed")) { Ok(()) } else { Err(ledgers.to_string()) }
         });
     }
 
     /// Deletes all PodChaos objects and waits until nothing is reserved.
     pub(crate) fn delete_chaos(&self) {
-        let delete = [
-            "delete",
-            "podchaos",
-            "--all",
-            "--namespace",
-            GUARDED_NAMESPACE,
-        ];
+        let delete = ["delete", "podchaos", "--all", "--namespace", GUARDED_NAMESPACE];
         self.cluster.kubectl(&delete).succeeds();
         until("the ledger is empty", || {
             let remaining = self.ledgers();
@@ -191,13 +163,7 @@ impl Drop for GuardedCluster<'_> {
         let policy = format!("{group_path}/blastradiuspolicies/guarded");
         drop(self.cluster.request("DELETE", &policy, None));
         // This waits for the controller to remove its finalizer.
-        let chaos = [
-            "delete",
-            "podchaos",
-            "--all",
-            "--namespace",
-            GUARDED_NAMESPACE,
-        ];
+        let chaos = ["delete", "podchaos", "--all", "--namespace", GUARDED_NAMESPACE];
         drop(self.cluster.kubectl(&chaos).run());
         let ledgers = format!("{group_path}/namespaces/firebreak/blastledgers");
         drop(self.cluster.request("DELETE", &ledgers, None));

@@ -17,18 +17,10 @@ pub(crate) const INSTALL: &str = "manifests/install.yaml";
 pub(crate) fn run_helm(cluster: &TestCluster, arguments: &[&str]) -> String {
     let home = cluster.dir().join("helm");
     let mut command = Command::new(helm());
-    command
-        .arg("--kubeconfig")
-        .arg(cluster.kubeconfig())
-        .args(arguments)
-        .env("HOME", home);
+    command.arg("--kubeconfig").arg(cluster.kubeconfig()).args(arguments).env("HOME", home);
     let output = command.output().expect("helm should start");
     let err = String::from_utf8_lossy(&output.stderr);
-    assert!(
-        output.status.success(),
-        "helm {}: {err}",
-        arguments.join(" ")
-    );
+    assert!(output.status.success(), "helm {}: {err}", arguments.join(" "));
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
@@ -46,9 +38,7 @@ pub(crate) fn all_objects(cluster: &TestCluster) -> BTreeSet<String> {
         "--output=custom-columns=:kind,:metadata.namespace,:metadata.name",
     ];
     let text = cluster.kubectl(&get).succeeds();
-    text.lines()
-        .map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "))
-        .collect()
+    text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
 }
 
 /// Returns those of [`all_objects`] that belong to firebreak.
@@ -66,12 +56,8 @@ pub(crate) fn objects(text: &str) -> BTreeMap<(String, String), Value> {
         let mut value = it.object.value().clone();
         normalize_numbers(&mut value);
         let config = value.pointer("/data/config.yaml").and_then(Value::as_str);
-        let config = config.map(|text| {
-            firebreak::yaml::read(text, 1 << 20)
-                .remove(0)
-                .unwrap()
-                .value
-        });
+        let config =
+            config.map(|text| firebreak::yaml::read(text, 1 << 20).remove(0).unwrap().value);
         if let Some(config) = config {
             value["data"]["config.yaml"] = config;
         }
@@ -111,9 +97,7 @@ pub(crate) fn wait_crds_listable(cluster: &TestCluster) {
         let specs = crds.iter().map(|it| &it["spec"]);
         let mut firebreak_specs = specs.filter(|it| it["group"] == GROUP);
         firebreak_specs.try_for_each(|kind| {
-            let plural = kind["names"]["plural"]
-                .as_str()
-                .expect("the CRD should have a plural");
+            let plural = kind["names"]["plural"].as_str().expect("the CRD should have a plural");
             let path = format!("/apis/{GROUP}/{VERSION}/{plural}");
             cluster.request("GET", &path, None).map(drop)
         })

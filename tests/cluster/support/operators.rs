@@ -52,21 +52,14 @@ pub(crate) const OPERATORS: [FakeOperator; 3] = [
             ("app.kubernetes.io/name", "percona-xtradb-cluster"),
             ("app.kubernetes.io/instance", "{}"),
             ("app.kubernetes.io/component", "pxc"),
-            (
-                "app.kubernetes.io/managed-by",
-                "percona-xtradb-cluster-operator",
-            ),
+            ("app.kubernetes.io/managed-by", "percona-xtradb-cluster-operator"),
             ("app.kubernetes.io/part-of", "percona-xtradb-cluster"),
         ],
         first_ordinal: 0,
         creates_pods: false,
         role: None,
         status: |resource, ready| {
-            let state = if ready == SIZE {
-                "ready"
-            } else {
-                "initializing"
-            };
+            let state = if ready == SIZE { "ready" } else { "initializing" };
             json!({"state": state, "observedGeneration": resource["metadata"]["generation"],
                 "size": SIZE, "ready": ready, "pxc": {"size": SIZE, "ready": ready, "status": state}})
         },
@@ -84,10 +77,8 @@ pub(crate) const OPERATORS: [FakeOperator; 3] = [
         creates_pods: true,
         role: Some(("cnpg.io/instanceRole", "primary", "replica")),
         status: |resource, ready| {
-            let primary = format!(
-                "{}-1",
-                resource["metadata"]["name"].as_str().unwrap_or_default()
-            );
+            let primary =
+                format!("{}-1", resource["metadata"]["name"].as_str().unwrap_or_default());
             let (phase, is) = if ready == SIZE {
                 ("Cluster in healthy state", "True")
             } else {
@@ -113,11 +104,7 @@ pub(crate) const OPERATORS: [FakeOperator; 3] = [
         creates_pods: false,
         role: Some(("mysql.oracle.com/cluster-role", "PRIMARY", "SECONDARY")),
         status: |_, ready| {
-            let state = if ready == SIZE {
-                "ONLINE"
-            } else {
-                "ONLINE_PARTIAL"
-            };
+            let state = if ready == SIZE { "ONLINE" } else { "ONLINE_PARTIAL" };
             json!({"cluster": {"status": state, "onlineInstances": ready}})
         },
     },
@@ -152,10 +139,7 @@ impl FakeOperator {
             .as_str()
             .expect("the database should have an apiVersion")
             .to_owned();
-        let path = format!(
-            "/apis/{version}/namespaces/{GUARDED_NAMESPACE}/{}/{name}",
-            self.plural
-        );
+        let path = format!("/apis/{version}/namespaces/{GUARDED_NAMESPACE}/{}/{name}", self.plural);
         cluster.spawn(async move {
             loop {
                 // Conflicts are retried on the next pass.
@@ -188,9 +172,7 @@ impl FakeOperator {
     }
 
     fn stateful_set(&self, resource: &Value) -> Value {
-        let name = resource["metadata"]["name"]
-            .as_str()
-            .expect("the database should have a name");
+        let name = resource["metadata"]["name"].as_str().expect("the database should have a name");
         let mut set = stateful_set(GUARDED_NAMESPACE, &format!("{name}{}", self.suffix), SIZE);
         let labels = self.labels(name);
         set["metadata"]["ownerReferences"] = json!([owner(resource)]);
@@ -209,9 +191,7 @@ impl FakeOperator {
         let existing = pods.list(&params).await.map_err(|it| it.to_string())?.items;
         for index in 0..SIZE {
             let pod = self.pod(name, index);
-            let found = existing
-                .iter()
-                .find(|it| it.metadata.name.as_ref() == Some(&pod));
+            let found = existing.iter().find(|it| it.metadata.name.as_ref() == Some(&pod));
             match found {
                 None if self.creates_pods => {
                     let manifest = self.instance(&resource, &pod);
@@ -231,9 +211,7 @@ impl FakeOperator {
         }
         let path = format!("{path}/status");
         let patch = json!({"status": status});
-        api_request(client, "PATCH", &path, Some(&patch))
-            .await
-            .map(drop)
+        api_request(client, "PATCH", &path, Some(&patch)).await.map(drop)
     }
 
     async fn label_role(
@@ -253,9 +231,7 @@ impl FakeOperator {
         }
         let path = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{pod}");
         let patch = json!({"metadata": {"labels": {key: role}}});
-        api_request(client, "PATCH", &path, Some(&patch))
-            .await
-            .map(drop)
+        api_request(client, "PATCH", &path, Some(&patch)).await.map(drop)
     }
 
     /// Returns a pod that the operator creates directly.

@@ -22,9 +22,8 @@ pub(crate) struct PooledCluster(&'static TestCluster);
 /// Returns the pool size for a number of tests.
 pub(crate) fn size(tests: usize) -> usize {
     let limit = std::env::var("FIREBREAK_CLUSTERS").ok();
-    let limit = limit.map_or(DEFAULT_SIZE, |it| {
-        it.parse().expect("FIREBREAK_CLUSTERS should be a number")
-    });
+    let limit =
+        limit.map_or(DEFAULT_SIZE, |it| it.parse().expect("FIREBREAK_CLUSTERS should be a number"));
     tests.min(limit).max(1)
 }
 
@@ -35,9 +34,7 @@ pub(crate) fn start(binaries: &Binaries, count: usize) {
         move || TestCluster::start(binaries, number)
     };
     let starting: Vec<_> = (0..count).map(|it| thread::spawn(start(it))).collect();
-    let clusters = starting
-        .into_iter()
-        .map(|it| it.join().expect("the cluster should start"));
+    let clusters = starting.into_iter().map(|it| it.join().expect("the cluster should start"));
     let clusters = CLUSTERS.get_or_init(|| clusters.collect());
     lock(&FREE).extend(clusters);
     clusters[0].on_interrupt(|| clusters.iter().for_each(|it| it.shutdown(false)));

@@ -42,34 +42,21 @@ impl Receiver {
             let is_busy =
                 body.contains(busy_for) && lock(&log).iter().all(|it| !it.body.contains(busy_for));
             let (at, path) = (Instant::now(), uri.path().to_owned());
-            lock(&log).push(Received {
-                at,
-                path,
-                headers,
-                body,
-            });
+            lock(&log).push(Received { at, path, headers, body });
             let (status, text) = match uri.path() {
                 "/hangs" => std::future::pending().await,
                 "/gone" => (StatusCode::GONE, "channel_is_archived"),
                 _ if is_busy => (StatusCode::TOO_MANY_REQUESTS, "rate_limited"),
                 _ => (StatusCode::OK, "ok"),
             };
-            (
-                status,
-                is_busy.then_some([("retry-after", RETRY_AFTER)]),
-                text,
-            )
+            (status, is_busy.then_some([("retry-after", RETRY_AFTER)]), text)
         };
-        let socket = cluster
-            .block_on(tokio::net::TcpListener::bind("127.0.0.1:0"))
-            .unwrap();
+        let socket = cluster.block_on(tokio::net::TcpListener::bind("127.0.0.1:0")).unwrap();
         Self {
             url: format!("http://{}", socket.local_addr().unwrap()),
             received,
             _task: cluster.spawn(async {
-                axum::serve(socket, Router::new().fallback(handle))
-                    .await
-                    .unwrap();
+                axum::serve(socket, Router::new().fallback(handle)).await.unwrap();
             }),
         }
     }
@@ -77,9 +64,6 @@ impl Receiver {
     /// Returns the requests to a path whose body contains a text.
     pub(crate) fn requests(&self, path: &str, text: &str) -> Vec<Received> {
         let all = lock(&self.received);
-        all.iter()
-            .filter(|it| it.path == path && it.body.contains(text))
-            .cloned()
-            .collect()
+        all.iter().filter(|it| it.path == path && it.body.contains(text)).cloned().collect()
     }
 }

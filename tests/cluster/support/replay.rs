@@ -32,12 +32,7 @@ pub(crate) struct Replay<'a> {
 
 impl<'a> Replay<'a> {
     pub(crate) fn new(cluster: &'a TestCluster, controller: &'a Account<'a>) -> Self {
-        Self {
-            cluster,
-            controller,
-            uids: BTreeMap::new(),
-            admitted: 0,
-        }
+        Self { cluster, controller, uids: BTreeMap::new(), admitted: 0 }
     }
 
     /// Replays one scenario, and panics on the first request that fails.
@@ -57,12 +52,7 @@ impl<'a> Replay<'a> {
     }
 
     fn send(&mut self, request: &Value) -> Result<(), String> {
-        let text = |pointer| {
-            request
-                .pointer(pointer)
-                .and_then(Value::as_str)
-                .unwrap_or("")
-        };
+        let text = |pointer| request.pointer(pointer).and_then(Value::as_str).unwrap_or("");
         let (user, plural) = (text("/userInfo/username"), text("/resource/resource"));
         let is_controller = user.starts_with("system:serviceaccount:");
         // Pods here are not the recorded ones: only their deletion is replayed, as a dry run.
@@ -82,17 +72,14 @@ impl<'a> Replay<'a> {
                 controller.request(method, path, body)
             } else {
                 // firebreak may not have seen what the user created just before.
-                Ok(within(Duration::from_secs(30), path, || {
-                    cluster.request(method, path, body)
-                }))
+                Ok(within(Duration::from_secs(30), path, || cluster.request(method, path, body)))
             }
         };
         match text("/operation") {
             "CREATE" => {
                 let mut created = send("POST", &collection, Some(&self.localize(request)))?;
                 let uid = created["metadata"]["uid"].take();
-                self.uids
-                    .insert(text("/object/metadata/uid").to_owned(), uid);
+                self.uids.insert(text("/object/metadata/uid").to_owned(), uid);
             }
             "UPDATE" => {
                 let mut object = self.localize(request);
@@ -119,8 +106,8 @@ impl<'a> Replay<'a> {
             owner["uid"] = if owner["kind"] == "Pod" {
                 let [namespace, name] =
                     [&request["namespace"], &owner["name"]].map(|it| it.as_str().unwrap());
-                self.cluster
-                    .get(&format!("/api/v1/namespaces/{namespace}/pods/{name}"))["metadata"]["uid"]
+                self.cluster.get(&format!("/api/v1/namespaces/{namespace}/pods/{name}"))["metadata"]
+                    ["uid"]
                     .take()
             } else {
                 self.uids[owner["uid"].as_str().unwrap()].clone()

@@ -21,10 +21,7 @@ pub(crate) fn assert_diagnosis_commands(
     run: &str,
 ) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let pages = root
-        .join("docs/runbook")
-        .read_dir()
-        .expect("docs/runbook should be readable");
+    let pages = root.join("docs/runbook").read_dir().expect("docs/runbook should be readable");
     let (mut count, mut failures) = (0, Vec::new());
     for page in pages {
         let page =
@@ -58,12 +55,8 @@ pub(crate) fn commands<'p>(page: &'p str, heading: &str) -> Vec<&'p str> {
 /// fails.
 pub(crate) fn run_shell(cluster: &TestCluster, command: &str) -> Result<String, String> {
     let binaries = [cluster.control_plane().binary("kubectl"), &firebreak()];
-    let dirs = binaries.map(|it| {
-        it.parent()
-            .expect("the binary should be in a directory")
-            .display()
-            .to_string()
-    });
+    let dirs = binaries
+        .map(|it| it.parent().expect("the binary should be in a directory").display().to_string());
     let path = std::env::var("PATH").unwrap_or_default();
     let result = Command::new("bash")
         .args(["-euc", command])

@@ -43,11 +43,8 @@ impl<'a> RunFixture<'a> {
     /// Starts `count` replicas that may inject in one namespace, or in all if `namespace` is
     /// `None`.
     pub(crate) fn start(cluster: &'a TestCluster, count: usize, namespace: Option<&str>) -> Self {
-        let webhooks = [
-            with_max_timeouts("backups.yaml"),
-            webhook_configurations("webhooks.yaml"),
-        ]
-        .concat();
+        let webhooks =
+            [with_max_timeouts("backups.yaml"), webhook_configurations("webhooks.yaml")].concat();
         let guarded =
             GuardedCluster::with_webhooks(cluster, count, &ReplicaSettings::default(), webhooks);
         let (watcher, watch) = RunWatcher::start(cluster);
@@ -89,14 +86,8 @@ impl<'a> RunFixture<'a> {
             "safety": {"minHealthy": 1},
             "recovery": recovery("2s"),
         });
-        let overrides = spec
-            .as_object()
-            .expect("the spec should be an object")
-            .clone();
-        merged
-            .as_object_mut()
-            .expect("the defaults should be an object")
-            .extend(overrides);
+        let overrides = spec.as_object().expect("the spec should be an object").clone();
+        merged.as_object_mut().expect("the defaults should be an object").extend(overrides);
         let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
             "metadata": {"name": name, "namespace": namespace}, "spec": merged});
         self.create(&object, "sanctionedexperiments");
@@ -146,18 +137,15 @@ impl<'a> RunFixture<'a> {
         };
         let history = self.until(name, "has no finalizer", is_released);
         let uid = text(&history.run, "/metadata/uid");
-        until(
-            &format!("{name} has no objects or reservations left"),
-            || {
-                let created = self.created_objects(uid);
-                let reservations = self.reservations(name);
-                if created.is_empty() && reservations.is_empty() {
-                    Ok(())
-                } else {
-                    Err(format!("{created:?} {reservations:?}"))
-                }
-            },
-        );
+        until(&format!("{name} has no objects or reservations left"), || {
+            let created = self.created_objects(uid);
+            let reservations = self.reservations(name);
+            if created.is_empty() && reservations.is_empty() {
+                Ok(())
+            } else {
+                Err(format!("{created:?} {reservations:?}"))
+            }
+        });
     }
 
     /// Returns the objects that are labelled with a run's UID.
@@ -173,10 +161,7 @@ impl<'a> RunFixture<'a> {
             "batch/v1/namespaces/guarded/jobs",
             "networking.k8s.io/v1/namespaces/guarded/networkpolicies",
         ];
-        let list = |path: &str| {
-            self.cluster()
-                .list(&format!("/apis/{path}?labelSelector={label}"))
-        };
+        let list = |path: &str| self.cluster().list(&format!("/apis/{path}?labelSelector={label}"));
         paths.into_iter().flat_map(list).collect()
     }
 
@@ -192,9 +177,7 @@ impl<'a> RunFixture<'a> {
     /// Applies a merge patch to the object at `/apis/<path>`.
     pub(crate) fn patch(&self, path: &str, patch: &Value) {
         let path = format!("/apis/{path}");
-        until(&path, || {
-            self.cluster().request("PATCH", &path, Some(patch))
-        });
+        until(&path, || self.cluster().request("PATCH", &path, Some(patch)));
     }
 
     /// Aborts a run, as its user would.
@@ -222,13 +205,9 @@ impl<'a> RunFixture<'a> {
             "litmuschaos.io/v1alpha1/chaosengines",
         ] {
             let path = format!("/apis/{kind}");
-            let remaining = self
-                .cluster()
-                .request("GET", &path, None)
-                .unwrap_or_default();
-            let (version, plural) = kind
-                .rsplit_once('/')
-                .expect("the path should end in a resource name");
+            let remaining = self.cluster().request("GET", &path, None).unwrap_or_default();
+            let (version, plural) =
+                kind.rsplit_once('/').expect("the path should end in a resource name");
             for it in remaining["items"].as_array().into_iter().flatten() {
                 let (namespace, name) =
                     (text(it, "/metadata/namespace"), text(it, "/metadata/name"));
@@ -240,8 +219,7 @@ impl<'a> RunFixture<'a> {
 
     /// Returns the name and UID of each ready pod of a StatefulSet.
     pub(crate) fn pods(&self, name: &str) -> Vec<(String, String)> {
-        self.cluster()
-            .ready_pods(GUARDED_NAMESPACE, &format!("app={name}"))
+        self.cluster().ready_pods(GUARDED_NAMESPACE, &format!("app={name}"))
     }
 }
 
@@ -254,13 +232,7 @@ impl Drop for RunFixture<'_> {
             &["delete", "emergencystops", "--all"],
             &["delete", kinds, "--all", &namespace, "--timeout=60s"],
             &["delete", "statefulsets", others, &namespace, "--wait=false"],
-            &[
-                "delete",
-                "clusterrolebinding,rolebinding",
-                ROLE,
-                &namespace,
-                "--ignore-not-found",
-            ],
+            &["delete", "clusterrolebinding,rolebinding", ROLE, &namespace, "--ignore-not-found"],
         ];
         for delete in deletions {
             drop(self.cluster().kubectl(delete).run());
@@ -299,10 +271,7 @@ pub(crate) fn nudge_recovering_runs(
                     "/apis/firebreak.dev/v1alpha1/namespaces/{namespace}/experimentruns/{name}"
                 );
                 let annotation = json!({"metadata": {"annotations": {"last-sample": sample}}});
-                if api_request(&client, "PATCH", &path, Some(&annotation))
-                    .await
-                    .is_ok()
-                {
+                if api_request(&client, "PATCH", &path, Some(&annotation)).await.is_ok() {
                     last.insert(name, sample);
                 }
             }
@@ -329,8 +298,5 @@ pub(crate) fn binding(namespace: Option<&str>) -> Value {
 
 /// Returns the string at a JSON pointer, or an empty string if there is none.
 pub(crate) fn text<'v>(value: &'v Value, path: &str) -> &'v str {
-    value
-        .pointer(path)
-        .and_then(Value::as_str)
-        .unwrap_or_default()
+    value.pointer(path).and_then(Value::as_str).unwrap_or_default()
 }

@@ -98,10 +98,7 @@ impl<'a> Sandbox<'a> {
     pub(crate) fn new(cluster: &'a TestCluster) -> Self {
         cluster.install_crds();
         cluster.ensure_nodes();
-        Self {
-            cluster,
-            created: RefCell::default(),
-        }
+        Self { cluster, created: RefCell::default() }
     }
 
     /// Creates an object and returns it as stored. Retries, because the webhook's cache may lag, or
@@ -110,9 +107,7 @@ impl<'a> Sandbox<'a> {
         self.delete_on_drop(object);
         let path = path_of(object);
         soon(&format!("{path} is created"), || {
-            let created = self
-                .cluster
-                .request("POST", &collection_of(object), Some(object));
+            let created = self.cluster.request("POST", &collection_of(object), Some(object));
             match created {
                 Err(error) if error.contains("already exists") => {
                     self.cluster.request("GET", &path, None)
@@ -133,9 +128,7 @@ impl<'a> Sandbox<'a> {
 
     /// Applies a merge patch as admin.
     pub(crate) fn patch(&self, path: &str, patch: &Value) {
-        soon(&format!("{path} is patched"), || {
-            self.cluster.request("PATCH", path, Some(patch))
-        });
+        soon(&format!("{path} is patched"), || self.cluster.request("PATCH", path, Some(patch)));
     }
 
     /// Applies a merge patch as the ServiceAccount `namespace:name` of a tool's controller.

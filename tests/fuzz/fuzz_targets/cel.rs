@@ -14,12 +14,7 @@ const COST_LIMIT: u64 = 20_000;
 const VARIABLES: [Declaration; 2] = [variable("object"), variable("oldObject")];
 
 const fn variable(name: &'static str) -> Declaration {
-    Declaration {
-        name,
-        kind: "dyn",
-        says: "",
-        example: "",
-    }
+    Declaration { name, kind: "dyn", says: "", example: "" }
 }
 
 struct Bindings([Json; 2]);

@@ -10,12 +10,8 @@ use firebreak::calendar::{Dialect, Schedule, zone};
 use jiff::{SignedDuration, Timestamp, tz::TimeZone};
 use libfuzzer_sys::fuzz_target;
 
-const DIALECTS: [Dialect; 4] = [
-    Dialect::Standard,
-    Dialect::Seconds,
-    Dialect::ChaosMesh,
-    Dialect::Ours,
-];
+const DIALECTS: [Dialect; 4] =
+    [Dialect::Standard, Dialect::Seconds, Dialect::ChaosMesh, Dialect::Ours];
 
 /// Number of ticks to check, and the period that the shortest gap covers.
 const MAX_TICKS: usize = 8;
@@ -35,10 +31,7 @@ fuzz_target!(|data: &str| {
 fn check_ticks(schedule: &Schedule, dialect: Dialect, start: Timestamp) {
     assert!(schedule.is_possible() || schedule.next_after(start).is_none());
     let (mut ticks, mut last) = (Vec::new(), start);
-    while let Some(tick) = schedule
-        .next_after(last)
-        .filter(|_| ticks.len() < MAX_TICKS)
-    {
+    while let Some(tick) = schedule.next_after(last).filter(|_| ticks.len() < MAX_TICKS) {
         assert!(tick > last, "{tick} is not after {last}");
         if dialect == Dialect::Ours {
             assert_eq!(schedule.previous_before_or_at(tick), Some(tick));

@@ -14,10 +14,7 @@ fuzz_target!(|data: &[u8]| {
     };
     let list = disaster::read(&document, None);
     assert_eq!(list, disaster::read(&document, None));
-    let errors = list
-        .findings
-        .iter()
-        .filter(|it| it.level == FindingLevel::Error);
+    let errors = list.findings.iter().filter(|it| it.level == FindingLevel::Error);
     let has_errors = errors.count() > 0;
     for scenario in &list.scenarios {
         let (key, kind, name) = ("workload", "StatefulSet", "db");

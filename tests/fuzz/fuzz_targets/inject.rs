@@ -49,9 +49,7 @@ struct MergedLookup<'a> {
 impl ClusterLookup for MergedLookup<'_> {
     fn namespace(&self, name: &str) -> Option<Object> {
         let namespaces = self.fuzzed.objects("", "Namespace", "").unwrap_or_default();
-        let found = namespaces
-            .into_iter()
-            .find(|it| it.reference().name == name);
+        let found = namespaces.into_iter().find(|it| it.reference().name == name);
         found.or_else(|| self.examples.namespace(name))
     }
 
@@ -90,10 +88,7 @@ fn assert_only_adds(before: &Value, after: &Value) {
         (Value::Object(before), Value::Array(_)) if before.is_empty() => {}
         (Value::Object(before), Value::Object(after)) => {
             for (key, value) in before.iter().filter(|(key, _)| *key != ANNOTATION) {
-                assert_only_adds(
-                    value,
-                    after.get(key).expect("an existing field was removed"),
-                );
+                assert_only_adds(value, after.get(key).expect("an existing field was removed"));
             }
         }
         (before, after) => assert_eq!(before, after, "an existing value was changed"),
@@ -110,10 +105,7 @@ fn check_injection(
     for warning in &injection.warnings {
         assert!(warning.len() <= MAX_WARNING_LEN && !warning.contains('\n'));
     }
-    let object = request
-        .object
-        .as_ref()
-        .expect("request should have an object");
+    let object = request.object.as_ref().expect("request should have an object");
     let after = injection.applied(object).expect("patch should apply");
     // Fields that the annotation lists may be changed or removed.
     if object.annotation(ANNOTATION).is_none() {
@@ -122,10 +114,7 @@ fn check_injection(
     let mut again = request.clone();
     again.object = Some(Object::new(after).expect("patched object should be valid"));
     let again = backup::inject(&again, defaults, context);
-    assert!(
-        again.patch.is_empty(),
-        "injection is not idempotent: {again:?}"
-    );
+    assert!(again.patch.is_empty(), "injection is not idempotent: {again:?}");
     injection
 }
 
@@ -139,16 +128,9 @@ fn check_input(data: &str, examples: &ManifestLookup) {
     };
     let object = object.in_namespace("databases");
     let fuzzed = parse_related(related);
-    let lookup = MergedLookup {
-        examples,
-        fuzzed: &fuzzed,
-    };
+    let lookup = MergedLookup { examples, fuzzed: &fuzzed };
     let schema = examples.schema(object.reference());
-    let context = InjectionContext {
-        schema: schema.as_ref(),
-        around: &lookup,
-        operators: &[],
-    };
+    let context = InjectionContext { schema: schema.as_ref(), around: &lookup, operators: &[] };
     let mut request = Request::create(object.clone(), User::named("engineer"));
     let created = check_injection(&request, &DEFAULTS, &context);
     let _ = backup::unprotected(&object, &lookup);

@@ -16,10 +16,7 @@ fuzz_target!(|data: &str| {
                 assert!((1..=lines).contains(&document.line));
                 let json = document.value.to_string();
                 let reparsed = yaml::read(&json, usize::MAX);
-                let reparsed = reparsed
-                    .into_iter()
-                    .next()
-                    .expect("JSON should yield a document");
+                let reparsed = reparsed.into_iter().next().expect("JSON should yield a document");
                 assert_eq!(reparsed.expect("JSON should parse").value, document.value);
             }
             Err(problem) => assert!(!problem.message.is_empty()),

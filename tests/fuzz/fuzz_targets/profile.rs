@@ -15,9 +15,7 @@ const PODS: &str = include_str!("../../../docs/profiles/pods.yaml");
 fuzz_target!(|text: &str| {
     let documents = [PODS, text].map(|it| yaml::read(it, 1 << 20));
     let documents = documents.into_iter().flatten().flatten();
-    let objects: Vec<Object> = documents
-        .filter_map(|it| Object::new(it.value).ok())
-        .collect();
+    let objects: Vec<Object> = documents.filter_map(|it| Object::new(it.value).ok()).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let mut seen = BTreeSet::new();
     for (_, group) in inventory.groups() {

@@ -40,10 +40,7 @@ fuzz_target!(|data: &[u8]| {
     assert_eq!(response["response"]["allowed"], !denied);
     if let (Some(suggestion), Some(object)) = (&verdict.suggestion, &request.object) {
         let changed = apply(object, &suggestion.changes).expect("suggested changes should apply");
-        let request = Request {
-            object: Some(changed),
-            ..request.clone()
-        };
+        let request = Request { object: Some(changed), ..request.clone() };
         let verdict = judge(inventory, policies, &request, now());
         assert_ne!(verdict.decision, Decision::Deny, "{}", verdict.explain());
     }

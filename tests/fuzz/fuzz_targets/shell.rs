@@ -12,10 +12,7 @@ use serde_json::json;
 fn allow_caught_panics() {
     let abort = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
-        if !info
-            .location()
-            .is_some_and(|it| it.file().contains("brush-parser"))
-        {
+        if !info.location().is_some_and(|it| it.file().contains("brush-parser")) {
             abort(info);
         }
     }));

@@ -38,14 +38,8 @@ const PANEL_HEIGHT: u64 = 8;
 /// Placeholders in the panel table, and the label matchers on dashboard variables that replace
 /// them.
 const PLACEHOLDERS: [(&str, &str); 2] = [
-    (
-        "{OF",
-        "{namespace=~\"$namespace\", database=~\"$database\", experiment=~\"$experiment\"",
-    ),
-    (
-        "{THESE",
-        "{namespace=~\"$namespace\", experiment=~\"$experiment\"",
-    ),
+    ("{OF", "{namespace=~\"$namespace\", database=~\"$database\", experiment=~\"$experiment\""),
+    ("{THESE", "{namespace=~\"$namespace\", experiment=~\"$experiment\""),
 ];
 
 fn datasource() -> Value {
@@ -100,11 +94,7 @@ fn visualization(view: &str) -> (&'static str, Value, Value) {
             json!({"mergeValues": true, "showValue": "never", "rowHeight": 0.9,
                 "legend": {"displayMode": "list", "placement": "bottom", "showLegend": false}}),
         ),
-        "table" => (
-            "table",
-            json!({}),
-            json!({"showHeader": true, "cellHeight": "sm"}),
-        ),
+        "table" => ("table", json!({}), json!({"showHeader": true, "cellHeight": "sm"})),
         other => panic!("unknown view {other:?}"),
     }
 }
@@ -240,10 +230,8 @@ fn dashboard_queries() -> Vec<Query> {
     let table = document(PANEL_TABLE);
     let rows = table.as_array().unwrap().iter();
     let quiet = rows.flat_map(|row| row["panels"].as_array().unwrap());
-    let quiet: Vec<&str> = quiet
-        .filter(|it| it["quiet"] == true)
-        .map(|it| string_field(it, "title"))
-        .collect();
+    let quiet: Vec<&str> =
+        quiet.filter(|it| it["quiet"] == true).map(|it| string_field(it, "title")).collect();
     let mut all = Vec::new();
     for panel in dashboard["panels"].as_array().unwrap() {
         let title = string_field(panel, "title");
@@ -274,11 +262,8 @@ fn expand_variables(expr: &str) -> String {
         ("$database", ".*"),
         ("$experiment", ".*"),
     ];
-    let query = variables
-        .iter()
-        .fold(expr.to_owned(), |expr, (name, value)| {
-            expr.replace(name, value)
-        });
+    let query =
+        variables.iter().fold(expr.to_owned(), |expr, (name, value)| expr.replace(name, value));
     assert!(!query.contains('$'), "{query}");
     query
 }
@@ -340,11 +325,8 @@ fn record_runs(metrics: &Metrics) {
         &[],
         &experiment_labels("pod-kill", "PodKill"),
     );
-    let breach = Event {
-        phase: RunPhase::Active,
-        after: seconds(10),
-        action: "probe bad".to_owned(),
-    };
+    let breach =
+        Event { phase: RunPhase::Active, after: seconds(10), action: "probe bad".to_owned() };
     let aborted = collect_samples(
         &mut World::new(Fault::Delay, PreRunBackup::Never),
         &[breach],
@@ -352,12 +334,8 @@ fn record_runs(metrics: &Metrics) {
     );
     metrics.record(&passes);
     metrics.record(&aborted);
-    for family in [
-        Family::Detection,
-        Family::RoleChangeTime,
-        Family::ProbeRequests,
-        Family::Faults,
-    ] {
+    for family in [Family::Detection, Family::RoleChangeTime, Family::ProbeRequests, Family::Faults]
+    {
         let mut samples = zero_init::experiment_zeros(&experiment_labels("pod-kill", "PodKill"));
         samples.retain(|it| it.family == family);
         for it in &mut samples {
@@ -381,13 +359,8 @@ fn gauge_samples() -> Vec<Sample> {
     let closed = status(json!({"phase": "Closed", "since": now, "outcome": "Passed",
         "reason": "Recovered", "score": 100, "recovery": {"clockStart": now, "deadline": now,
             "seconds": {"low": 1, "high": 20}}}));
-    let runs =
-        [("pod-kill-2", &open), ("pod-kill-1", &closed)].map(|(name, status)| RunGaugeInput {
-            namespace: "db",
-            name,
-            spec: &spec,
-            status,
-        });
+    let runs = [("pod-kill-2", &open), ("pod-kill-1", &closed)]
+        .map(|(name, status)| RunGaugeInput { namespace: "db", name, spec: &spec, status });
     let experiment_status: SanctionedExperimentStatus =
         serde_json::from_value(json!({"nextTicks": [now, now], "lastHandledTick": now})).unwrap();
     let experiment = ExperimentGaugeInput {
@@ -406,21 +379,12 @@ fn gauge_samples() -> Vec<Sample> {
     };
     let mut all = experiment_gauges(&[experiment], &runs);
     all.extend(emergency_stop_gauges(Some(&[now])));
-    let probes = [
-        (Family::ProbeSuccess, "writes"),
-        (Family::ProbeLatency, "0.99"),
-    ];
+    let probes = [(Family::ProbeSuccess, "writes"), (Family::ProbeLatency, "0.99")];
     let labels = ["db", "pod-kill", "Cluster db/pg", "PodKill", "pod-kill-2"];
-    all.extend(probes.map(|(family, last)| {
-        Sample {
-            family,
-            labels: labels
-                .iter()
-                .chain([&last])
-                .map(|it| (*it).to_owned())
-                .collect(),
-            number: 1.0,
-        }
+    all.extend(probes.map(|(family, last)| Sample {
+        family,
+        labels: labels.iter().chain([&last]).map(|it| (*it).to_owned()).collect(),
+        number: 1.0,
     }));
     all.push(Sample {
         family: Family::Reservations,
@@ -439,9 +403,7 @@ fn dashboard_alert_and_doc_queries_succeed_in_prometheus() {
     record_process_metrics(&metrics);
     metrics.record(&zero_init::global_zeros());
     for (name, fault) in [("pod-kill", "PodKill"), ("delay", "NetworkDelay")] {
-        metrics.record(&zero_init::experiment_zeros(&experiment_labels(
-            name, fault,
-        )));
+        metrics.record(&zero_init::experiment_zeros(&experiment_labels(name, fault)));
     }
     // A counter only shows an increase if it was scraped at zero first.
     prometheus.wait_for_data("count_over_time(firebreak_leader[1m]) > 1");
@@ -492,10 +454,7 @@ fn is_nan(series: &Value) -> bool {
 fn promtool_accepts_the_metrics_exposition() {
     let metrics = Metrics::default();
     for row in FAMILIES {
-        metrics.replace_by_name(
-            row.name,
-            &[row.labels.iter().map(ToString::to_string).collect()],
-        );
+        metrics.replace_by_name(row.name, &[row.labels.iter().map(ToString::to_string).collect()]);
     }
     let exposition = metrics.encode();
     assert!(FAMILIES.iter().all(|it| exposition.contains(it.name)));
@@ -505,13 +464,8 @@ fn promtool_accepts_the_metrics_exposition() {
 #[test]
 fn every_queried_metric_is_exported() {
     let names: Vec<&str> = FAMILIES.iter().map(|it| it.name).collect();
-    for it in [dashboard_queries(), rule_queries(), doc_queries()]
-        .iter()
-        .flatten()
-    {
-        let tokens = it
-            .expr
-            .split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+    for it in [dashboard_queries(), rule_queries(), doc_queries()].iter().flatten() {
+        let tokens = it.expr.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
         for token in tokens.filter(|it| it.starts_with("firebreak_")) {
             let endings = ["_bucket", "_sum", "_count"];
             let family = endings.iter().find_map(|end| token.strip_suffix(end));

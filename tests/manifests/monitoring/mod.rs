@@ -27,10 +27,7 @@ fn document(path: &str) -> Value {
     let documents = yaml::read(&source(path).text, yaml::MAX_DOCUMENT_BYTES);
     let mut documents = documents.into_iter().map(|it| it.unwrap().value);
     let document = documents.next().unwrap();
-    assert!(
-        documents.next().is_none(),
-        "{path} contains more than one document"
-    );
+    assert!(documents.next().is_none(), "{path} contains more than one document");
     document
 }
 
@@ -42,7 +39,5 @@ fn rules_of(path: &str) -> Vec<Value> {
 }
 
 fn string_field<'v>(value: &'v Value, key: &str) -> &'v str {
-    value[key]
-        .as_str()
-        .unwrap_or_else(|| panic!("no {key} in {value}"))
+    value[key].as_str().unwrap_or_else(|| panic!("no {key} in {value}"))
 }

@@ -18,19 +18,11 @@ const RULE_TESTS: &str = "tests/manifests/monitoring/rules.test.yaml";
 const RUNBOOK_DIR: &str = "docs/runbook/";
 
 /// Required headings of every runbook.
-const HEADINGS: [&str; 4] = [
-    "## Meaning",
-    "## Diagnosis",
-    "## Mitigation",
-    "## Harmless when",
-];
+const HEADINGS: [&str; 4] = ["## Meaning", "## Diagnosis", "## Mitigation", "## Harmless when"];
 
 fn alerts() -> BTreeSet<String> {
     let rules = rules_of(RULES);
-    rules
-        .iter()
-        .map(|it| string_field(it, "alert").to_owned())
-        .collect()
+    rules.iter().map(|it| string_field(it, "alert").to_owned()).collect()
 }
 
 /// Wraps a rule file in a PrometheusRule for the Prometheus Operator.
@@ -50,10 +42,7 @@ fn to_prometheus_rule(name: &str, rules: &str) -> String {
 
 #[test]
 fn prometheus_rule_objects_match_the_rule_files() {
-    for (name, path) in [
-        ("firebreak", RULES),
-        ("firebreak-former-names", FORMER_NAMES),
-    ] {
+    for (name, path) in [("firebreak", RULES), ("firebreak-former-names", FORMER_NAMES)] {
         let file = path.replace(".yaml", "-prometheusrule.yaml");
         let generated = to_prometheus_rule(name, &source(path).text);
         assert_up_to_date(&file, &generated);
@@ -68,23 +57,14 @@ fn alerts_and_runbooks_correspond() {
         let name = path.strip_prefix(RUNBOOK_DIR)?.strip_suffix(".md")?;
         (name != "README").then(|| name.to_owned())
     };
-    let names: BTreeSet<String> = runbooks
-        .iter()
-        .filter_map(|it| alert_name(&it.path))
-        .collect();
+    let names: BTreeSet<String> = runbooks.iter().filter_map(|it| alert_name(&it.path)).collect();
     assert_eq!(names, alerts());
     for rule in rules_of(RULES) {
         let alert = string_field(&rule, "alert");
         let annotations = &rule["annotations"];
-        assert_eq!(
-            string_field(annotations, "runbook_url"),
-            format!("{RUNBOOK_DIR}{alert}.md")
-        );
+        assert_eq!(string_field(annotations, "runbook_url"), format!("{RUNBOOK_DIR}{alert}.md"));
         assert!(string_field(annotations, "summary").len() < 120, "{alert}");
-        assert!(
-            string_field(annotations, "description").ends_with('.'),
-            "{alert}"
-        );
+        assert!(string_field(annotations, "description").ends_with('.'), "{alert}");
         let severity = string_field(&rule["labels"], "severity");
         let valid = ["critical", "warning", "info", "none"].contains(&severity);
         assert!(valid, "{alert}: {severity}");
@@ -94,11 +74,7 @@ fn alerts_and_runbooks_correspond() {
         assert!(runbook.text.starts_with(&title), "{}", runbook.path);
         let positions = HEADINGS.map(|it| runbook.text.find(&format!("\n{it}\n")));
         let in_order = positions.iter().all(Option::is_some) && positions.is_sorted();
-        assert!(
-            in_order,
-            "{}: expected the headings {HEADINGS:?}, in this order",
-            runbook.path
-        );
+        assert!(in_order, "{}: expected the headings {HEADINGS:?}, in this order", runbook.path);
     }
     let index = source("docs/runbook/README.md").text;
     for alert in alerts() {
@@ -117,16 +93,8 @@ fn every_alert_is_tested_firing_and_not_firing() {
             set.insert(string_field(case, "alertname").to_owned());
         }
     }
-    assert_eq!(
-        fires,
-        alerts(),
-        "every alert needs a test in which it fires"
-    );
-    assert_eq!(
-        silent,
-        alerts(),
-        "every alert needs a test in which it does not fire"
-    );
+    assert_eq!(fires, alerts(), "every alert needs a test in which it fires");
+    assert_eq!(silent, alerts(), "every alert needs a test in which it does not fire");
 }
 
 /// Upper-case words are placeholders for the reader's own names. `--help` keeps the commands from
@@ -164,11 +132,7 @@ pub(super) fn promtool(arguments: &[&str], input: &str) {
     drop(stdin);
     let output = child.wait_with_output().unwrap();
     let printed = [output.stdout, output.stderr].concat();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&printed)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&printed));
 }
 
 #[test]
@@ -191,10 +155,7 @@ fn standalone_manifests_parse_and_honor_labels() {
         }
     }
     let monitor = document("manifests/monitoring/podmonitor.yaml");
-    assert_eq!(
-        monitor["spec"]["podMetricsEndpoints"][0]["honorLabels"],
-        true
-    );
+    assert_eq!(monitor["spec"]["podMetricsEndpoints"][0]["honorLabels"], true);
     let scrape = document("manifests/monitoring/scrape.yaml");
     assert_eq!(scrape["scrape_configs"][0]["honor_labels"], true);
 }

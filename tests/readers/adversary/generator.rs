@@ -35,9 +35,7 @@ impl Kind {
                 spec: version["schema"]["openAPIV3Schema"]["properties"]["spec"].clone(),
             }
         };
-        crds.filter(|it| it["kind"] == "CustomResourceDefinition")
-            .map(kind)
-            .collect()
+        crds.filter(|it| it["kind"] == "CustomResourceDefinition").map(kind).collect()
     }
 
     /// Generates a random object of this kind.
@@ -58,9 +56,7 @@ fn one_of<T: Copy>(rng: &mut Rng, all: &[T]) -> T {
 fn typical_strings(name: &str) -> Option<&'static [&'static str]> {
     let choices: &'static [&'static str] = match name {
         "namespaces" | "appns" => &["db", "db", "web", "gone", ""],
-        "value" => &[
-            "1", "2", "3", "34", "50", "100", "0", "-1", "101", "+2", "007", "half", "",
-        ],
+        "value" => &["1", "2", "3", "34", "50", "100", "0", "-1", "101", "+2", "007", "half", ""],
         "duration" | "deadline" => &["30s", "5m", "1h30m", "90s", "2m", "0", "", "1d", "-5m"],
         "nodes" => &["node-0", "node-1", "node-2", "gone"],
         "podPhaseSelectors" => &["Running", "!Running", "Succeeded", "Pending", "running"],
@@ -170,9 +166,7 @@ fn value(rng: &mut Rng, name: &str, schema: &Value, depth: usize) -> Value {
         "array" => {
             let max = if depth < MAX_DEPTH { 3 } else { 1 };
             let count = rng.usize(..max);
-            (0..count)
-                .map(|_| value(rng, name, &schema["items"], depth + 1))
-                .collect()
+            (0..count).map(|_| value(rng, name, &schema["items"], depth + 1)).collect()
         }
         "integer" | "number" => json!(one_of(rng, &[0_i64, 1, 2, 5, 50, 100, -1, i64::MAX])),
         "boolean" => json!(rng.bool()),

@@ -100,9 +100,8 @@ impl Selector {
         if !self.pods.is_empty() {
             for (namespace, names) in &self.pods {
                 for name in names {
-                    let found = pods
-                        .iter()
-                        .position(|it| it.namespace == namespace && it.name == name);
+                    let found =
+                        pods.iter().position(|it| it.namespace == namespace && it.name == name);
                     list.extend(found);
                 }
             }
@@ -112,37 +111,21 @@ impl Selector {
             return None;
         }
         let own_namespace = [own_namespace.to_owned()];
-        let namespaces = if self.namespaces.is_empty() {
-            &own_namespace[..]
-        } else {
-            &self.namespaces
-        };
+        let namespaces =
+            if self.namespaces.is_empty() { &own_namespace[..] } else { &self.namespaces };
         for ns in namespaces {
             let is_selected = |(_, pod): &(usize, &Pod)| pod.namespace == ns && self.matches(pod);
-            list.extend(
-                pods.iter()
-                    .enumerate()
-                    .filter(is_selected)
-                    .map(|(at, _)| at),
-            );
+            list.extend(pods.iter().enumerate().filter(is_selected).map(|(at, _)| at));
         }
         Some(list)
     }
 
     /// Whether the selection fails in Chaos Mesh.
     fn fails(&self) -> bool {
-        let supported = [
-            "metadata.name",
-            "metadata.namespace",
-            "spec.nodeName",
-            "status.phase",
-        ];
+        let supported = ["metadata.name", "metadata.namespace", "spec.nodeName", "status.phase"];
         let mut expressions = self.expression_selectors.iter();
         self.nodes.iter().any(|it| !NODES.contains(&it.as_str()))
-            || self
-                .field_selectors
-                .keys()
-                .any(|it| !supported.contains(&it.as_str()))
+            || self.field_selectors.keys().any(|it| !supported.contains(&it.as_str()))
             || expressions.any(|it| match it.operator.as_str() {
                 "In" | "NotIn" => it.values.is_empty(),
                 "Exists" | "DoesNotExist" => !it.values.is_empty(),
@@ -187,15 +170,9 @@ impl Selector {
     }
 
     fn matches_phase(&self, phase: &str) -> bool {
-        let mut excluded = self
-            .pod_phase_selectors
-            .iter()
-            .filter_map(|it| it.strip_prefix('!'));
-        let mut included = self
-            .pod_phase_selectors
-            .iter()
-            .filter(|it| !it.starts_with('!'))
-            .peekable();
+        let mut excluded = self.pod_phase_selectors.iter().filter_map(|it| it.strip_prefix('!'));
+        let mut included =
+            self.pod_phase_selectors.iter().filter(|it| !it.starts_with('!')).peekable();
         let any = included.peek().is_none();
         !excluded.any(|it| it == phase) && (any || included.any(|it| it == phase))
     }

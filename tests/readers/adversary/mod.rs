@@ -38,13 +38,7 @@ const fn pod(
     labels: [(&'static str, &'static str); 2],
     node: &'static str,
 ) -> Pod {
-    Pod {
-        namespace,
-        name,
-        labels,
-        node,
-        phase: "Running",
-    }
+    Pod { namespace, name, labels, node, phase: "Running" }
 }
 
 /// A database, its clients, and its last backup, which has completed.
@@ -54,10 +48,7 @@ const PODS: [Pod; 6] = [
     pod("db", "pg-2", [("app", "pg"), ("role", "replica")], "node-2"),
     pod("web", "api-0", [("app", "api"), ("tier", "web")], "node-0"),
     pod("web", "api-1", [("app", "api"), ("tier", "web")], "node-1"),
-    Pod {
-        phase: "Succeeded",
-        ..pod("db", "job-0", [("app", "job"), ("tier", "batch")], "node-1")
-    },
+    Pod { phase: "Succeeded", ..pod("db", "job-0", [("app", "job"), ("tier", "batch")], "node-1") },
 ];
 
 fn world() -> Inventory {
@@ -99,11 +90,10 @@ fn kinds() -> Vec<Kind> {
         files.sort();
         let contents = files.iter().map(|it| std::fs::read_to_string(it).unwrap());
         let defined = contents.flat_map(|it| Kind::read(&it));
-        kinds.extend(defined.filter(|it| {
-            ACTIVE_KIND_SUFFIXES
-                .iter()
-                .any(|suffix| it.name.ends_with(suffix))
-        }));
+        kinds.extend(
+            defined
+                .filter(|it| ACTIVE_KIND_SUFFIXES.iter().any(|suffix| it.name.ends_with(suffix))),
+        );
     }
     kinds
 }
@@ -128,16 +118,11 @@ fn check_soundness(
     let mut hit = 0;
     for (id, group) in world.groups() {
         let members: BTreeSet<usize> = group.members.iter().filter_map(number).collect();
-        let drawn: BTreeSet<usize> = list
-            .iter()
-            .copied()
-            .filter(|it| members.contains(it))
-            .collect();
+        let drawn: BTreeSet<usize> =
+            list.iter().copied().filter(|it| members.contains(it)).collect();
         let hits = drawn.len().min(*max);
         let impacts = assessment.into_iter().flat_map(|it| &it.blast.impacts);
-        let reported = impacts
-            .filter(|it| it.group == id)
-            .map(|it| it.hits as usize);
+        let reported = impacts.filter(|it| it.group == id).map(|it| it.hits as usize);
         let reported = reported.sum::<usize>();
         if reported < hits {
             return Err(format!(
@@ -153,9 +138,7 @@ fn check_soundness(
 /// Schedule.
 fn selecting_spec(manifest: &Value) -> &Value {
     let spec = &manifest["spec"];
-    let kind = spec["type"]
-        .as_str()
-        .filter(|_| manifest["kind"] == "Schedule");
+    let kind = spec["type"].as_str().filter(|_| manifest["kind"] == "Schedule");
     match kind.and_then(|it| it.strip_suffix("Chaos")) {
         Some(kind) => &spec[kind.to_lowercase() + "Chaos"],
         None => spec,
@@ -172,11 +155,7 @@ fn timed(evaluate: impl Fn() -> Verdict) -> (Verdict, Duration) {
     };
     let (verdict, first) = once();
     let counts = !cfg!(debug_assertions);
-    let more = if counts && first > MAX_VERDICT_TIME {
-        9
-    } else {
-        0
-    };
+    let more = if counts && first > MAX_VERDICT_TIME { 9 } else { 0 };
     let elapsed = (0..more).map(|_| once().1).fold(first, Duration::min);
     (verdict, elapsed)
 }
@@ -214,16 +193,9 @@ fn verdict_never_underestimates_generated_objects() {
         hitting += u64::from(result.as_ref().is_ok_and(|hit| *hit > 0));
         if let Err(error) = result {
             let kind = manifest["kind"].as_str().unwrap_or_default().to_owned();
-            let describe = || {
-                format!(
-                    "seed {seed}: {error}\n{}\n{}",
-                    manifest["spec"],
-                    verdict.explain()
-                )
-            };
-            failures
-                .entry((kind, error.clone()))
-                .or_insert_with(describe);
+            let describe =
+                || format!("seed {seed}: {error}\n{}\n{}", manifest["spec"], verdict.explain());
+            failures.entry((kind, error.clone())).or_insert_with(describe);
         }
     }
     let (slowest_time, slowest_seed) = slowest;
@@ -231,13 +203,6 @@ fn verdict_never_underestimates_generated_objects() {
         "{cases} objects, {compared} selections compared, {hitting} of them may hit a pod, slowest verdict {slowest_time:?} (seed {slowest_seed})"
     );
     assert!(compared > cases / 10 && hitting >= compared / 100);
-    assert!(
-        cfg!(debug_assertions) || slowest_time <= MAX_VERDICT_TIME,
-        "{slowest:?}"
-    );
-    assert!(
-        failures.is_empty(),
-        "{}",
-        failures.into_values().collect::<Vec<_>>().join("\n")
-    );
+    assert!(cfg!(debug_assertions) || slowest_time <= MAX_VERDICT_TIME, "{slowest:?}");
+    assert!(failures.is_empty(), "{}", failures.into_values().collect::<Vec<_>>().join("\n"));
 }

@@ -22,12 +22,7 @@ fn release(tag: &str) -> Shop {
 }
 
 fn delete(label: &str, kind: &str, variables: &[(&str, &str)]) -> Value {
-    engine(
-        "pod-delete",
-        label,
-        kind,
-        &[&[DURATION], variables].concat(),
-    )
+    engine("pod-delete", label, kind, &[&[DURATION], variables].concat())
 }
 
 fn with_component(mut engine: Value, name: &str, value: Value) -> Value {
@@ -56,11 +51,7 @@ fn release_1_selects_by_label_if_a_named_pod_is_missing() {
     assert_eq!(old.reasons(&named("gone-0")), ["PrimaryAtRisk"]);
     assert_eq!(old.pods_hit(&named("gone-0")), 1);
     assert!(old.warns(&named("gone-0"), "selects pods by label instead"));
-    assert!(
-        old.violation(&named("pg-1,gone-0"), "PrimaryAtRisk")
-            .field
-            .ends_with("appinfo")
-    );
+    assert!(old.violation(&named("pg-1,gone-0"), "PrimaryAtRisk").field.ends_with("appinfo"));
     assert_eq!(release("2.0.0").reasons(&named("gone-0")), ALLOWED);
 }
 
@@ -74,12 +65,7 @@ fn releases_before_2_7_ignore_the_node_label_of_pod_faults() {
 
 #[test]
 fn node_selection_that_an_old_release_may_ignore_is_denied() {
-    let drill = engine(
-        "node-taint",
-        "app=pg",
-        "cluster",
-        &[("TARGET_NODE", "node-3")],
-    );
+    let drill = engine("node-taint", "app=pg", "cluster", &[("TARGET_NODE", "node-3")]);
     let with_tag = |tag| Shop::new().with(chaos_experiment("node-taint", tag));
     assert_eq!(with_tag("1.13.6").reasons(&drill), ALLOWED);
     assert_eq!(with_tag("1.9.1").reasons(&drill), ["Unreadable"]);
@@ -122,11 +108,7 @@ fn rounds_overlap_if_the_wait_is_skipped() {
 
 #[test]
 fn serial_deletion_waits_after_each_pod_of_a_deployment() {
-    let all = [
-        ONE_ROUND,
-        ("PODS_AFFECTED_PERC", "100"),
-        ("SEQUENCE", "serial"),
-    ];
+    let all = [ONE_ROUND, ("PODS_AFFECTED_PERC", "100"), ("SEQUENCE", "serial")];
     let hit = |label, kind| Shop::new().pods_hit(&delete(label, kind, &all));
     assert_eq!(hit("app=web", "deployment"), 1);
     assert_eq!(hit("app=queue", "statefulset"), 4);
@@ -149,14 +131,7 @@ fn scheduled_engines_on_a_deployment_do_not_overlap() {
 
 #[test]
 fn variable_that_the_fault_never_reads_is_a_warning() {
-    let hog = |fault| {
-        engine(
-            fault,
-            "app=web",
-            "deployment",
-            &[("CPU_LOAD", "50"), KILL_COMMAND],
-        )
-    };
+    let hog = |fault| engine(fault, "app=web", "deployment", &[("CPU_LOAD", "50"), KILL_COMMAND]);
     let (shop, drill) = (Shop::new(), hog("pod-cpu-hog"));
     assert_eq!(shop.reasons(&drill), ALLOWED);
     assert!(shop.warns(&drill, "pod-cpu-hog does not read this variable"));
@@ -205,27 +180,12 @@ fn remedy_for_too_many_pods_removes_the_violation() {
     shop.assert_remedy(&three, REASON, "[TARGET_PODS]", "list at most 2 pods");
     assert_eq!(shop.reasons(&named("queue-0,queue-1")), ALLOWED);
 
-    let scaled = |count| {
-        engine(
-            "pod-autoscaler",
-            "app=web",
-            "deployment",
-            &[("REPLICA_COUNT", count)],
-        )
-    };
+    let scaled =
+        |count| engine("pod-autoscaler", "app=web", "deployment", &[("REPLICA_COUNT", count)]);
     let shop = shop.with(json!({"apiVersion": "apps/v1", "kind": "Deployment",
         "metadata": {"name": "web", "namespace": "shop", "labels": {"app": "web"}}, "spec": {"replicas": 4}}));
-    shop.assert_remedy(
-        &scaled("0"),
-        "MinHealthyBreached",
-        "[REPLICA_COUNT]",
-        "at least 4",
-    );
-    assert!(
-        !shop
-            .reasons(&scaled("4"))
-            .contains(&"MinHealthyBreached".to_owned())
-    );
+    shop.assert_remedy(&scaled("0"), "MinHealthyBreached", "[REPLICA_COUNT]", "at least 4");
+    assert!(!shop.reasons(&scaled("4")).contains(&"MinHealthyBreached".to_owned()));
 }
 
 #[test]
@@ -233,14 +193,7 @@ fn remedy_for_the_primary_removes_the_violation() {
     const REASON: &str = "PrimaryAtRisk";
     let shop = Shop::new();
     let advice = "target only nodes that do not run pg-0";
-    let drain = |node| {
-        engine(
-            "node-drain",
-            "app=web",
-            "deployment",
-            &[("TARGET_NODE", node)],
-        )
-    };
+    let drain = |node| engine("node-drain", "app=web", "deployment", &[("TARGET_NODE", node)]);
     shop.assert_remedy(&drain("node-0"), REASON, "[TARGET_NODE]", advice);
     assert_eq!(shop.reasons(&drain("node-1")), ALLOWED);
 
@@ -261,17 +214,8 @@ fn remedies_for_duration_and_intensity_name_the_variable() {
         |variables: &[(&str, &str)]| engine("pod-cpu-hog", "app=web", "deployment", variables);
     let heavy = hog(&[("TOTAL_CHAOS_DURATION", "7200")]);
     shop.assert_remedy(&heavy, "IntensityExceeded", "[CPU_LOAD]", "on one core");
-    shop.assert_remedy(
-        &heavy,
-        "DurationExceeded",
-        "[TOTAL_CHAOS_DURATION]",
-        "seconds",
-    );
-    let light = [
-        ("CPU_CORES", "1"),
-        ("CPU_LOAD", "95"),
-        ("PODS_AFFECTED_PERC", "50"),
-    ];
+    shop.assert_remedy(&heavy, "DurationExceeded", "[TOTAL_CHAOS_DURATION]", "seconds");
+    let light = [("CPU_CORES", "1"), ("CPU_LOAD", "95"), ("PODS_AFFECTED_PERC", "50")];
     assert_eq!(shop.reasons(&hog(&light)), ALLOWED);
     let serial = hog(&[&light[..], &[("SEQUENCE", "serial")]].concat());
     // The two targets take a minute each.

@@ -13,11 +13,7 @@ fn stress_chaos(stressors: &Value) -> Value {
 
 /// Returns memory stress on one pod of `web`, for each tool.
 fn drills() -> [Value; 4] {
-    let matchers = [
-        ("labels", "app=web"),
-        ("evict-count", "1"),
-        ("timeout", "60"),
-    ];
+    let matchers = [("labels", "app=web"), ("evict-count", "1"), ("timeout", "60")];
     [
         stress_chaos(&json!({"memory": {"size": "100%", "workers": 1}})),
         engine("pod-memory-hog", "app=web", "deployment", &[]),
@@ -75,10 +71,7 @@ fn cpu_stress_reaches_the_node_only_together_with_memory_stress() {
     let both = stress_chaos(&json!({"cpu": cpu, "memory": {"workers": 1}}));
     assert_eq!(Shop::new().pods_hit(&stress_chaos(&json!({"cpu": cpu}))), 1);
     assert_eq!(Shop::new().pods_hit(&both), 3);
-    assert_eq!(
-        shop_with(|spec| spec["resources"] = limit("1Gi")).pods_hit(&both),
-        1
-    );
+    assert_eq!(shop_with(|spec| spec["resources"] = limit("1Gi")).pods_hit(&both), 1);
 }
 
 #[test]
@@ -86,9 +79,7 @@ fn live_stress_without_a_limit_counts_against_other_pods_of_the_node() {
     let mut live = drills()[0].clone();
     live["spec"]["selector"] = json!({"pods": {"shop": ["web-1"]}});
     let delete = blade("pod pod delete", &[("names", "pg-2")]);
-    Shop::new()
-        .with(live.clone())
-        .violation(&delete, "ConcurrencyExceeded");
+    Shop::new().with(live.clone()).violation(&delete, "ConcurrencyExceeded");
     let limited = shop_with(|spec| spec["resources"] = limit("1Gi"));
     assert_eq!(limited.with(live).reasons(&delete), ALLOWED);
 }

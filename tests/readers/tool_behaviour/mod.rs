@@ -33,30 +33,18 @@ struct Shop {
 
 impl Shop {
     fn new() -> Self {
-        let mut all = vec![
-            json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
+        let mut all = vec![json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
                 "metadata": {"name": "pg", "namespace": "shop"}, "spec": {"instances": 3},
                 "status": {"phase": "Cluster in healthy state", "currentPrimary": "pg-0",
                     "targetPrimary": "pg-0", "readyInstances": 3,
-                    "conditions": [{"type": "Ready", "status": "True"}]}}),
-        ];
+                    "conditions": [{"type": "Ready", "status": "True"}]}})];
         for number in 0..4 {
             let labels = json!({"zone": format!("z{number}")});
             all.push(json!({"apiVersion": "v1", "kind": "Node",
                 "metadata": {"name": format!("node-{number}"), "labels": labels}}));
             let hash = json!({"pod-template-hash": "5d8f7"});
-            all.push(pod(
-                "web",
-                number,
-                ["apps/v1", "ReplicaSet", "web-5d8f7"],
-                hash,
-            ));
-            all.push(pod(
-                "queue",
-                number,
-                ["apps/v1", "StatefulSet", "queue"],
-                json!({}),
-            ));
+            all.push(pod("web", number, ["apps/v1", "ReplicaSet", "web-5d8f7"], hash));
+            all.push(pod("queue", number, ["apps/v1", "StatefulSet", "queue"], json!({})));
         }
         for (number, role) in ["primary", "replica", "replica"].iter().enumerate() {
             let labels = json!({"cnpg.io/cluster": "pg", "cnpg.io/podRole": "instance",
@@ -64,10 +52,7 @@ impl Shop {
             let owner = ["postgresql.cnpg.io/v1", "Cluster", "pg"];
             all.push(pod("pg", number, owner, labels));
         }
-        Self {
-            objects: all,
-            policies: objects(DEFAULT_POLICIES, "default policies"),
-        }
+        Self { objects: all, policies: objects(DEFAULT_POLICIES, "default policies") }
     }
 
     fn with(mut self, object: Value) -> Self {
@@ -87,12 +72,7 @@ impl Shop {
         let inventory = Inventory::from_objects(&all, Origin::Recorded);
         let live = find_live(&all, &inventory);
         let policies = PolicySet::compile(&self.policies).unwrap();
-        judge(
-            &inventory.with_live(live),
-            &policies,
-            request,
-            examples::now(),
-        )
+        judge(&inventory.with_live(live), &policies, request, examples::now())
     }
 
     /// Returns the reasons for which an object is denied, sorted.
@@ -107,10 +87,7 @@ impl Shop {
 
     fn violation(&self, object: &Value, reason: &str) -> Violation {
         let verdict = self.judge(object);
-        let found = verdict
-            .violations
-            .iter()
-            .find(|it| it.reason_name() == reason);
+        let found = verdict.violations.iter().find(|it| it.reason_name() == reason);
         let found = found.unwrap_or_else(|| panic!("no {reason}: {}", verdict.explain()));
         found.clone()
     }

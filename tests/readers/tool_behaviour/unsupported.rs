@@ -40,11 +40,7 @@ fn objects_of_unsupported_tools_are_denied() {
     ] {
         let violation = Shop::new().violation(&object(api_version, kind), "Unresolvable");
         assert!(violation.message.contains("does not understand"), "{kind}");
-        assert!(
-            violation
-                .remedy
-                .contains("Unresolvable, EffectDenied and DurationMissing")
-        );
+        assert!(violation.remedy.contains("Unresolvable, EffectDenied and DurationMissing"));
     }
     let measurement = object("chaosmeta.io/v1alpha1", "CommonMeasure");
     assert_eq!(Shop::new().reasons(&measurement), ALLOWED);
@@ -74,8 +70,9 @@ fn status_and_finalizer_updates_pass_even_if_the_controller_rewrites_the_spec() 
     };
     assert!(may_update(CONTROLLER, &old, finalize));
     assert!(!may_update("engineer", &old, finalize));
-    assert!(may_update(CONTROLLER, &old, |it| it["status"] =
-        json!({"injectionStatus": "Injected"})));
+    assert!(
+        may_update(CONTROLLER, &old, |it| it["status"] = json!({"injectionStatus": "Injected"}))
+    );
     assert!(!may_update("engineer", &old, |it| it["spec"]["count"] = json!(1)));
 }
 
@@ -84,11 +81,7 @@ fn stopping_and_deleting_pass() {
     let cron = object(DATADOG, "DisruptionCron");
     assert!(may_update("engineer", &cron, |it| it["spec"]["paused"] = json!(true)));
     let experiment = object("chaosmeta.io/v1alpha1", "Experiment");
-    assert!(may_update(
-        "engineer",
-        &experiment,
-        |it| it["spec"]["targetPhase"] = json!("recover")
-    ));
+    assert!(may_update("engineer", &experiment, |it| it["spec"]["targetPhase"] = json!("recover")));
     let cron = Object::new(cron).unwrap();
     let deletion = Request {
         operation: Operation::Delete,
@@ -96,10 +89,7 @@ fn stopping_and_deleting_pass() {
         old_object: Some(cron.clone()),
         ..Request::create(cron, User::named("engineer"))
     };
-    assert_eq!(
-        Shop::new().judge_request(&deletion).decision,
-        Decision::Allow
-    );
+    assert_eq!(Shop::new().judge_request(&deletion).decision, Decision::Allow);
 }
 
 #[test]

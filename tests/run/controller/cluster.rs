@@ -28,13 +28,8 @@ pub(crate) const RUN: &str = "/apis/firebreak.dev/v1alpha1/namespaces/db/experim
 pub(crate) const POD: &str = "/api/v1/namespaces/db/pods/ledger-";
 const BOOKMARK_INTERVAL: Duration = Duration::from_mins(1);
 /// Resources that are not part of the cluster view.
-const OUTSIDE_VIEW: [&str; 5] = [
-    "blastledgers",
-    "emergencystops",
-    "events",
-    "experimentruns",
-    "sanctionedexperiments",
-];
+const OUTSIDE_VIEW: [&str; 5] =
+    ["blastledgers", "emergencystops", "events", "experimentruns", "sanctionedexperiments"];
 
 /// State of the fake API server: objects by path, each with a `resourceVersion`.
 #[derive(Default)]
@@ -141,10 +136,7 @@ impl FakeCluster {
     pub(crate) fn add_namespace(&self, namespace: &str, experiment: &Value) {
         let mut store = self.store();
         for index in 0..3 {
-            store.pod(
-                &format!("/api/v1/namespaces/{namespace}/pods/ledger-{index}"),
-                true,
-            );
+            store.pod(&format!("/api/v1/namespaces/{namespace}/pods/ledger-{index}"), true);
         }
         let labels = json!({"app": "ledger"});
         store.put(
@@ -311,8 +303,7 @@ impl FakeCluster {
     pub(crate) fn deleted_pod_count(&self) -> usize {
         let store = self.store();
         let all = store.writes.iter();
-        all.filter(|(method, path)| *method == Method::DELETE && path.starts_with(POD))
-            .count()
+        all.filter(|(method, path)| *method == Method::DELETE && path.starts_with(POD)).count()
     }
 }
 
@@ -350,10 +341,7 @@ impl Watch {
         Self {
             cluster: cluster.clone(),
             path: path.to_owned(),
-            version: parameter(query, "resourceVersion")
-                .unwrap()
-                .parse()
-                .unwrap(),
+            version: parameter(query, "resourceVersion").unwrap().parse().unwrap(),
             disconnects: store.disconnects,
             changes: store.changed.subscribe(),
             bookmark_at: Instant::now() + BOOKMARK_INTERVAL,
@@ -588,10 +576,7 @@ impl Store {
 
     fn apply_write(&mut self, method: &Method, path: &str, old: Value, body: &Value) -> Value {
         if *method == Method::DELETE {
-            if old["metadata"]["finalizers"]
-                .as_array()
-                .is_none_or(Vec::is_empty)
-            {
+            if old["metadata"]["finalizers"].as_array().is_none_or(Vec::is_empty) {
                 self.remove(path);
             } else {
                 let mut terminating = old.clone();
@@ -601,8 +586,7 @@ impl Store {
             if path.contains("/pods/") {
                 self.delete_options.push(body.clone());
                 self.pod(path, false);
-                self.ready_at
-                    .insert(path.to_owned(), Instant::now() + self.pod_startup);
+                self.ready_at.insert(path.to_owned(), Instant::now() + self.pod_startup);
             }
             return old;
         }
@@ -615,9 +599,8 @@ impl Store {
             new["metadata"]["uid"] = uid;
         }
         let new = self.put(path, new);
-        let has_finalizers = new["metadata"]["finalizers"]
-            .as_array()
-            .is_some_and(|it| !it.is_empty());
+        let has_finalizers =
+            new["metadata"]["finalizers"].as_array().is_some_and(|it| !it.is_empty());
         if !new["metadata"]["deletionTimestamp"].is_null() && !has_finalizers {
             self.remove(path);
         }
@@ -626,10 +609,7 @@ impl Store {
 
     /// Lists a collection, in one namespace or in all.
     fn list(&self, path: &str, query: &str) -> (StatusCode, Value) {
-        let below = self
-            .objects
-            .iter()
-            .filter(|(it, _)| is_in_collection(it, path));
+        let below = self.objects.iter().filter(|(it, _)| is_in_collection(it, path));
         let wanted = parameter(query, "labelSelector")
             .unwrap_or_default()
             .replace("%2F", "/")
@@ -641,10 +621,7 @@ impl Store {
         };
         let items: Vec<&Value> = below.map(|(_, object)| object).filter(fits).collect();
         let metadata = json!({"resourceVersion": self.history.len().to_string()});
-        (
-            StatusCode::OK,
-            json!({"metadata": metadata, "items": items}),
-        )
+        (StatusCode::OK, json!({"metadata": metadata, "items": items}))
     }
 }
 

@@ -56,15 +56,10 @@ async fn pod_is_deleted_once_and_recovery_is_measured() {
     assert!(passed() > before);
     let run = cluster.get(RUN).unwrap();
     assert_eq!(run["status"]["outcome"], "Passed", "{}", run["status"]);
-    let high = run["status"]["recovery"]["seconds"]["high"]
-        .as_u64()
-        .unwrap();
+    let high = run["status"]["recovery"]["seconds"]["high"].as_u64().unwrap();
     assert!((5..=15).contains(&high), "{}", run["status"]);
     let recovery_seconds = run["status"]["metrics"]["timeToRecoverySeconds"].as_f64();
-    assert_eq!(
-        recovery_seconds.map(|it| it.to_string()),
-        Some(high.to_string())
-    );
+    assert_eq!(recovery_seconds.map(|it| it.to_string()), Some(high.to_string()));
     assert_eq!(cluster.deleted_pod_count(), 1);
 }
 
@@ -152,11 +147,7 @@ async fn run_is_skipped_during_emergency_stop() {
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
-    assert_eq!(
-        run["status"]["reason"], "EmergencyStop",
-        "{}",
-        run["status"]
-    );
+    assert_eq!(run["status"]["reason"], "EmergencyStop", "{}", run["status"]);
     assert_eq!(run["status"]["outcome"], "Skipped");
     assert_eq!(cluster.deleted_pod_count(), 0);
 }
@@ -251,11 +242,7 @@ async fn follower_reverts_deleted_run_and_nothing_is_left() {
     // There is no leader, but a follower still reverts the fault.
     let follower = cluster.scheduler(&clock);
     let _ = timeout(Duration::from_mins(2), follower.run_monitor()).await;
-    assert!(
-        cluster.get(chaos).is_none(),
-        "{}",
-        cluster.get(RUN).unwrap()["status"]
-    );
+    assert!(cluster.get(chaos).is_none(), "{}", cluster.get(RUN).unwrap()["status"]);
     assert_eq!(cluster.phase(), "Reverting");
     lead(&scheduler, TIMEOUT, || cluster.get(RUN).is_none()).await;
     assert!(cluster.get(RUN).is_none());
@@ -302,25 +289,13 @@ async fn policy_change_reverts_fault_only_if_it_denies_it() {
     lead(&scheduler, TIMEOUT, || cluster.get(chaos_path).is_some()).await;
     cluster.set_max_duration("4m");
     lead(&scheduler, Duration::from_secs(10), || false).await;
-    assert_eq!(
-        cluster.phase(),
-        "Injecting",
-        "{:#}",
-        cluster.get(RUN).unwrap()
-    );
+    assert_eq!(cluster.phase(), "Injecting", "{:#}", cluster.get(RUN).unwrap());
     cluster.set_max_duration("30s");
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
-    assert_eq!(
-        run["status"]["reason"], "PolicyChanged",
-        "{:#}",
-        run["status"]
-    );
+    assert_eq!(run["status"]["reason"], "PolicyChanged", "{:#}", run["status"]);
     let message = run["status"]["message"].as_str().unwrap();
-    assert!(
-        message.starts_with("policy p now denies the fault: DurationExceeded"),
-        "{message}"
-    );
+    assert!(message.starts_with("policy p now denies the fault: DurationExceeded"), "{message}");
     assert_eq!(cluster.get(chaos_path), None);
 }
 
@@ -386,25 +361,14 @@ async fn cron_job_backup_precedes_fault_and_is_reused_while_fresh() {
     lead(&scheduler, TIMEOUT, || cluster.get(BACKUP).is_some()).await;
     let job = cluster.get(BACKUP).unwrap_or_default();
     let template = &cluster.get(CRON_JOB).unwrap()["spec"]["jobTemplate"];
-    assert_eq!(
-        job["spec"],
-        template["spec"],
-        "{}",
-        cluster.get(RUN).unwrap()
-    );
+    assert_eq!(job["spec"], template["spec"], "{}", cluster.get(RUN).unwrap());
     assert_eq!(job["metadata"]["ownerReferences"][0]["name"], "ledger-dump");
     // No pod is deleted while the backup is running.
     lead(&scheduler, Duration::from_mins(5), || false).await;
-    assert_eq!(
-        (cluster.phase().as_str(), cluster.deleted_pod_count()),
-        ("BackingUp", 0)
-    );
+    assert_eq!((cluster.phase().as_str(), cluster.deleted_pod_count()), ("BackingUp", 0));
     let completed_at = clock();
     let complete = json!([{"type": "Complete", "status": "True"}]);
-    cluster.set_status(
-        BACKUP,
-        json!({"completionTime": completed_at, "conditions": complete}),
-    );
+    cluster.set_status(BACKUP, json!({"completionTime": completed_at, "conditions": complete}));
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
     assert_eq!(run["status"]["outcome"], "Passed", "{}", run["status"]);
@@ -419,10 +383,7 @@ async fn cron_job_backup_precedes_fault_and_is_reused_while_fresh() {
     let run = cluster.get(RUN).unwrap();
     assert_eq!(run["status"]["outcome"], "Passed", "{}", run["status"]);
     let backup = &run["status"]["backup"];
-    assert!(
-        backup["name"].is_null() && backup["finishedAt"].is_string(),
-        "{backup}"
-    );
+    assert!(backup["name"].is_null() && backup["finishedAt"].is_string(), "{backup}");
     assert_eq!(cluster.deleted_pod_count(), 2);
 }
 
@@ -434,15 +395,9 @@ async fn run_waits_while_backup_cron_job_is_still_active() {
     lead(&scheduler, TIMEOUT, || cluster.get(BACKUP).is_some()).await;
     let complete = json!([{"type": "Complete", "status": "True"}]);
     cluster.set_status(CRON_JOB, json!({"active": [{"name": "drill-now"}]}));
-    cluster.set_status(
-        BACKUP,
-        json!({"completionTime": clock(), "conditions": complete}),
-    );
+    cluster.set_status(BACKUP, json!({"completionTime": clock(), "conditions": complete}));
     lead(&scheduler, Duration::from_secs(10), || false).await;
-    assert_eq!(
-        (cluster.phase().as_str(), cluster.deleted_pod_count()),
-        ("Reserving", 0)
-    );
+    assert_eq!((cluster.phase().as_str(), cluster.deleted_pod_count()), ("Reserving", 0));
     cluster.set_status(CRON_JOB, json!({"lastSuccessfulTime": clock()}));
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
@@ -483,12 +438,7 @@ async fn fault_covered_by_exemption_survives_policy_change() {
     lead(&scheduler, Duration::from_secs(30), || false).await;
     cluster.set_max_duration("20s");
     lead(&scheduler, Duration::from_secs(10), || false).await;
-    assert_eq!(
-        cluster.phase(),
-        "Injecting",
-        "{:#}",
-        cluster.get(RUN).unwrap()
-    );
+    assert_eq!(cluster.phase(), "Injecting", "{:#}", cluster.get(RUN).unwrap());
 }
 
 #[tokio::test(start_paused = true)]
@@ -738,10 +688,7 @@ async fn invalid_policy_blocks_injection() {
     cluster.set_max_duration("soon");
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let status = &cluster.get(RUN).unwrap()["status"];
-    assert_eq!(
-        (cluster.phase().as_str(), cluster.deleted_pod_count()),
-        ("Closed", 0)
-    );
+    assert_eq!((cluster.phase().as_str(), cluster.deleted_pod_count()), ("Closed", 0));
     let message = status["message"].as_str().unwrap();
     assert!(message.contains("a policy is invalid"), "{message}");
 }
@@ -804,16 +751,10 @@ async fn next_leader_does_not_recreate_deleted_emergency_stop() {
         let found = all.find(|it| it.contains("/emergencystops/"));
         found.cloned()
     };
-    lead(&cluster.scheduler(&clock), Duration::from_secs(10), || {
-        false
-    })
-    .await;
+    lead(&cluster.scheduler(&clock), Duration::from_secs(10), || false).await;
     let stop_path = stop().unwrap();
     cluster.store().remove(&stop_path);
-    lead(&cluster.scheduler(&clock), Duration::from_secs(10), || {
-        false
-    })
-    .await;
+    lead(&cluster.scheduler(&clock), Duration::from_secs(10), || false).await;
     assert_eq!((cluster.phase().as_str(), stop()), ("Closing", None));
 }
 
@@ -828,10 +769,7 @@ async fn run_name_too_long_for_a_label_still_creates_emergency_stop() {
             "reason": "DataInconsistency"}});
     let path = format!("{GROUP}/namespaces/db/experimentruns/{name}");
     cluster.store().put(&path, run);
-    lead(&cluster.scheduler(&clock), Duration::from_secs(10), || {
-        false
-    })
-    .await;
+    lead(&cluster.scheduler(&clock), Duration::from_secs(10), || false).await;
     let store = cluster.store();
     let mut all = store.objects.keys();
     assert!(all.any(|it| it.contains("/emergencystops/")));
@@ -881,12 +819,7 @@ async fn reservation_is_held_until_pods_recover_or_workload_is_gone() {
             cluster.retain_pods(3, "False");
             lead(&scheduler, TIMEOUT, || cluster.phase() == "Closing").await;
             lead(&scheduler, Duration::from_mins(5), || false).await;
-            assert_eq!(
-                cluster.phase(),
-                "Closing",
-                "{:#}",
-                cluster.get(RUN).unwrap()
-            );
+            assert_eq!(cluster.phase(), "Closing", "{:#}", cluster.get(RUN).unwrap());
             cluster.retain_pods(pods, "True");
             let mut workload = cluster.store().remove(set).unwrap();
             workload["spec"]["replicas"] = json!(pods);
@@ -936,29 +869,15 @@ async fn run_with_ledger_outage(outage: Duration) -> (Value, usize) {
     assert_eq!(cluster.deleted_pod_count(), 0);
     cluster.store().rejected_writes = None;
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
-    (
-        cluster.get(RUN).unwrap()["status"].clone(),
-        cluster.deleted_pod_count(),
-    )
+    (cluster.get(RUN).unwrap()["status"].clone(), cluster.deleted_pod_count())
 }
 
 #[tokio::test(start_paused = true)]
 async fn run_outwaits_short_ledger_outage_and_reports_long_one() {
     let (status, deleted) = run_with_ledger_outage(Duration::from_secs(30)).await;
-    assert_eq!(
-        (&status["outcome"], deleted),
-        (&json!("Passed"), 1),
-        "{status}"
-    );
+    assert_eq!((&status["outcome"], deleted), (&json!("Passed"), 1), "{status}");
     let (status, deleted) = run_with_ledger_outage(TIMEOUT).await;
-    assert_eq!(
-        (&status["reason"], deleted),
-        (&json!("NotReserved"), 0),
-        "{status}"
-    );
+    assert_eq!((&status["reason"], deleted), (&json!("NotReserved"), 0), "{status}");
     let message = status["message"].as_str().unwrap();
-    assert!(
-        message.contains("failed: failed to reserve targets in the ledger"),
-        "{message}"
-    );
+    assert!(message.contains("failed: failed to reserve targets in the ledger"), "{message}");
 }

@@ -16,11 +16,7 @@ impl FakeCluster {
     /// Waits for the run to enter a phase, and panics if it does not do so in time.
     async fn expect_phase(&self, phase: &str, limit: Duration) {
         let is_in_time = self.wait_until(limit, || self.phase() == phase).await;
-        assert!(
-            is_in_time,
-            "not {phase} within {limit:?}: {:#}",
-            self.status(RUN)
-        );
+        assert!(is_in_time, "not {phase} within {limit:?}: {:#}", self.status(RUN));
     }
 
     fn set_role(&self, pod: &str, role: &str) {
@@ -57,10 +53,7 @@ impl FakeCluster {
         self.set_role(&other, "primary");
         sleep(lasts / 2).await;
         // Trigger a second sample.
-        self.patch(
-            RUN,
-            &json!({"metadata": {"annotations": {"touched": "true"}}}),
-        );
+        self.patch(RUN, &json!({"metadata": {"annotations": {"touched": "true"}}}));
         sleep(lasts / 2).await;
         self.set_role(&other, "replica");
     }
@@ -122,9 +115,7 @@ async fn run_without_stability_period_injects_within_a_second() {
         // With a policy, the run needs a reservation.
         let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
             "metadata": {"name": "p"}, "spec": {"limits": {"minHealthy": 1}}});
-        cluster
-            .store()
-            .put(&format!("{GROUP}/blastradiuspolicies/p"), policy);
+        cluster.store().put(&format!("{GROUP}/blastradiuspolicies/p"), policy);
         let is_injected = || cluster.deleted_pod_count() > 0 || cluster.get(CHAOS).is_some();
         let is_in_time = lead_during(&cluster.scheduler(&clock()), async {
             sleep(SECOND * 7).await;
@@ -212,14 +203,7 @@ async fn recovery_interval_is_narrow_and_true_and_needs_few_writes() {
     let cluster = FakeCluster::new(&spec);
     cluster.store().pod_startup = Duration::from_millis(12_345);
     cluster.create_run(&json!({"experiment": "drill"}));
-    let run_writes = || {
-        cluster
-            .store()
-            .writes
-            .iter()
-            .filter(|it| it.1 == RUN)
-            .count()
-    };
+    let run_writes = || cluster.store().writes.iter().filter(|it| it.1 == RUN).count();
     let writes = lead_during(&cluster.scheduler(&clock()), async {
         cluster.expect_phase("Verifying", TIMEOUT).await;
         let before = run_writes();

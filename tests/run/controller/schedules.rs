@@ -53,12 +53,7 @@ async fn experiments_with_the_same_name_in_two_namespaces_are_independent() {
     cluster.create_run(&json!({"experiment": "drill"}));
     let other = EXPERIMENT.replace("/db/", "/other/");
     let has_passed = || cluster.status(&other)["lastOutcome"] == "Passed";
-    lead(
-        &cluster.scheduler(&clock()),
-        Duration::from_mins(2),
-        has_passed,
-    )
-    .await;
+    lead(&cluster.scheduler(&clock()), Duration::from_mins(2), has_passed).await;
     assert!(has_passed(), "{:#}", cluster.status(&other));
     assert_eq!(cluster.status(RUN)["outcome"], "Passed");
     assert_eq!(cluster.list(RUNS).len(), 2);
@@ -77,11 +72,7 @@ async fn schedule_stopped_by_failures_reports_it_until_resumed() {
         sleep(Duration::from_mins(5)).await;
         let (status, runs) = (cluster.status(EXPERIMENT), cluster.list(RUNS));
         let ready = ["type", "status", "reason"].map(|it| &status["conditions"][0][it]);
-        assert_eq!(
-            ready,
-            ["Ready", "False", "StoppedAfterFailures"],
-            "{status:#}"
-        );
+        assert_eq!(ready, ["Ready", "False", "StoppedAfterFailures"], "{status:#}");
         assert!(!has_next_tick(&status), "{status:#}");
         assert_eq!(runs.len(), 1);
         assert_eq!(warnings(&cluster, "drill", "StoppedAfterFailures").len(), 1);
@@ -89,10 +80,7 @@ async fn schedule_stopped_by_failures_reports_it_until_resumed() {
         cluster.store().pod_startup = Duration::from_secs(2);
         let annotations =
             json!({"firebreak.dev/resumed-after": runs[0]["metadata"]["creationTimestamp"]});
-        cluster.patch(
-            EXPERIMENT,
-            &json!({"metadata": {"annotations": annotations}}),
-        );
+        cluster.patch(EXPERIMENT, &json!({"metadata": {"annotations": annotations}}));
         sleep(Duration::from_secs(1)).await;
         let status = cluster.status(EXPERIMENT);
         assert_eq!(status["conditions"][0]["status"], "True", "{status:#}");
@@ -110,10 +98,7 @@ async fn failed_run_emits_an_event() {
     cluster.store().pod_startup = SLOW_STARTUP;
     cluster.create_run(&json!({"experiment": "drill"}));
     let events = || warnings(&cluster, "drill-now", "RecoveryDeadlineExceeded");
-    lead(&cluster.scheduler(&clock()), TIMEOUT, || {
-        !events().is_empty()
-    })
-    .await;
+    lead(&cluster.scheduler(&clock()), TIMEOUT, || !events().is_empty()).await;
     let status = cluster.status(RUN);
     assert_eq!(status["outcome"], "Failed", "{status:#}");
     assert_eq!(events().len(), 1);

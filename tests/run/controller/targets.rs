@@ -69,9 +69,7 @@ async fn experiment_on_plain_postgresql_runs_once_it_has_the_annotations_it_asks
         assert!(third.starts_with("True "), "{third}");
 
         cluster.create_run(&json!({"experiment": "drill"}));
-        cluster
-            .wait_until(TIMEOUT, || cluster.phase() == "Closed")
-            .await;
+        cluster.wait_until(TIMEOUT, || cluster.phase() == "Closed").await;
     })
     .await;
     let status = cluster.status(RUN);
@@ -93,9 +91,7 @@ async fn stop_on_a_database_ends_a_run_that_scaled_one_of_its_workloads_to_zero(
         assert!(is_scaled, "{:#}", cluster.status(RUN));
         assert_eq!(cluster.status(EXPERIMENT)["target"], "StatefulSet db/mysql");
         for index in 0..2 {
-            cluster
-                .store()
-                .remove(&format!("{PODS}/mysql-secondary-{index}"));
+            cluster.store().remove(&format!("{PODS}/mysql-secondary-{index}"));
         }
         sleep(Duration::from_mins(1)).await;
         assert_eq!(cluster.phase(), "Active", "{:#}", cluster.status(RUN));
@@ -117,9 +113,7 @@ fn profiled_cluster(fields: &Value) -> FakeCluster {
     let put = |plural: &str, kind: &str, spec: Value| {
         let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": kind,
             "metadata": {"name": "tally"}, "spec": spec});
-        cluster
-            .store()
-            .put(&format!("{GROUP}/{plural}/tally"), object);
+        cluster.store().put(&format!("{GROUP}/{plural}/tally"), object);
     };
     let profile = json!({"members": {"matchLabels": {"app": "ledger"}}, "leader": {"expression": "pod.ordinal == 2"}});
     put("databaseprofiles", "DatabaseProfile", profile);

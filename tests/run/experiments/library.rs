@@ -51,10 +51,7 @@ impl Expectation {
     fn read(text: &str) -> Self {
         let (verdict, reasons) = text.split_once(' ').unwrap_or((text, ""));
         let reasons = reasons.split(", ").filter(|it| !it.is_empty());
-        Self {
-            verdict: verdict.to_owned(),
-            reasons: reasons.map(str::to_owned).collect(),
-        }
+        Self { verdict: verdict.to_owned(), reasons: reasons.map(str::to_owned).collect() }
     }
 }
 
@@ -66,12 +63,7 @@ impl Entry {
         let expects = Expectation::read(expects);
         let is_sanctioned = object.reference().kind == KIND;
         let sanctioned = is_sanctioned.then(|| compile(file, &object));
-        Self {
-            file: file.to_owned(),
-            object,
-            expects,
-            sanctioned,
-        }
+        Self { file: file.to_owned(), object, expects, sanctioned }
     }
 
     fn annotation(&self, name: &str) -> Option<&str> {
@@ -134,10 +126,7 @@ pub(super) fn objects(path: &str) -> Vec<Object> {
     let text = source(path).text;
     let values = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     let values = values.map(|document| document.unwrap().value);
-    values
-        .filter(|value| *value != Value::Null)
-        .map(|value| Object::new(value).unwrap())
-        .collect()
+    values.filter(|value| *value != Value::Null).map(|value| Object::new(value).unwrap()).collect()
 }
 
 /// Returns the entries that inject a fault, which restore drills do not.

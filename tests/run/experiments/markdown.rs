@@ -81,12 +81,7 @@ pub(super) fn render(entries: &[Entry]) -> String {
     for entry in entries.iter().filter(|it| it.restore().is_some()) {
         let database = entry.object.value()["spec"]["database"]["name"].as_str();
         let (database, hypothesis) = (database.unwrap(), entry.hypothesis());
-        writeln!(
-            markdown,
-            "| {} | `{database}` | {hypothesis} |",
-            link(entry)
-        )
-        .unwrap();
+        writeln!(markdown, "| {} | `{database}` | {hypothesis} |", link(entry)).unwrap();
     }
     markdown += COVERAGE;
     for component in COMPONENTS {
@@ -164,9 +159,5 @@ fn coverage_cell(entries: &[Entry], component: &str, engines: &[&str]) -> String
     let own = entries.iter().filter(|it| engines.contains(&it.engine()));
     let covering = own.filter(|it| it.components().any(|own| own == component));
     let ids: Vec<&str> = covering.map(Entry::id).collect();
-    if ids.is_empty() {
-        "–".to_owned()
-    } else {
-        ids.join(" ")
-    }
+    if ids.is_empty() { "–".to_owned() } else { ids.join(" ") }
 }

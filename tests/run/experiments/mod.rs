@@ -122,11 +122,7 @@ fn subject_key<'s>(
     default_namespace: &'s str,
 ) -> (&'s str, &'s str, &'s str) {
     let kind = subject.kind.split('.').next().unwrap_or_default();
-    (
-        kind,
-        subject.namespace.as_deref().unwrap_or(default_namespace),
-        subject.name.as_str(),
-    )
+    (kind, subject.namespace.as_deref().unwrap_or(default_namespace), subject.name.as_str())
 }
 
 /// Returns the known primaries, or the probable one if they are not known.
@@ -141,12 +137,8 @@ fn primaries(database: &Database) -> Vec<PodId> {
 
 fn victims<'i>(candidates: &[PodId], count: usize, inventory: &'i Inventory) -> Vec<Victim<'i>> {
     let pods = candidates.iter().take(count).map(|id| inventory.pod(*id));
-    pods.map(|pod| Victim {
-        namespace: &pod.namespace,
-        name: &pod.name,
-        node: &pod.node_name,
-    })
-    .collect()
+    pods.map(|pod| Victim { namespace: &pod.namespace, name: &pod.name, node: &pod.node_name })
+        .collect()
 }
 
 /// Returns the reasons for which the pinned fault of a run would be denied.
@@ -168,12 +160,8 @@ fn run_denial_reasons(entry: &Entry, policies: &PolicySet, inventory: &Inventory
     let victims = victims(&candidates, count, inventory);
     assert!(!victims.is_empty(), "{}: no pod to target", entry.file);
     let name = format!("{}-29384640", sanctioned.name);
-    let run_ref = RunRef {
-        namespace: &sanctioned.namespace,
-        name: &name,
-        uid: "0b5f8c62",
-        fence: "1",
-    };
+    let run_ref =
+        RunRef { namespace: &sanctioned.namespace, name: &name, uid: "0b5f8c62", fence: "1" };
     let pinned = pin::pin_template(template, &victims, run_ref, inventory, referenced);
     let pinned = pinned.unwrap_or_else(|error| panic!("{}: {error}", entry.file));
     denial_reasons(pinned, policies, inventory)
@@ -246,10 +234,8 @@ fn every_experiment_gets_its_expected_verdict() {
         let inventory = world(entry.id());
         let found = unpinned_denial_reasons(&entry, &no_exemptions, &inventory);
         if found != entry.expects.reasons {
-            mismatches.push(format!(
-                "{}: {found:?}, expected {:?}",
-                entry.file, entry.expects.reasons
-            ));
+            mismatches
+                .push(format!("{}: {found:?}, expected {:?}", entry.file, entry.expects.reasons));
         }
         let (policy_set, admitted) = match entry.exemption() {
             Some(named) => (policies(|name| name == named), true),
@@ -257,10 +243,7 @@ fn every_experiment_gets_its_expected_verdict() {
         };
         let remaining = unpinned_denial_reasons(&entry, &policy_set, &inventory);
         if remaining.is_empty() != admitted {
-            mismatches.push(format!(
-                "{}: {remaining:?} with exemptions applied",
-                entry.file
-            ));
+            mismatches.push(format!("{}: {remaining:?} with exemptions applied", entry.file));
         }
     }
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
@@ -287,10 +270,7 @@ fn every_exemption_belongs_to_an_experiment_that_needs_it() {
     let entries = entries();
     let named: BTreeSet<&str> = entries.iter().filter_map(Entry::exemption).collect();
     let defined = objects("manifests/experiments/exemptions.yaml");
-    let defined: BTreeSet<&str> = defined
-        .iter()
-        .map(|it| it.reference().name.as_str())
-        .collect();
+    let defined: BTreeSet<&str> = defined.iter().map(|it| it.reference().name.as_str()).collect();
     assert_eq!(named, defined);
     for entry in &entries {
         let exempt = entry.expects.verdict == "Exempt";

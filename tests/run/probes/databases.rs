@@ -102,10 +102,7 @@ async fn wait_for_rows(engine: Engine, server: &DatabaseServer, predicate: impl 
         if predicate(count) {
             return;
         }
-        assert!(
-            started.elapsed() < WAIT_TIMEOUT,
-            "timed out with {count} rows"
-        );
+        assert!(started.elapsed() < WAIT_TIMEOUT, "timed out with {count} rows");
         sleep(Duration::from_millis(50)).await;
     }
 }
@@ -121,10 +118,7 @@ fn put_credentials(api: &FakeApi, password: &str, ca: &str) {
 
 /// Runs a write probe through these failures, in order: responses are dropped, the server crashes
 /// and restarts, another client duplicates a row, and an old snapshot is restored.
-#[expect(
-    clippy::too_many_lines,
-    reason = "one scenario, whose steps depend on each other"
-)]
+#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 async fn check_write_anomalies(engine: Engine, name: &str) {
     let mut server = DatabaseServer::start(engine, name);
     let relay = Relay::start(server.port).await;
@@ -133,17 +127,12 @@ async fn check_write_anomalies(engine: Engine, name: &str) {
     let change = json!({"mode": "WriteThenRead"});
     let harness = ProbeHarness::new(&api, &[sql_probe(engine, relay.port, &change)]);
     let good = harness.wait_for_result(CheckOutcome::Good).await;
-    assert!(
-        good.seen.starts_with("wrote and read back row "),
-        "{good:?}"
-    );
+    assert!(good.seen.starts_with("wrote and read back row "), "{good:?}");
     assert_eq!(good.data, None);
 
     // A row that is stored but not acknowledged counts as late, which is not an inconsistency.
     relay.set_drop_responses(true);
-    harness
-        .wait_until(|it| it.seen.contains("timed out after 1s"))
-        .await;
+    harness.wait_until(|it| it.seen.contains("timed out after 1s")).await;
     relay.set_drop_responses(false);
     let traffic = harness.wait_for_traffic(|it| it.late > 0).await;
     assert_eq!((traffic.lost, traffic.doubled), (0, 0), "{traffic:?}");
@@ -153,17 +142,12 @@ async fn check_write_anomalies(engine: Engine, name: &str) {
     server.crash();
     harness.prober.reset("0b5c");
     let message = harness.wait_for_result(CheckOutcome::Bad).await.seen;
-    assert!(
-        !message.contains(USER) && !message.contains(PASSWORD),
-        "{message}"
-    );
+    assert!(!message.contains(USER) && !message.contains(PASSWORD), "{message}");
     server.serve();
     harness.prober.reset("0b5c");
     let good = harness.wait_for_result(CheckOutcome::Good).await;
     assert_eq!(good.data, None);
-    let down = harness
-        .wait_for_traffic(|it| it.write_downtime.is_some_and(|it| it > before))
-        .await;
+    let down = harness.wait_for_traffic(|it| it.write_downtime.is_some_and(|it| it > before)).await;
     assert_eq!((down.lost, down.doubled), (0, 0), "{down:?}");
 
     // Duplicate a row.
@@ -173,10 +157,7 @@ async fn check_write_anomalies(engine: Engine, name: &str) {
     let traffic = harness.wait_for_traffic(|it| it.doubled > 0).await;
     assert_eq!((traffic.lost, traffic.doubled), (0, 1), "{traffic:?}");
     let inconsistency = harness.results().await.remove(0).data.unwrap();
-    assert!(
-        inconsistency.starts_with("duplicate rows: 1 (seq "),
-        "{inconsistency}"
-    );
+    assert!(inconsistency.starts_with("duplicate rows: 1 (seq "), "{inconsistency}");
 
     // Restoring a snapshot loses the rows that were acknowledged after it was taken.
     server.stop();
@@ -191,10 +172,7 @@ async fn check_write_anomalies(engine: Engine, name: &str) {
     let traffic = harness.wait_for_traffic(|it| it.lost >= 2).await;
     assert_eq!(traffic.doubled, 1, "{traffic:?}");
     let inconsistency = harness.results().await.remove(0).data.unwrap();
-    assert!(
-        inconsistency.starts_with("acknowledged rows lost: "),
-        "{inconsistency}"
-    );
+    assert!(inconsistency.starts_with("acknowledged rows lost: "), "{inconsistency}");
 
     check_probe_cleanup(engine, &server, harness).await;
 }
@@ -221,30 +199,21 @@ async fn check_tls_and_auth(engine: Engine, name: &str) {
     let harness =
         |change: Value| ProbeHarness::new(&api, &[sql_probe(engine, server.port, &change)]);
     let failed = async |change: Value, substring: &str| {
-        let result = harness(change)
-            .wait_for_message(CheckOutcome::Bad, substring)
-            .await;
-        assert!(
-            !result.seen.contains(USER) && !result.seen.contains(PASSWORD),
-            "{result:?}"
-        );
+        let result = harness(change).wait_for_message(CheckOutcome::Bad, substring).await;
+        assert!(!result.seen.contains(USER) && !result.seen.contains(PASSWORD), "{result:?}");
     };
     failed(json!({}), "failed to get Secret \"login\": 404 NotFound").await;
 
     put_credentials(&api, PASSWORD, &server.ca);
     for tls in ["Verify", "Encrypt", "Disable"] {
-        let good = harness(json!({"tls": tls}))
-            .wait_for_result(CheckOutcome::Good)
-            .await;
+        let good = harness(json!({"tls": tls})).wait_for_result(CheckOutcome::Good).await;
         assert_eq!(good.seen, "query succeeded", "{tls}");
     }
     // The certificate is valid for the IP address, not for the host name.
     failed(json!({"tls": "Verify", "host": "localhost"}), "certificate").await;
     put_credentials(&api, PASSWORD, &DatabaseServer::unrelated_ca());
     failed(json!({"tls": "Verify"}), "certificate").await;
-    harness(json!({"tls": "Encrypt"}))
-        .wait_for_result(CheckOutcome::Good)
-        .await;
+    harness(json!({"tls": "Encrypt"})).wait_for_result(CheckOutcome::Good).await;
 
     // A named CA takes precedence, and the certificate may have another name than the host.
     put_secret(&api, "pg-ca", &[("ca.crt", &server.ca)]);
@@ -260,16 +229,10 @@ async fn check_tls_and_auth(engine: Engine, name: &str) {
     failed(json!({"tls": "Verify"}), auth_error).await;
     // A running probe soon picks up a changed password.
     let changed = harness(json!({"tls": "Verify"}));
-    changed
-        .wait_for_message(CheckOutcome::Bad, auth_error)
-        .await;
+    changed.wait_for_message(CheckOutcome::Bad, auth_error).await;
     put_credentials(&api, PASSWORD, &server.ca);
     changed.wait_for_result(CheckOutcome::Good).await;
-    failed(
-        json!({"tls": "Verify", "database": "nowhere"}),
-        database_error,
-    )
-    .await;
+    failed(json!({"tls": "Verify", "database": "nowhere"}), database_error).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

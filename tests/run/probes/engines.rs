@@ -59,10 +59,7 @@ impl Engine {
             find_binary(name)
                 .unwrap_or_else(|| panic!("{name} is not installed (apt-get install {package})"))
         };
-        Binaries {
-            install: find(install),
-            serve: find(serve),
-        }
+        Binaries { install: find(install), serve: find(serve) }
     }
 
     fn package(self) -> &'static str {
@@ -78,9 +75,7 @@ fn find_binary(name: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut dirs: Vec<PathBuf> = std::env::split_paths(&path).collect();
     dirs.push("/usr/sbin".into());
-    let versions = std::fs::read_dir("/usr/lib/postgresql")
-        .into_iter()
-        .flatten();
+    let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten();
     dirs.extend(versions.flatten().map(|it| it.path().join("bin")));
     dirs.iter().map(|it| it.join(name)).find(|it| it.is_file())
 }
@@ -140,10 +135,7 @@ impl DatabaseServer {
     /// Returns the certificate of an unrelated CA.
     pub(crate) fn unrelated_ca() -> String {
         let now = Timestamp::now();
-        let validity = Validity {
-            now,
-            until: now + Duration::from_hours(24),
-        };
+        let validity = Validity { now, until: now + Duration::from_hours(24) };
         generate_ca(validity).unwrap().certificate
     }
 
@@ -154,10 +146,7 @@ impl DatabaseServer {
     /// Creates a CA, and a serving certificate for the loopback address.
     fn issue_certificate(&mut self) {
         let now = Timestamp::now();
-        let validity = Validity {
-            now,
-            until: now + Duration::from_hours(24),
-        };
+        let validity = Validity { now, until: now + Duration::from_hours(24) };
         let issuer = generate_ca(validity).unwrap();
         let IssuedCert { certificate, key } =
             issue_serving_cert(&issuer, &["127.0.0.1".to_owned()], validity).unwrap();
@@ -198,10 +187,7 @@ impl DatabaseServer {
                 let password = self.dir.join("password");
                 std::fs::write(&password, PASSWORD).unwrap();
                 chown_to_server_user(&password);
-                command
-                    .arg("-D")
-                    .arg(data)
-                    .args(["-U", USER, "-E", "UTF8", "--locale=C"]);
+                command.arg("-D").arg(data).args(["-U", USER, "-E", "UTF8", "--locale=C"]);
                 command.args(["--no-sync", "--auth=scram-sha-256"]);
                 command.arg(format!("--pwfile={}", password.display()));
             }
@@ -220,12 +206,7 @@ impl DatabaseServer {
             }
         }
         let status = command.status().unwrap();
-        assert!(
-            status.success(),
-            "{:?}: {status}\n{}",
-            self.engine,
-            self.log()
-        );
+        assert!(status.success(), "{:?}: {status}\n{}", self.engine, self.log());
     }
 
     /// Starts the server on its existing data directory.
@@ -321,11 +302,7 @@ impl DatabaseServer {
     fn copy(&self, from: &str, to: &str) {
         drop(std::fs::remove_dir_all(self.dir.join(to)));
         let mut copy = self.command(Path::new("cp"));
-        assert!(
-            copy.args(["-a", from, to]).status().unwrap().success(),
-            "{}",
-            self.log()
-        );
+        assert!(copy.args(["-a", from, to]).status().unwrap().success(), "{}", self.log());
     }
 }
 
@@ -337,10 +314,7 @@ fn chown_to_server_user(path: &Path) {
 }
 
 impl Drop for DatabaseServer {
-    #[expect(
-        clippy::print_stdout,
-        reason = "the server log helps to explain a failure"
-    )]
+    #[expect(clippy::print_stdout, reason = "the server log helps to explain a failure")]
     fn drop(&mut self) {
         self.crash();
         if std::thread::panicking() {

@@ -48,14 +48,9 @@ async fn condition_probe_reads_any_kind() {
 
     put_cluster(&api, "True", "");
     harness.prober.reset("0b5c");
-    assert_eq!(
-        harness.wait_for_result(CheckOutcome::Good).await.seen,
-        "Ready is True"
-    );
+    assert_eq!(harness.wait_for_result(CheckOutcome::Good).await.seen, "Ready is True");
     put_cluster(&api, "False", "Failover");
-    harness
-        .wait_for_message(CheckOutcome::Bad, "Ready is False: Failover")
-        .await;
+    harness.wait_for_message(CheckOutcome::Bad, "Ready is False: Failover").await;
 }
 
 /// Fake API server for `pods/exec`. Records the request URIs, and returns a configurable exit
@@ -80,11 +75,7 @@ impl ExecServer {
                 tokio::spawn(serve_exec(stream, requests, status));
             }
         });
-        Self {
-            url,
-            requests,
-            status,
-        }
+        Self { url, requests, status }
     }
 
     fn client(&self) -> Client {
@@ -103,9 +94,7 @@ impl Callback for ExecHandshake {
     ) -> Result<Response, ErrorResponse> {
         self.0.lock().unwrap().push(request.uri().to_string());
         let protocol = "v5.channel.k8s.io".parse().unwrap();
-        response
-            .headers_mut()
-            .insert("sec-websocket-protocol", protocol);
+        response.headers_mut().insert("sec-websocket-protocol", protocol);
         Ok(response)
     }
 }
@@ -149,37 +138,21 @@ async fn exec_probe_succeeds_only_on_exit_code_zero() {
     // Each exec response takes several WebSocket messages.
     spec["interval"] = json!("500ms");
     let mut harness = ProbeHarness::with_client(server.client(), &[spec]);
-    harness
-        .wait_for_message(CheckOutcome::Bad, "no replica is ready")
-        .await;
+    harness.wait_for_message(CheckOutcome::Bad, "no replica is ready").await;
 
-    harness.members = vec![
-        member("pg-0", true, true),
-        member("pg-2", true, false),
-        member("pg-1", false, false),
-    ];
+    harness.members =
+        vec![member("pg-0", true, true), member("pg-2", true, false), member("pg-1", false, false)];
     harness.results().await;
     harness.prober.reset("0b5c");
-    assert_eq!(
-        harness.wait_for_result(CheckOutcome::Good).await.seen,
-        "exit code 0 in pg-2"
-    );
+    assert_eq!(harness.wait_for_result(CheckOutcome::Good).await.seen, "exit code 0 in pg-2");
     let path = server.requests.lock().unwrap()[0].clone();
-    assert!(
-        path.starts_with("/api/v1/namespaces/db/pods/pg-2/exec?"),
-        "{path}"
-    );
-    assert!(
-        path.contains("command=pg_isready&command=-U&command=postgres"),
-        "{path}"
-    );
+    assert!(path.starts_with("/api/v1/namespaces/db/pods/pg-2/exec?"), "{path}");
+    assert!(path.contains("command=pg_isready&command=-U&command=postgres"), "{path}");
     assert!(path.contains("container=postgres"), "{path}");
 
     *server.status.lock().unwrap() = json!({"status": "Failure", "reason": "NonZeroExitCode",
         "details": {"causes": [{"reason": "ExitCode", "message": "2"}]}});
-    harness
-        .wait_until(|it| it.seen.ends_with("exit code 2 in pg-2"))
-        .await;
+    harness.wait_until(|it| it.seen.ends_with("exit code 2 in pg-2")).await;
 }
 
 #[tokio::test]
@@ -188,10 +161,8 @@ async fn exec_probe_defaults_to_the_member_container() {
     let mut spec = probe("exec", json!({"command": ["true"], "member": "Any"}));
     spec["interval"] = json!("500ms");
     let mut harness = ProbeHarness::with_client(server.client(), &[spec]);
-    harness.members = vec![Member {
-        container: "postgres".to_owned(),
-        ..member("pg-0", true, true)
-    }];
+    harness.members =
+        vec![Member { container: "postgres".to_owned(), ..member("pg-0", true, true) }];
     harness.wait_for_result(CheckOutcome::Good).await;
     let path = server.requests.lock().unwrap()[0].clone();
     assert!(path.contains("container=postgres"), "{path}");

@@ -74,8 +74,7 @@ impl ProbeHarness {
     /// Waits until the first probe has the given result, with a message that contains the given
     /// string.
     async fn wait_for_message(&self, result: CheckOutcome, substring: &str) -> ProbeResult {
-        self.wait_until(|it| it.result == result && it.seen.contains(substring))
-            .await
+        self.wait_until(|it| it.result == result && it.seen.contains(substring)).await
     }
 
     /// Waits until the result of the first probe satisfies the predicate.
@@ -86,10 +85,7 @@ impl ProbeHarness {
             if predicate(&latest) {
                 return latest;
             }
-            assert!(
-                started.elapsed() < WAIT_TIMEOUT,
-                "timed out; last result: {latest:?}"
-            );
+            assert!(started.elapsed() < WAIT_TIMEOUT, "timed out; last result: {latest:?}");
             sleep(Duration::from_millis(10)).await;
         }
     }
@@ -106,10 +102,7 @@ impl ProbeHarness {
             if predicate(&traffic) {
                 return traffic;
             }
-            assert!(
-                started.elapsed() < WAIT_TIMEOUT,
-                "timed out; last statistics: {traffic:?}"
-            );
+            assert!(started.elapsed() < WAIT_TIMEOUT, "timed out; last statistics: {traffic:?}");
             self.results().await;
             sleep(Duration::from_millis(10)).await;
         }
@@ -125,33 +118,19 @@ fn probe(kind: &str, spec: Value) -> Value {
 
 /// Creates a Secret in the namespace of the experiment.
 fn put_secret(api: &FakeApi, name: &str, values: &[(&str, &str)]) {
-    let data = values
-        .iter()
-        .map(|(key, value)| ((*key).to_owned(), json!(STANDARD.encode(value))));
+    let data = values.iter().map(|(key, value)| ((*key).to_owned(), json!(STANDARD.encode(value))));
     let data: serde_json::Map<String, Value> = data.collect();
     let secret = json!({"apiVersion": "v1", "kind": "Secret",
         "metadata": {"name": name, "namespace": "shop"}, "data": data});
-    api.put(
-        &format!("/api/v1/namespaces/shop/secrets/{name}"),
-        Some(secret),
-    );
+    api.put(&format!("/api/v1/namespaces/shop/secrets/{name}"), Some(secret));
 }
 
 #[tokio::test]
 async fn prober_that_takes_over_mid_run_marks_traffic_as_unobserved() {
     let rows = [
-        (
-            [FaultStage::Before, FaultStage::During, FaultStage::After],
-            false,
-        ),
-        (
-            [FaultStage::During, FaultStage::During, FaultStage::After],
-            true,
-        ),
-        (
-            [FaultStage::After, FaultStage::After, FaultStage::After],
-            true,
-        ),
+        ([FaultStage::Before, FaultStage::During, FaultStage::After], false),
+        ([FaultStage::During, FaultStage::During, FaultStage::After], true),
+        ([FaultStage::After, FaultStage::After, FaultStage::After], true),
     ];
     for (stages, unobserved) in rows {
         let harness = ProbeHarness::new(&FakeApi::default(), &[]);

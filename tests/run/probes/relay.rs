@@ -42,10 +42,7 @@ impl Relay {
                 tokio::spawn(proxy_connection(client, Arc::clone(&shared)));
             }
         });
-        Self {
-            port: local_port,
-            state,
-        }
+        Self { port: local_port, state }
     }
 
     /// Holds back all traffic until the result is dropped.
@@ -73,9 +70,7 @@ async fn proxy_connection(client: TcpStream, state: Arc<RelayState>) {
         }
         true
     });
-    let responses = forward(from_server, to_client, &state.gate, |_| {
-        !mute.load(Ordering::Relaxed)
-    });
+    let responses = forward(from_server, to_client, &state.gate, |_| !mute.load(Ordering::Relaxed));
     // A disconnect only affects the client: the server still executes what it has received.
     tokio::join!(requests, responses);
 }

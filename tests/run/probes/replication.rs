@@ -114,10 +114,7 @@ impl Monitored {
 }
 
 fn second(detail: &str) -> MemberProblem {
-    MemberProblem {
-        member: "db-1".to_owned(),
-        detail: detail.to_owned(),
-    }
+    MemberProblem { member: "db-1".to_owned(), detail: detail.to_owned() }
 }
 
 fn lag(health: &ReplicationHealth) -> Option<u64> {
@@ -193,13 +190,10 @@ async fn postgresql_members_report_streaming_lag_and_split_brain() {
     // A missing WAL receiver shows without any grant.
     psql(&standby, &["ALTER SYSTEM RESET primary_conninfo", RELOAD]).await;
     for run in [&run, &plain] {
-        run.until_broken("the standby is not streaming (it has no WAL receiver)")
-            .await;
+        run.until_broken("the standby is not streaming (it has no WAL receiver)").await;
     }
     let is_blocked = |it: &MemberProblem| it.detail.starts_with("commits wait for a synchronous");
-    privileged
-        .until(|it| it.unsettled.iter().any(is_blocked))
-        .await;
+    privileged.until(|it| it.unsettled.iter().any(is_blocked)).await;
 
     psql(&standby, &["SELECT pg_promote()"]).await;
     let split = plain.until(|it| it.split_brain.is_some()).await.split_brain;
@@ -228,11 +222,7 @@ async fn mariadb_members_report_threads_lag_and_split_brain() {
     assert_eq!(health.unverified.last(), Some(&grant));
     assert_eq!((health.broken, health.split_brain), (vec![], None));
 
-    mariadb(
-        &primary,
-        &format!("GRANT REPLICA MONITOR ON *.* TO '{USER}'"),
-    )
-    .await;
+    mariadb(&primary, &format!("GRANT REPLICA MONITOR ON *.* TO '{USER}'")).await;
     // The replica is not read-only, and yet no second writer.
     run.until_healthy("1 writable, 1 replicating").await;
     mariadb(&replica, "STOP SLAVE IO_THREAD").await;
@@ -242,8 +232,7 @@ async fn mariadb_members_report_threads_lag_and_split_brain() {
                 INSERT INTO shop.slow SELECT SLEEP(IF(@@global.read_only, 60, 0))";
     mariadb(&replica, "SET GLOBAL read_only = ON").await;
     mariadb(&primary, slow).await;
-    run.until(|it| lag(it) >= Some(1) && it.broken.is_empty())
-        .await;
+    run.until(|it| lag(it) >= Some(1) && it.broken.is_empty()).await;
 
     replica.crash();
     let is_silent = |it: &MemberProblem| it.detail.starts_with("it no longer responds");
@@ -278,10 +267,7 @@ async fn galera_members_that_both_bootstrap_are_a_split_brain() {
     assert_eq!((health.broken, health.unverified), (vec![], vec![]));
 
     // A database of another engine is not contacted.
-    let redis = Monitored {
-        engine: "redis",
-        ..run
-    };
+    let redis = Monitored { engine: "redis", ..run };
     assert_eq!(redis.health(), None);
 }
 
@@ -324,9 +310,7 @@ async fn assert_stalled_link_lags(source: &DatabaseServer, relay: &Relay) {
         assert_eq!((health.broken, health.unsettled), (vec![], vec![]));
 
         let late = Monitored::new(Engine::MariaDB, source, &["app"]);
-        let behind = [second(
-            "it has not received changes of unknown age from its source",
-        )];
+        let behind = [second("it has not received changes of unknown age from its source")];
         late.until(|health| health.unsettled == behind).await;
         drop(suspension);
         early.until(is_current).await;

@@ -59,12 +59,7 @@ impl HttpServer {
         let in_flight = Arc::new(Mutex::new((0, 0)));
         let last_headers = Arc::new(Mutex::new(HeaderMap::new()));
         let shared_headers = last_headers.clone();
-        let shared = (
-            response.clone(),
-            requests.clone(),
-            last_body.clone(),
-            in_flight.clone(),
-        );
+        let shared = (response.clone(), requests.clone(), last_body.clone(), in_flight.clone());
         let routes = Router::new().fallback(move |headers: HeaderMap, body: Bytes| {
             *shared_headers.lock().unwrap() = headers;
             let (response, requests, last_body, in_flight) = shared.clone();
@@ -85,15 +80,7 @@ impl HttpServer {
         let url = format!("{scheme}://{}", listener.address().unwrap());
         let (phase, phases) = watch::channel(ListenerPhase::Serving);
         tokio::spawn(listener.serve(routes, phases, Duration::ZERO));
-        Self {
-            url,
-            response,
-            requests,
-            last_body,
-            last_headers,
-            in_flight,
-            _phase: phase,
-        }
+        Self { url, response, requests, last_body, last_headers, in_flight, _phase: phase }
     }
 
     fn respond_with(&self, status: u16, text: &str) {
@@ -111,9 +98,7 @@ impl HttpServer {
 
     /// Responds with a Prometheus vector of these values.
     fn respond_with_values(&self, values: &[&str]) {
-        let series = values
-            .iter()
-            .map(|it| json!({"metric": {}, "value": [1.5, it]}));
+        let series = values.iter().map(|it| json!({"metric": {}, "value": [1.5, it]}));
         let series: Vec<Value> = series.collect();
         let data = json!({"resultType": "vector", "result": series});
         self.respond_with(200, &json!({"status": "success", "data": data}).to_string());
@@ -127,10 +112,7 @@ async fn http_probe_checks_status_and_body() {
     let harness = ProbeHarness::new(&FakeApi::default(), &[probe("http", spec)]);
     let first = harness.results().await.remove(0);
     assert_eq!(first.result, CheckOutcome::Unknown, "{first:?}");
-    assert_eq!(
-        harness.wait_for_result(CheckOutcome::Good).await.seen,
-        "200 OK"
-    );
+    assert_eq!(harness.wait_for_result(CheckOutcome::Good).await.seen, "200 OK");
     server.respond_with(503, "all is well");
     let expected = "503 Service Unavailable, expected 200 to 299";
     harness.wait_for_message(CheckOutcome::Bad, expected).await;
@@ -142,14 +124,8 @@ async fn http_probe_checks_status_and_body() {
     let expected = "the body does not contain \"well\"";
     harness.wait_until(|it| it.seen.contains(expected)).await;
     let traffic = harness.traffic();
-    assert!(
-        traffic.asked > traffic.failed && traffic.failed > 0,
-        "{traffic:?}"
-    );
-    assert!(
-        traffic.p50.is_some() && traffic.p50 <= traffic.p99,
-        "{traffic:?}"
-    );
+    assert!(traffic.asked > traffic.failed && traffic.failed > 0, "{traffic:?}");
+    assert!(traffic.p50.is_some() && traffic.p50 <= traffic.p99, "{traffic:?}");
     assert_eq!(traffic.write_downtime, None);
     assert!(traffic.outage > Some(Duration::ZERO), "{traffic:?}");
 }
@@ -172,18 +148,13 @@ async fn https_probe_trusts_the_configured_ca() {
     let server = HttpServer::start(Some(&certificate));
     let api = FakeApi::default();
     let harness = ProbeHarness::new(&api, &[probe("http", json!({"url": server.url}))]);
-    harness
-        .wait_for_message(CheckOutcome::Bad, "certificate")
-        .await;
+    harness.wait_for_message(CheckOutcome::Bad, "certificate").await;
 
     let spec = json!({"url": server.url, "caSecret": "authority"});
     let deprecated = json!({"url": server.url, "authoritySecret": "authority"});
     let harness = ProbeHarness::new(&api, &[probe("http", deprecated)]);
     harness
-        .wait_for_message(
-            CheckOutcome::Bad,
-            "failed to get Secret \"authority\": 404 NotFound",
-        )
+        .wait_for_message(CheckOutcome::Bad, "failed to get Secret \"authority\": 404 NotFound")
         .await;
     put_secret(&api, "authority", &[("ca.crt", &certificate.authority)]);
     harness.prober.reset("0b5c");
@@ -193,9 +164,7 @@ async fn https_probe_trusts_the_configured_ca() {
     let map = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "authority"},
         "data": {"ca.crt": certificate.authority}});
     api.put("/api/v1/namespaces/shop/configmaps/authority", Some(map));
-    ProbeHarness::new(&api, &[probe("http", spec)])
-        .wait_for_result(CheckOutcome::Good)
-        .await;
+    ProbeHarness::new(&api, &[probe("http", spec)]).wait_for_result(CheckOutcome::Good).await;
 }
 
 #[tokio::test]
@@ -243,14 +212,10 @@ async fn prometheus_probe_sends_a_token_and_never_reports_it() {
 
     let error = json!({"status": "error", "error": "token first-s3cret has expired"});
     server.respond_with(401, &error.to_string());
-    harness
-        .wait_for_message(CheckOutcome::Bad, "token *** has expired")
-        .await;
+    harness.wait_for_message(CheckOutcome::Bad, "token *** has expired").await;
     // A rejected token is read again.
     put_token("second");
-    harness
-        .wait_until(|_| server.header("authorization") == "Bearer second")
-        .await;
+    harness.wait_until(|_| server.header("authorization") == "Bearer second").await;
 }
 
 #[tokio::test]
@@ -272,20 +237,13 @@ async fn traffic_continues_unreported_until_throughput_is_measured() {
 async fn timed_out_request_fails_and_requests_do_not_overlap() {
     let server = HttpServer::start(None);
     server.respond_with(NO_RESPONSE, "");
-    let harness = ProbeHarness::new(
-        &FakeApi::default(),
-        &[probe("http", json!({"url": server.url}))],
-    );
-    harness
-        .wait_for_message(CheckOutcome::Bad, "timed out after 200ms")
-        .await;
+    let harness =
+        ProbeHarness::new(&FakeApi::default(), &[probe("http", json!({"url": server.url}))]);
+    harness.wait_for_message(CheckOutcome::Bad, "timed out after 200ms").await;
     harness.wait_for_traffic(|it| it.asked >= 10).await;
     // The server may notice a cancelled request only after the next one has started.
     let max_in_flight = server.in_flight.lock().unwrap().1;
-    assert!(
-        max_in_flight <= 2,
-        "{max_in_flight} requests were in flight at once"
-    );
+    assert!(max_in_flight <= 2, "{max_in_flight} requests were in flight at once");
 }
 
 #[tokio::test]
@@ -300,13 +258,8 @@ async fn removed_and_forgotten_probes_stop_running() {
     harness.probes.pop();
     assert_eq!(harness.results().await.len(), 1);
     let before = (server.request_count(), other.request_count());
-    harness
-        .wait_for_traffic(|it| it.asked > before.0 + before.1 + 5)
-        .await;
-    assert!(
-        other.request_count() <= before.1 + 1,
-        "the removed probe is still running"
-    );
+    harness.wait_for_traffic(|it| it.asked > before.0 + before.1 + 5).await;
+    assert!(other.request_count() <= before.1 + 1, "the removed probe is still running");
 
     harness.prober.stop_run("0b5c");
     assert_eq!(harness.traffic().asked, 0);
@@ -324,10 +277,7 @@ async fn tcp_probe_reports_accepted_and_refused_connections() {
     let port = listener.local_addr().unwrap().port();
     let spec = json!({"host": "127.0.0.1", "port": port});
     let harness = ProbeHarness::new(&FakeApi::default(), &[probe("tcp", spec)]);
-    assert_eq!(
-        harness.wait_for_result(CheckOutcome::Good).await.seen,
-        "connection accepted"
-    );
+    assert_eq!(harness.wait_for_result(CheckOutcome::Good).await.seen, "connection accepted");
     let since = jiff::Timestamp::now();
     assert_eq!(harness.prober.first_failure_since("0b5c", since), None);
     drop(listener);
@@ -345,18 +295,10 @@ async fn prometheus_probe_fails_on_out_of_bounds_or_missing_value() {
         json!({"url": format!("{}/", server.url), "query": "sum(a{b=\"c\"})", "over": 0.25});
     harness.probes = vec![serde_json::from_value(probe("prometheus", query.clone())).unwrap()];
     server.respond_with_values(&["0.1", "0.25"]);
-    assert_eq!(
-        harness.wait_for_result(CheckOutcome::Good).await.seen,
-        "2 values within bounds"
-    );
-    assert_eq!(
-        *server.last_body.lock().unwrap(),
-        "query=sum%28a%7Bb%3D%22c%22%7D%29"
-    );
+    assert_eq!(harness.wait_for_result(CheckOutcome::Good).await.seen, "2 values within bounds");
+    assert_eq!(*server.last_body.lock().unwrap(), "query=sum%28a%7Bb%3D%22c%22%7D%29");
     server.respond_with_values(&["0.1", "0.5"]);
-    harness
-        .wait_for_message(CheckOutcome::Bad, "0.5, expected at most 0.25")
-        .await;
+    harness.wait_for_message(CheckOutcome::Bad, "0.5, expected at most 0.25").await;
     let failures: [&dyn Fn(); 5] = [
         &|| server.respond_with_values(&[]),
         &|| server.respond_with_values(&["NaN"]),
@@ -383,8 +325,5 @@ async fn prometheus_probe_fails_on_out_of_bounds_or_missing_value() {
     harness.breakers = vec![serde_json::from_value(breaker).unwrap()];
     server.respond_with_values(&["0.2"]);
     let result = harness.wait_for_result(CheckOutcome::Good).await;
-    assert_eq!(
-        (result.name.as_str(), result.seen.as_str()),
-        ("errors", "0.2")
-    );
+    assert_eq!((result.name.as_str(), result.seen.as_str()), ("errors", "0.2"));
 }

@@ -17,10 +17,7 @@ impl Drill {
             "metadata": {"name": format!("job-{index}"), "namespace": "db", "labels": {"cnpg.io/cluster": SCRATCH}},
             "status": {"phase": "Failed", "containerStatuses": [{"name": "full-recovery", "state": {"terminated": exit}}]}});
         let text = format!("{ROW}\n{log} {ROW}\n");
-        self.cluster
-            .store()
-            .logs
-            .insert(format!("{}/log", path(&pod)), text);
+        self.cluster.store().logs.insert(format!("{}/log", path(&pod)), text);
         self.put(&pod);
     }
 
@@ -39,31 +36,11 @@ async fn log_of_a_failed_restore_gives_the_cause_and_no_row() {
         format!("{restored}\nFATAL: recovery ended before configured recovery target was reached");
     let gap = format!("{idle}\nFATAL: WAL ends before end of online backup");
     for (log, reason, cause) in [
-        (
-            r#"{"error":"no target backup found"}"#,
-            "NoBackup",
-            "no base backup",
-        ),
-        (
-            "ERROR: [075]: no backup set found to restore",
-            "NoBackup",
-            "no base backup",
-        ),
-        (
-            &idle,
-            "PointInTimeNotReached",
-            "restored was 000000010000000000000007",
-        ),
-        (
-            &gap,
-            "RestoreFailed",
-            "WAL segment that the base backup needs",
-        ),
-        (
-            "ERROR: [029]: zlib threw error: [-3] data error",
-            "RestoreFailed",
-            "damaged",
-        ),
+        (r#"{"error":"no target backup found"}"#, "NoBackup", "no base backup"),
+        ("ERROR: [075]: no backup set found to restore", "NoBackup", "no base backup"),
+        (&idle, "PointInTimeNotReached", "restored was 000000010000000000000007"),
+        (&gap, "RestoreFailed", "WAL segment that the base backup needs"),
+        ("ERROR: [029]: zlib threw error: [-3] data error", "RestoreFailed", "damaged"),
     ] {
         let drill = Drill::new(CNPG, &json!({}));
         let ending = drill
@@ -73,10 +50,7 @@ async fn log_of_a_failed_restore_gives_the_cause_and_no_row() {
                 drill.ending().await
             })
             .await;
-        assert!(
-            ending.contains(reason) && ending.contains(cause),
-            "{ending}"
-        );
+        assert!(ending.contains(reason) && ending.contains(cause), "{ending}");
         assert!(!drill.status().to_string().contains("4111"), "{ending}");
     }
 }
@@ -106,11 +80,7 @@ async fn crunchy_job_that_retries_a_point_in_time_forever_ends_the_drill() {
     let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "job", "namespace": "db", "labels": labels},
         "status": {"phase": "Running", "containerStatuses": [running]}});
     let log = "FATAL:  recovery ended before configured recovery target was reached";
-    drill
-        .cluster
-        .store()
-        .logs
-        .insert(format!("{}/log", path(&pod)), log.to_owned());
+    drill.cluster.store().logs.insert(format!("{}/log", path(&pod)), log.to_owned());
     drill
         .run(async {
             drill.created().await;
@@ -133,14 +103,8 @@ fn held_job(name: &str, restore: &str) -> Value {
 #[tokio::test(start_paused = true)]
 async fn percona_job_is_released_only_once_its_scratch_restore_is_gone() {
     let drill = Drill::new(PXC, &json!({}));
-    let jobs = [
-        held_job("own", SCRATCH),
-        held_job("other", "restore-of-a-user"),
-    ];
-    let existing = || {
-        jobs.each_ref()
-            .map(|job| drill.cluster.get(&path(job)).is_some())
-    };
+    let jobs = [held_job("own", SCRATCH), held_job("other", "restore-of-a-user")];
+    let existing = || jobs.each_ref().map(|job| drill.cluster.get(&path(job)).is_some());
     drill
         .run(async {
             drill.created().await;
@@ -176,11 +140,7 @@ async fn drill_that_loses_its_role_closes_and_leaves_its_instance_to_the_garbage
             drill.cluster.patch(RUN, &json!({"spec": {"abort": true}}));
             drill.until(|| drill.cluster.phase() == "Closed").await;
             assert_eq!(drill.result(), "Aborted UserAbort");
-            assert!(
-                drill.status()["timeline"]
-                    .to_string()
-                    .contains("no longer bound")
-            );
+            assert!(drill.status()["timeline"].to_string().contains("no longer bound"));
             drill.until(|| drill.cluster.get(RUN).is_none()).await;
         })
         .await;
@@ -199,10 +159,7 @@ async fn run_that_cannot_clean_up_holds_only_a_namespace_that_is_not_being_delet
             let namespace =
                 json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db"}});
             let namespace = super::merged(namespace, &deleted);
-            drill
-                .cluster
-                .store()
-                .put("/api/v1/namespaces/db", namespace);
+            drill.cluster.store().put("/api/v1/namespaces/db", namespace);
             sleep(Duration::from_secs(10)).await;
             assert_eq!(drill.cluster.get(RUN), None);
         })
@@ -214,10 +171,7 @@ async fn job_that_checks_nothing_says_so_in_its_restore_test() {
     let tasks = json!({"spec": {"containers": [{"name": "restore", "image": "restore:1"}]}});
     for (change, annotation) in [
         (json!({}), Value::Null),
-        (
-            super::restore(&json!({"job": {"template": tasks}})),
-            json!("true"),
-        ),
+        (super::restore(&json!({"job": {"template": tasks}})), json!("true")),
     ] {
         let drill = Drill::new(super::PLAIN, &change);
         drill.succeed().await;

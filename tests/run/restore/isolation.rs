@@ -14,8 +14,7 @@ async fn created(database: Database, fields: &Value) -> Value {
     let drill = Drill::new(database, &restore(fields));
     drill.run(drill.created()).await;
     let all = drill.scratch().into_iter();
-    all.map(|it| (it["kind"].as_str().unwrap().to_owned(), it))
-        .collect()
+    all.map(|it| (it["kind"].as_str().unwrap().to_owned(), it)).collect()
 }
 
 fn at_a_point() -> Value {
@@ -28,10 +27,7 @@ async fn instance_copies_nothing_that_ties_it_to_the_source_and_opts_out_of_back
         let all = created(database, &json!({})).await;
         assert!(!all.to_string().contains("source-only"), "{all:#}");
         for metadata in all.as_object().unwrap().values().map(|it| &it["metadata"]) {
-            assert_eq!(
-                metadata["annotations"]["firebreak.dev/backup-defaults"],
-                "ignore"
-            );
+            assert_eq!(metadata["annotations"]["firebreak.dev/backup-defaults"], "ignore");
             assert_eq!(metadata["ownerReferences"][0]["name"], "drill-now");
             assert_eq!(metadata["finalizers"], Value::Null);
         }
@@ -58,41 +54,20 @@ async fn cloudnative_pg_reads_the_archive_and_writes_to_none() {
     for spec in [in_tree, plugin] {
         assert_eq!(spec["instances"], 1);
         assert_eq!([&spec["backup"], &spec["plugins"]], [&Value::Null; 2]);
-        assert_eq!(
-            spec["postgresql"]["parameters"]["max_logical_replication_workers"],
-            "0"
-        );
+        assert_eq!(spec["postgresql"]["parameters"]["max_logical_replication_workers"], "0");
     }
-    assert_eq!(
-        in_tree["externalClusters"][0]["barmanObjectStore"]["serverName"],
-        "orders-2"
-    );
-    assert_eq!(
-        in_tree["postgresql"]["shared_preload_libraries"],
-        json!(["timescaledb"])
-    );
+    assert_eq!(in_tree["externalClusters"][0]["barmanObjectStore"]["serverName"], "orders-2");
+    assert_eq!(in_tree["postgresql"]["shared_preload_libraries"], json!(["timescaledb"]));
     let recovery = json!({"source": "origin", "database": "shop", "owner": "shop",
         "secret": {"name": "orders-app"}, "recoveryTarget": {"targetTime": "2026-10-01 01:30:00+00"}});
     assert_eq!(in_tree["bootstrap"], json!({"recovery": recovery}));
-    assert_eq!(
-        in_tree["postgresql"]["parameters"]["max_connections"],
-        "500"
-    );
-    assert_eq!(
-        in_tree["storage"]["pvcTemplate"]["storageClassName"],
-        "fast"
-    );
+    assert_eq!(in_tree["postgresql"]["parameters"]["max_connections"], "500");
+    assert_eq!(in_tree["storage"]["pvcTemplate"]["storageClassName"], "fast");
     assert_eq!(in_tree["tablespaces"][0]["storage"]["size"], "1Gi");
     let parameters = json!({"barmanObjectName": "store", "serverName": "invoices"});
     let origin = json!({"name": "barman-cloud.cloudnative-pg.io", "parameters": parameters});
-    assert_eq!(
-        plugin["externalClusters"],
-        json!([{"name": "origin", "plugin": origin}])
-    );
-    assert_eq!(
-        plugin["storage"]["pvcTemplate"]["storageClassName"],
-        "cheap"
-    );
+    assert_eq!(plugin["externalClusters"], json!([{"name": "origin", "plugin": origin}]));
+    assert_eq!(plugin["storage"]["pvcTemplate"]["storageClassName"], "cheap");
 }
 
 #[tokio::test(start_paused = true)]
@@ -117,21 +92,14 @@ async fn crunchy_reads_the_repository_with_the_newest_backup_and_can_write_to_no
     ];
     let from = json!({"clusterName": "hippo", "repoName": "repo2", "options": options});
     assert_eq!(spec["dataSource"]["postgresCluster"], from);
-    assert_eq!(
-        spec["patroni"]["dynamicConfiguration"]["synchronous_mode"],
-        Value::Null
-    );
+    assert_eq!(spec["patroni"]["dynamicConfiguration"]["synchronous_mode"], Value::Null);
 }
 
 #[tokio::test(start_paused = true)]
 async fn percona_restores_the_last_good_backup_into_a_cluster_that_neither_archives_nor_prunes() {
     let logs = json!({"storageName": "binlogs"});
     for (fields, backup, pitr) in [
-        (
-            json!({}),
-            "galera-new",
-            json!({"type": "latest", "backupSource": logs}),
-        ),
+        (json!({}), "galera-new", json!({"type": "latest", "backupSource": logs})),
         (
             at_a_point(),
             "galera-old",
@@ -142,18 +110,10 @@ async fn percona_restores_the_last_good_backup_into_a_cluster_that_neither_archi
         let expected = json!({"pxcCluster": SCRATCH, "backupName": backup, "pitr": pitr});
         assert_eq!(all["PerconaXtraDBClusterRestore"]["spec"], expected);
         let spec = &all["PerconaXtraDBCluster"]["spec"];
-        assert_eq!(
-            [&spec["backup"]["pitr"], &spec["backup"]["schedule"]],
-            [&Value::Null; 2]
-        );
+        assert_eq!([&spec["backup"]["pitr"], &spec["backup"]["schedule"]], [&Value::Null; 2]);
         assert_eq!(spec["pxc"]["size"], 1);
         assert_eq!(spec["secretsName"], "galera-secrets");
-        assert!(
-            spec["pxc"]["configuration"]
-                .as_str()
-                .unwrap()
-                .contains("lower_case_table_names")
-        );
+        assert!(spec["pxc"]["configuration"].as_str().unwrap().contains("lower_case_table_names"));
     }
 }
 
@@ -165,9 +125,7 @@ async fn percona_finalizer_that_deletes_secrets_never_meets_the_secret_of_the_so
     let versions = history.iter().map(|(_, event)| &event["object"]);
     let with_finalizer =
         versions.filter(|it| it["metadata"]["finalizers"][0] == "percona.com/delete-pxc-pvc");
-    let mut secrets: Vec<&Value> = with_finalizer
-        .map(|it| &it["spec"]["secretsName"])
-        .collect();
+    let mut secrets: Vec<&Value> = with_finalizer.map(|it| &it["spec"]["secretsName"]).collect();
     secrets.dedup();
     assert_eq!(secrets, [&json!(format!("{SCRATCH}-secrets"))]);
 }
@@ -177,19 +135,10 @@ async fn percona_finalizer_that_deletes_secrets_never_meets_the_secret_of_the_so
 async fn objects_fit_the_crds_of_their_operators() {
     let schemas = schemas();
     for database in [CNPG, CNPG_PLUGIN, CRUNCHY, PXC] {
-        for object in created(database, &at_a_point())
-            .await
-            .as_object()
-            .unwrap()
-            .values()
-        {
+        for object in created(database, &at_a_point()).await.as_object().unwrap().values() {
             let stored = json!({"status": null, "metadata": {"generation": 1}});
             let object = Object::new(merged(object.clone(), &stored)).unwrap();
-            assert_eq!(
-                problems(&schemas, &object),
-                Some(Vec::new()),
-                "{database:?}"
-            );
+            assert_eq!(problems(&schemas, &object), Some(Vec::new()), "{database:?}");
         }
     }
 }
@@ -200,16 +149,8 @@ async fn service_that_would_select_the_scratch_pod_prevents_the_drill() {
     for (database, fields, selector) in [
         (CNPG, json!({}), json!({"cnpg.io/instanceRole": "primary"})),
         (CNPG_PLUGIN, json!({}), json!({"role": "primary"})),
-        (
-            CRUNCHY,
-            json!({}),
-            json!({"postgres-operator.crunchydata.com/role": "master"}),
-        ),
-        (
-            PXC,
-            json!({}),
-            json!({"app.kubernetes.io/component": "pxc"}),
-        ),
+        (CRUNCHY, json!({}), json!({"postgres-operator.crunchydata.com/role": "master"})),
+        (PXC, json!({}), json!({"app.kubernetes.io/component": "pxc"})),
         (PLAIN, labelled, json!({"tier": "db"})),
     ] {
         let drill = Drill::new(database, &restore(&fields));
@@ -217,12 +158,7 @@ async fn service_that_would_select_the_scratch_pod_prevents_the_drill() {
             "metadata": {"name": "wide", "namespace": "db"}, "spec": {"selector": selector}}));
         drill.run(drill.closed()).await;
         assert_eq!(drill.result(), "Error NotIsolated", "{database:?}");
-        assert!(
-            drill.status()["message"]
-                .as_str()
-                .unwrap()
-                .contains("Service db/wide")
-        );
+        assert!(drill.status()["message"].as_str().unwrap().contains("Service db/wide"));
     }
 }
 
@@ -230,29 +166,14 @@ async fn service_that_would_select_the_scratch_pod_prevents_the_drill() {
 async fn job_reaches_its_own_pod_under_the_names_of_the_source() {
     let retried = json!({"job": {"backoffLimit": 6, "parallelism": 3}});
     let spec = &created(PLAIN, &merged(at_a_point(), &retried)).await["Job"]["spec"];
-    assert_eq!(
-        (&spec["backoffLimit"], &spec["parallelism"]),
-        (&json!(0), &Value::Null)
-    );
+    assert_eq!((&spec["backoffLimit"], &spec["parallelism"]), (&json!(0), &Value::Null));
     let pod = &spec["template"]["spec"];
     assert_eq!(pod["enableServiceLinks"], false);
-    assert_eq!(
-        pod["containers"][1]["env"][0]["value"],
-        "2026-10-01 01:30:00+00"
-    );
+    assert_eq!(pod["containers"][1]["env"][0]["value"], "2026-10-01 01:30:00+00");
     assert_eq!(pod["hostAliases"][0]["ip"], "127.0.0.1");
-    let is_aliased = |name: &str| {
-        pod["hostAliases"][0]["hostnames"]
-            .as_array()
-            .unwrap()
-            .contains(&json!(name))
-    };
-    for name in [
-        "ledger",
-        "ledger.db.svc.cluster.local",
-        "ledger-0.ledger.db",
-        "ledger-proxy",
-    ] {
+    let is_aliased =
+        |name: &str| pod["hostAliases"][0]["hostnames"].as_array().unwrap().contains(&json!(name));
+    for name in ["ledger", "ledger.db.svc.cluster.local", "ledger-0.ledger.db", "ledger-proxy"] {
         assert!(is_aliased(name), "{name}");
     }
     assert!(!is_aliased("ledger-minio"));
@@ -264,9 +185,7 @@ async fn job_may_not_mount_the_data_of_a_member() {
         "persistentVolumeClaim": {"claimName": "data-ledger-0", "readOnly": true}}]}});
     let job = merged(job(), &json!({"template": volumes}));
     let drill = Drill::new(PLAIN, &restore(&json!({"job": job})));
-    drill
-        .cluster
-        .patch("/api/v1/namespaces/db/pods/ledger-0", &volumes);
+    drill.cluster.patch("/api/v1/namespaces/db/pods/ledger-0", &volumes);
     drill.run(drill.closed()).await;
     assert_eq!(drill.result(), "Error NotIsolated");
 }

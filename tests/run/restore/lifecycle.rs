@@ -26,10 +26,7 @@ async fn passed_drill_records_its_figures_in_a_proof_that_the_database_owns() {
             .await;
         let (figures, proof) = (&drill.status()["restore"], &drill.proofs()[0]);
         assert_eq!(drill.result(), "Passed Restored");
-        assert!(
-            (100..115).contains(&figures["restoreSeconds"].as_u64().unwrap()),
-            "{figures}"
-        );
+        assert!((100..115).contains(&figures["restoreSeconds"].as_u64().unwrap()), "{figures}");
         let hours = figures["dataAgeSeconds"].as_u64().map(|it| it / 3600);
         assert_eq!(hours, (database != PLAIN).then_some(8), "{figures}");
         assert_eq!(proof["spec"]["restoreSeconds"], figures["restoreSeconds"]);
@@ -43,18 +40,8 @@ async fn passed_drill_records_its_figures_in_a_proof_that_the_database_owns() {
 async fn failure_that_the_operator_reports_fails_the_drill() {
     let condition = |of: &str, status: &str, reason: &str| json!({"conditions": [{"type": of, "status": status, "reason": reason, "message": "bad checksum"}]});
     for (database, status) in [
-        (
-            CNPG,
-            json!({"phase": "Cluster is unrecoverable", "phaseReason": "bad checksum"}),
-        ),
-        (
-            CRUNCHY,
-            condition(
-                "PostgresDataInitialized",
-                "False",
-                "PGBackRestRestoreFailed",
-            ),
-        ),
+        (CNPG, json!({"phase": "Cluster is unrecoverable", "phaseReason": "bad checksum"})),
+        (CRUNCHY, condition("PostgresDataInitialized", "False", "PGBackRestRestoreFailed")),
         (PXC, json!({"state": "Failed", "comments": "bad checksum"})),
         (PLAIN, condition("Failed", "True", "BackoffLimitExceeded")),
     ] {
@@ -66,12 +53,7 @@ async fn failure_that_the_operator_reports_fails_the_drill() {
             })
             .await;
         assert_eq!(drill.result(), "Failed RestoreFailed", "{database:?}");
-        assert!(
-            drill.status()["message"]
-                .as_str()
-                .unwrap()
-                .ends_with("bad checksum")
-        );
+        assert!(drill.status()["message"].as_str().unwrap().ends_with("bad checksum"));
         assert_eq!(drill.proofs(), Vec::<Value>::new());
     }
 }
@@ -93,22 +75,14 @@ async fn pod_that_does_not_come_up_ends_the_drill_with_its_cause() {
     );
     let no_image = json!({"waiting": {"reason": "ImagePullBackOff", "message": "not found"}});
     for (status, result, cause) in [
-        (
-            json!({"conditions": scheduled("False")}),
-            "Error Unschedulable",
-            "0/3 nodes",
-        ),
+        (json!({"conditions": scheduled("False")}), "Error Unschedulable", "0/3 nodes"),
         (pod(no_image, running()), "Error PodNotStarted", "not found"),
         (
             pod(running(), exited(1)),
             "Failed RestoreFailed",
             "container restore exited with 1: bad dump",
         ),
-        (
-            pod(exited(0), exited(0)),
-            "Failed RestoreFailed",
-            "server container server exited",
-        ),
+        (pod(exited(0), exited(0)), "Failed RestoreFailed", "server container server exited"),
         (
             pod(running(), running()),
             "Failed RestoreTimedOut",
@@ -155,24 +129,13 @@ async fn missing_backup_ends_the_drill_before_anything_is_created() {
         (CNPG_PLUGIN, json!({}), json!({"spec": {"plugins": null}})),
         (CRUNCHY, json!({}), json!({"spec": {"backups": null}})),
         (PXC, early, json!({})),
-        (
-            PXC,
-            json!({}),
-            json!({"metadata": {"creationTimestamp": "2026-10-01T09:00:00Z"}}),
-        ),
+        (PXC, json!({}), json!({"metadata": {"creationTimestamp": "2026-10-01T09:00:00Z"}})),
     ] {
         let drill = Drill::new(database, &change);
         drill.cluster.patch(&path(&drill.source()), &source);
         drill.run(drill.closed()).await;
         assert_eq!(drill.result(), "Failed NoBackup", "{database:?} {source}");
-        assert!(
-            drill
-                .cluster
-                .store()
-                .writes
-                .iter()
-                .all(|it| !it.1.contains(SCRATCH))
-        );
+        assert!(drill.cluster.store().writes.iter().all(|it| !it.1.contains(SCRATCH)));
     }
 }
 
@@ -196,14 +159,8 @@ async fn interrupted_drill_deletes_its_instance() {
     type Interruption = fn(&Drill);
     let cases: [(Interruption, &str); 4] = [
         (|it| drop(it.cluster.create_stop()), "Aborted EmergencyStop"),
-        (
-            |it| it.cluster.patch(RUN, &json!({"spec": {"abort": true}})),
-            "Aborted UserAbort",
-        ),
-        (
-            |it| it.cluster.patch(RUN, &json!({"status": {"restore": null}})),
-            "Error StatusTampered",
-        ),
+        (|it| it.cluster.patch(RUN, &json!({"spec": {"abort": true}})), "Aborted UserAbort"),
+        (|it| it.cluster.patch(RUN, &json!({"status": {"restore": null}})), "Error StatusTampered"),
         (
             |it| {
                 let first = path(
@@ -233,24 +190,13 @@ async fn interrupted_drill_deletes_its_instance() {
 async fn dry_run_and_missing_approval_create_nothing() {
     for (change, run, result) in [
         (json!({}), json!({"dryRun": true}), "Skipped DryRun"),
-        (
-            json!({"approval": "Required"}),
-            json!({}),
-            "Skipped NotApproved",
-        ),
+        (json!({"approval": "Required"}), json!({}), "Skipped NotApproved"),
     ] {
         let drill = Drill::new(CNPG, &change);
         drill.cluster.patch(RUN, &json!({"spec": run}));
         drill.run(drill.closed()).await;
         assert_eq!(drill.result(), result);
-        assert!(
-            drill
-                .cluster
-                .store()
-                .writes
-                .iter()
-                .all(|it| !it.1.contains(SCRATCH))
-        );
+        assert!(drill.cluster.store().writes.iter().all(|it| !it.1.contains(SCRATCH)));
     }
 }
 
@@ -262,18 +208,10 @@ async fn schedule_starts_a_drill_outside_the_windows_for_chaos() {
         json!({"name": "freeze", "from": "2026-01-01T00:00:00Z", "to": "2027-01-01T00:00:00Z"});
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"windows": {"blackouts": [blackout]}}});
-    drill
-        .cluster
-        .store()
-        .put(&format!("{GROUP}/blastradiuspolicies/p"), policy);
+    drill.cluster.store().put(&format!("{GROUP}/blastradiuspolicies/p"), policy);
     let views: &dyn firebreak::k8s::view::ViewSource = &drill.cluster;
     assert_eq!(views.view(clock()()).policies.broken(), []);
-    let clusters = || {
-        drill
-            .cluster
-            .list("/apis/postgresql.cnpg.io/v1/clusters")
-            .len()
-    };
+    let clusters = || drill.cluster.list("/apis/postgresql.cnpg.io/v1/clusters").len();
     drill.run(drill.until(|| clusters() == 3)).await;
 }
 
@@ -294,14 +232,9 @@ async fn new_leader_after_every_write_creates_each_object_once_and_records_the_p
             drill.closed().await;
         };
         tokio::select! { () = leaders => {}, () = scenario => {} }
-        assert_eq!(
-            (drill.result().as_str(), drill.proofs().len()),
-            ("Passed Restored", 1)
-        );
+        assert_eq!((drill.result().as_str(), drill.proofs().len()), ("Passed Restored", 1));
         let all = drill.cluster.store().writes.clone();
-        let created = all
-            .iter()
-            .filter(|it| it.0 == Method::POST && it.1.ends_with(SCRATCH));
+        let created = all.iter().filter(|it| it.0 == Method::POST && it.1.ends_with(SCRATCH));
         assert_eq!(created.count(), if database == PXC { 2 } else { 1 });
     }
 }

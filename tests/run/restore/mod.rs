@@ -65,11 +65,7 @@ fn path(object: &Value) -> String {
     let it = object.reference();
     let root = if it.group.is_empty() { "api" } else { "apis" };
     let plural = it.kind.to_lowercase().replace("policy", "policie");
-    format!(
-        "/{root}/{}/namespaces/db/{plural}s/{}",
-        it.api_version(),
-        it.name
-    )
+    format!("/{root}/{}/namespaces/db/{plural}s/{}", it.api_version(), it.name)
 }
 
 /// A cluster with every kind of source, a drill of one of them, and a run.
@@ -82,19 +78,14 @@ impl Drill {
     fn new(database: Database, change: &Value) -> Self {
         let cluster = FakeCluster::new(&spec(database, change));
         let annotations = json!({"metadata": {"annotations": {"firebreak.dev/database": "mysql"}}});
-        cluster.patch(
-            "/apis/apps/v1/namespaces/db/statefulsets/ledger",
-            &annotations,
-        );
+        cluster.patch("/apis/apps/v1/namespaces/db/statefulsets/ledger", &annotations);
         let drill = Self { cluster, database };
         let world = source("tests/data/restore-sources.yaml").text;
         for object in objects(&world, "restore-sources.yaml") {
             drill.put(object.value());
         }
         drill.cluster.create_run(&json!({"experiment": "drill"}));
-        drill
-            .cluster
-            .patch(RUN, &json!({"metadata": {"uid": RUN_UID}}));
+        drill.cluster.patch(RUN, &json!({"metadata": {"uid": RUN_UID}}));
         drill
     }
 
@@ -104,18 +95,12 @@ impl Drill {
 
     fn find(&self, matches: impl Fn(&Value) -> bool) -> Vec<Value> {
         let store = self.cluster.store();
-        store
-            .objects
-            .values()
-            .filter(|it| matches(it))
-            .cloned()
-            .collect()
+        store.objects.values().filter(|it| matches(it)).cloned().collect()
     }
 
     fn source(&self) -> Value {
         let (kind, name) = self.database;
-        self.find(|it| it["kind"] == kind && it["metadata"]["name"] == name)
-            .remove(0)
+        self.find(|it| it["kind"] == kind && it["metadata"]["name"] == name).remove(0)
     }
 
     /// Returns the objects that firebreak created, a restore first.
@@ -147,13 +132,11 @@ impl Drill {
         }
         self.report(&self.scratch()[0], &json!({"state": "ready"}));
         self.until(|| self.scratch().len() == 2).await;
-        self.find(|it| it["kind"] == "PerconaXtraDBClusterRestore")
-            .remove(0)
+        self.find(|it| it["kind"] == "PerconaXtraDBClusterRestore").remove(0)
     }
 
     fn report(&self, object: &Value, status: &Value) {
-        self.cluster
-            .patch(&path(object), &json!({"status": status}));
+        self.cluster.patch(&path(object), &json!({"status": status}));
     }
 
     /// Creates the instance's pod with this status, and its volume.
@@ -171,20 +154,15 @@ impl Drill {
         self.put(
             &json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata}),
         );
-        self.put(
-            &json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
-            "spec": job()["template"]["spec"], "status": status}),
-        );
+        self.put(&json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
+            "spec": job()["template"]["spec"], "status": status}));
     }
 
     /// Reports that the restore has succeeded.
     fn come_up(&self, last: &Value) {
         let condition = |of: &str| json!({"type": of, "status": "True"});
         let conditions = ["Ready", "PostgresDataInitialized"].map(condition);
-        self.report(
-            last,
-            &json!({"state": "Succeeded", "conditions": conditions}),
-        );
+        self.report(last, &json!({"state": "Succeeded", "conditions": conditions}));
         self.start_pod(&json!({"phase": "Running", "podIP": "127.0.0.1",
             "conditions": [condition("Ready")],
             "containerStatuses": [{"name": "server", "ready": true},

@@ -17,10 +17,7 @@ impl Drill {
 
     fn policy_types(&self) -> Value {
         let policies = self.policies();
-        policies
-            .iter()
-            .map(|policy| policy["spec"]["policyTypes"][0].clone())
-            .collect()
+        policies.iter().map(|policy| policy["spec"]["policyTypes"][0].clone()).collect()
     }
 
     fn isolation(&self) -> String {
@@ -43,9 +40,7 @@ async fn policy_blocks_database_ports_from_before_the_instance_until_its_pods_ar
         let drill = Drill::new(database, &json!({}));
         let ports = json!([{"containerPort": 7777}, {"containerPort": 443}]);
         let member = json!({"spec": {"containers": [{"name": "main", "ports": ports}]}});
-        drill
-            .cluster
-            .patch("/api/v1/namespaces/db/pods/ledger-0", &member);
+        drill.cluster.patch("/api/v1/namespaces/db/pods/ledger-0", &member);
         drill.succeed().await;
         let history = drill.cluster.store().history.clone();
         let position = |event: &str, name: &str| {
@@ -69,11 +64,7 @@ async fn policy_blocks_database_ports_from_before_the_instance_until_its_pods_ar
         let allowed = [5432, 3306, 7777, 443, 9000, 8432].map(is_allowed);
         assert_eq!(allowed, [false, false, false, true, true, true]);
         // Nothing enforces policies on the loopback interface.
-        assert!(
-            drill.isolation().starts_with("not "),
-            "{}",
-            drill.isolation()
-        );
+        assert!(drill.isolation().starts_with("not "), "{}", drill.isolation());
     }
 }
 
@@ -83,10 +74,7 @@ async fn policy_is_not_added_where_it_would_widen_another() {
     let cilium = json!({"apiVersion": "cilium.io/v2", "kind": "CiliumNetworkPolicy",
         "metadata": {"name": "own", "namespace": "db"}, "spec": {}});
     for (own, added) in [
-        (
-            policy("Egress", &json!({"app": "web"})),
-            json!(["Egress", "Ingress"]),
-        ),
+        (policy("Egress", &json!({"app": "web"})), json!(["Egress", "Ingress"])),
         (policy("Ingress", &json!({})), json!(["Egress"])),
         (policy("Egress", &json!({})), json!([])),
         (policy("Egress", &restore_job), json!([])),
@@ -114,11 +102,7 @@ async fn policy_is_withdrawn_when_another_starts_to_isolate_the_pods() {
         .await;
     assert_eq!(drill.policy_types(), json!(["Ingress"]));
     assert!(drill.cluster.get(&path(&own)).is_some());
-    assert!(
-        drill.isolation().starts_with("not in force"),
-        "{}",
-        drill.isolation()
-    );
+    assert!(drill.isolation().starts_with("not in force"), "{}", drill.isolation());
 }
 
 #[tokio::test(start_paused = true)]
@@ -127,9 +111,5 @@ async fn drill_runs_without_the_permission_for_policies_and_says_so() {
     drill.cluster.store().rejected_writes = Some(("networkpolicies", 403));
     drill.succeed().await;
     assert_eq!(drill.result(), "Passed Restored");
-    assert!(
-        drill
-            .isolation()
-            .starts_with("not in force: failed to create")
-    );
+    assert!(drill.isolation().starts_with("not in force: failed to create"));
 }

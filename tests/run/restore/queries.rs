@@ -14,10 +14,7 @@ async fn run(login: &Value, change: &Value) -> String {
         "data": {"username": encode(USER), "password": encode(PASSWORD)}}));
     drill.succeed().await;
     let status = drill.status().to_string();
-    assert!(
-        !status.contains("private") && !status.contains(PASSWORD),
-        "{status}"
-    );
+    assert!(!status.contains("private") && !status.contains(PASSWORD), "{status}");
     format!("{}: {}", drill.result(), drill.status()["message"])
 }
 
@@ -46,16 +43,8 @@ async fn check(engine: Engine, login: &Value, data_time: &str) {
     let closed_port = json!({"recovery": {"probes": [{"name": "tcp", "tcp": {"host": "$(SCRATCH_HOST)", "port": 1}}]}});
     let no_secret = restore(&json!({"sql": {"credentialsSecret": "none"}}));
     let cases = [
-        (
-            merged(restore(&good), &probes),
-            "Passed Restored",
-            "data is 1h",
-        ),
-        (
-            restore(&merged(good, &json!({"rpo": "30m"}))),
-            "Failed RPOExceeded",
-            "the RPO is 30m",
-        ),
+        (merged(restore(&good), &probes), "Passed Restored", "data is 1h"),
+        (restore(&merged(good, &json!({"rpo": "30m"}))), "Failed RPOExceeded", "the RPO is 30m"),
         (
             restore(&json!({"dataTimeQuery": data_time, "pointInTime": "2026-10-01T08:00:00Z"})),
             "Failed PastPointInTime",
@@ -66,11 +55,7 @@ async fn check(engine: Engine, login: &Value, data_time: &str) {
             "Inconclusive DataAgeUnknown",
             "dataTimeQuery",
         ),
-        (
-            merged(closed_port, &brief),
-            "Failed ProbeFailed",
-            "Probe:tcp",
-        ),
+        (merged(closed_port, &brief), "Failed ProbeFailed", "Probe:tcp"),
         (
             merged(merged(asserts("SELECT 2"), &no_secret), &brief),
             "Inconclusive QueriesIncomplete",
@@ -83,10 +68,7 @@ async fn check(engine: Engine, login: &Value, data_time: &str) {
     let results =
         futures::future::join_all(cases.iter().map(|it| Box::pin(run(&login, &it.0)))).await;
     for ((_, result, detail), found) in cases.iter().zip(results) {
-        assert!(
-            found.starts_with(result) && found.contains(detail),
-            "{result} {detail}: {found}"
-        );
+        assert!(found.starts_with(result) && found.contains(detail), "{result} {detail}: {found}");
     }
 }
 
@@ -94,12 +76,7 @@ async fn check(engine: Engine, login: &Value, data_time: &str) {
 #[ignore = "needs postgresql"]
 async fn assertions_and_data_age_on_postgresql() {
     let login = json!({"engine": "PostgreSQL", "database": "postgres"});
-    check(
-        Engine::PostgreSQL,
-        &login,
-        "SELECT timestamptz '2026-10-01 11:00:00+02'",
-    )
-    .await;
+    check(Engine::PostgreSQL, &login, "SELECT timestamptz '2026-10-01 11:00:00+02'").await;
 }
 
 #[tokio::test]

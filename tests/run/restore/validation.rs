@@ -25,10 +25,7 @@ fn minimal_and_documented_drills_are_accepted() {
         assert_eq!(rejected(database, &json!({})), "");
     }
     let page = source("docs/restore-drills.md").text;
-    let blocks = page
-        .split("```yaml\n")
-        .skip(1)
-        .map(|it| it.split("```").next().unwrap());
+    let blocks = page.split("```yaml\n").skip(1).map(|it| it.split("```").next().unwrap());
     let [whole, part] = <[&str; 2]>::try_from(blocks.collect::<Vec<_>>()).unwrap();
     let whole = objects(whole, "the page").remove(0);
     CompiledExperiment::compile(&whole, ReferencedObjects::NONE).unwrap();
@@ -41,14 +38,8 @@ fn mistakes_name_their_field() {
     let probe = |kind: &str, it: Value| json!({"recovery": {"probes": [{"name": "p", kind: it}]}});
     let assertion = json!({"name": "a", "query": "SELECT 1"});
     for (change, field) in [
-        (
-            json!({"database": {"namespace": "other"}}),
-            "database.namespace",
-        ),
-        (
-            json!({"database": {"kind": "MariaDB"}}),
-            "native.restore.job",
-        ),
+        (json!({"database": {"namespace": "other"}}), "database.namespace"),
+        (json!({"database": {"kind": "MariaDB"}}), "native.restore.job"),
         (json!({"native": {"podDelete": {}}}), "native"),
         (json!({"safety": {"minHealthy": 1}}), "safety"),
         (json!({"backup": {"before": "Always"}}), "backup"),
@@ -56,30 +47,15 @@ fn mistakes_name_their_field() {
             restore(&json!({"ago": "1h", "pointInTime": "2026-10-01T00:00:00Z"})),
             "native.restore.ago",
         ),
-        (
-            restore(&json!({"rto": "1h", "timeout": "30m"})),
-            "native.restore.timeout",
-        ),
-        (
-            restore(&json!({"rpo": "1h", "ago": "1h"})),
-            "native.restore.dataTimeQuery",
-        ),
-        (
-            restore(&json!({"sql": {"host": "orders-rw"}})),
-            "native.restore.sql.host",
-        ),
+        (restore(&json!({"rto": "1h", "timeout": "30m"})), "native.restore.timeout"),
+        (restore(&json!({"rpo": "1h", "ago": "1h"})), "native.restore.dataTimeQuery"),
+        (restore(&json!({"sql": {"host": "orders-rw"}})), "native.restore.sql.host"),
         (
             restore(&json!({"assertions": [assertion, assertion]})),
             "native.restore.assertions[1].name",
         ),
-        (
-            probe("sql", json!({"host": "orders-rw"})),
-            "recovery.probes[0].sql.host",
-        ),
-        (
-            probe("tcp", json!({"host": "orders-rw", "port": 5432})),
-            "recovery.probes[0].tcp.host",
-        ),
+        (probe("sql", json!({"host": "orders-rw"})), "recovery.probes[0].sql.host"),
+        (probe("tcp", json!({"host": "orders-rw", "port": 5432})), "recovery.probes[0].tcp.host"),
         (
             probe("http", json!({"url": "http://$(SCRATCH_HOST).example.com"})),
             "recovery.probes[0].http.url",
@@ -97,14 +73,8 @@ fn job_that_could_write_to_a_shared_volume_or_displace_the_source_is_rejected() 
             volume("persistentVolumeClaim", json!({"claimName": "backups"})),
             "volumes[0].persistentVolumeClaim.readOnly",
         ),
-        (
-            volume("nfs", json!({"server": "nas", "path": "/"})),
-            "volumes[0].nfs.readOnly",
-        ),
-        (
-            volume("hostPath", json!({"path": "/", "readOnly": true})),
-            "volumes[0].hostPath",
-        ),
+        (volume("nfs", json!({"server": "nas", "path": "/"})), "volumes[0].nfs.readOnly"),
+        (volume("hostPath", json!({"path": "/", "readOnly": true})), "volumes[0].hostPath"),
         (json!({"hostNetwork": true}), "hostNetwork"),
         (json!({"priorityClassName": "high"}), "priorityClassName"),
         (json!({"containers": []}), "containers"),

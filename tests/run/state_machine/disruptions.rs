@@ -41,12 +41,7 @@ fn run_is_skipped_when_controller_resumes_hours_later() {
     for (phase, after, backup) in rows {
         let world = run(Fault::Kill, backup, &[(phase, after, "clock 7200s ahead")]);
         let late = (Some(RunOutcome::Skipped), "TooLate");
-        assert_eq!(
-            outcome_and_reason(&world),
-            late,
-            "{}",
-            render_status(&world)
-        );
+        assert_eq!(outcome_and_reason(&world), late, "{}", render_status(&world));
     }
 }
 
@@ -57,19 +52,11 @@ fn run_passes_after_hour_long_preflight() {
     (plan.stable_before, plan.preflight) = (seconds(3_600), seconds(3_720));
     // The probe has no result yet at the first observation.
     apply_event(&mut world, "probe unknown");
-    let first_result = Event {
-        phase: RunPhase::Preflight,
-        after: seconds(1),
-        action: "probe good".to_owned(),
-    };
+    let first_result =
+        Event { phase: RunPhase::Preflight, after: seconds(1), action: "probe good".to_owned() };
     drive(&mut world, &[first_result], Crash::Never);
     let passed = (Some(RunOutcome::Passed), "Recovered");
-    assert_eq!(
-        outcome_and_reason(&world),
-        passed,
-        "{}",
-        render_status(&world)
-    );
+    assert_eq!(outcome_and_reason(&world), passed, "{}", render_status(&world));
 }
 
 #[test]
@@ -78,12 +65,7 @@ fn unobserved_fault_aborts_run() {
     for fault in Fault::ALL {
         let world = run(fault, PreRunBackup::Never, &events);
         let aborted = (Some(RunOutcome::Aborted), "Blind");
-        assert_eq!(
-            outcome_and_reason(&world),
-            aborted,
-            "{fault:?}: {}",
-            render_status(&world)
-        );
+        assert_eq!(outcome_and_reason(&world), aborted, "{fault:?}: {}", render_status(&world));
     }
 }
 
@@ -93,12 +75,7 @@ fn clock_set_back_does_not_extend_fault() {
     for fault in [Fault::Partition, Fault::Scale, Fault::Cordon] {
         let world = run(fault, PreRunBackup::Never, &back);
         let aborted = (Some(RunOutcome::Aborted), "Blind");
-        assert_eq!(
-            outcome_and_reason(&world),
-            aborted,
-            "{fault:?}: {}",
-            render_status(&world)
-        );
+        assert_eq!(outcome_and_reason(&world), aborted, "{fault:?}: {}", render_status(&world));
     }
 }
 
@@ -117,12 +94,7 @@ fn paused_fault_is_inconclusive_and_reverted_again_if_resumed() {
     for events in [vec![paused], vec![paused, resumed]] {
         let world = run(Fault::Delay, PreRunBackup::Never, &events);
         let unconfirmed = (Some(RunOutcome::Inconclusive), "InjectionUnconfirmed");
-        assert_eq!(
-            outcome_and_reason(&world),
-            unconfirmed,
-            "{}",
-            render_status(&world)
-        );
+        assert_eq!(outcome_and_reason(&world), unconfirmed, "{}", render_status(&world));
         let recovery = world.run.status.recovery.as_ref().unwrap();
         let was_back = recovery.last_bad.is_some();
         assert_eq!(was_back, events.len() > 1, "{}", render_status(&world));
@@ -131,18 +103,10 @@ fn paused_fault_is_inconclusive_and_reverted_again_if_resumed() {
 
 #[test]
 fn data_loss_halts_database_even_during_emergency_stop() {
-    let events = [
-        (RunPhase::Active, 10, "emergency stop"),
-        (RunPhase::Verifying, 0, "rows lost"),
-    ];
+    let events = [(RunPhase::Active, 10, "emergency stop"), (RunPhase::Verifying, 0, "rows lost")];
     let world = run(Fault::Failure, PreRunBackup::Never, &events);
     let lost = (Some(RunOutcome::Failed), "DataInconsistency");
-    assert_eq!(
-        outcome_and_reason(&world),
-        lost,
-        "{}",
-        render_status(&world)
-    );
+    assert_eq!(outcome_and_reason(&world), lost, "{}", render_status(&world));
     assert!(was_notified(&world, "Halt"), "{}", render_status(&world));
 }
 
@@ -157,35 +121,19 @@ fn new_leader_halts_database_before_removing_finalizer() {
     let first = |wanted: fn(&RunEffect) -> bool| step.effects.iter().position(wanted);
     let halted = first(|it| matches!(it, RunEffect::Halt { .. }));
     let finalizer_removed = first(|it| matches!(it, RunEffect::LetGo));
-    assert!(
-        halted.is_some() && halted < finalizer_removed,
-        "{:?}",
-        step.effects
-    );
+    assert!(halted.is_some() && halted < finalizer_removed, "{:?}", step.effects);
 }
 
 #[test]
 fn database_may_be_briefly_busy_after_backup() {
-    let events = [
-        (RunPhase::Reserving, 0, "operator busy"),
-        (RunPhase::Reserving, 5, "operator idle"),
-    ];
+    let events =
+        [(RunPhase::Reserving, 0, "operator busy"), (RunPhase::Reserving, 5, "operator idle")];
     let world = run(Fault::Kill, PreRunBackup::Always, &events);
     let passed = (Some(RunOutcome::Passed), "Recovered");
-    assert_eq!(
-        outcome_and_reason(&world),
-        passed,
-        "{}",
-        render_status(&world)
-    );
+    assert_eq!(outcome_and_reason(&world), passed, "{}", render_status(&world));
     let world = run(Fault::Kill, PreRunBackup::Always, &events[..1]);
     let skipped = (Some(RunOutcome::Skipped), "NotHealthy");
-    assert_eq!(
-        outcome_and_reason(&world),
-        skipped,
-        "{}",
-        render_status(&world)
-    );
+    assert_eq!(outcome_and_reason(&world), skipped, "{}", render_status(&world));
 }
 
 #[test]
@@ -193,11 +141,7 @@ fn stuck_chaos_object_emits_event() {
     let events = [(RunPhase::Closing, 0, "tool unavailable")];
     let mut world = run(Fault::Failure, PreRunBackup::Never, &events);
     assert_eq!(world.run.status.phase, RunPhase::Closing);
-    assert!(
-        was_notified(&world, "CleanupStuck"),
-        "{}",
-        render_status(&world)
-    );
+    assert!(was_notified(&world, "CleanupStuck"), "{}", render_status(&world));
     apply_event(&mut world, "tool healthy");
     drive(&mut world, &[], Crash::Never);
     assert_eq!(world.run.status.phase, RunPhase::Closed);
@@ -205,10 +149,7 @@ fn stuck_chaos_object_emits_event() {
 
 #[test]
 fn fault_is_reverted_before_notifications() {
-    let events = [
-        (RunPhase::Active, 10, "rows lost"),
-        (RunPhase::Active, 10, "tool unavailable"),
-    ];
+    let events = [(RunPhase::Active, 10, "rows lost"), (RunPhase::Active, 10, "tool unavailable")];
     let world = run(Fault::Failure, PreRunBackup::Never, &events);
     assert_eq!(world.run.status.phase, RunPhase::Reverting);
     let step = advance(&world.run, &world.observe(), world.clock());

@@ -86,12 +86,7 @@ pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize 
         // A reconcile is never immediate, and failover after a crash takes extra time.
         let taken_over = matches!(crash, Crash::Before(at) | Crash::After(at, _) | Crash::Stale(at) if at == step);
         world.advance_time(
-            wait.max(seconds(1))
-                + if taken_over {
-                    seconds(9)
-                } else {
-                    Duration::ZERO
-                },
+            wait.max(seconds(1)) + if taken_over { seconds(9) } else { Duration::ZERO },
         );
     }
     MAX_STEPS
@@ -113,10 +108,8 @@ fn apply_replication_event(world: &mut World, tokens: &[&str]) -> bool {
         let (member, detail) = (name.to_owned(), detail.to_owned());
         vec![MemberProblem { member, detail }]
     };
-    let mut health = ReplicationHealth {
-        writers: vec!["pg-0".to_owned()],
-        ..ReplicationHealth::default()
-    };
+    let mut health =
+        ReplicationHealth { writers: vec!["pg-0".to_owned()], ..ReplicationHealth::default() };
     match tokens {
         [name, "stops", "replicating"] => health.broken = problem(name, "it has no WAL receiver"),
         [name, "stops", "responding"] => health.unsettled = problem(name, "it no longer responds"),
@@ -238,11 +231,7 @@ fn apply_dependency_event(world: &mut World, tokens: &[&str]) -> bool {
         }
         ["clock", time, direction] => {
             let offset = i64::try_from(parse_seconds(time).as_secs()).unwrap();
-            world.clock_skew = if *direction == "ahead" {
-                offset
-            } else {
-                -offset
-            };
+            world.clock_skew = if *direction == "ahead" { offset } else { -offset };
         }
         _ => return false,
     }
@@ -284,10 +273,7 @@ fn set_refusal(world: &mut World, reason: &str, message: &str) {
 }
 
 fn start_blackout(world: &mut World, halts: bool) {
-    world.closed = Some(WindowClosure {
-        why: "month end".to_owned(),
-        halts,
-    });
+    world.closed = Some(WindowClosure { why: "month end".to_owned(), halts });
 }
 
 fn member_index(name: &str) -> usize {

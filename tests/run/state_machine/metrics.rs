@@ -71,11 +71,7 @@ pub(crate) fn collect_samples(
 fn exposition_after_run(events: &[Event], fault: Fault) -> String {
     let mut world = World::new(fault, PreRunBackup::Always);
     let metrics = Metrics::default();
-    metrics.record(&collect_samples(
-        &mut world,
-        events,
-        &experiment_labels("drill", "PodKill"),
-    ));
+    metrics.record(&collect_samples(&mut world, events, &experiment_labels("drill", "PodKill")));
     assert_eq!(world.run.status.phase, RunPhase::Closed);
     metrics.encode()
 }
@@ -84,9 +80,7 @@ fn exposition_after_run(events: &[Event], fault: Fault) -> String {
 fn series_values(exposition: &str, series: &[&str]) -> Vec<String> {
     let shared_labels =
         "database=\"Cluster db/pg\",experiment=\"drill\",fault=\"PodKill\",namespace=\"db\"";
-    let numbers = series
-        .iter()
-        .map(|it| number(exposition, &it.replace("OWN", shared_labels)));
+    let numbers = series.iter().map(|it| number(exposition, &it.replace("OWN", shared_labels)));
     numbers.map(|it| it.to_string()).collect()
 }
 
@@ -108,11 +102,7 @@ fn run_is_counted_once_in_each_metric() {
         "firebreak_run_duration_seconds_count{fault=\"PodKill\",outcome=\"Passed\"}",
     ];
     let expected = ["1", "1", "1", "1", "0", "1", "1", "1", "1", "0", "1", "1"];
-    assert_eq!(
-        series_values(&exposition, &series),
-        expected,
-        "{exposition}"
-    );
+    assert_eq!(series_values(&exposition, &series), expected, "{exposition}");
     for phase in ["Pending", "Preflight", "BackingUp", "Reserving", "Active"] {
         let family = "firebreak_run_phase_duration_seconds_count";
         let series = format!("{family}{{phase=\"{phase}\"}}");
@@ -136,22 +126,14 @@ fn abort_is_counted_with_reason_and_latency() {
         "firebreak_runs_total{OWN,outcome=\"Failed\"}",
         "firebreak_runs_total{OWN,outcome=\"Passed\"}",
     ];
-    assert_eq!(
-        series_values(&exposition, &series),
-        ["1", "1", "1", "1", "0"],
-        "{exposition}"
-    );
+    assert_eq!(series_values(&exposition, &series), ["1", "1", "1", "1", "0"], "{exposition}");
 }
 
 #[test]
 fn primary_change_is_counted_with_its_duration() {
     let took = |events: &[Event]| {
         let mut world = World::new(Fault::Failure, PreRunBackup::Never);
-        collect_samples(
-            &mut world,
-            events,
-            &experiment_labels("drill", "PodFailure"),
-        );
+        collect_samples(&mut world, events, &experiment_labels("drill", "PodFailure"));
         assert_eq!(world.run.status.phase, RunPhase::Closed);
         world.run.status.worst.and_then(|it| it.role_change_seconds)
     };
@@ -173,10 +155,7 @@ fn primary_change_is_counted_with_its_duration() {
         before: &status(serde_json::json!({"phase": "Verifying"})),
         after: &status(ended),
     }));
-    let series = [
-        "firebreak_role_changes_total{OWN}",
-        "firebreak_role_change_seconds_count{OWN}",
-    ];
+    let series = ["firebreak_role_changes_total{OWN}", "firebreak_role_change_seconds_count{OWN}"];
     assert_eq!(series_values(&metrics.encode(), &series), ["1", "1"]);
 }
 
@@ -190,10 +169,7 @@ fn every_counted_series_is_initialized_to_zero() {
     let counted = scenario_samples(&labels);
     // Pre-flight checks have many series, and no alert depends on them.
     let counted = counted.iter().filter(|it| it.family != Family::Checks);
-    let unknown: BTreeSet<_> = counted
-        .map(key)
-        .filter(|it| !initialized.contains(it))
-        .collect();
+    let unknown: BTreeSet<_> = counted.map(key).filter(|it| !initialized.contains(it)).collect();
     assert!(
         unknown.is_empty(),
         "src/telemetry/metrics/zero_init.rs does not initialize {unknown:?}"
@@ -228,10 +204,7 @@ fn every_outcome_and_reason_has_a_scenario() {
     // Restore drills have their own scenarios, which compare the reason with a string.
     let drills = ["failures", "isolation", "lifecycle", "queries"]
         .map(|it| format!("tests/run/restore/{it}.rs"));
-    let drills = drills
-        .iter()
-        .map(String::as_str)
-        .chain(["tests/cluster/restores.rs"]);
+    let drills = drills.iter().map(String::as_str).chain(["tests/cluster/restores.rs"]);
     let drills: String = drills.map(|it| source(it).text).collect();
     missing.retain(|it| !drills.contains(&format!("{}\"", it[1])));
     assert!(missing.is_empty(), "no scenario ends with {missing:?}");

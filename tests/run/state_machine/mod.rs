@@ -43,21 +43,14 @@ fn parse_scenario(text: &str) -> Scenario {
         let value = value.trim();
         match key.split_whitespace().collect::<Vec<_>>().as_slice() {
             ["fault"] => {
-                fault = *Fault::ALL
-                    .iter()
-                    .find(|it| format!("{it:?}") == value)
-                    .unwrap();
+                fault = *Fault::ALL.iter().find(|it| format!("{it:?}") == value).unwrap();
             }
             ["backup"] => backup = serde_json::from_value(value.into()).unwrap(),
             ["first"] => first.push(value.to_owned()),
             ["when", phase_name] => events.push((parse_phase(phase_name), 0, value.to_owned())),
             ["when", phase_name, after] => {
                 let after = after.trim_start_matches('+').trim_end_matches('s');
-                events.push((
-                    parse_phase(phase_name),
-                    after.parse().unwrap(),
-                    value.to_owned(),
-                ));
+                events.push((parse_phase(phase_name), after.parse().unwrap(), value.to_owned()));
             }
             other => panic!("unknown scenario key {other:?}"),
         }
@@ -66,15 +59,8 @@ fn parse_scenario(text: &str) -> Scenario {
     for action in first {
         apply_event(&mut world, &action);
     }
-    let event = |(phase, after, action)| Event {
-        phase,
-        after: seconds(after),
-        action,
-    };
-    Scenario {
-        world,
-        events: events.into_iter().map(event).collect(),
-    }
+    let event = |(phase, after, action)| Event { phase, after: seconds(after), action };
+    Scenario { world, events: events.into_iter().map(event).collect() }
 }
 
 /// Renders the timeline and outcome of the run.
@@ -86,9 +72,7 @@ fn render_status(world: &World) -> String {
         let after = it.at.0.duration_since(started).as_secs();
         writeln!(text, "{after:>5}s  {:?}: {}", it.phase, it.what).unwrap();
     }
-    let outcome = status
-        .outcome
-        .map_or("open".to_owned(), |it| format!("{it:?}"));
+    let outcome = status.outcome.map_or("open".to_owned(), |it| format!("{it:?}"));
     let reason = status.reason.as_deref().unwrap_or("-");
     writeln!(text, "{outcome}, {reason}").unwrap();
     if let Some(seconds) = status.recovery.as_ref().and_then(|it| it.took.as_ref()) {
@@ -162,11 +146,7 @@ fn abort_reason_is_escaped_and_truncated_in_status() {
 /// Asserts the invariants that hold for every run.
 fn assert_invariants(world: &World, name: &str) {
     let status = &world.run.status;
-    assert!(
-        world.injected <= 1,
-        "{name}: injected {} times",
-        world.injected
-    );
+    assert!(world.injected <= 1, "{name}: injected {} times", world.injected);
     let forward = world.phases.is_sorted();
     assert!(forward, "{name}: {:?}", world.phases);
     if status.phase == RunPhase::Closed {
@@ -183,22 +163,10 @@ fn assert_invariants(world: &World, name: &str) {
 
 /// Asserts that a closed run left nothing behind, and that its status is accurate.
 fn assert_closed_cleanly(world: &World, status: &ExperimentRunStatus, name: &str) {
-    assert!(
-        !world.is_live(),
-        "{name}: closed, but the fault is still active"
-    );
-    assert!(
-        !world.has_object(),
-        "{name}: closed, but the chaos object still exists"
-    );
-    assert!(
-        !world.reserved,
-        "{name}: closed, but the reservation is still held"
-    );
-    assert!(
-        !world.run.held,
-        "{name}: closed, but the finalizer is still set"
-    );
+    assert!(!world.is_live(), "{name}: closed, but the fault is still active");
+    assert!(!world.has_object(), "{name}: closed, but the chaos object still exists");
+    assert!(!world.reserved, "{name}: closed, but the reservation is still held");
+    assert!(!world.run.held, "{name}: closed, but the finalizer is still set");
     let outcome = status.outcome.unwrap();
     let expects_no_injection = [RunOutcome::Skipped, RunOutcome::Error].contains(&outcome);
     let tampered = status.reason.as_deref() == Some("StatusTampered");
@@ -238,27 +206,18 @@ fn tampered_status_reverts_fault_and_closes_run_in_any_phase() {
         RunPhase::Verifying,
         RunPhase::Closing,
     ];
-    for (fault, phase) in Fault::ALL
-        .into_iter()
-        .flat_map(|fault| phases.map(|phase| (fault, phase)))
+    for (fault, phase) in
+        Fault::ALL.into_iter().flat_map(|fault| phases.map(|phase| (fault, phase)))
     {
         let mut world = World::new(fault, PreRunBackup::Never);
-        let edited = Event {
-            phase,
-            after: seconds(0),
-            action: "status edited".to_owned(),
-        };
+        let edited = Event { phase, after: seconds(0), action: "status edited".to_owned() };
         drive(&mut world, &[edited], Crash::Never);
         let name = format!("{fault:?} {phase:?}: {}", render_status(&world));
         assert_invariants(&world, &name);
         let status = &world.run.status;
         let ended = (status.phase, status.outcome, status.reason.as_deref());
         let tampered = Some("StatusTampered");
-        assert_eq!(
-            ended,
-            (RunPhase::Closed, Some(RunOutcome::Error), tampered),
-            "{name}"
-        );
+        assert_eq!(ended, (RunPhase::Closed, Some(RunOutcome::Error), tampered), "{name}");
     }
 }
 

@@ -94,12 +94,8 @@ fn random_events_never_inject_twice_or_leave_leftovers() {
             })
             .collect();
         let at = random.usize(0..60);
-        let crash = random.choice([
-            Crash::Never,
-            Crash::Before(at),
-            Crash::After(at, 1),
-            Crash::Stale(at),
-        ]);
+        let crash =
+            random.choice([Crash::Never, Crash::Before(at), Crash::After(at, 1), Crash::Stale(at)]);
         let crash = crash.unwrap();
         let name = format!("seed {seed}, case {case}: {fault:?} {crash:?} {events:?}");
         drive(&mut world, &events, crash);
@@ -120,12 +116,7 @@ fn random_events_never_inject_twice_or_leave_leftovers() {
         drive(&mut world, &[], Crash::Never);
         assert_invariants(&world, &name);
         let end = (world.run.status.phase, world.run.held);
-        assert_eq!(
-            end,
-            (RunPhase::Closed, false),
-            "{name}\n{}",
-            render_status(&world)
-        );
+        assert_eq!(end, (RunPhase::Closed, false), "{name}\n{}", render_status(&world));
         let outcome = format!("{:?}", world.run.status.outcome);
         *outcomes.entry(outcome).or_default() += 1;
     }

@@ -65,10 +65,9 @@ impl Fault {
     fn chaos(self) -> Value {
         let (kind, mut spec) = match self {
             Self::Kill | Self::Native => ("PodChaos", json!({"action": "pod-kill"})),
-            Self::Failure | Self::Scale => (
-                "PodChaos",
-                json!({"action": "pod-failure", "duration": "60s"}),
-            ),
+            Self::Failure | Self::Scale => {
+                ("PodChaos", json!({"action": "pod-failure", "duration": "60s"}))
+            }
             Self::Delay | Self::Partition | Self::Cordon => (
                 "NetworkChaos",
                 json!({"action": "delay", "duration": "60s", "delay": {"latency": "100ms"}}),
@@ -154,10 +153,7 @@ impl ToolBehavior {
 
 /// A simulated chaos object.
 #[derive(Debug, Clone)]
-#[expect(
-    clippy::struct_excessive_bools,
-    reason = "each flag is set independently"
-)]
+#[expect(clippy::struct_excessive_bools, reason = "each flag is set independently")]
 struct FakeChaosObject {
     uid: u32,
     fence: String,
@@ -173,10 +169,7 @@ struct FakeChaosObject {
 
 /// State of the simulation.
 #[derive(Debug, Clone)]
-#[expect(
-    clippy::struct_excessive_bools,
-    reason = "each flag is toggled independently"
-)]
+#[expect(clippy::struct_excessive_bools, reason = "each flag is toggled independently")]
 pub(crate) struct World {
     pub(crate) now: Timestamp,
     /// Seconds by which the controller's clock is ahead.
@@ -251,10 +244,7 @@ fn run(fault: Fault, backup: PreRunBackup, now: Timestamp) -> Run {
     let spec = SanctionedExperimentSpec {
         hypothesis: "the database recovers".to_owned(),
         native: fault.is_native().then(NativeSpec::default),
-        backup: BackupSpec {
-            before: backup,
-            ..BackupSpec::default()
-        },
+        backup: BackupSpec { before: backup, ..BackupSpec::default() },
         recovery: RecoverySpec {
             deadline: Some(DurationString(seconds(120))),
             ..RecoverySpec::default()
@@ -364,11 +354,7 @@ impl World {
 
     fn step_tool(&mut self) {
         let (tool, fault, now) = (self.tool, self.fault, self.now);
-        let lasts = self
-            .run
-            .plan
-            .lasts
-            .or((fault == Fault::Engine).then_some(ENGINE_TIME));
+        let lasts = self.run.plan.lasts.or((fault == Fault::Engine).then_some(ENGINE_TIME));
         let Some(object) = &mut self.object else {
             return;
         };
@@ -392,10 +378,8 @@ impl World {
             }
             return;
         }
-        let past = object
-            .started_at
-            .zip(lasts)
-            .is_some_and(|(started, lasts)| now >= started + lasts);
+        let past =
+            object.started_at.zip(lasts).is_some_and(|(started, lasts)| now >= started + lasts);
         if tool == ToolBehavior::Deaf && fault != Fault::Kill && !object.deleting {
             return;
         }
@@ -546,9 +530,7 @@ impl World {
             started_at: None,
             stopped: self.stopped.then(|| "an incident".to_owned()),
             closed: self.closed.clone(),
-            forbidden: self
-                .forbidden
-                .then(|| "policy p now denies the fault".to_owned()),
+            forbidden: self.forbidden.then(|| "policy p now denies the fault".to_owned()),
             subject,
             checks: vec![Check {
                 name: self.check.0.clone(),
@@ -565,10 +547,7 @@ impl World {
                 (None, _) => BackupState::Never,
                 (Some(_), true) => BackupState::Failed("no space left".to_owned()),
                 (Some(at), false) if self.now < at => BackupState::Running,
-                (Some(finished), false) => BackupState::At {
-                    finished,
-                    own: self.backed_up,
-                },
+                (Some(finished), false) => BackupState::At { finished, own: self.backed_up },
             },
             promise: reservation,
             object,
@@ -610,16 +589,9 @@ impl World {
             minimum: 2,
             members,
             has_primary: !self.primary_unknown,
-            unhealthy: self
-                .unhealthy
-                .then(|| "reported by the operator".to_owned()),
-            failing: self
-                .other_node_failing
-                .then(|| "node-2 is not ready".to_owned()),
-            busy: self
-                .busy
-                .then(|| "a backup is running".to_owned())
-                .or_else(busy_reason),
+            unhealthy: self.unhealthy.then(|| "reported by the operator".to_owned()),
+            failing: self.other_node_failing.then(|| "node-2 is not ready".to_owned()),
+            busy: self.busy.then(|| "a backup is running".to_owned()).or_else(busy_reason),
             mending,
             lag: self.lag,
             replication: self.replication.clone(),

@@ -86,11 +86,7 @@ pub(crate) struct FakeWatchApi(Arc<Mutex<State>>);
 pub(crate) fn cluster_of(objects: &[Object]) -> FakeWatchApi {
     let fake = FakeWatchApi::default();
     fake.set_page_size(500);
-    fake.serve(
-        "apiextensions.k8s.io/v1",
-        "CustomResourceDefinition",
-        "customresourcedefinitions",
-    );
+    fake.serve("apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions");
     fake.serve("v1", "Secret", "secrets");
     fake.put("Secret", "databases/root", json!({"data": {}}));
     for object in objects {
@@ -104,22 +100,14 @@ pub(crate) fn fake() -> FakeWatchApi {
     let fake = FakeWatchApi::default();
     fake.set_page_size(500);
     for (api, kind, plural) in [
-        (
-            "apiextensions.k8s.io/v1",
-            "CustomResourceDefinition",
-            "customresourcedefinitions",
-        ),
+        ("apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions"),
         ("v1", "Namespace", "namespaces"),
         ("v1", "Node", "nodes"),
         ("v1", "Pod", "pods"),
         ("v1", "Secret", "secrets"),
         ("apps/v1", "StatefulSet", "statefulsets"),
         ("policy/v1", "PodDisruptionBudget", "poddisruptionbudgets"),
-        (
-            "firebreak.dev/v1alpha1",
-            "BlastRadiusPolicy",
-            "blastradiuspolicies",
-        ),
+        ("firebreak.dev/v1alpha1", "BlastRadiusPolicy", "blastradiuspolicies"),
     ] {
         fake.serve(api, kind, plural);
     }
@@ -138,10 +126,7 @@ impl FakeWatchApi {
         let fake = self.clone();
         let service = tower::service_fn(move |request: Request<kube::client::Body>| {
             let fake = fake.clone();
-            async move {
-                fake.handle(request.method(), &request.uri().to_string())
-                    .await
-            }
+            async move { fake.handle(request.method(), &request.uri().to_string()).await }
         });
         Client::new(service, "default")
     }
@@ -276,11 +261,7 @@ impl FakeWatchApi {
 
     /// Sets whether discovery returns no groups, as during startup.
     pub(crate) fn set_starting(&self, starting: bool) {
-        self.state().health = if starting {
-            Health::Starting
-        } else {
-            Health::Good
-        };
+        self.state().health = if starting { Health::Starting } else { Health::Good };
     }
 
     /// Sets whether new watches are held back. `false` releases those that are waiting.
@@ -356,11 +337,7 @@ impl FakeWatchApi {
         }
         let key = (namespace.to_owned(), name.to_owned());
         let before = kind.objects.insert(key, object.clone());
-        let event_type = if before.is_some() {
-            "MODIFIED"
-        } else {
-            "ADDED"
-        };
+        let event_type = if before.is_some() { "MODIFIED" } else { "ADDED" };
         kind.emit_event(version, event_type, object);
     }
 
@@ -391,16 +368,12 @@ impl FakeWatchApi {
         let version = state.version;
         for kind in state.kinds.iter_mut().filter(|kind| !kind.silent) {
             let line = event_line(&kind.bookmark(version, false));
-            kind.watchers
-                .retain(|watcher| watcher.unbounded_send(Ok(line.clone())).is_ok());
+            kind.watchers.retain(|watcher| watcher.unbounded_send(Ok(line.clone())).is_ok());
         }
     }
 
     /// Handles a request.
-    #[expect(
-        clippy::too_many_lines,
-        reason = "one branch for each simulated failure"
-    )]
+    #[expect(clippy::too_many_lines, reason = "one branch for each simulated failure")]
     pub(crate) async fn handle(
         &self,
         method: &Method,
@@ -408,10 +381,8 @@ impl FakeWatchApi {
     ) -> Result<Response<Body>, Infallible> {
         assert_eq!(method, Method::GET, "{uri}");
         let (path, query) = uri.split_once('?').unwrap_or((uri, ""));
-        let query: BTreeMap<&str, &str> = query
-            .split('&')
-            .filter_map(|it| it.split_once('='))
-            .collect();
+        let query: BTreeMap<&str, &str> =
+            query.split('&').filter_map(|it| it.split_once('=')).collect();
         self.state().requests.push(uri.to_owned());
         while self.state().holds_back(&query) {
             tokio::time::sleep(Duration::from_millis(100)).await;
@@ -421,10 +392,7 @@ impl FakeWatchApi {
             return Ok(status_response(503, "the server is down"));
         }
         if state.health == Health::Starting && path.starts_with("/apis/") {
-            return Ok(status_response(
-                503,
-                "not all API paths are installed yet, try again",
-            ));
+            return Ok(status_response(503, "not all API paths are installed yet, try again"));
         }
         if path == format!("/apis/{}/{BROKEN_VERSION}", state.broken_group) {
             return Ok(status_response(503, "service unavailable"));
@@ -432,12 +400,7 @@ impl FakeWatchApi {
         if let Some(found) = state.discovery(path) {
             return Ok(found);
         }
-        let State {
-            streaming_lists: streams,
-            page_size: page,
-            version,
-            ..
-        } = *state;
+        let State { streaming_lists: streams, page_size: page, version, .. } = *state;
         let Some(kind) = state.kinds.iter_mut().find(|kind| kind.path() == path) else {
             return Ok(status_response(404, "page not found"));
         };
@@ -492,15 +455,9 @@ impl State {
             };
             let listed = groups.iter().filter(|_| self.health != Health::Starting);
             let groups: Vec<Value> = listed.map(group).collect();
-            return Some(json_response(
-                200,
-                &json!({"kind": "APIGroupList", "groups": groups}),
-            ));
+            return Some(json_response(200, &json!({"kind": "APIGroupList", "groups": groups})));
         }
-        let here = self
-            .kinds
-            .iter()
-            .filter(|kind| kind.group_version_path() == path);
+        let here = self.kinds.iter().filter(|kind| kind.group_version_path() == path);
         let resource = |kind: &FakeKind| json!({"name": kind.plural, "kind": kind.kind, "verbs": ["get", "list", "watch"]});
         let resources: Vec<Value> = here.map(resource).collect();
         (!resources.is_empty()).then(|| json_response(200, &json!({"resources": resources})))
@@ -521,9 +478,7 @@ impl FakeKind {
 
     fn with_type_meta(&self, mut object: Value) -> Value {
         object["apiVersion"] = json!(
-            self.group_version_path()
-                .trim_start_matches("/api/")
-                .trim_start_matches("/apis/")
+            self.group_version_path().trim_start_matches("/api/").trim_start_matches("/apis/")
         );
         object["kind"] = json!(self.kind);
         object
@@ -541,8 +496,7 @@ impl FakeKind {
         let event = json!({"type": event_type, "object": self.with_type_meta(object)});
         self.events.push((version, event.clone()));
         if !self.silent {
-            self.watchers
-                .retain(|watcher| watcher.unbounded_send(Ok(event_line(&event))).is_ok());
+            self.watchers.retain(|watcher| watcher.unbounded_send(Ok(event_line(&event))).is_ok());
         }
     }
 
@@ -550,10 +504,7 @@ impl FakeKind {
     fn list_by_name(&self, name: &str) -> Response<Body> {
         let all = self.objects.values();
         let items: Vec<&Value> = all.filter(|it| it["metadata"]["name"] == name).collect();
-        json_response(
-            200,
-            &json!({"kind": "List", "metadata": {}, "items": items}),
-        )
+        json_response(200, &json!({"kind": "List", "metadata": {}, "items": items}))
     }
 
     /// Returns one page of a list. List items have no `apiVersion` or `kind`.
@@ -564,10 +515,7 @@ impl FakeKind {
         if from + items.len() < self.objects.len() {
             metadata["continue"] = json!((from + items.len()).to_string());
         }
-        json_response(
-            200,
-            &json!({"kind": "List", "metadata": metadata, "items": items}),
-        )
+        json_response(200, &json!({"kind": "List", "metadata": metadata, "items": items}))
     }
 
     fn stream(&mut self, version: u64) -> Response<Body> {
@@ -592,11 +540,7 @@ impl FakeKind {
             return Response::new(Body::from_stream(late.into_stream()));
         }
         let (sender, receiver) = unbounded();
-        for (_, event) in self
-            .events
-            .iter()
-            .filter(|(event_version, _)| *event_version > after)
-        {
+        for (_, event) in self.events.iter().filter(|(event_version, _)| *event_version > after) {
             sender.unbounded_send(Ok(event_line(event))).unwrap();
         }
         self.watchers.push(sender);
@@ -622,10 +566,7 @@ fn event_line(event: &Value) -> Bytes {
 }
 
 fn status_response(code: u16, message: &str) -> Response<Body> {
-    json_response(
-        code,
-        &json!({"kind": "Status", "code": code, "message": message}),
-    )
+    json_response(code, &json!({"kind": "Status", "code": code, "message": message}))
 }
 
 fn json_response(code: u16, body: &Value) -> Response<Body> {

@@ -81,18 +81,12 @@ async fn inventory_is_unavailable_until_every_kind_is_listed() {
     fake.set_page_size(2);
     fake.hold_pages(true);
     let watch = fake.watch();
-    assert_eq!(
-        unavailable_reason(&watch),
-        "the cluster has not been listed yet"
-    );
+    assert_eq!(unavailable_reason(&watch), "the cluster has not been listed yet");
     wait_until("only pods are not listed yet", || {
         watch.not_ready_reason().as_deref() == Some("waiting for the initial list of pods")
     })
     .await;
-    assert_eq!(
-        unavailable_reason(&watch),
-        "the cluster has not been listed yet"
-    );
+    assert_eq!(unavailable_reason(&watch), "the cluster has not been listed yet");
     fake.hold_pages(false);
     wait_until_ready(&watch).await;
     assert_eq!(pods(&watch).len(), 5);
@@ -106,14 +100,8 @@ async fn secrets_are_never_requested() {
     let watch = fake.watch();
     wait_until_ready(&watch).await;
     let requests = fake.take_requests();
-    assert!(
-        requests.iter().any(|it| it.contains("/pods?")),
-        "{requests:?}"
-    );
-    assert!(
-        !requests.iter().any(|it| it.contains("secrets")),
-        "{requests:?}"
-    );
+    assert!(requests.iter().any(|it| it.contains("/pods?")), "{requests:?}");
+    assert!(!requests.iter().any(|it| it.contains("secrets")), "{requests:?}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -124,10 +112,7 @@ async fn streaming_lists_are_used_when_supported() {
     wait_until_ready(&watch).await;
     assert_eq!(pods(&watch).len(), 3);
     let requests = fake.take_requests();
-    assert!(
-        !requests.iter().any(|it| it.contains("limit=")),
-        "{requests:?}"
-    );
+    assert!(!requests.iter().any(|it| it.contains("limit=")), "{requests:?}");
     fake.put("Pod", "db/pg-3", pod());
     wait_until("the new pod is cached", || pods(&watch).len() == 4).await;
 }
@@ -139,9 +124,7 @@ async fn rejected_streaming_list_is_not_retried() {
     wait_until_ready(&watch).await;
     let streams = |requests: Vec<String>| {
         let of_pods = requests.into_iter().filter(|it| it.contains("/pods?"));
-        of_pods
-            .filter(|it| it.contains("sendInitialEvents"))
-            .count()
+        of_pods.filter(|it| it.contains("sendInitialEvents")).count()
     };
     assert_eq!(streams(fake.take_requests()), 1);
     fake.expire("Pod");
@@ -154,14 +137,8 @@ async fn rejected_streaming_list_is_not_retried() {
 async fn any_error_in_a_streaming_list_falls_back_to_a_paged_list() {
     let status =
         |code: u16| json!({"kind": "Status", "code": code, "message": "no progress notify"});
-    for error in [
-        status(500),
-        status(503),
-        status(504),
-        status(429),
-        status(410),
-        json!("garbled"),
-    ] {
+    for error in [status(500), status(503), status(504), status(429), status(410), json!("garbled")]
+    {
         let fake = with_pods(2);
         fake.set_streaming_lists(true);
         fake.configure_kind("Pod", |kind| kind.stream_error = Some(error.clone()));
@@ -199,10 +176,7 @@ async fn a_kind_with_regular_bookmarks_is_not_relisted() {
     fake.take_requests();
     sleep_secs(170).await;
     let requests = fake.take_requests();
-    assert!(
-        !requests.iter().any(|it| it.contains("limit=")),
-        "{requests:?}"
-    );
+    assert!(!requests.iter().any(|it| it.contains("limit=")), "{requests:?}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -226,10 +200,7 @@ async fn relist_after_expired_resource_version_drops_deleted_objects() {
     fake.put("Pod", "db/pg-9", pod());
     fake.configure_kind("Pod", |kind| kind.silent = false);
     fake.expire("Pod");
-    wait_until("the cache is current", || {
-        pods(&watch) == ["pg-0", "pg-2", "pg-9"]
-    })
-    .await;
+    wait_until("the cache is current", || pods(&watch) == ["pg-0", "pg-2", "pg-9"]).await;
     assert!(has_state(&watch, "Pod", &WatchState::Watching));
 }
 
@@ -248,21 +219,12 @@ async fn partial_list_is_never_published() {
     fake.take_requests();
     fake.expire("Pod");
     let waiting = |it: &String| it.contains("/pods?") && it.contains("continue");
-    wait_until("the second page is requested", || {
-        fake.take_requests().iter().any(waiting)
-    })
-    .await;
+    wait_until("the second page is requested", || fake.take_requests().iter().any(waiting)).await;
     fake.put("Node", "n2", json!({}));
-    wait_until("the new node is cached", || {
-        view(&watch).inventory.nodes().len() == 2
-    })
-    .await;
+    wait_until("the new node is cached", || view(&watch).inventory.nodes().len() == 2).await;
     assert_eq!(pods(&watch), ["pg-0", "pg-1", "pg-2", "pg-3"]);
     fake.hold_pages(false);
-    wait_until("the list is complete", || {
-        pods(&watch) == ["a", "pg-1", "pg-2", "pg-3", "z"]
-    })
-    .await;
+    wait_until("the list is complete", || pods(&watch) == ["a", "pg-1", "pg-2", "pg-3", "z"]).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -291,9 +253,7 @@ async fn watch_failure_warns_only_after_the_staleness_limit() {
     wait_until_ready(&watch).await;
     let lost = || {
         let warnings = log.messages(Level::WARN).into_iter();
-        warnings
-            .filter(|it| it == "failed to watch resource")
-            .count()
+        warnings.filter(|it| it == "failed to watch resource").count()
     };
     for _ in 0..10 {
         fake.reset_watches();
@@ -306,22 +266,14 @@ async fn watch_failure_warns_only_after_the_staleness_limit() {
     assert_eq!(lost(), 0);
     let quiet = |it: &String| it == "resource watch ended";
     assert!(log.messages(Level::DEBUG).iter().any(quiet));
-    assert!(
-        !log.messages(Level::INFO)
-            .contains(&"resource watch re-established".to_owned())
-    );
+    assert!(!log.messages(Level::INFO).contains(&"resource watch re-established".to_owned()));
     fake.set_down(true);
     sleep_secs(600).await;
-    assert_eq!(
-        lost(),
-        watch.health().len(),
-        "expected one warning per kind"
-    );
+    assert_eq!(lost(), watch.health().len(), "expected one warning per kind");
     fake.set_down(false);
     wait_until_ready(&watch).await;
     wait_until("the recovery is logged", || {
-        log.messages(Level::INFO)
-            .contains(&"resource watch re-established".to_owned())
+        log.messages(Level::INFO).contains(&"resource watch re-established".to_owned())
     })
     .await;
 }
@@ -355,11 +307,7 @@ async fn silent_connection_is_replaced() {
         sleep_secs(1).await;
         assert_eq!(unavailable_reason(&watch), "");
     }
-    assert!(
-        fake.take_requests()
-            .iter()
-            .any(|it| it.contains("/pods?watch"))
-    );
+    assert!(fake.take_requests().iter().any(|it| it.contains("/pods?watch")));
     assert_eq!(pods(&watch), ["pg-0", "unheard"]);
 }
 
@@ -510,10 +458,7 @@ async fn first_reconnect_after_an_outage_makes_other_watches_retry() {
         sleep_secs(300).await;
         fake.expire("Pod");
         fake.set_down(false);
-        wait_until("one watch has reconnected", || {
-            watch.health().iter().any(is_watching)
-        })
-        .await;
+        wait_until("one watch has reconnected", || watch.health().iter().any(is_watching)).await;
         sleep_secs(5).await;
         assert_eq!(unavailable_reason(&watch), "");
     }
@@ -535,12 +480,7 @@ async fn concurrent_watch_opens_are_limited() {
     assert!(watch.health().len() > 4);
     fake.set_busy(false);
     sleep_secs(2).await;
-    assert!(
-        watch
-            .health()
-            .iter()
-            .all(|it| it.state == WatchState::Watching)
-    );
+    assert!(watch.health().iter().all(|it| it.state == WatchState::Watching));
 }
 
 #[tokio::test(start_paused = true)]
@@ -592,10 +532,7 @@ async fn unparsable_event_triggers_relist_and_goes_stale_if_that_fails() {
     fake.send_invalid_event("Pod");
     sleep_secs(200).await;
     let reason = unavailable_reason(&watch);
-    assert!(
-        reason.starts_with("cache of pods is stale: last synced "),
-        "{reason}"
-    );
+    assert!(reason.starts_with("cache of pods is stale: last synced "), "{reason}");
     fake.configure_kind("Pod", |kind| {
         kind.objects.remove(&bad);
     });
@@ -607,10 +544,7 @@ async fn unparsable_event_triggers_relist_and_goes_stale_if_that_fails() {
 async fn staleness_limit_shorter_than_the_bookmark_interval_is_met() {
     let fake = with_pods(1);
     let staleness = Duration::from_secs(10);
-    let watch = fake.watch_with(WatchSettings {
-        staleness,
-        ..WatchSettings::default()
-    });
+    let watch = fake.watch_with(WatchSettings { staleness, ..WatchSettings::default() });
     wait_until_ready(&watch).await;
     for _ in 0..300 {
         sleep_secs(1).await;
@@ -641,10 +575,7 @@ async fn forbidden_list_is_reported_and_retried() {
     sleep_secs(600).await;
     assert_eq!(unavailable_reason(&watch), "");
     fake.configure_kind("PodDisruptionBudget", |kind| kind.error = None);
-    wait_until("granted", || {
-        has_state(&watch, "PodDisruptionBudget", &WatchState::Watching)
-    })
-    .await;
+    wait_until("granted", || has_state(&watch, "PodDisruptionBudget", &WatchState::Watching)).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -658,24 +589,14 @@ async fn transient_403_during_api_server_startup_is_tolerated() {
         sleep_secs(1).await;
         assert_eq!(unavailable_reason(&watch), "");
     }
-    assert!(matches!(
-        health(&watch, "Pod").map(|it| it.state),
-        Some(WatchState::Lost(_))
-    ));
+    assert!(matches!(health(&watch, "Pod").map(|it| it.state), Some(WatchState::Lost(_))));
     fake.configure_kind("Pod", |kind| kind.error = None);
-    wait_until("permitted again", || {
-        has_state(&watch, "Pod", &WatchState::Watching)
-    })
-    .await;
+    wait_until("permitted again", || has_state(&watch, "Pod", &WatchState::Watching)).await;
     fake.configure_kind("Pod", |kind| kind.error = Some((403, "no".to_owned())));
     fake.reset_watches();
     sleep_secs(120).await;
     let reason = "firebreak is forbidden to list pods: grant the RBAC verbs list and watch";
-    assert!(
-        unavailable_reason(&watch).contains(reason),
-        "{}",
-        unavailable_reason(&watch)
-    );
+    assert!(unavailable_reason(&watch).contains(reason), "{}", unavailable_reason(&watch));
 }
 
 #[tokio::test(start_paused = true)]
@@ -688,17 +609,11 @@ async fn persistently_failing_kind_does_not_affect_other_kinds() {
     fake.reset_watches();
     let reason = "poddisruptionbudgets.policy cannot be listed: 500: conversion webhook failed";
     let unlisted = WatchState::Unlisted(reason.to_owned());
-    wait_until("unlisted", || {
-        has_state(&watch, "PodDisruptionBudget", &unlisted)
-    })
-    .await;
+    wait_until("unlisted", || has_state(&watch, "PodDisruptionBudget", &unlisted)).await;
     sleep_secs(600).await;
     assert_eq!(unavailable_reason(&watch), "");
     fake.configure_kind("PodDisruptionBudget", |kind| kind.error = None);
-    wait_until("back", || {
-        has_state(&watch, "PodDisruptionBudget", &WatchState::Watching)
-    })
-    .await;
+    wait_until("back", || has_state(&watch, "PodDisruptionBudget", &WatchState::Watching)).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -711,20 +626,11 @@ async fn watches_follow_crd_installation_and_removal() {
     let chaos = json!({"spec": {"action": "pod-failure", "mode": "one", "duration": "1h",
         "selector": {"namespaces": ["db"]}}});
     fake.put("PodChaos", "db/live", chaos);
-    wait_until("the experiment is live", || {
-        view(&watch).inventory.active().len() == 1
-    })
-    .await;
+    wait_until("the experiment is live", || view(&watch).inventory.active().len() == 1).await;
     assert!(has_state(&watch, "PodChaos", &WatchState::Watching));
     fake.remove_kind("PodChaos");
-    wait_until("the experiment is removed", || {
-        view(&watch).inventory.active().is_empty()
-    })
-    .await;
-    wait_until("the watch has stopped", || {
-        health(&watch, "PodChaos").is_none()
-    })
-    .await;
+    wait_until("the experiment is removed", || view(&watch).inventory.active().is_empty()).await;
+    wait_until("the watch has stopped", || health(&watch, "PodChaos").is_none()).await;
     assert_eq!(watch.not_ready_reason(), None);
 }
 
@@ -736,10 +642,7 @@ fn pod_kill() -> Object {
 }
 
 fn verdict(watch: &Watch) -> Verdict {
-    let View {
-        inventory,
-        policies,
-    } = view(watch);
+    let View { inventory, policies } = view(watch);
     let request =
         firebreak::request::Request::create(pod_kill(), firebreak::request::User::default());
     judge(&inventory, &policies, &request, now())
@@ -805,52 +708,29 @@ async fn incomplete_discovery_at_api_server_startup_drops_no_policy() {
     let watch = fake.watch();
     for _ in 0..120 {
         sleep_secs(1).await;
-        assert_eq!(
-            decision(&watch),
-            Decision::Deny,
-            "before discovery returns any group"
-        );
+        assert_eq!(decision(&watch), Decision::Deny, "before discovery returns any group");
     }
     fake.set_starting(false);
     wait_until_ready(&watch).await;
     assert_eq!(decision(&watch), Decision::Deny);
     fake.set_starting(true);
     // A new CRD triggers API discovery.
-    fake.put(
-        "CustomResourceDefinition",
-        "podchaos.chaos-mesh.org",
-        json!({}),
-    );
+    fake.put("CustomResourceDefinition", "podchaos.chaos-mesh.org", json!({}));
     for _ in 0..30 {
         sleep_secs(1).await;
-        assert_eq!(
-            decision(&watch),
-            Decision::Deny,
-            "while discovery returns no groups"
-        );
-        assert!(has_state(
-            &watch,
-            "BlastRadiusPolicy",
-            &WatchState::Watching
-        ));
+        assert_eq!(decision(&watch), Decision::Deny, "while discovery returns no groups");
+        assert!(has_state(&watch, "BlastRadiusPolicy", &WatchState::Watching));
     }
     fake.set_starting(false);
     fake.remove_kind("BlastRadiusPolicy");
-    wait_until("the policy is removed", || {
-        decision(&watch) == Decision::Allow
-    })
-    .await;
+    wait_until("the policy is removed", || decision(&watch) == Decision::Allow).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn partial_group_discovery_retains_the_discovered_kinds() {
     let fake = with_strict_policy();
     // Without it, the failed version might serve profiles, and no fault could be bounded.
-    fake.serve(
-        "firebreak.dev/v1alpha1",
-        "DatabaseProfile",
-        "databaseprofiles",
-    );
+    fake.serve("firebreak.dev/v1alpha1", "DatabaseProfile", "databaseprofiles");
     fake.break_discovery("firebreak.dev");
     let watch = fake.watch();
     wait_until_ready(&watch).await;
@@ -891,11 +771,7 @@ async fn policy_stays_in_force_while_its_served_version_changes() {
     for kind in ["BlastRadiusPolicy", "Exemption"] {
         fake.configure_kind(kind, |kind| kind.version = "v1beta1".to_owned());
     }
-    fake.put(
-        "CustomResourceDefinition",
-        "exemptions.firebreak.dev",
-        json!({}),
-    );
+    fake.put("CustomResourceDefinition", "exemptions.firebreak.dev", json!({}));
     // Discovery runs one second later, and everything after it takes no virtual time.
     tokio::time::sleep(Duration::from_millis(500)).await;
     tokio::time::advance(Duration::from_millis(600)).await;
@@ -929,14 +805,9 @@ async fn watch_works_over_tcp_with_a_kubeconfig() {
     let fake = with_pods(3);
     let config = fake.listen().await;
     let dir = TempDir::with(&[("kubeconfig", &config)]);
-    let source = ConfigSource::Kubeconfig {
-        path: Some(dir.path().join("kubeconfig")),
-        context: None,
-    };
-    let options = ClientOptions {
-        place: source,
-        ..ClientOptions::default()
-    };
+    let source =
+        ConfigSource::Kubeconfig { path: Some(dir.path().join("kubeconfig")), context: None };
+    let options = ClientOptions { place: source, ..ClientOptions::default() };
     let client = connect(&options).await.unwrap();
     let (watch, task) = Watch::new(client, WatchSettings::default());
     let task = tokio::spawn(task);

@@ -23,11 +23,7 @@ pub(super) fn datetime(text: &str) -> Vec<String> {
 }
 
 fn error_unless(valid: bool, message: &str) -> Vec<String> {
-    if valid {
-        Vec::new()
-    } else {
-        vec![message.to_owned()]
-    }
+    if valid { Vec::new() } else { vec![message.to_owned()] }
 }
 
 fn is_uuid(text: &str) -> bool {
@@ -106,9 +102,7 @@ fn is_fraction(text: &str) -> bool {
 }
 
 fn is_offset(text: &str) -> bool {
-    let parts = text
-        .strip_prefix(['+', '-'])
-        .and_then(|offset| offset.split_once(':'));
+    let parts = text.strip_prefix(['+', '-']).and_then(|offset| offset.split_once(':'));
     parts.is_some_and(|(hours, minutes)| {
         number::<u8>(hours, 2).is_some() && number::<u8>(minutes, 2).is_some()
     })

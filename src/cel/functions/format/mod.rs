@@ -33,15 +33,9 @@ static FORMATS: [NamedFormat; 13] = [
     format("dns1123Subdomain", names::subdomain),
     format("dns1035Label", names::dns1035_label),
     format("qualifiedName", names::qualified_name),
-    format("dns1123LabelPrefix", |text| {
-        names::label(&names::mask_trailing_dash(text))
-    }),
-    format("dns1123SubdomainPrefix", |text| {
-        names::subdomain(&names::mask_trailing_dash(text))
-    }),
-    format("dns1035LabelPrefix", |text| {
-        names::dns1035_label(&names::mask_trailing_dash(text))
-    }),
+    format("dns1123LabelPrefix", |text| names::label(&names::mask_trailing_dash(text))),
+    format("dns1123SubdomainPrefix", |text| names::subdomain(&names::mask_trailing_dash(text))),
+    format("dns1035LabelPrefix", |text| names::dns1035_label(&names::mask_trailing_dash(text))),
     format("labelValue", names::label_value),
     format("uri", uri::uri),
     format("uuid", encodings::uuid),
@@ -276,9 +270,7 @@ fn validate<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalResult<'a> {
         return Err(EvalError::Unfit);
     };
     budget.charge_bytes(
-        text.len()
-            .saturating_mul(MAX_QUOTE_EXPANSION)
-            .saturating_add(MAX_MESSAGE_BYTES),
+        text.len().saturating_mul(MAX_QUOTE_EXPANSION).saturating_add(MAX_MESSAGE_BYTES),
     )?;
     let errors = (format.validate)(text);
     if errors.is_empty() {

@@ -55,39 +55,27 @@ pub(super) fn label(text: &str) -> Vec<String> {
         (false, true) => Some("must not contain dots".to_owned()),
         (false, false) => Some(LABEL.error()),
     };
-    too_long(text, MAX_LABEL_LENGTH)
-        .into_iter()
-        .chain(syntax_error)
-        .collect()
+    too_long(text, MAX_LABEL_LENGTH).into_iter().chain(syntax_error).collect()
 }
 
 /// Validates an RFC 1123 subdomain.
 pub(super) fn subdomain(text: &str) -> Vec<String> {
     let syntax_error = (!is_subdomain(text)).then(|| SUBDOMAIN.error());
-    too_long(text, MAX_SUBDOMAIN_LENGTH)
-        .into_iter()
-        .chain(syntax_error)
-        .collect()
+    too_long(text, MAX_SUBDOMAIN_LENGTH).into_iter().chain(syntax_error).collect()
 }
 
 /// Validates an RFC 1035 label.
 pub(super) fn dns1035_label(text: &str) -> Vec<String> {
     let valid = is_label(text) && text.starts_with(|c: char| c.is_ascii_lowercase());
     let syntax_error = (!valid).then(|| DNS1035_LABEL.error());
-    too_long(text, MAX_LABEL_LENGTH)
-        .into_iter()
-        .chain(syntax_error)
-        .collect()
+    too_long(text, MAX_LABEL_LENGTH).into_iter().chain(syntax_error).collect()
 }
 
 /// Validates a label value.
 pub(super) fn label_value(text: &str) -> Vec<String> {
     let valid = text.is_empty() || is_name(text);
     let syntax_error = (!valid).then(|| LABEL_VALUE.error());
-    too_long(text, MAX_LABEL_LENGTH)
-        .into_iter()
-        .chain(syntax_error)
-        .collect()
+    too_long(text, MAX_LABEL_LENGTH).into_iter().chain(syntax_error).collect()
 }
 
 /// Validates a label key: a name with an optional subdomain prefix and `/`.
@@ -107,19 +95,13 @@ fn prefix_part(prefix: &str) -> Vec<String> {
         return vec!["prefix part must be non-empty".to_owned()];
     }
     let errors = subdomain(prefix);
-    errors
-        .into_iter()
-        .map(|error| format!("prefix part {error}"))
-        .collect()
+    errors.into_iter().map(|error| format!("prefix part {error}")).collect()
 }
 
 fn name_part(name: &str) -> Vec<String> {
     let empty = name.is_empty().then(|| "must be non-empty".to_owned());
     let syntax_error = (!is_name(name)).then(|| NAME.error());
-    let errors = empty
-        .into_iter()
-        .chain(too_long(name, MAX_LABEL_LENGTH))
-        .chain(syntax_error);
+    let errors = empty.into_iter().chain(too_long(name, MAX_LABEL_LENGTH)).chain(syntax_error);
     errors.map(|error| format!("name part {error}")).collect()
 }
 
@@ -162,11 +144,7 @@ fn matches_charset(text: &str, allowed: fn(u8) -> bool, others: &[u8]) -> bool {
 impl NameSyntax {
     /// Returns the error message for a name that does not match.
     fn error(&self) -> String {
-        let examples: Vec<_> = self
-            .examples
-            .iter()
-            .map(|name| format!("'{name}', "))
-            .collect();
+        let examples: Vec<_> = self.examples.iter().map(|name| format!("'{name}', ")).collect();
         let (message, examples, pattern) = (self.message, examples.join(" or "), self.pattern);
         format!("{message} (e.g. {examples}regex used for validation is '{pattern}')")
     }

@@ -31,13 +31,7 @@ const VALID: &[(&str, &[&str])] = &[
             "http:///x",
         ],
     ),
-    (
-        "uuid",
-        &[
-            "123e4567-e89b-12d3-a456-426614174000",
-            "123E4567e89b12d3a456-426614174000",
-        ],
-    ),
+    ("uuid", &["123e4567-e89b-12d3-a456-426614174000", "123E4567e89b12d3a456-426614174000"]),
     ("byte", &["aGVsbG8=", "QQ==", "abcd", "+/+/"]),
     ("date", &["2024-02-29", "0000-01-01", "9999-12-31"]),
     (
@@ -55,27 +49,17 @@ const VALID: &[(&str, &[&str])] = &[
 fn each_format_accepts_valid_input() {
     for (name, inputs) in VALID {
         for text in *inputs {
-            assert_eq!(
-                errors_for(name, text),
-                Vec::<String>::new(),
-                "{name} {text:?}"
-            );
+            assert_eq!(errors_for(name, text), Vec::<String>::new(), "{name} {text:?}");
         }
     }
 }
 
 /// Invalid inputs for each format.
 const INVALID: &[(&str, &[&str])] = &[
-    (
-        "dns1123Label",
-        &["", "-a", "a-", "A", "a_b", "a.b", "é", "a\n"],
-    ),
+    ("dns1123Label", &["", "-a", "a-", "A", "a_b", "a.b", "é", "a\n"]),
     ("dns1123Subdomain", &["", "a..b", ".a", "a.", "a-.b", "a/b"]),
     ("dns1035Label", &["", "1a", "a-", "a.b"]),
-    (
-        "qualifiedName",
-        &["", "/", "a/", "/a", "a/b/c", "A/b", "-a", "a-"],
-    ),
+    ("qualifiedName", &["", "/", "a/", "/a", "a/b/c", "A/b", "-a", "a-"]),
     ("dns1123LabelPrefix", &["", "-", "é-", "a.b"]),
     ("dns1123SubdomainPrefix", &["", "-", ".-a"]),
     ("dns1035LabelPrefix", &["", "-", "a.b"]),
@@ -105,10 +89,7 @@ const INVALID: &[(&str, &[&str])] = &[
             "g23e4567-e89b-12d3-a456-426614174000",
         ],
     ),
-    (
-        "byte",
-        &["", "a", "ab=", "abc", "====", "a===", "ab-_", "abcd\n"],
-    ),
+    ("byte", &["", "a", "ab=", "abc", "====", "a===", "ab-_", "abcd\n"]),
     (
         "date",
         &[
@@ -142,11 +123,7 @@ const INVALID: &[(&str, &[&str])] = &[
 fn each_format_rejects_invalid_input() {
     for (name, inputs) in INVALID {
         for text in *inputs {
-            assert_ne!(
-                errors_for(name, text),
-                Vec::<String>::new(),
-                "{name} {text:?}"
-            );
+            assert_ne!(errors_for(name, text), Vec::<String>::new(), "{name} {text:?}");
         }
     }
 }
@@ -160,17 +137,10 @@ fn names_have_a_maximum_length() {
         ("qualifiedName", 63),
         ("labelValue", 63),
     ] {
-        assert_eq!(
-            errors_for(name, &"x".repeat(max)),
-            Vec::<String>::new(),
-            "{name}"
-        );
+        assert_eq!(errors_for(name, &"x".repeat(max)), Vec::<String>::new(), "{name}");
         let errors = errors_for(name, &"x".repeat(max + 1));
         let expected = format!("must be no more than {max} characters");
-        assert!(
-            errors.len() == 1 && errors[0].ends_with(&expected),
-            "{name}: {errors:?}"
-        );
+        assert!(errors.len() == 1 && errors[0].ends_with(&expected), "{name}: {errors:?}");
     }
     assert!(errors_for("qualifiedName", &format!("a.b/{}", "x".repeat(63))).is_empty());
 }
@@ -186,14 +156,8 @@ fn name_errors_match_kubernetes() {
     let long = "must be no more than 63 characters";
     assert_eq!(errors_for("dns1123Label", "-bad-"), [label]);
     assert_eq!(errors_for("dns1123Label", "a.b"), ["must not contain dots"]);
-    assert_eq!(
-        errors_for("dns1123Label", &format!("{}-", "x".repeat(63))),
-        [long, label]
-    );
-    assert_eq!(
-        errors_for("qualifiedName", "-"),
-        [format!("name part {name}")]
-    );
+    assert_eq!(errors_for("dns1123Label", &format!("{}-", "x".repeat(63))), [long, label]);
+    assert_eq!(errors_for("qualifiedName", "-"), [format!("name part {name}")]);
     assert_eq!(
         errors_for("qualifiedName", "/"),
         [
@@ -220,41 +184,20 @@ fn uri_errors_match_go() {
             "http://a/\u{1}\u{7f}",
             r#"parse "http://a/\x01\x7f": net/url: invalid control character in URL"#,
         ),
-        (
-            "http://a b/",
-            r#"parse "http://a b/": invalid character " " in host name"#,
-        ),
-        (
-            "http://a b@c/",
-            r#"parse "http://a b@c/": net/url: invalid userinfo"#,
-        ),
-        (
-            "http://a:b",
-            r#"parse "http://a:b": invalid port ":b" after host"#,
-        ),
-        (
-            "http://a/%4",
-            r#"parse "http://a/%4": invalid URL escape "%4""#,
-        ),
-        (
-            "http://a/%4é",
-            r#"parse "http://a/%4é": invalid URL escape "%4\xc3""#,
-        ),
+        ("http://a b/", r#"parse "http://a b/": invalid character " " in host name"#),
+        ("http://a b@c/", r#"parse "http://a b@c/": net/url: invalid userinfo"#),
+        ("http://a:b", r#"parse "http://a:b": invalid port ":b" after host"#),
+        ("http://a/%4", r#"parse "http://a/%4": invalid URL escape "%4""#),
+        ("http://a/%4é", r#"parse "http://a/%4é": invalid URL escape "%4\xc3""#),
         ("x\u{200b}", r#"parse "x\u200b": invalid URI for request"#),
-        (
-            "x\u{e0001}",
-            r#"parse "x\U000e0001": invalid URI for request"#,
-        ),
+        ("x\u{e0001}", r#"parse "x\U000e0001": invalid URI for request"#),
         ("http://a[b", r#"parse "http://a[b": invalid IP-literal"#),
         ("http://[::1", r#"parse "http://[::1": missing ']' in host"#),
         (
             "http://[::1%25]",
             r#"parse "http://[::1%25]": invalid host: ParseAddr("::1%"): zone must be a non-empty string"#,
         ),
-        (
-            "http://[x]",
-            r#"parse "http://[x]": invalid host: ParseAddr("x"): unable to parse IP"#,
-        ),
+        ("http://[x]", r#"parse "http://[x]": invalid host: ParseAddr("x"): unable to parse IP"#),
     ] {
         assert_eq!(errors_for("uri", text), [expected]);
     }

@@ -116,10 +116,7 @@ fn check_port(port: &str) -> Result<(), String> {
     if port.is_empty() || valid {
         return Ok(());
     }
-    Err(format!(
-        "invalid port {} after host",
-        quoted(port.as_bytes())
-    ))
+    Err(format!("invalid port {} after host", quoted(port.as_bytes())))
 }
 
 /// Checks the characters and percent escapes of a component.

@@ -24,11 +24,8 @@ impl Cidr {
 /// Parses a CIDR and charges for it.
 fn parse(text: &str, budget: &mut CostBudget) -> Result<Cidr, EvalError> {
     budget.charge_bytes(text.len())?;
-    let invalid = || {
-        eval_error(format!(
-            "{text:?} is not a CIDR such as 10.0.0.0/8 or 2001:db8::/32"
-        ))
-    };
+    let invalid =
+        || eval_error(format!("{text:?} is not a CIDR such as 10.0.0.0/8 or 2001:db8::/32"));
     let (first, bits) = text.rsplit_once('/').ok_or_else(invalid)?;
     let bits = parse_prefix_length(bits).ok_or_else(invalid)?;
     let first = address::parse_charged(first, budget)?;

@@ -38,15 +38,8 @@ fn addresses_are_formatted_canonically() {
         ("64:ff9b::1.2.3.4", "64:ff9b::102:304"),
         ("::fffe:1.2.3.4", "::fffe:102:304"),
     ] {
-        assert_eq!(
-            round_trip(cidr::ip, text).as_deref(),
-            Some(canonical),
-            "{text}"
-        );
-        assert_eq!(
-            call_bool(ip::is_canonical, &[Value::text(text)]),
-            text == canonical
-        );
+        assert_eq!(round_trip(cidr::ip, text).as_deref(), Some(canonical), "{text}");
+        assert_eq!(call_bool(ip::is_canonical, &[Value::text(text)]), text == canonical);
     }
 }
 
@@ -82,10 +75,7 @@ fn invalid_addresses_are_rejected() {
     ] {
         assert!(call(cidr::ip, &[Value::text(text)]).is_err(), "{text}");
         assert!(!call_bool(ip::is_ip, &[Value::text(text)]), "{text}");
-        assert!(
-            call(ip::is_canonical, &[Value::text(text)]).is_err(),
-            "{text}"
-        );
+        assert!(call(ip::is_canonical, &[Value::text(text)]).is_err(), "{text}");
     }
 }
 
@@ -96,11 +86,7 @@ fn cidr_preserves_host_bits() {
         ("0.0.0.0/0", "0.0.0.0/0"),
         ("2001:DB8::1/128", "2001:db8::1/128"),
     ] {
-        assert_eq!(
-            round_trip(cidr::cidr, text).as_deref(),
-            Some(canonical),
-            "{text}"
-        );
+        assert_eq!(round_trip(cidr::cidr, text).as_deref(), Some(canonical), "{text}");
     }
 }
 
@@ -164,31 +150,20 @@ fn cidr_contains_equal_or_narrower_cidrs() {
 #[test]
 fn containment_of_invalid_string_is_an_error() {
     let outer = call(cidr::cidr, &[Value::text("10.0.0.0/8")]).unwrap();
-    for (run, text) in [
-        (cidr::contains_ip as FunctionImpl, "10.0.0"),
-        (cidr::contains_cidr, "10.0.0.0"),
-    ] {
-        assert!(matches!(
-            call(run, &[outer.clone(), Value::text(text)]),
-            Err(EvalError::Wrong(_))
-        ));
+    for (run, text) in
+        [(cidr::contains_ip as FunctionImpl, "10.0.0"), (cidr::contains_cidr, "10.0.0.0")]
+    {
+        assert!(matches!(call(run, &[outer.clone(), Value::text(text)]), Err(EvalError::Wrong(_))));
     }
 }
 
 #[test]
 fn link_local_multicast_excludes_other_scopes() {
-    for (text, expected) in [
-        ("ff02::1", true),
-        ("ff12::1", true),
-        ("ff01::1", false),
-        ("ff05::2", false),
-    ] {
+    for (text, expected) in
+        [("ff02::1", true), ("ff12::1", true), ("ff01::1", false), ("ff05::2", false)]
+    {
         let address = call(cidr::ip, &[Value::text(text)]).unwrap();
-        assert_eq!(
-            call_bool(ip::is_link_local_multicast, &[address]),
-            expected,
-            "{text}"
-        );
+        assert_eq!(call_bool(ip::is_link_local_multicast, &[address]), expected, "{text}");
     }
 }
 
@@ -196,17 +171,8 @@ fn link_local_multicast_excludes_other_scopes() {
 fn ip_and_cidr_are_not_interchangeable() {
     let range = call(cidr::cidr, &[Value::text("10.0.0.0/8")]).unwrap();
     let address = call(cidr::ip, &[Value::text("10.0.0.0")]).unwrap();
-    assert_eq!(
-        call(ip::family, std::slice::from_ref(&range)).err(),
-        Some(EvalError::Unfit)
-    );
-    assert_eq!(
-        call(cidr::ip, std::slice::from_ref(&address)).err(),
-        Some(EvalError::Unfit)
-    );
+    assert_eq!(call(ip::family, std::slice::from_ref(&range)).err(), Some(EvalError::Unfit));
+    assert_eq!(call(cidr::ip, std::slice::from_ref(&address)).err(), Some(EvalError::Unfit));
     let swapped = [address, range];
-    assert_eq!(
-        call(cidr::contains_ip, &swapped).err(),
-        Some(EvalError::Unfit)
-    );
+    assert_eq!(call(cidr::contains_ip, &swapped).err(), Some(EvalError::Unfit));
 }

@@ -26,14 +26,8 @@ const POSIX: &[&str] = &[
 ];
 
 /// Control characters with a single-letter escape.
-const CONTROLS: &[(char, char)] = &[
-    ('a', '\u{7}'),
-    ('f', '\u{c}'),
-    ('n', '\n'),
-    ('r', '\r'),
-    ('t', '\t'),
-    ('v', '\u{b}'),
-];
+const CONTROLS: &[(char, char)] =
+    &[('a', '\u{7}'), ('f', '\u{c}'), ('n', '\n'), ('r', '\r'), ('t', '\t'), ('v', '\u{b}')];
 
 /// Formats a character so that it matches literally.
 pub(super) fn character(c: char) -> String {
@@ -79,9 +73,7 @@ fn item(input: &mut Input<'_>) -> Result<Class, SyntaxError> {
     input.take("-");
     let to = class_char(input)?;
     if to < from {
-        return Err(format!(
-            "invalid character range {from:?} to {to:?}: start is after end"
-        ));
+        return Err(format!("invalid character range {from:?} to {to:?}: start is after end"));
     }
     let range = format!("{}-{}", character(from), character(to));
     Ok((range, 2))
@@ -120,9 +112,7 @@ pub(super) fn class_escape(input: &mut Input<'_>) -> Result<Option<Class>, Synta
     if let Some('p' | 'P') = letter {
         return property(input, letter == Some('P')).map(Some);
     }
-    let perl = PERL
-        .iter()
-        .find(|(candidate, _)| Some(*candidate) == letter);
+    let perl = PERL.iter().find(|(candidate, _)| Some(*candidate) == letter);
     if perl.is_none() {
         input.rest = rest;
     }
@@ -144,17 +134,12 @@ fn property(input: &mut Input<'_>, negated: bool) -> Result<Class, SyntaxError> 
             "unknown Unicode class `{name}`; expected a category or script such as `Lu` or `Greek`"
         )
     })?;
-    Ok((
-        format!("[{}{inside}]", if negated { "^" } else { "" }),
-        PROPERTY_WEIGHT,
-    ))
+    Ok((format!("[{}{inside}]", if negated { "^" } else { "" }), PROPERTY_WEIGHT))
 }
 
 /// Parses a character escape after its backslash.
 pub(super) fn char_escape(input: &mut Input<'_>) -> Result<char, SyntaxError> {
-    let c = input
-        .next()
-        .ok_or("trailing backslash; use `\\\\` for a literal backslash")?;
+    let c = input.next().ok_or("trailing backslash; use `\\\\` for a literal backslash")?;
     let control = CONTROLS.iter().find(|(letter, _)| *letter == c);
     match (c, control) {
         (_, Some((_, control))) => Ok(*control),

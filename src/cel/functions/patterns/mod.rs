@@ -91,10 +91,9 @@ fn translate(text: &str) -> Result<Rewritten, EvalError> {
         _ => return Err(eval_error("regular expression is longer than 20,000 bytes")),
     };
     match rewritten {
-        Ok(rewritten) if rewritten.weight > MAX_WEIGHT => Err(invalid_pattern(
-            text,
-            "repetitions expand to more than 20,000 characters",
-        )),
+        Ok(rewritten) if rewritten.weight > MAX_WEIGHT => {
+            Err(invalid_pattern(text, "repetitions expand to more than 20,000 characters"))
+        }
         rewritten => rewritten.map_err(|reason| invalid_pattern(text, &reason)),
     }
 }

@@ -24,12 +24,8 @@ pub(super) type SyntaxError = String;
 const MAX_REPEAT: usize = 1000;
 
 /// Zero-width assertions, by escape letter.
-const ASSERTIONS: &[(&str, &str)] = &[
-    ("A", r"\A"),
-    ("z", r"\z"),
-    ("b", r"(?-u:\b)"),
-    ("B", r"(?-u:\B)"),
-];
+const ASSERTIONS: &[(&str, &str)] =
+    &[("A", r"\A"), ("z", r"\z"), ("b", r"(?-u:\b)"), ("B", r"(?-u:\B)")];
 
 /// Rewrites a pattern.
 pub(super) fn rewrite(pattern: &str) -> Result<Rewritten, SyntaxError> {
@@ -38,10 +34,7 @@ pub(super) fn rewrite(pattern: &str) -> Result<Rewritten, SyntaxError> {
         rewriter.element(c)?;
     }
     match rewriter.outer.as_slice() {
-        [] => Ok(Rewritten {
-            text: rewriter.out,
-            weight: rewriter.group.weight,
-        }),
+        [] => Ok(Rewritten { text: rewriter.out, weight: rewriter.group.weight }),
         _ => Err("missing closing `)`".into()),
     }
 }
@@ -161,30 +154,9 @@ impl<'t> Rewriter<'t> {
                 self.out.push('|');
                 self.group.last = None;
             }
-            '^' => self.atom(
-                if self.flags.multi_line {
-                    "(?m:^)"
-                } else {
-                    r"\A"
-                },
-                1,
-            ),
-            '$' => self.atom(
-                if self.flags.multi_line {
-                    "(?m:$)"
-                } else {
-                    r"\z"
-                },
-                1,
-            ),
-            '.' => self.atom(
-                if self.flags.dot_all {
-                    "(?s:.)"
-                } else {
-                    r"[^\n]"
-                },
-                1,
-            ),
+            '^' => self.atom(if self.flags.multi_line { "(?m:^)" } else { r"\A" }, 1),
+            '$' => self.atom(if self.flags.multi_line { "(?m:$)" } else { r"\z" }, 1),
+            '.' => self.atom(if self.flags.dot_all { "(?s:.)" } else { r"[^\n]" }, 1),
             c => self.character(c),
         }
         Ok(())
@@ -220,11 +192,7 @@ impl<'t> Rewriter<'t> {
     fn push(&mut self, weight: usize, repeats: usize) {
         self.group.weight = self.group.weight.saturating_add(weight);
         self.group.repeats = self.group.repeats.max(repeats);
-        self.group.last = Some(Atom {
-            weight,
-            repeats,
-            repeated: false,
-        });
+        self.group.last = Some(Atom { weight, repeats, repeated: false });
     }
 
     /// Parses what follows `(`.
@@ -234,10 +202,7 @@ impl<'t> Rewriter<'t> {
             return Ok(());
         }
         self.out.push_str("(?:");
-        let inner = Group {
-            outer_flags,
-            ..Group::default()
-        };
+        let inner = Group { outer_flags, ..Group::default() };
         self.outer.push(std::mem::replace(&mut self.group, inner));
         Ok(())
     }
@@ -251,7 +216,7 @@ impl<'t> Rewriter<'t> {
         let letter = |c: char| c == '_' || c.is_ascii_alphanumeric();
         if name.is_empty() || !name.chars().all(letter) {
             return Err(
-                "invalid group name; expected letters, digits and `_` between `<` and `>`".into(),
+                "invalid group name; expected letters, digits and `_` between `<` and `>`".into()
             );
         }
         Ok(true)
@@ -337,9 +302,7 @@ impl<'t> Rewriter<'t> {
             self.class_atom(&class, weight);
             return Ok(());
         }
-        let assertion = ASSERTIONS
-            .iter()
-            .find(|(letter, _)| self.input.take(letter));
+        let assertion = ASSERTIONS.iter().find(|(letter, _)| self.input.take(letter));
         match assertion {
             Some((_, assertion)) => self.atom(assertion, 1),
             None if self.input.take("Q") => self.quoted(),

@@ -128,11 +128,7 @@ fn invalid_patterns_are_rejected_with_a_reason() {
         match pattern {
             // Escaped punctuation matches literally.
             r"\<" => assert_eq!(all_matches(pattern, reason).unwrap(), [reason]),
-            _ => assert!(
-                compile_error(pattern).contains(reason),
-                "{}",
-                compile_error(pattern)
-            ),
+            _ => assert!(compile_error(pattern).contains(reason), "{}", compile_error(pattern)),
         }
     }
 }
@@ -196,26 +192,16 @@ fn precompiled_pattern_has_same_result_at_lower_cost() {
         assert_eq!(dynamic, precompiled);
         assert!(cheap < expensive, "{cheap} {expensive}");
     }
-    assert_eq!(
-        call_with_cost(find, &[text, Value::Int(1)]).0,
-        Err(EvalError::Unfit)
-    );
+    assert_eq!(call_with_cost(find, &[text, Value::Int(1)]).0, Err(EvalError::Unfit));
 }
 
 #[test]
 fn a_limit_of_zero_finds_nothing() {
     let found = |limit| {
         let args = [Value::text("aaa"), Value::text("a"), Value::Int(limit)];
-        call_with_cost(find_all, &args)
-            .0
-            .unwrap()
-            .matches("\"a\"")
-            .count()
+        call_with_cost(find_all, &args).0.unwrap().matches("\"a\"").count()
     };
-    assert_eq!(
-        [found(0), found(1), found(-1), found(i64::MIN)],
-        [0, 1, 3, 3]
-    );
+    assert_eq!([found(0), found(1), found(-1), found(i64::MIN)], [0, 1, 3, 3]);
 }
 
 #[test]
@@ -223,10 +209,8 @@ fn search_is_charged_for_input_and_pattern() {
     let long = "a".repeat(100_000);
     let (short, _) = call_with_cost(matches, &[Value::text("a"), Value::text("b{1000}")]);
     assert!(short.is_ok());
-    let (expensive, _) = call_with_cost(
-        matches,
-        &[Value::text(long.as_str()), Value::text("b{1000}")],
-    );
+    let (expensive, _) =
+        call_with_cost(matches, &[Value::text(long.as_str()), Value::text("b{1000}")]);
     assert_eq!(expensive, Err(EvalError::Exhausted));
 }
 

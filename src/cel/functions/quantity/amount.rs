@@ -60,20 +60,13 @@ impl Amount {
     }
 
     /// Returns an approximate double, computed as Kubernetes does.
-    #[expect(
-        clippy::cast_precision_loss,
-        reason = "the result is approximate by definition"
-    )]
+    #[expect(clippy::cast_precision_loss, reason = "the result is approximate by definition")]
     pub(super) fn to_double(&self) -> f64 {
         let (digits, scale) = match self {
             Short { units, scale } => (*units as f64, i64::from(*scale)),
             Long(decimal) => (decimal.unscaled_double(), decimal.scale()),
         };
-        if scale == 0 {
-            digits
-        } else {
-            digits * power_of_ten(scale)
-        }
+        if scale == 0 { digits } else { digits * power_of_ten(scale) }
     }
 
     /// Returns the length used for cost accounting.
@@ -89,10 +82,7 @@ impl Amount {
         if let Short { units, scale } = self
             && let Some(units) = units.checked_neg()
         {
-            return Short {
-                units,
-                scale: *scale,
-            };
+            return Short { units, scale: *scale };
         }
         Long(self.decimal().into_owned().negated())
     }
@@ -125,10 +115,7 @@ impl Amount {
 fn short_amount(units: i64, notation: &Notation<'_>) -> Amount {
     let units = if notation.negative { -units } else { units };
     match notation.suffix {
-        Suffix::Decimal(_) => Short {
-            units,
-            scale: notation.scale(),
-        },
+        Suffix::Decimal(_) => Short { units, scale: notation.scale() },
         Suffix::Binary(power) => Amount::from_int(units << power),
     }
 }
@@ -144,9 +131,9 @@ fn long_amount(
     }
     match notation.suffix {
         Suffix::Decimal(_) => number.rescale(NANO_SCALE, budget),
-        Suffix::Binary(power) => Ok(clamp_binary(
-            number.times(1 << power).rescale(NANO_SCALE, budget)?,
-        )),
+        Suffix::Binary(power) => {
+            Ok(clamp_binary(number.times(1 << power).rescale(NANO_SCALE, budget)?))
+        }
     }
 }
 
@@ -170,16 +157,10 @@ fn short_sum(a: &Amount, b: &Amount) -> Option<Amount> {
     };
     let scale = match (a, b) {
         (_, 0) => {
-            return Some(Short {
-                units: *a,
-                scale: *x,
-            });
+            return Some(Short { units: *a, scale: *x });
         }
         (0, _) => {
-            return Some(Short {
-                units: *b,
-                scale: *y,
-            });
+            return Some(Short { units: *b, scale: *y });
         }
         _ => *x.min(y),
     };

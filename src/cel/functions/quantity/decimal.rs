@@ -20,9 +20,7 @@ impl Decimal {
         let digits = digits.trim_start_matches('0').bytes();
         Self {
             negative,
-            digits: digits
-                .map(|digit| digit.wrapping_sub(b'0').cast_signed())
-                .collect(),
+            digits: digits.map(|digit| digit.wrapping_sub(b'0').cast_signed()).collect(),
             scale,
         }
     }
@@ -53,10 +51,7 @@ impl Decimal {
 
     /// Returns the negated number.
     pub(super) fn negated(self) -> Self {
-        Self {
-            negative: !self.negative,
-            ..self
-        }
+        Self { negative: !self.negative, ..self }
     }
 
     /// Multiplies by `factor`.
@@ -73,10 +68,7 @@ impl Decimal {
             carry /= 10;
         }
         product.reverse();
-        Self {
-            digits: product,
-            ..self
-        }
+        Self { digits: product, ..self }
     }
 
     /// Converts to the given scale. Digits lost at a coarser scale round away from zero.
@@ -91,11 +83,7 @@ impl Decimal {
         budget.charge_bytes(shift)?;
         let mut digits = self.digits;
         digits.resize(digits.len().saturating_add(shift), 0);
-        Ok(Self {
-            digits,
-            scale,
-            ..self
-        })
+        Ok(Self { digits, scale, ..self })
     }
 
     /// Drops the `count` lowest digits, rounding away from zero.
@@ -103,11 +91,7 @@ impl Decimal {
         let retained = self.digits.len().saturating_sub(count);
         let (retained, lost) = self.digits.split_at(retained);
         let up = i8::from(lost.iter().any(|digit| *digit != 0));
-        Self {
-            digits: add_digits(retained, &[up], 1),
-            scale,
-            ..self
-        }
+        Self { digits: add_digits(retained, &[up], 1), scale, ..self }
     }
 
     /// Returns the sum, at the finer of the two scales.
@@ -122,11 +106,7 @@ impl Decimal {
         } else {
             (add_digits(&a.digits, &b.digits, -1), a.negative)
         };
-        Ok(Self {
-            negative,
-            digits,
-            scale,
-        })
+        Ok(Self { negative, digits, scale })
     }
 
     /// Compares two decimals.
@@ -154,10 +134,7 @@ impl Decimal {
     /// Returns the double nearest to the signed digits, ignoring the scale.
     pub(super) fn unscaled_double(&self) -> f64 {
         let sign = (self.sign() < 0).then_some('-');
-        let digits = self
-            .digits
-            .iter()
-            .map(|digit| char::from(b'0' + digit.unsigned_abs()));
+        let digits = self.digits.iter().map(|digit| char::from(b'0' + digit.unsigned_abs()));
         let text: String = sign.into_iter().chain(['0']).chain(digits).collect();
         text.parse().unwrap_or(f64::NAN)
     }

@@ -55,11 +55,7 @@ impl<'a> Notation<'a> {
         let significant = integer.trim_start_matches('0');
         let notation = Self {
             negative: text.starts_with('-'),
-            integer: if significant.is_empty() {
-                "0"
-            } else {
-                significant
-            },
+            integer: if significant.is_empty() { "0" } else { significant },
             fraction,
             suffix: Suffix::parse(rest)?,
         };

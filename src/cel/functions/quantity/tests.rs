@@ -58,10 +58,7 @@ fn every_suffix_has_the_right_multiplier() {
         ("E", "0"),
         ("-0", "0"),
     ] {
-        assert!(
-            same(&amount_of(text), &amount_of(expected)),
-            "{text} should equal {expected}"
-        );
+        assert!(same(&amount_of(text), &amount_of(expected)), "{text} should equal {expected}");
     }
 }
 
@@ -108,29 +105,16 @@ fn finer_than_nano_is_rounded_away_from_zero() {
         ("0.00000000000000000000000000000000000000001Ki", "1n"),
         ("0.0000000000000000000000000", "0"),
     ] {
-        assert!(
-            same(&amount_of(text), &amount_of(rounded)),
-            "{text} should round to {rounded}"
-        );
+        assert!(same(&amount_of(text), &amount_of(rounded)), "{text} should round to {rounded}");
     }
 }
 
 #[test]
 fn binary_suffixes_are_clamped_to_i64_max() {
-    for text in [
-        "8Ei",
-        "9999999999999999999999999999999999999999999999Ki",
-        "100000Pi",
-    ] {
-        assert!(
-            same(&amount_of(text), &amount_of("9223372036854775807")),
-            "{text}"
-        );
+    for text in ["8Ei", "9999999999999999999999999999999999999999999999Ki", "100000Pi"] {
+        assert!(same(&amount_of(text), &amount_of("9223372036854775807")), "{text}");
         let negative = amount_of(&format!("-{text}"));
-        assert!(
-            same(&negative, &amount_of("-9223372036854775807")),
-            "-{text}"
-        );
+        assert!(same(&negative, &amount_of("-9223372036854775807")), "-{text}");
     }
     let decimal = amount_of("10E");
     assert!(!same(&decimal, &amount_of("9223372036854775807")));
@@ -175,16 +159,9 @@ fn double_conversion_matches_go() {
         ("-1e309", f64::NEG_INFINITY),
         ("9223372036854775807", 9_223_372_036_854_775_807.0),
     ] {
-        assert_eq!(
-            amount_of(text).to_double().to_bits(),
-            f64::to_bits(double),
-            "{text}"
-        );
+        assert_eq!(amount_of(text).to_double().to_bits(), f64::to_bits(double), "{text}");
     }
-    assert!(
-        amount_of("0e400").to_double().is_nan(),
-        "zero times infinity"
-    );
+    assert!(amount_of("0e400").to_double().is_nan(), "zero times infinity");
 }
 
 #[test]
@@ -200,15 +177,9 @@ fn assert_sum_and_order(one: &str, other: &str) {
     let (x, y) = (nanos(one), nanos(other));
     assert_eq!(a.compare(&b), x.cmp(&y), "{one} and {other}");
     assert_eq!(i128::from(a.sign()), x.signum(), "{one}");
-    assert!(
-        same(&sum(&a, &b), &amount_of(&format!("{}n", x + y))),
-        "{one} + {other}"
-    );
+    assert!(same(&sum(&a, &b), &amount_of(&format!("{}n", x + y))), "{one} + {other}");
     let difference = sum(&a, &b.negated());
-    assert!(
-        same(&difference, &amount_of(&format!("{}n", x - y))),
-        "{one} - {other}"
-    );
+    assert!(same(&difference, &amount_of(&format!("{}n", x - y))), "{one} - {other}");
     assert!(same(&sum(&difference, &b), &a), "{one} - {other} + {other}");
 }
 
@@ -241,10 +212,7 @@ fn nanos(text: &str) -> i128 {
     let number = text.trim_end_matches(|letter: char| letter.is_alphabetic());
     let suffix = &text[number.len()..];
     let (_, unit) = UNITS.iter().find(|(name, _)| *name == suffix).unwrap();
-    let (integer, fraction) = number
-        .trim_start_matches(['-', '+'])
-        .split_once('.')
-        .unwrap();
+    let (integer, fraction) = number.trim_start_matches(['-', '+']).split_once('.').unwrap();
     let decimals = u32::try_from(fraction.len()).unwrap();
     let digits: i128 = format!("{integer}{fraction}").parse().unwrap();
     let one = 10_i128.pow(decimals);
@@ -258,14 +226,8 @@ fn amounts_of_any_length_are_added_and_ordered() {
     let one_more = sum(&amount_of(&nines), &amount_of("1"));
     assert!(same(&one_more, &amount_of("1e200")));
     assert_eq!(one_more.compare(&amount_of(&nines)), Ordering::Greater);
-    assert_eq!(
-        amount_of("1e200").compare(&amount_of("1e201")),
-        Ordering::Less
-    );
-    assert_eq!(
-        amount_of("-1e200").compare(&amount_of("-1e201")),
-        Ordering::Greater
-    );
+    assert_eq!(amount_of("1e200").compare(&amount_of("1e201")), Ordering::Less);
+    assert_eq!(amount_of("-1e200").compare(&amount_of("-1e201")), Ordering::Greater);
     assert!(same(&sum(&one_more, &amount_of("-1e200")), &amount_of("0")));
 }
 
@@ -279,10 +241,7 @@ fn i64_min_can_be_subtracted() {
 fn huge_exponents_exceed_the_cost_limit() {
     let (a, b) = (amount_of("1e2000000000"), amount_of("1"));
     assert_eq!(a.compare(&b), Ordering::Greater);
-    assert_eq!(
-        a.plus(&b, &mut CostBudget::new(COST_LIMIT)).unwrap_err(),
-        EvalError::Exhausted
-    );
+    assert_eq!(a.plus(&b, &mut CostBudget::new(COST_LIMIT)).unwrap_err(), EvalError::Exhausted);
     let notation = Notation::parse("12345678901234567890e2000000000").unwrap();
     let result = Amount::from_notation(&notation, &mut CostBudget::new(COST_LIMIT));
     assert_eq!(result.unwrap_err(), EvalError::Exhausted);
@@ -301,10 +260,7 @@ fn equality_is_by_value_and_rejects_a_sum_on_the_right() {
     assert_eq!(equal(&kilo, &thousand), Ok(true));
     assert_eq!(equal(&sum, &kilo), Ok(true));
     assert!(matches!(equal(&kilo, &sum), Err(EvalError::Wrong(_))));
-    assert!(matches!(
-        equal(&kilo, &Value::Int(1000)),
-        Err(EvalError::Wrong(_))
-    ));
+    assert!(matches!(equal(&kilo, &Value::Int(1000)), Err(EvalError::Wrong(_))));
     assert_eq!(equal(&Value::Int(1000), &kilo), Ok(false));
 }
 

@@ -10,15 +10,11 @@ pub(super) struct Charset {
     unescaped: &'static str,
 }
 
-pub(super) const PATH: Charset = Charset {
-    valid: "-_.~$&+,/:;=@!'()*[]",
-    unescaped: "-_.~$&+,/:;=@",
-};
+pub(super) const PATH: Charset =
+    Charset { valid: "-_.~$&+,/:;=@!'()*[]", unescaped: "-_.~$&+,/:;=@" };
 
-pub(super) const FRAGMENT: Charset = Charset {
-    valid: "-_.~$&+,/:;=@!'()*[]?",
-    unescaped: "-_.~$&+,/:;=@!()*?",
-};
+pub(super) const FRAGMENT: Charset =
+    Charset { valid: "-_.~$&+,/:;=@!'()*[]?", unescaped: "-_.~$&+,/:;=@!()*?" };
 
 /// The characters, besides letters and digits, that a host may contain.
 const HOST_CHARS: &str = "-_.~!$&'()*+,;=:[]<>\"";

@@ -60,13 +60,7 @@ impl Url {
         other: &Self,
         budget: &mut CostBudget,
     ) -> Result<bool, EvalError> {
-        for part in [
-            &self.scheme,
-            &self.opaque,
-            &self.path,
-            &self.query,
-            &self.fragment,
-        ] {
+        for part in [&self.scheme, &self.opaque, &self.path, &self.query, &self.fragment] {
             budget.charge_bytes(part.len())?;
         }
         budget.charge_bytes(self.host.len())?;
@@ -80,9 +74,7 @@ impl Url {
     /// The host without its port, and without the brackets around an IPv6 address.
     pub(super) fn hostname(&self) -> &[u8] {
         let host = self.split_host_port().0;
-        let bare = host
-            .strip_prefix(b"[")
-            .and_then(|host| host.strip_suffix(b"]"));
+        let bare = host.strip_prefix(b"[").and_then(|host| host.strip_suffix(b"]"));
         bare.unwrap_or(host)
     }
 
@@ -109,10 +101,7 @@ fn parse_without_fragment(text: &str, request: bool) -> Result<Url, ParseError> 
         return Err("control characters are not allowed");
     }
     if text == "*" {
-        return Ok(Url {
-            path: text.into(),
-            ..Url::default()
-        });
+        return Ok(Url { path: text.into(), ..Url::default() });
     }
     let (scheme, rest) = split_scheme(text)?;
     let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
@@ -180,10 +169,7 @@ fn parse_userinfo(text: &str) -> Result<User, ParseError> {
         None => (text, None),
     };
     let password = password.map(|password| escape::decode(password).ok_or(INVALID_ESCAPE));
-    Ok((
-        escape::decode(name).ok_or(INVALID_ESCAPE)?,
-        password.transpose()?,
-    ))
+    Ok((escape::decode(name).ok_or(INVALID_ESCAPE)?, password.transpose()?))
 }
 
 const INVALID_HOST: ParseError = "invalid character in host";
@@ -210,9 +196,7 @@ fn is_port(text: &str) -> bool {
 
 /// Parses a bracketed IPv6 address and its port.
 fn parse_ipv6_host(text: &str) -> Result<Vec<u8>, ParseError> {
-    let inside = text
-        .strip_prefix('[')
-        .and_then(|text| text.rsplit_once(']'));
+    let inside = text.strip_prefix('[').and_then(|text| text.rsplit_once(']'));
     let (address, port) = inside.ok_or("missing closing `]`")?;
     if !is_port(port) {
         return Err("port is not a number");

@@ -26,9 +26,7 @@ fn to_json(value: &Value<'_>) -> Json {
         Value::List(items) => items.iter().map(|item| to_json(&item)).collect(),
         Value::Map(map) => {
             let name = |key: &Value<'_>| to_json(key).as_str().unwrap().to_owned();
-            map.entries()
-                .map(|(key, value)| (name(&key), to_json(&value)))
-                .collect()
+            map.entries().map(|(key, value)| (name(&key), to_json(&value))).collect()
         }
         other => panic!("{other:?}"),
     }
@@ -53,17 +51,12 @@ fn parsing_agrees_with_recorded_go_results() {
         assert_eq!(parsed, row.get("scheme").is_some(), "{text:?}");
         for (part, name) in parts {
             // Invalid UTF-8 was recorded as the replacement character.
-            let Some(expected) = row
-                .get(part)
-                .filter(|expected| !expected.to_string().contains('\u{fffd}'))
+            let Some(expected) =
+                row.get(part).filter(|expected| !expected.to_string().contains('\u{fffd}'))
             else {
                 continue;
             };
-            assert_eq!(
-                call_accessor(name, text).as_ref(),
-                Some(expected),
-                "{name} of {text:?}"
-            );
+            assert_eq!(call_accessor(name, text).as_ref(), Some(expected), "{name} of {text:?}");
             compared += 1;
         }
     }
@@ -119,10 +112,7 @@ fn invalid_utf8_is_an_error_and_never_replaced() {
         assert_eq!(call_accessor(name, "http://%C3%A9/"), Some(json!("é")));
     }
     assert_eq!(call_accessor("getQuery", "http://a/?b=%ff"), None);
-    assert_eq!(
-        call_accessor("getEscapedPath", "http://a/%ff b"),
-        Some(json!("/%FF%20b"))
-    );
+    assert_eq!(call_accessor("getEscapedPath", "http://a/%ff b"), Some(json!("/%FF%20b")));
 }
 
 #[test]
@@ -134,9 +124,6 @@ fn query_with_too_many_parameters_is_rejected() {
 
 #[test]
 fn url_functions_reject_other_types() {
-    assert_eq!(
-        call(query, &[Value::text("/")]).err(),
-        Some(EvalError::Unfit)
-    );
+    assert_eq!(call(query, &[Value::text("/")]).err(), Some(EvalError::Unfit));
     assert_eq!(call(url, &[Value::Int(1)]).err(), Some(EvalError::Unfit));
 }

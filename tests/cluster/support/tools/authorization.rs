@@ -56,8 +56,7 @@ async fn respond(client: &kube::Client, refused: &[Value], request: &Value) -> V
     let review = json!({"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": spec});
     let reviews = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
     let answer = api_request(client, "POST", reviews, Some(&review)).await;
-    let (_, refusal) = text(recorded, "/refusal/message")
-        .split_once("denied the request: ")
-        .unwrap();
+    let (_, refusal) =
+        text(recorded, "/refusal/message").split_once("denied the request: ").unwrap();
     json!({"uid": request["uid"], "allowed": answer.unwrap()["status"]["allowed"], "status": {"code": 403, "message": refusal}})
 }

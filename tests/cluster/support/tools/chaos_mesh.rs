@@ -86,11 +86,7 @@ async fn desired_phase(controller: &FakeController, object: &DynamicObject) -> &
         Some(past) if past < MAX_EXTENSION => !controller.is_awaited(object).await,
         past => past.is_some(),
     };
-    if is_deleted(object) || !is_instant(object) && (over || paused) {
-        "Stop"
-    } else {
-        "Run"
-    }
+    if is_deleted(object) || !is_instant(object) && (over || paused) { "Stop" } else { "Run" }
 }
 
 /// Returns the time since the object's duration, counted from its creation, has elapsed. Returns
@@ -120,10 +116,8 @@ async fn records(controller: &FakeController, object: &DynamicObject) -> kube::R
                 let named = spec["containerNames"][0].as_str().map(str::to_owned);
                 id = format!("{id}/{}", named.or(first).unwrap_or_default());
             }
-            records.push(
-                json!({"id": id, "selectorKey": ".", "phase": "Not Injected",
-                "injectedCount": 0, "recoveredCount": 0}),
-            );
+            records.push(json!({"id": id, "selectorKey": ".", "phase": "Not Injected",
+                "injectedCount": 0, "recoveredCount": 0}));
         }
     }
     Ok(records.into())
@@ -154,10 +148,7 @@ async fn act(
     };
     let id = record["id"].as_str().unwrap_or_default();
     let mut parts = id.split('/');
-    let pod = (
-        parts.next().unwrap_or_default(),
-        parts.next().unwrap_or_default(),
-    );
+    let pod = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
     match action.as_str() {
         _ if behaviour == ToolBehaviour::Lying => {}
         "pod-kill" => {

@@ -56,10 +56,7 @@ impl Runner {
         let (name, fault) = (job_name(engine), experiment(engine));
         let mut labels = engine.labels().clone();
         labels.insert("name".to_owned(), fault.to_owned());
-        labels.insert(
-            ENGINE_UID_LABEL.to_owned(),
-            engine.uid().unwrap_or_default(),
-        );
+        labels.insert(ENGINE_UID_LABEL.to_owned(), engine.uid().unwrap_or_default());
         let job = json!({"apiVersion": "batch/v1", "kind": "Job",
             "metadata": {"name": name, "namespace": engine.namespace(), "labels": labels},
             "spec": {"template": {"metadata": {"labels": labels}, "spec": {
@@ -107,9 +104,7 @@ impl Runner {
                 let on_node = format!("spec.nodeName={}", env_var(engine, "TARGET_NODE"));
                 for pod in pods.list(&ListParams::default().fields(&on_node)).await? {
                     let namespace = pod.namespace().unwrap_or_default();
-                    controller
-                        .restart_containers((&namespace, &pod.name_any()))
-                        .await?;
+                    controller.restart_containers((&namespace, &pod.name_any())).await?;
                 }
             }
             "node-taint" => self.taint(engine, true).await?,
@@ -165,9 +160,7 @@ fn env_var<'e>(engine: &'e DynamicObject, name: &str) -> &'e str {
     let all = &engine.data["spec"]["experiments"][0]["spec"]["components"]["env"];
     let mut all = all.as_array().into_iter().flatten();
     let found = all.find(|it| it["name"] == name);
-    found
-        .and_then(|it| it["value"].as_str())
-        .unwrap_or_default()
+    found.and_then(|it| it["value"].as_str()).unwrap_or_default()
 }
 
 /// Reconciles an engine, with at most one write to it.
@@ -211,9 +204,7 @@ async fn advance(
     engine: &mut DynamicObject,
 ) -> kube::Result<bool> {
     let lying = controller.behaviour(engine) == ToolBehaviour::Lying;
-    let duration = env_var(engine, "TOTAL_CHAOS_DURATION")
-        .parse()
-        .expect("seconds");
+    let duration = env_var(engine, "TOTAL_CHAOS_DURATION").parse().expect("seconds");
     let before = engine.data["status"]["experiments"][0]["status"].as_str();
     let (status, verdict) = match before.unwrap_or_default() {
         "" => ("Waiting for Job Creation", "N/A"),

@@ -50,13 +50,7 @@ pub(crate) enum ToolBehaviour {
 }
 
 impl ToolBehaviour {
-    const ALL: [Self; 5] = [
-        Self::Prompt,
-        Self::Slow,
-        Self::Stuck,
-        Self::Lying,
-        Self::Down,
-    ];
+    const ALL: [Self; 5] = [Self::Prompt, Self::Slow, Self::Stuck, Self::Lying, Self::Down];
 
     /// Returns the metadata that selects this behaviour, for a chaos object or its template.
     pub(crate) fn metadata(self) -> Value {
@@ -99,12 +93,7 @@ impl FakeTools {
 
     /// Starts the controllers for the playground. By default they act immediately.
     pub(crate) fn start_prompt(cluster: &TestCluster) -> Self {
-        Self::spawn(
-            cluster,
-            &KINDS,
-            "litmus:litmus-admin",
-            ToolBehaviour::Prompt,
-        )
+        Self::spawn(cluster, &KINDS, "litmus:litmus-admin", ToolBehaviour::Prompt)
     }
 
     fn spawn(
@@ -141,9 +130,8 @@ impl FakeTools {
             _tasks: [
                 cluster.spawn(async move {
                     loop {
-                        let passes = mesh
-                            .iter()
-                            .map(|it| chaos_mesh::reconcile_all(it, &mesh_errors));
+                        let passes =
+                            mesh.iter().map(|it| chaos_mesh::reconcile_all(it, &mesh_errors));
                         join_all(passes).await;
                         tokio::time::sleep(POLL_INTERVAL).await;
                     }
@@ -224,9 +212,7 @@ impl FakeController {
         let all: Api<DynamicObject> = Api::all_with(self.client.clone(), &self.resource);
         let list = all.list(&ListParams::default()).await;
         let items = list.map(|it| it.items).unwrap_or_default().into_iter();
-        items
-            .filter(|it| self.behaviour(it) != ToolBehaviour::Down)
-            .collect()
+        items.filter(|it| self.behaviour(it) != ToolBehaviour::Down).collect()
     }
 
     /// Whether an action on an object was first requested at least `seconds` ago, plus the delay of
@@ -236,9 +222,7 @@ impl FakeController {
         let wait = Duration::from_secs(seconds) + if is_slow { SLOW_DELAY } else { Duration::ZERO };
         let uid = object.metadata.uid.clone().unwrap_or_default();
         let mut requested_at = lock(&self.requested_at);
-        let started = requested_at
-            .entry((uid, action))
-            .or_insert_with(Instant::now);
+        let started = requested_at.entry((uid, action)).or_insert_with(Instant::now);
         started.elapsed() >= wait
     }
 
@@ -262,17 +246,14 @@ impl FakeController {
         let api: Api<DynamicObject> =
             Api::namespaced_with(self.client.clone(), &namespace, &self.resource);
         let params = PostParams::default();
-        api.replace(&object.name_any(), &params, object)
-            .await
-            .map(drop)
+        api.replace(&object.name_any(), &params, object).await.map(drop)
     }
 
     /// Sets a pod's Ready condition, as the kubelet would after its image was replaced.
     async fn set_ready(&self, (namespace, name): (&str, &str), ready: bool) -> kube::Result<()> {
         let status = if ready { "True" } else { "False" };
         let conditions = json!([{"type": "Ready", "status": status}]);
-        self.patch_pod_status(namespace, name, json!({"conditions": conditions}))
-            .await
+        self.patch_pod_status(namespace, name, json!({"conditions": conditions})).await
     }
 
     /// Increments the restart counts of a pod's containers, as the kubelet would.
@@ -283,8 +264,7 @@ impl FakeController {
         let restarted =
             statuses.map(|it| json!({"name": it.name, "restartCount": it.restart_count + 1}));
         let restarted: Vec<Value> = restarted.collect();
-        self.patch_pod_status(namespace, name, json!({"containerStatuses": restarted}))
-            .await
+        self.patch_pod_status(namespace, name, json!({"containerStatuses": restarted})).await
     }
 
     async fn patch_pod_status(
@@ -295,10 +275,7 @@ impl FakeController {
     ) -> kube::Result<()> {
         let kubelet: Api<Pod> = Api::namespaced(self.kubelet.clone(), namespace);
         let patch = Patch::Strategic(json!({"status": status}));
-        match kubelet
-            .patch_status(name, &PatchParams::default(), &patch)
-            .await
-        {
+        match kubelet.patch_status(name, &PatchParams::default(), &patch).await {
             // The fault ended when the pod was deleted.
             Err(kube::Error::Api(status)) if status.code == 404 => Ok(()),
             result => result.map(drop),
@@ -309,11 +286,7 @@ impl FakeController {
 /// Returns a client that authenticates as a ServiceAccount and has all permissions.
 pub(crate) fn client(cluster: &TestCluster, account: &str) -> kube::Client {
     let name = format!("system:serviceaccount:{account}");
-    cluster.client(
-        &cluster
-            .control_plane()
-            .cert_kubeconfig(&name, Some("system:masters")),
-    )
+    cluster.client(&cluster.control_plane().cert_kubeconfig(&name, Some("system:masters")))
 }
 
 /// Whether the object has a deletion timestamp.
