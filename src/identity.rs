@@ -16,7 +16,9 @@ pub(crate) const ANNOTATIONS: [&str; 3] = [AUTHOR, REQUESTER, APPROVER];
 
 /// Whether the approver of an object differs from the user in the annotation `first`. Both must be known.
 pub(crate) fn has_second_person(object: &Object, first: &str) -> bool {
-    (object.annotation(first).zip(object.annotation(APPROVER)))
+    object
+        .annotation(first)
+        .zip(object.annotation(APPROVER))
         .is_some_and(|(first, approver)| first != approver)
 }
 

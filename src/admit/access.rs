@@ -79,7 +79,9 @@ fn of_experiment(
     };
     let (new, old) =
         (&object.value()["spec"], old.map_or(&Value::Null, |old| &old.value()["spec"]));
-    let changed: BTreeSet<&str> = ([new, old].into_iter().filter_map(Value::as_object))
+    let changed: BTreeSet<&str> = [new, old]
+        .into_iter()
+        .filter_map(Value::as_object)
         .flat_map(|fields| fields.keys().map(String::as_str))
         .filter(|field| new[field] != old[field] && !(*field == "suspend" && spec.suspend))
         .collect();
@@ -124,7 +126,9 @@ fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Re
             .into_iter()
             .flatten()
             .collect();
-    let queries = (probes.iter().filter_map(|probe| probe.prometheus.as_ref()))
+    let queries = probes
+        .iter()
+        .filter_map(|probe| probe.prometheus.as_ref())
         .chain(spec.safety.circuit_breakers.iter().map(|breaker| &breaker.prometheus));
     let requests = probes.iter().filter_map(|probe| probe.http.as_ref());
     let (mut secrets, mut cas) = (BTreeSet::new(), BTreeSet::new());
@@ -134,7 +138,7 @@ fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Re
         secrets.extend(auth.basic_auth.map(|basic| basic.secret));
         cas.extend(auth.ca_secret);
     }
-    let endpoints = (probes.iter()).filter_map(|probe| {
+    let endpoints = probes.iter().filter_map(|probe| {
         SqlEndpoint::resolve(probe.sql.as_ref()?, spec.database.as_ref(), own).ok()
     });
     for SqlEndpoint { login, .. } in endpoints {
@@ -145,7 +149,9 @@ fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Re
         }
     }
     let get = |resource, name: &String| Permission::new("get", "", resource, Some(own)).on(name);
-    let exec = (probes.iter().any(|probe| probe.exec.is_some()))
+    let exec = probes
+        .iter()
+        .any(|probe| probe.exec.is_some())
         .then(|| Permission::new("create", "", "pods/exec", Some(target)));
     Requirement::each(
         "spec",
@@ -194,7 +200,10 @@ fn of_template(template: &Value, own: &str, reached: &BTreeSet<&str>) -> Vec<Per
         "ChaosEngine" => ("litmuschaos.io", "chaosengines".to_owned()),
         kind => ("chaos-mesh.org", kind.to_lowercase()),
     };
-    (reached.iter().copied().chain([own]))
+    reached
+        .iter()
+        .copied()
+        .chain([own])
         .map(|namespace| Permission::new("create", group, &resource, Some(namespace)))
         .collect()
 }

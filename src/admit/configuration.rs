@@ -36,7 +36,9 @@ pub(crate) fn unknown_kind(object: &Object) -> Option<Unreadable> {
 /// BackupDefaults are denied if they are invalid or tie with others.
 pub(super) fn backup_defaults(request: &Request, object: &Object, others: &[&Object]) -> Verdict {
     let own = object.reference();
-    let others = (others.iter().copied())
+    let others = others
+        .iter()
+        .copied()
         .filter(|other| other.is(GROUP, backup::KIND) && other.reference().name != own.name);
     let (_, errors) = Defaults::compile_lenient(others.chain([object]));
     let problems = errors.into_iter().filter(|error| error.object == *own);
@@ -72,7 +74,7 @@ pub(super) fn route(request: &Request, object: &Object) -> Option<Verdict> {
             "spec.namespaces[{index}]: {name:?} never matches, because it is not the name of a namespace; patterns are not supported"
         ))
     });
-    let keys = (SECRET_FIELDS.iter())
+    let keys = SECRET_FIELDS.iter()
         .filter(|field| spec[field]["key"].as_str().is_some_and(|key| !is_secret_key(key)))
         .map(|field| format!("spec.{field}.key cannot be a key of a Secret; store the value in a Secret, and name its key"));
     let warnings: Vec<String> = namespaces.chain(keys).collect();

@@ -115,7 +115,9 @@ fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]
         return unjudged(request, cause.message, is_reported);
     }
     // Some limits need no pods.
-    let violations = (runs.run_without_target().into_iter())
+    let violations = runs
+        .run_without_target()
+        .into_iter()
         .flat_map(|run| run.violations)
         .filter(|violation| TARGET_INDEPENDENT.contains(&violation.reason))
         .map(|violation| locate(violation, runs.sanctioned));
@@ -134,7 +136,7 @@ fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<Strin
     let merged = merge(request, runs, MAX_RUNS_ON_APPLY);
     // The ServiceAccount of the runs is only assumed, and a transient failure says nothing about them.
     let denials =
-        (merged.iter()).flat_map(|verdict| verdict.enforced(Enforcement::Deny)).filter(|denial| {
+        merged.iter().flat_map(|verdict| verdict.enforced(Enforcement::Deny)).filter(|denial| {
             denial.reason != Reason::AccountDenied && !Reason::TRANSIENT.contains(&denial.reason)
         });
     merge_violations(denials)
@@ -151,7 +153,8 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
     let (mut worst, mut violations) = (allowed(request, Vec::new()), Vec::new());
     let mut is_first = true;
     runs.runs(limit, |mut run, _| {
-        let own = (std::mem::take(&mut run.violations).into_iter())
+        let own = std::mem::take(&mut run.violations)
+            .into_iter()
             .filter(|violation| holds_at_run_time(violation, runs.sanctioned));
         for violation in own.map(|violation| locate(violation, runs.sanctioned)) {
             if !violations.contains(&violation) {

@@ -108,7 +108,7 @@ impl Identities {
             (view.policies.needs_approve_verb() || view.inventory.unavailable().is_some())
                 .then_some("approve"),
         ];
-        let permissions = (verbs.into_iter().flatten()).map(|verb| {
+        let permissions = verbs.into_iter().flatten().map(|verb| {
             Permission::new(verb, GROUP, "experimentruns", Some(&request.target.namespace))
         });
         let field = if is_run { APPROVAL_FIELD } else { "metadata.annotations" };
@@ -119,7 +119,9 @@ impl Identities {
     pub(crate) fn annotations(&self, object: &Object) -> Option<Value> {
         (recorded(object) != self.users).then(|| {
             let existing = object.value()["metadata"]["annotations"].as_object();
-            (existing.into_iter().flatten())
+            existing
+                .into_iter()
+                .flatten()
                 .map(|(key, value)| (key.as_str(), value.clone()))
                 .filter(|(key, _)| !ANNOTATIONS.contains(key))
                 .chain(self.users.iter().map(|(key, user)| (*key, user.as_str().into())))
@@ -129,7 +131,8 @@ impl Identities {
 }
 
 fn recorded(object: &Object) -> BTreeMap<&'static str, String> {
-    (ANNOTATIONS.into_iter())
+    ANNOTATIONS
+        .into_iter()
         .filter_map(|key| Some((key, object.annotation(key)?.to_owned())))
         .collect()
 }
@@ -154,7 +157,7 @@ pub(crate) fn second_person_policy<'v>(
         return None;
     }
     let group = target::find(spec, namespace, &view.inventory).ok()?;
-    (view.policies).second_person_for_runs(view.inventory.group(group), &view.inventory)
+    view.policies.second_person_for_runs(view.inventory.group(group), &view.inventory)
 }
 
 /// Explains why an approval would not count. The controller enforces that in any case.

@@ -115,7 +115,9 @@ pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> 
         return judge(inventory, policies, request, now).into();
     }
     let verdict = judge_again(inventory, policies, request, now);
-    let lacks_pods = (verdict.assessment.iter())
+    let lacks_pods = verdict
+        .assessment
+        .iter()
         .any(|assessed| has_unlisted_targets(&assessed.experiment, &assessed.blast, inventory));
     Ruling { verdict, gap: lacks_pods.then_some(Gap::PodsNotInFiles) }
 }
@@ -169,7 +171,7 @@ fn admit_policy(
         return verdict;
     }
     let pending: Vec<PolicySet> =
-        (context.alongside.iter()).filter_map(|other| PolicySet::compile([*other]).ok()).collect();
+        context.alongside.iter().filter_map(|other| PolicySet::compile([*other]).ok()).collect();
     let known: Vec<&PolicySet> = pending.iter().chain([context.policies]).collect();
     let lints = lint(object, &known, context.inventory);
     verdict.warnings.extend(lints.into_iter().map(|lint| lint.message));

@@ -216,7 +216,7 @@ fn refused_eviction(
     inventory: &Inventory,
 ) -> Option<Obstacle> {
     let evicts = native.drain.as_ref().is_some_and(|it| it.evict)
-        || (native.pod_delete.as_ref()).is_some_and(|it| it.how == PodRemoval::Evict);
+        || native.pod_delete.as_ref().is_some_and(|it| it.how == PodRemoval::Evict);
     let budgets = inventory.budgets().get(inventory.budgets_in(&group.namespace))?;
     let budget = budgets.iter().find(|it| {
         let allows_none = it.min_healthy >= count(it.pods.len());

@@ -139,7 +139,7 @@ impl StepJudge<'_> {
             status.due, status.cannot_run
         );
         verdict.headline.push(counts.as_str().into());
-        let sample = (suite.spec.steps.iter()).find_map(|step| {
+        let sample = suite.spec.steps.iter().find_map(|step| {
             CompiledExperiment::compile(
                 &suite.experiment(first, step)?,
                 planner.inventory.referenced_objects(),
@@ -173,7 +173,8 @@ impl StepJudge<'_> {
 
 fn first_obstacle(judged: &Result<Vec<Violation>, Cause>) -> Option<Cause> {
     match judged {
-        Ok(violations) => (violations.iter())
+        Ok(violations) => violations
+            .iter()
             .find(|violation| {
                 violation.enforcement == Enforcement::Deny && violation.exempted_by.is_none()
             })

@@ -47,7 +47,7 @@ impl TrafficChange<'_> {
     /// one if possible.
     fn between_members(&self) -> Vec<BlockedConnection> {
         let members = &self.group.members;
-        let pairs = (members.iter()).flat_map(|from| members.iter().map(move |to| (*from, *to)));
+        let pairs = members.iter().flat_map(|from| members.iter().map(move |to| (*from, *to)));
         let cut: Vec<(PodId, PodId, String)> = pairs
             .filter(|(from, to)| from != to)
             .filter_map(|(from, to)| Some((from, to, self.blocked_peer_port(from, to)?)))
@@ -56,10 +56,12 @@ impl TrafficChange<'_> {
         let in_direction = |direction| {
             let mut lacking = cut.iter().filter(|(from, to, _)| {
                 let ports = self.peer_ports_of(*to);
-                (or_unknown(&ports).into_iter())
+                or_unknown(&ports)
+                    .into_iter()
                     .any(|port| !self.after[1].allows(direction, *from, *to, port))
             });
-            let certain = (lacking.clone())
+            let certain = lacking
+                .clone()
                 .find(|(from, to, _)| other_api.is_none() && self.is_certain(*from, *to));
             let (_, to, message) = certain.or_else(|| lacking.next())?;
             Some(BlockedConnection {
@@ -85,7 +87,7 @@ impl TrafficChange<'_> {
     /// Whether one member needs a connection to another that no NetworkPolicy allows any more.
     fn is_certain(&self, from: PodId, to: PodId) -> bool {
         let passes = |port: &ContainerPort| {
-            (self.after.iter()).any(|traffic| traffic.passes(from, to, Some(port)))
+            self.after.iter().any(|traffic| traffic.passes(from, to, Some(port)))
         };
         let ports = self.peer_ports_of(to);
         let lacks_required = |port| is_required(self.group, port) && !passes(port);
@@ -113,7 +115,7 @@ impl TrafficChange<'_> {
             TrafficDirection::Ingress => ("ingress", "from"),
             TrafficDirection::Egress => ("egress", "to"),
         };
-        let ports = (self.group.members.iter()).flat_map(|pod| self.peer_ports_of(*pod));
+        let ports = self.group.members.iter().flat_map(|pod| self.peer_ports_of(*pod));
         let mut ports: Vec<String> = ports
             .map(|port| match port.protocol.as_str() {
                 "TCP" => format!("{{port: {}}}", port.number),

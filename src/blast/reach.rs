@@ -236,7 +236,7 @@ fn partition_draws(
     let mut far_end = FaultReach { candidates: pods(&to), ..FaultReach::default() };
     let ends = Victims::Cut { from: Choice::default(), to };
     if let Some(Victims::Cut { to, .. }) =
-        (expander.widen(draw(ends), &mut far_end)).pop().map(|it| it.victims)
+        expander.widen(draw(ends), &mut far_end).pop().map(|it| it.victims)
     {
         partition.to = to;
     }

@@ -160,7 +160,10 @@ impl<'i> Members<'i> {
             .filter_map(|index| inventory.active().get(index))
             .map(|active| reach::resolve_live(active, inventory))
             .collect();
-        let draws: Vec<Draw> = (live.iter().map(Vec::as_slice).chain([own]))
+        let draws: Vec<Draw> = live
+            .iter()
+            .map(Vec::as_slice)
+            .chain([own])
             .flat_map(|faults| distinct(faults.iter().filter(|fault| fault.takes_down())))
             .flat_map(|fault| self.unreachable(fault))
             .collect();

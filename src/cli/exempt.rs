@@ -229,13 +229,14 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
     }
     let verdict = ruling.verdict;
     let violations: Vec<Violation> = verdict.enforced(Enforcement::Deny).cloned().collect();
-    let targets = (violations.iter().zip(verdict.assessment.iter().cycle()))
+    let targets = violations
+        .iter()
+        .zip(verdict.assessment.iter().cycle())
         .flat_map(|(violation, assessed)| exemption_targets(violation, &assessed.blast, inventory))
         .collect();
-    let compiled =
-        (written.filter(|object| object.is(GROUP, sanctioned::KIND))).and_then(|object| {
-            CompiledExperiment::compile(object, inventory.referenced_objects()).ok()
-        });
+    let compiled = written.filter(|object| object.is(GROUP, sanctioned::KIND)).and_then(|object| {
+        CompiledExperiment::compile(object, inventory.referenced_objects()).ok()
+    });
     let denial = if let Some(compiled) = compiled {
         let name = &compiled.name;
         Denial {

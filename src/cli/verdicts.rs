@@ -110,7 +110,9 @@ impl CheckOutput {
         let failures = failures.map(|it| ReportEntry::from_failure(&tree, it));
         let has_failed =
             |file: &str| self.loaded.failures.iter().any(|failure| failure.file == file);
-        let unrendered = (self.unrendered.iter())
+        let unrendered = self
+            .unrendered
+            .iter()
             .filter(|input| !has_failed(&input.file))
             .map(|input| ReportEntry::unrendered(&tree, input));
         let mut entries: Vec<ReportEntry> =

@@ -56,7 +56,9 @@ impl Archiver {
         loop {
             let pass = async {
                 let (runs, oldest) = (finished(), self.ago(self.retention.runs));
-                let new: Vec<&StoredRun> = (runs.iter().map(Arc::as_ref))
+                let new: Vec<&StoredRun> = runs
+                    .iter()
+                    .map(Arc::as_ref)
                     .filter(|run| !archived.contains(run.uid()) && run.created() > oldest)
                     .collect();
                 if let Err(error) = history::archive(&self.client, &new).await {

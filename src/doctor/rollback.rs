@@ -112,7 +112,8 @@ pub(super) async fn list(client: &Client) -> StoredObjects {
     for listed in join_all(lists).await {
         match listed {
             Ok(items) => stored.objects.extend(
-                (items.iter())
+                items
+                    .iter()
                     .filter(|item| item.data["status"]["phase"] != "Closed")
                     .filter_map(|item| Object::new(serde_json::to_value(item).ok()?).ok()),
             ),
@@ -206,8 +207,8 @@ impl Baseline {
         let databases = spec.get("protects").get("databases").items();
         let permits = spec.get("permits").items();
         let text = |field: &Field<'_>| field.string().ok().flatten().unwrap_or("").to_owned();
-        let databases = (databases.iter().flatten()).filter(|name| !self.has_database(&text(name)));
-        let permits = (permits.iter().flatten()).filter(|name| self.lacks_limit(&text(name)));
+        let databases = databases.iter().flatten().filter(|name| !self.has_database(&text(name)));
+        let permits = permits.iter().flatten().filter(|name| self.lacks_limit(&text(name)));
         for message in databases.chain(permits).map(unknown_value) {
             if !found.contains(&message) {
                 found.push(message);
@@ -232,7 +233,7 @@ impl Baseline {
             let mut resources = profile.resource.iter();
             profile.name == kind || resources.any(|resource| resource.kind == kind)
         });
-        (self.profiles).is_some_and(|names| !is_shipped || names.lines().any(|name| name == kind))
+        self.profiles.is_some_and(|names| !is_shipped || names.lines().any(|name| name == kind))
     }
 
     /// Whether an entry of `permits` names a limit that was added after the release.
@@ -415,7 +416,9 @@ mod tests {
     #[test]
     fn every_earlier_release_can_be_named() {
         let own = concat!(" ", env!("CARGO_PKG_VERSION"), " installs");
-        let recorded = (Path::new(BASELINES).read_dir().unwrap())
+        let recorded = Path::new(BASELINES)
+            .read_dir()
+            .unwrap()
             .filter_map(|entry| {
                 std::fs::read_to_string(entry.unwrap().path().join("install.yaml")).ok()
             })

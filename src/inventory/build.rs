@@ -31,7 +31,10 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
         paused: empty::databases(world, &groups),
         owners: super::owners::OwnerFacts::of(world, &pods, &groups),
         definitions: super::definition::definitions(world, &pods, &groups),
-        other_policy_api: (world.store.full_objects().map(|object| object.reference()))
+        other_policy_api: world
+            .store
+            .full_objects()
+            .map(|object| object.reference())
             .find_map(|object| super::traffic::other_policy_api(&object.group, &object.kind)),
         nodes,
         groups,

@@ -71,7 +71,9 @@ impl Definition {
             kind: group.kind.clone(),
             name: group.name.clone(),
         };
-        let accepted_risks = (group.members.iter())
+        let accepted_risks = group
+            .members
+            .iter()
             .filter_map(|member| pods.get(member.0 as usize))
             .flat_map(|pod| owners(world, pod))
             .chain([&own])

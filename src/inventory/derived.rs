@@ -38,7 +38,9 @@ impl Inventory {
         let resources = Arc::make_mut(&mut self.resources);
         let rbac = input.iter().filter(|it| it.reference().group == "rbac.authorization.k8s.io");
         resources.referenced_objects = Arc::new(resources.referenced_objects.with(rbac.copied()));
-        let other_api = (input.iter().map(|object| object.reference()))
+        let other_api = input
+            .iter()
+            .map(|object| object.reference())
             .find_map(|object| super::traffic::other_policy_api(&object.group, &object.kind));
         resources.other_policy_api = resources.other_policy_api.or(other_api);
         if is_source {

@@ -25,7 +25,7 @@ impl OwnerFacts {
     pub(super) fn of(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Self {
         let mut facts = Self::default();
         for (id, group) in (0..).map(GroupId).zip(groups) {
-            let mut members = (group.members.iter()).filter_map(|pod| pods.get(pod.0 as usize));
+            let mut members = group.members.iter().filter_map(|pod| pods.get(pod.0 as usize));
             if group.database.is_some() {
                 let kinds = members
                     .flat_map(|pod| owners(world, pod))
@@ -49,7 +49,7 @@ pub(super) fn owners<'a>(world: &'a World<'_>, pod: &'a Pod) -> impl Iterator<It
 
 /// Whether a pod has a PVC, and neither its labels nor a built-in operator accounts for it.
 fn may_hold_data(world: &World<'_>, pod: &Pod) -> bool {
-    let workload = (pod.owner.as_deref()).and_then(|owner| world.workload(&pod.namespace, owner));
+    let workload = pod.owner.as_deref().and_then(|owner| world.workload(&pod.namespace, owner));
     let namespace = world.store.namespaces.get(&pod.namespace);
     let declarations = [
         pod.annotations.get(DECLARATION),
@@ -74,8 +74,10 @@ impl Inventory {
     pub(crate) fn controlling_kinds(&self, id: GroupId) -> impl Iterator<Item = (&str, &str)> {
         let owners = self.resources.owners.controllers.get(&id);
         let read =
-            (self.group(id).profile().into_iter()).flat_map(|facts| facts.profile.kinds().take(1));
-        (owners.into_iter().flatten())
+            self.group(id).profile().into_iter().flat_map(|facts| facts.profile.kinds().take(1));
+        owners
+            .into_iter()
+            .flatten()
             .map(|(group, kind)| (group.as_str(), kind.as_str()))
             .chain(read.map(|resource| (resource.group.as_str(), resource.kind.as_str())))
     }

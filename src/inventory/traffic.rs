@@ -22,7 +22,8 @@ impl Inventory {
     /// content does not matter: Helm applies those of a release after its NetworkPolicies.
     pub(crate) fn other_policy_api(&self) -> Option<&'static str> {
         let mut unlistable = self.list_errors().keys();
-        (self.resources.other_policy_api)
+        self.resources
+            .other_policy_api
             .or_else(|| unlistable.find_map(|(group, kind)| other_policy_api(group, kind)))
     }
 }

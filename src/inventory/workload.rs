@@ -188,7 +188,10 @@ pub(super) fn groups(
         let finished = all.first().and_then(|id| pods.get(id.0 as usize));
         if let (Some(finished), true) = (finished, group.members.is_empty() && group.size > 0) {
             let start = pods.partition_point(|pod| pod.namespace < finished.namespace);
-            let mut neighbours = (pods.iter().zip(claimed).skip(start))
+            let mut neighbours = pods
+                .iter()
+                .zip(claimed)
+                .skip(start)
                 .take_while(|(pod, _)| pod.namespace == finished.namespace);
             if neighbours.any(|(pod, claimed)| *claimed && pod.owner == finished.owner) {
                 group.size = 0;

@@ -244,7 +244,8 @@ fn owner_checks(
     user: &User,
     inventory: &Inventory,
 ) -> Vec<Check> {
-    let kinds: BTreeSet<(&str, &str)> = (databases.into_iter())
+    let kinds: BTreeSet<(&str, &str)> = databases
+        .into_iter()
         .flat_map(|id| inventory.controlling_kinds(id))
         .filter(|(group, _)| DatabaseOperator::of(group).is_none())
         .collect();
@@ -276,7 +277,9 @@ fn owner_checks(
 /// `elastic-operator` has from `elasticsearch.k8s.elastic.co`.
 fn is_named_after(user: &User, group: &str) -> bool {
     let name = user.as_service_account().map_or("", |(_, name)| name);
-    (group.rsplit('.').skip(1))
+    group
+        .rsplit('.')
+        .skip(1)
         .filter(|label| !["apps", "core", "k8s", "operator", "workloads"].contains(label))
         .any(|label| name.split('-').any(|word| word == label))
 }

@@ -166,7 +166,7 @@ pub(super) fn warnings(
     } else {
         let case = context.case(experiment, &assessment.blast);
         warnings.extend(policy::caveats(&case, &verdict.violations));
-        if (warned.iter()).any(|merged| merged.violation.remedy == policy::STUCK_EVICTION) {
+        if warned.iter().any(|merged| merged.violation.remedy == policy::STUCK_EVICTION) {
             warnings.push(policy::STUCK_EVICTION.to_owned());
         }
     }

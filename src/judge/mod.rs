@@ -292,7 +292,9 @@ impl JudgeContext<'_> {
         let mut blocked = Vec::new();
         if !experiment.declared {
             blocked.extend(
-                (experiment.faults.iter())
+                experiment
+                    .faults
+                    .iter()
                     .flat_map(|fault| network_policy::blocked_by(fault, self.inventory)),
             );
             let Some(evidence) = undeclared::evidence(&experiment, self.inventory) else {

@@ -28,7 +28,8 @@ pub(super) fn keep_certain(violations: &mut Vec<Violation>, blocked: &[BlockedCo
         if violation.reason.needs_no_policy() {
             return true;
         }
-        let rules: Vec<&str> = (blocked.iter())
+        let rules: Vec<&str> = blocked
+            .iter()
             .filter(|cut| cut.is_certain && violation.group.is_none_or(|id| id == cut.group))
             .map(|cut| cut.rule.as_str())
             .collect();
@@ -38,7 +39,9 @@ pub(super) fn keep_certain(violations: &mut Vec<Violation>, blocked: &[BlockedCo
 }
 
 pub(super) fn warnings(blocked: &[BlockedConnection]) -> impl Iterator<Item = String> {
-    (blocked.iter().filter(|cut| !cut.is_certain))
+    blocked
+        .iter()
+        .filter(|cut| !cut.is_certain)
         .map(|cut| explain::truncate(&format!("{}; add {}", cut.message, cut.rule)))
 }
 

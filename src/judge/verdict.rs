@@ -134,7 +134,7 @@ impl Verdict {
 
     /// Returns the names of the Exemptions that lift a violation.
     pub(crate) fn exemptions(&self) -> BTreeSet<String> {
-        (self.violations.iter()).filter_map(|violation| violation.exempted_by.clone()).collect()
+        self.violations.iter().filter_map(|violation| violation.exempted_by.clone()).collect()
     }
 
     /// Whether the request is admitted only because a policy is in Audit mode.

@@ -247,7 +247,7 @@ pub fn resources() -> impl Iterator<Item = Resource> {
         guard: Chaos,
     });
     let known = TABLE.iter().copied().chain(others).flat_map(rows);
-    let of_operators = (DATABASE_OPERATORS.iter().flat_map(|operator| operator.watched)).flat_map(
+    let of_operators = DATABASE_OPERATORS.iter().flat_map(|operator| operator.watched).flat_map(
         |&(group, kinds)| {
             kinds.iter().map(move |&(kind, plural)| Resource {
                 group,

@@ -143,7 +143,10 @@ impl StoredRun {
             summary.approved_by = Some(approver.to_owned());
         }
         ReportedRun {
-            recovery_deadline_seconds: (self.status.recovery.as_ref())
+            recovery_deadline_seconds: self
+                .status
+                .recovery
+                .as_ref()
                 .map(RecoveryStatus::allowed_seconds),
             ..ReportedRun::new(summary, availability::is_unmeasured(&self.spec, &self.status))
         }

@@ -30,7 +30,7 @@ impl PolicySet {
     pub(crate) fn judges_autoscaler(&self, request: &Request) -> bool {
         request.subresource == "eviction"
             && matches!(request.user.as_service_account(), Some(("kube-system", _)))
-            && (self.policies().iter()).any(|policy| policy.drains.judge_autoscalers)
+            && self.policies().iter().any(|policy| policy.drains.judge_autoscalers)
     }
 }
 
@@ -52,7 +52,7 @@ pub(super) fn resolve(
     };
     let names = applicable_policies(policies, case);
     let applicable =
-        || (policies.policies().iter()).filter(|policy| names.contains(&policy.name.as_str()));
+        || policies.policies().iter().filter(|policy| names.contains(&policy.name.as_str()));
     if is_system_account(&request.user) {
         let judging = applicable().filter(|policy| policy.drains.judge_autoscalers);
         let Some(strictest) = judging.map(|policy| policy.enforcement).max() else {
@@ -129,7 +129,7 @@ fn next_step(case: &PolicyCase<'_>, id: PodId, violations: &[Violation]) -> Opti
     let can_take_over = |other: &PodId| !primaries.contains(other) && inventory.pod(*other).healthy;
     let helps = primaries.contains(&id)
         && database.standbys.iter().any(can_take_over)
-        && (violations.iter()).any(|found| BY_ROLE.contains(&found.reason));
+        && violations.iter().any(|found| BY_ROLE.contains(&found.reason));
     let name = &pod.name;
     helps.then(|| format!("switch over from {name} to another member first, then retry"))
 }

@@ -64,7 +64,8 @@ impl Exemption {
             name: object.reference().name.clone(),
             spec,
             only,
-            created: (object.at(&["metadata", "creationTimestamp"]))
+            created: object
+                .at(&["metadata", "creationTimestamp"])
                 .and_then(|time| time.as_str()?.parse().ok()),
             author: object.annotation(AUTHOR).map(str::to_owned),
             approver: object.annotation(APPROVER).map(str::to_owned),
@@ -111,7 +112,7 @@ impl Exemption {
 
     fn is_in_scope(&self, violation: &Violation, case: &PolicyCase<'_>) -> bool {
         let experiment = case.request.object.as_ref().and_then(experiment_of);
-        (self.only.experiment.as_deref()).is_none_or(|name| Some(name) == experiment)
+        self.only.experiment.as_deref().is_none_or(|name| Some(name) == experiment)
             && self.only.targets.as_ref().is_none_or(|listed| {
                 let targets = exemption_targets(violation, case.blast, case.inventory);
                 targets.iter().all(|target| listed.contains(target))
@@ -251,7 +252,9 @@ pub(crate) fn exemption_targets(
     blast: &BlastRadius,
     inventory: &Inventory,
 ) -> Vec<String> {
-    let (databases, workloads): (Vec<GroupId>, Vec<GroupId>) = (blast.impacts.iter())
+    let (databases, workloads): (Vec<GroupId>, Vec<GroupId>) = blast
+        .impacts
+        .iter()
         .map(|impact| impact.group)
         .partition(|id| inventory.group(*id).database.is_some());
     let groups = match violation.group {
@@ -259,7 +262,9 @@ pub(crate) fn exemption_targets(
         None if databases.is_empty() => workloads,
         None => databases,
     };
-    (groups.into_iter().map(|id| inventory.group(id)))
+    groups
+        .into_iter()
+        .map(|id| inventory.group(id))
         .map(|group| format!("{}/{}/{}", group.kind, group.namespace, group.name))
         .collect()
 }
@@ -338,7 +343,8 @@ fn validate(object: &Object, spec: &ExemptionSpec) -> Vec<Unreadable> {
     let targets = field.get("only").get("targets").items().unwrap_or_default();
     let is_target = |text: &str| text.split('/').map(str::is_empty).eq([false; 3]);
     errors.extend(
-        (targets.iter())
+        targets
+            .iter()
             .filter(|target| target.required_string().is_ok_and(|text| !is_target(text)))
             .map(|target| target.unreadable("KIND/NAMESPACE/NAME")),
     );

@@ -73,7 +73,7 @@ pub(super) fn read_added<T: DeserializeOwned + Default>(
     pointer: &'static str,
     errors: &mut Vec<Unreadable>,
 ) -> T {
-    let field = (pointer.split('/').skip(1)).fold(object.spec(), |parent, key| parent.get(key));
+    let field = pointer.split('/').skip(1).fold(object.spec(), |parent, key| parent.get(key));
     let parsed = Option::<T>::deserialize(field.value().unwrap_or(&Value::Null));
     if let Err(error) = &parsed {
         let mut found = schema_errors(object);

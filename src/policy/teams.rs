@@ -19,7 +19,9 @@ pub(super) fn compile(
     let teams: TeamsSpec = read_added(object, TEAMS, errors);
     let fields = object.spec().get("teams").get("trustedNamespaces").items().unwrap_or_default();
     errors.extend(
-        (fields.iter().zip(&teams.trusted_namespaces))
+        fields
+            .iter()
+            .zip(&teams.trusted_namespaces)
             .filter(|(_, name)| !is_dns_label(name))
             .map(|(field, _)| field.unreadable("the name of a namespace")),
     );
@@ -85,13 +87,14 @@ impl PolicySet {
         inventory: &'a Inventory,
     ) -> impl Iterator<Item = &'a TeamsSpec> {
         let namespace = inventory.namespace(namespace);
-        (self.policies().iter())
+        self.policies()
+            .iter()
             .filter(move |policy| policy.protects.covers_namespace(namespace))
             .map(|policy| &policy.teams)
     }
 
     fn with_second_person(&self, objects: Approvable) -> impl Iterator<Item = &Policy> {
-        (self.policies().iter()).filter(move |policy| policy.teams.second_person.contains(&objects))
+        self.policies().iter().filter(move |policy| policy.teams.second_person.contains(&objects))
     }
 }
 
@@ -109,7 +112,7 @@ pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation>
             return None;
         }
         let access = ApiAccess::of(case.request.object.as_ref()?, inventory.referenced_objects())?;
-        let can_act = (case.experiment.faults.iter()).any(|fault| access.permits(fault, target));
+        let can_act = case.experiment.faults.iter().any(|fault| access.permits(fault, target));
         (access.is_complete && !can_act).then(|| Violation {
             message: format!("{group} belongs to another team, and {} has no permission for this fault there", access.account()),
             remedy: format!("bind a role to it in namespace {target}, or annotate that namespace with {TRUSTED_NAMESPACES}={source}"),

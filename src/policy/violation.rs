@@ -205,7 +205,8 @@ impl Violation {
 
     /// Returns the reason that `docs/checks.md` explains, which is never a rule's custom one.
     pub(crate) fn built_in_reason(&self) -> &'static str {
-        (ADDED_REASONS.into_iter())
+        ADDED_REASONS
+            .into_iter()
             .find(|added| *added == self.reason_name() && !self.reason.is_from_cel())
             .unwrap_or(self.reason.name())
     }

@@ -193,7 +193,9 @@ fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut
         findings
             .add(Reason::BackupInCluster, format!("its backups are in {names}, in this cluster"))
     };
-    let owner = (subject.inventory.definition(subject.id))
+    let owner = subject
+        .inventory
+        .definition(subject.id)
         .and_then(|definition| definition.backup_objects.first())
         .map_or(subject.group.kind.as_str(), |object| &object.reference().kind);
     let field = path.split(".*").next().unwrap_or(path);

@@ -198,7 +198,9 @@ impl Planner<'_> {
     /// Moves each primary out of the way, if possible to a member that no later wave evicts.
     fn plan_switchovers(&mut self) {
         let (inventory, waves) = (self.inventory, &mut self.order.waves);
-        let wave_of: BTreeMap<PodId, usize> = (waves.iter().enumerate())
+        let wave_of: BTreeMap<PodId, usize> = waves
+            .iter()
+            .enumerate()
             .flat_map(|(index, wave)| wave.members.values().flatten().map(move |pod| (*pod, index)))
             .collect();
         for subject in inventory.groups().filter_map(|(id, _)| Subject::of(id, inventory)) {

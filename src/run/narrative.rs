@@ -107,7 +107,9 @@ impl<'a> Narrative<'a> {
     /// Returns the text of an entry of the timeline.
     pub(crate) fn event(&self, entry: &TimelineEntry) -> String {
         let status = self.status;
-        let last_of_reverting = (status.timeline.iter())
+        let last_of_reverting = status
+            .timeline
+            .iter()
             .rfind(|other| other.phase == RunPhase::Reverting && status.recovery.is_some());
         if self.kind == FaultKind::Instant && last_of_reverting == Some(entry) {
             return NOTHING_TO_UNDO.to_owned();

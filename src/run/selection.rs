@@ -40,7 +40,9 @@ impl<'a> Selection<'a> {
         };
         let Some(fault) = &spec.native else {
             let invalid = |message| refusal(TargetingErrorReason::Invalid, message);
-            let template = (sanctioned.template.as_ref())
+            let template = sanctioned
+                .template
+                .as_ref()
                 .ok_or_else(|| invalid("the experiment has no chaos object".to_owned()))?;
             let experiment = pin::experiment(template, inventory.referenced_objects())
                 .map_err(|error| invalid(error.to_string()))?;

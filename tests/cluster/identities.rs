@@ -293,7 +293,9 @@ fn check_each_need(sandbox: &Sandbox<'_>) {
 fn check_review_rounds(sandbox: &Sandbox<'_>) {
     let cluster = sandbox.cluster;
     let reviews = || {
-        (cluster.audit_events().iter())
+        cluster
+            .audit_events()
+            .iter()
             .filter(|event| event.resource == "subjectaccessreviews")
             .count()
     };

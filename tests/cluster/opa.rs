@@ -57,7 +57,7 @@ pub(crate) fn run(cluster: &TestCluster) {
     let cpu_time = |process: &Process| process.cpu_time().expect("/proc has CPU times");
     let cpu_before = servers.each_ref().map(|(process, _)| cpu_time(process));
     let mut rates = [(); BATCHES]
-        .map(|()| (servers.each_ref()).map(|(_, url)| cluster.block_on(send_batch(&clients, url))));
+        .map(|()| servers.each_ref().map(|(_, url)| cluster.block_on(send_batch(&clients, url))));
     rates.sort_by(|a, b| (a[0] / a[1]).total_cmp(&(b[0] / b[1])));
     let requests = u32::try_from(BATCHES * CONNECTIONS * REQUESTS_PER_CONNECTION).expect("it fits");
     println!("{pods} pods, {CONNECTIONS} connections");

@@ -101,7 +101,10 @@ fn idle_requests(cluster: &TestCluster) -> Vec<String> {
     sleep(Duration::from_secs(20));
     let before = cluster.audit_events().len();
     sleep(Duration::from_secs(65));
-    (cluster.audit_events().iter().skip(before))
+    cluster
+        .audit_events()
+        .iter()
+        .skip(before)
         .filter(|request| {
             request.user == ACCOUNT
                 && (request.verb == "list" || request.is_write() && request.resource != "leases")
@@ -130,7 +133,7 @@ pub(crate) fn thirty_databases_climb_through_a_change_of_leader(cluster: &TestCl
 
         let runs: Vec<Value> = fixture.watcher.all().into_values().map(|history| history.run).collect();
         assert_orderly(&runs, opens);
-        let deleted: BTreeSet<String> = (cluster.audit_events().into_iter())
+        let deleted: BTreeSet<String> = cluster.audit_events().into_iter()
             .filter(|request| request.user == ACCOUNT && request.verb == "delete" && request.resource == "pods" && !request.dry_run)
             .map(|request| request.uid)
             .collect();
@@ -351,7 +354,9 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
     {
         until(stage, || {
             sleep(Duration::from_millis(500));
-            let written: BTreeSet<String> = (cluster.audit_events().into_iter())
+            let written: BTreeSet<String> = cluster
+                .audit_events()
+                .into_iter()
                 .filter(|request| {
                     request.resource == resource && request.is_write() && request.code < 300
                 })

@@ -6,8 +6,7 @@ use crate::support::source::source;
 
 /// Returns every built-in reason, including those that are not variants of [`Reason`].
 pub(crate) fn reason_names() -> impl Iterator<Item = &'static str> {
-    (Reason::ALL.iter().map(|reason| reason.name()))
-        .chain(["WritesCanStall", "WorkloadUnrecognized"])
+    Reason::ALL.iter().map(|reason| reason.name()).chain(["WritesCanStall", "WorkloadUnrecognized"])
 }
 
 #[test]

@@ -43,7 +43,9 @@ impl DatabaseArgs {
         all.retain(|group| group.database.is_some() && !group.is_scratch);
         let qualified = |group: &Group| format!("{}/{}", group.namespace, group.name);
         let wanted = &self.database;
-        let found: Vec<&Group> = (all.iter().copied())
+        let found: Vec<&Group> = all
+            .iter()
+            .copied()
             .filter(|group| group.name == **wanted || qualified(group) == *wanted)
             .collect();
         let names: BTreeSet<String> = found.iter().map(|group| qualified(group)).collect();

@@ -185,7 +185,7 @@ fn with_probe(experiment: &str, group: &Group) -> String {
 
 fn example_probe(group: &Group) -> String {
     let serves =
-        |protocol| (group.database.iter()).any(|database| may_serve(&database.engine, protocol));
+        |protocol| group.database.iter().any(|database| may_serve(&database.engine, protocol));
     let engine = match [SqlEngine::PostgreSQL, SqlEngine::MySQL].map(serves) {
         [true, false] => "PostgreSQL",
         [false, true] => "MySQL",

@@ -134,7 +134,8 @@ fn assess_all(request: &Request, inventory: &Inventory, now: Timestamp) -> Vec<V
     if selected.is_empty() {
         return vec![Verdict::passed(request, "it selects no database")];
     }
-    (selected.iter())
+    selected
+        .iter()
         .flat_map(|(_, group)| {
             suite.spec.steps.iter().filter_map(|step| suite.experiment(group, step))
         })

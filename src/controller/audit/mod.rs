@@ -292,7 +292,8 @@ fn hash_findings(findings: &Findings) -> u64 {
 
 /// Hashes the specs of policies, exemptions and defaults. Status updates do not change the hash.
 fn hash_specs(objects: &[Arc<Object>]) -> u64 {
-    let specs: Vec<_> = (objects.iter())
+    let specs: Vec<_> = objects
+        .iter()
         .filter(|object| object.reference().group == GROUP && !object.is(GROUP, "EmergencyStop"))
         .map(|object| (object.reference(), object.at(&["spec"])))
         .collect();

@@ -233,7 +233,9 @@ fn about_stop(
         author.as_deref().unwrap_or("unknown"),
         stop.reason
     );
-    let namespaces = (inventory.namespaces().map(|(name, _)| name))
+    let namespaces = inventory
+        .namespaces()
+        .map(|(name, _)| name)
         .filter(|name| !stop.covers_everything() && stop.reaches(name, inventory));
     Notification::new(event, object.reference(), object.uid().unwrap_or_default(), now, message)
         .in_namespaces(namespaces)

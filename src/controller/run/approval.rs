@@ -159,7 +159,10 @@ fn worst_case(experiment: Object, view: &View, account: &str, now: Timestamp) ->
     ];
     lines.extend(denials.iter().map(|reason| format!("Would be denied: {reason}")));
     lines.extend(
-        (verdict.headline.iter().take(MAX_IMPACT_LINES))
+        verdict
+            .headline
+            .iter()
+            .take(MAX_IMPACT_LINES)
             .map(|impact| format!("Worst case: {impact}")),
     );
     if let more @ 1.. = verdict.headline.len().saturating_sub(MAX_IMPACT_LINES) {
@@ -178,7 +181,8 @@ mod tests {
     const FAILOVER: &str = include_str!("../../../tests/data/teams/failover.yaml");
 
     fn parse(text: &str) -> Vec<Object> {
-        (crate::yaml::read(text, usize::MAX).into_iter())
+        crate::yaml::read(text, usize::MAX)
+            .into_iter()
             .map(|document| Object::new(document.unwrap().value).unwrap())
             .collect()
     }

@@ -38,8 +38,7 @@ impl Scheduler {
             .collect();
         for permission in needed(loaded) {
             if self.is_forbidden(permission.clone()).await {
-                let named =
-                    (names.iter()).map(|name| self.is_forbidden(permission.clone().on(name)));
+                let named = names.iter().map(|name| self.is_forbidden(permission.clone().on(name)));
                 if !join_all(named).await.contains(&false) {
                     return Some(Check {
                         name: TargetingErrorReason::Denied.name().to_owned(),
@@ -63,7 +62,9 @@ impl Scheduler {
         };
         let reviews: Api<SelfSubjectAccessReview> = Api::all(self.client.client());
         let response = with_timeout(reviews.create(&PostParams::default(), &review)).await;
-        (response.ok().and_then(|review| review.status))
+        response
+            .ok()
+            .and_then(|review| review.status)
             .is_some_and(|status| !status.allowed && status.evaluation_error.is_none())
     }
 }

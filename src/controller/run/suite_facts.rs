@@ -74,11 +74,16 @@ pub(super) fn surplus_runs<'s>(
     status: &ExperimentSuiteStatus,
     snapshot: &'s RunSnapshot,
 ) -> Vec<&'s StoredRun> {
-    let settled: BTreeSet<(&str, &str)> = (status.databases.iter())
+    let settled: BTreeSet<(&str, &str)> = status
+        .databases
+        .iter()
         .filter(|row| row.state != ProofState::Failing)
         .flat_map(|row| row.steps.iter().map(|cell| (&*row.namespace, &*cell.experiment)))
         .collect();
-    let mut runs: Vec<&StoredRun> = (snapshot.runs.iter().map(Arc::as_ref))
+    let mut runs: Vec<&StoredRun> = snapshot
+        .runs
+        .iter()
+        .map(Arc::as_ref)
         .filter(|run| {
             run.is_finished()
                 && !super::history::is_applied(run)

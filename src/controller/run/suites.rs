@@ -92,12 +92,16 @@ impl SuiteController {
                     ))
                 })
                 .collect();
-        let runs: Vec<u64> = (caches.snapshot().iter())
+        let runs: Vec<u64> = caches
+            .snapshot()
+            .iter()
             .flat_map(|snapshot| &snapshot.runs)
             .map(|run| hash_of((run.uid(), run.is_finished())))
             .collect();
         let view = self.scheduler.views.view((self.scheduler.now)());
-        let databases: Vec<u64> = (view.inventory.groups())
+        let databases: Vec<u64> = view
+            .inventory
+            .groups()
             .filter(|(_, group)| group.database.is_some())
             .map(|(_, group)| hash_of((group.resource(), &group.labels, &group.annotations)))
             .chain(

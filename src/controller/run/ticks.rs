@@ -301,7 +301,7 @@ fn build_tick_context(
     // each other.
     let is_drill = sanctioned.spec.restore().is_some();
     let on_same_target = snapshot.runs.iter().filter(|run| {
-        let other = (run.experiment()).filter(|it| it.restore().is_some() == is_drill);
+        let other = run.experiment().filter(|it| it.restore().is_some() == is_drill);
         let other = other.and_then(|it| target::find(it, run.namespace(), inventory).ok());
         !run.spec.dry_run
             && (other.is_some() && other == group

@@ -246,7 +246,8 @@ impl AccountGrants {
 
     /// Returns the permissions that hold in a namespace.
     pub(super) fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &RiskyPermission> {
-        (self.grants.iter())
+        self.grants
+            .iter()
             .filter(move |grant| grant.namespace.as_deref().is_none_or(|own| own == namespace))
             .map(|grant| &grant.permission)
     }

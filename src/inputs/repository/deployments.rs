@@ -68,7 +68,8 @@ impl Deployments {
             file.starts_with(&deployment.dir).then(|| deployment.dir.components().count())
         };
         let closest = self.0.iter().filter_map(closeness).max();
-        (self.0.iter())
+        self.0
+            .iter()
             .filter(|deployment| closest.is_some() && closeness(deployment) == closest)
             .map(|deployment| &deployment.target)
             .collect()
@@ -89,7 +90,9 @@ impl Deployments {
             return vec![manifest];
         }
         let own = manifest.object.reference().namespace.as_str();
-        let namespaces: BTreeSet<&str> = (self.targets(Path::new(&manifest.file)).into_iter())
+        let namespaces: BTreeSet<&str> = self
+            .targets(Path::new(&manifest.file))
+            .into_iter()
             .map(|target| match &target.namespace {
                 Some(namespace) if target.overrides || lacks_namespace(&manifest.object) => {
                     namespace
@@ -144,7 +147,9 @@ fn declared(object: &Object, file: &Path) -> Vec<Deployment> {
     let deployments = sources.into_iter().filter_map(|(source, target)| {
         let dir = resolve(source["path"].as_str()?, file)?;
         let tree = kustomization::find_in(&dir).map(|file| Kustomization::read_with_bases(&file));
-        let included = (tree.iter().flatten())
+        let included = tree
+            .iter()
+            .flatten()
             .flat_map(|member| member.resources.iter().chain([&member.file]))
             .map(|file| identity(file))
             .collect();
@@ -159,7 +164,9 @@ fn resolve(path: &str, file: &Path) -> Option<PathBuf> {
     let path = Path::new(path.trim_start_matches('/'));
     path.file_name()?;
     let root = git_root(directory(file));
-    let above = (file.ancestors().skip(1))
+    let above = file
+        .ancestors()
+        .skip(1)
         .take_while(|dir| root.as_ref().is_none_or(|root| dir.starts_with(root)));
     let dir = root
         .as_deref()

@@ -65,7 +65,11 @@ impl Scan<'_> {
 
     /// Adds the chaos objects in the values of Helm releases.
     pub(super) fn add_embedded_chaos(&mut self) {
-        let releases: Vec<_> = (self.output.set.manifests.iter())
+        let releases: Vec<_> = self
+            .output
+            .set
+            .manifests
+            .iter()
             .map(|manifest| (manifest, EmbeddedChaos::of(&manifest.object)))
             .filter(|(_, chaos)| chaos.is_incomplete || !chaos.objects.is_empty())
             .map(|(manifest, chaos)| (manifest.clone(), chaos))

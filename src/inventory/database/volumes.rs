@@ -113,7 +113,8 @@ impl VolumeCopies {
                 found => found.is_some_and(|found| found == expected),
             });
         // An operator's backup objects say whether its snapshots are usable.
-        let is_operators = (DATABASE_OPERATORS.iter())
+        let is_operators = DATABASE_OPERATORS
+            .iter()
             .any(|operator| operator.snapshot_label.is_some_and(|key| object.label(key).is_some()));
         if !is_complete || is_operators || object.is_terminating() {
             return;

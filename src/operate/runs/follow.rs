@@ -312,7 +312,8 @@ fn approval_hint(run: &ExperimentRun) -> String {
 fn describe_checks(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
     let with = |result| status.checks.iter().filter(move |check| check.result == result);
     // The checks that may be unknown without holding up the run are those of the target, which come first.
-    let awaited = (with(CheckOutcome::Bad).chain(with(CheckOutcome::Waiting)))
+    let awaited = with(CheckOutcome::Bad)
+        .chain(with(CheckOutcome::Waiting))
         .chain(with(CheckOutcome::Unknown).rev())
         .next();
     match awaited {

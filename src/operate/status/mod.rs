@@ -236,7 +236,9 @@ impl From<&ExperimentRun> for RunRow {
             phase: status.phase,
             outcome: status.outcome,
             // Release 0.1.0 recorded no evidence.
-            verified: (status.injection.map(|it| it.verified))
+            verified: status
+                .injection
+                .map(|it| it.verified)
                 .or(status.injected_at.and(Some(false))),
             reason: status.reason,
             message,

@@ -45,7 +45,7 @@ impl RunRow {
         if self.verified == Some(false) {
             remarks.push("not verified");
         }
-        if (self.message.as_ref()).is_some_and(|text| text.ends_with(availability::NOT_MEASURED)) {
+        if self.message.as_ref().is_some_and(|text| text.ends_with(availability::NOT_MEASURED)) {
             remarks.push(availability::NOT_MEASURED);
         }
         Some(if remarks.is_empty() {
@@ -136,7 +136,9 @@ impl RunReport<'_> {
             breaches.map(|it| format!("{}: {}", it.reason, it.seen)).collect();
         let approver = identity::describe(self.approver, self.spec.approved_by.as_deref());
         let request = approval_request(status).map(|text| text.replace('\n', "; "));
-        let chaos = (status.chaos_object.as_ref())
+        let chaos = status
+            .chaos_object
+            .as_ref()
             .map(|object| format!("{} {}/{}", object.kind, object.namespace, object.name));
         let facts = [
             ("Run", Some(format!("{}/{}", run.namespace, run.name))),

@@ -18,9 +18,10 @@ pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
     if !stalls.is_empty() {
         // These already say that writes stop, and an Exemption from them accepts that.
         let outages = [primary(context), quorum(context)].concat();
-        stalls.retain(|stall| (outages.iter()).all(|outage| outage.group != Some(stall.group)));
+        stalls.retain(|stall| outages.iter().all(|outage| outage.group != Some(stall.group)));
     }
-    (stalls.into_iter())
+    stalls
+        .into_iter()
         .map(|stall| Violation {
             own_reason: Some(WRITES_CAN_STALL.to_owned()),
             measured: "writes can stall".to_owned(),
@@ -38,7 +39,9 @@ pub(super) fn recognition(context: &LimitContext<'_>) -> Vec<Violation> {
     if !context.policy.require_recognition {
         return Vec::new();
     }
-    (context.reached.iter())
+    context
+        .reached
+        .iter()
         .filter(|reached| context.inventory().is_unrecognized(reached.impact.group))
         .map(|reached| Violation {
             own_reason: Some(WORKLOAD_UNRECOGNIZED.to_owned()),
@@ -67,10 +70,12 @@ fn unrecognized_remedy(group: &Group) -> String {
 /// already reports it.
 pub(crate) fn caveats(case: &PolicyCase<'_>, violations: &[Violation]) -> Vec<String> {
     let is_reported = |reason: &str, group| {
-        (violations.iter())
+        violations
+            .iter()
             .any(|found| found.built_in_reason() == reason && found.group == Some(group))
     };
-    let mut warnings: Vec<String> = (write_stalls(case).into_iter())
+    let mut warnings: Vec<String> = write_stalls(case)
+        .into_iter()
         .filter(|stall| !is_reported(WRITES_CAN_STALL, stall.group))
         .map(|stall| stall.message)
         .collect();
@@ -78,7 +83,9 @@ pub(crate) fn caveats(case: &PolicyCase<'_>, violations: &[Violation]) -> Vec<St
         let group = case.inventory.group(id);
         if let Some(database) = &group.database {
             warnings.extend(
-                (database.assumptions().iter())
+                database
+                    .assumptions()
+                    .iter()
                     .map(|clause| format!("{group}: the verdict assumes that {clause}")),
             );
         } else if case.experiment.declared

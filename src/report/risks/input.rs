@@ -128,7 +128,9 @@ impl RiskInput {
         Ok(Self {
             inventory: policies.isolate(&inventory),
             records,
-            locations: (set.manifests.iter())
+            locations: set
+                .manifests
+                .iter()
                 .filter(|manifest| {
                     manifest.object.controller().is_none() || !manifest.object.is("", "Pod")
                 })
@@ -153,7 +155,9 @@ impl RiskInput {
             Some(_) => named.contains(&group),
             None => namespace.is_none_or(|namespace| group.namespace == namespace),
         };
-        Ok((self.inventory.groups())
+        Ok(self
+            .inventory
+            .groups()
             .filter(|(_, group)| is_selected(group))
             .map(|(id, group)| (id, group.resource().map(str::to_owned)))
             .filter(|(_, key)| !self.repeated.contains(key))

@@ -107,7 +107,8 @@ impl<'i> RisksReport<'i> {
         let is_partial = others.iter().any(|other| other.unavailable().is_some());
         let copies =
             linked_copies(&[others, &[inventory]].concat(), is_partial).pop().unwrap_or_default();
-        let selected = (inventory.groups())
+        let selected = inventory
+            .groups()
             .filter(|(_, group)| namespace.is_empty() || group.namespace == namespace)
             .map(|(id, _)| (id, None))
             .collect();
@@ -287,7 +288,10 @@ impl Row<'_> {
 
     fn explanation(&self) -> Vec<String> {
         let finding = &self.finding;
-        (finding.evidence.iter().cloned())
+        finding
+            .evidence
+            .iter()
+            .cloned()
             .chain(
                 finding.accepted.iter().map(|accepted| {
                     format!("accepted until {}: {}", accepted.until, accepted.reason)

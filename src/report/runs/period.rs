@@ -218,11 +218,11 @@ pub(crate) fn totals(runs: &[&ReportedRun]) -> Value {
     };
     let not_recovered = runs.iter().filter(|run| run.not_recovered);
     let mut deadlines: Vec<_> =
-        (not_recovered.clone().map(|run| run.recovery_deadline_seconds)).collect();
+        not_recovered.clone().map(|run| run.recovery_deadline_seconds).collect();
     deadlines.dedup();
     let deadline = if let [only] = *deadlines { only } else { None };
     let late =
-        (runs.iter()).filter(|run| !run.not_recovered && run.reason == "RecoveryDeadlineExceeded");
+        runs.iter().filter(|run| !run.not_recovered && run.reason == "RecoveryDeadlineExceeded");
     let drills = conclusive.filter(|it| it.fault == RESTORE);
     json!({
         "runs": runs.len(), "conclusive": count, "passed": passed, "outcomes": outcomes,

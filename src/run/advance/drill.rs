@@ -285,7 +285,7 @@ impl Drill<'_> {
                 let next = lists.find(|list| !list.is_empty());
                 let next = next.or(instance.pods.is_empty().then_some(&instance.policies));
                 let live = next.into_iter().flatten().filter(|it| !it.is_terminating());
-                let nudge = (instance.objects.iter()).find_map(|object| {
+                let nudge = instance.objects.iter().find_map(|object| {
                     let patch = Scratch::patch_while_terminating(object, transition.elapsed())?;
                     Some(DrillEffect::Nudge(Box::new(object.clone()), patch))
                 });

@@ -47,7 +47,7 @@ impl RestoreSpec {
             }
             if let Some(http) = &mut probe.http {
                 let bracketed = host.contains(':').then(|| format!("[{host}]"));
-                http.url = (http.url).replace(SCRATCH_HOST, bracketed.as_deref().unwrap_or(host));
+                http.url = http.url.replace(SCRATCH_HOST, bracketed.as_deref().unwrap_or(host));
             }
             probe
         };
@@ -147,9 +147,9 @@ impl AssertionSpec {
         let is_plain = self.equals.is_none() && self.min.is_none() && self.max.is_none();
         let expectations = [
             is_plain.then(|| (matches!(value, Some("true" | "1")), "true".to_owned())),
-            (self.equals.as_deref()).map(|it| (value == Some(it), format!("{it:?}"))),
-            (self.min).map(|min| (number.is_some_and(|it| it >= min), format!("at least {min}"))),
-            (self.max).map(|max| (number.is_some_and(|it| it <= max), format!("at most {max}"))),
+            self.equals.as_deref().map(|it| (value == Some(it), format!("{it:?}"))),
+            self.min.map(|min| (number.is_some_and(|it| it >= min), format!("at least {min}"))),
+            self.max.map(|max| (number.is_some_and(|it| it <= max), format!("at most {max}"))),
         ];
         let unmet = expectations.into_iter().flatten().find(|(is_met, _)| !is_met);
         let (result, seen) = match unmet {

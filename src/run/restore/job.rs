@@ -87,7 +87,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         None => it.clone(),
     };
     let each = |list: &str, change: &dyn Fn(&Value) -> Value| {
-        (pod[list].is_array()).then(|| items(&pod[list]).map(change).collect::<Vec<_>>())
+        pod[list].is_array().then(|| items(&pod[list]).map(change).collect::<Vec<_>>())
     };
     let hosts = host_names(&restore.source, restore.scratch.namespace);
     let loopback = (!hosts.is_empty()).then(|| json!({"ip": "127.0.0.1", "hostnames": hosts}));

@@ -273,7 +273,7 @@ impl Restore<'_> {
             policies,
             isolation,
             objects: objects.collect::<Result<_, _>>()?,
-            claims: (blueprint.claims.iter().map(claim)).collect::<Result<_, _>>()?,
+            claims: blueprint.claims.iter().map(claim).collect::<Result<_, _>>()?,
             backup_finished_at: blueprint.backup_finished_at,
         })
     }

@@ -125,7 +125,7 @@ impl<'a> NamespacePolicies<'a> {
         };
         let spec = json!({"podSelector": own_pods, "policyTypes": [direction.policy_type()],
             direction.field(): rules});
-        (self.scratch).named_object(NETWORK_POLICY, &self.name(direction), &spec)
+        self.scratch.named_object(NETWORK_POLICY, &self.name(direction), &spec)
     }
 
     fn name(self, direction: Direction) -> String {

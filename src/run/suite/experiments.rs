@@ -42,7 +42,9 @@ impl Suite {
         let hash =
             short_hash(&[&self.name, &self.uid, &subject.kind, &group.name, &group.unit, uid]);
         let suffix = format!("-{}-{hash}", step.name);
-        let prefix: String = (group.name.chars())
+        let prefix: String = group
+            .name
+            .chars()
             .map(
                 |letter| {
                     if letter.is_ascii_alphanumeric() { letter.to_ascii_lowercase() } else { '-' }
@@ -55,7 +57,8 @@ impl Suite {
 
     /// Returns the experiments of a step for every kind of database.
     pub(crate) fn samples(&self, step: &StepSpec) -> Vec<Object> {
-        (DATABASE_OPERATORS.iter())
+        DATABASE_OPERATORS
+            .iter()
             .map(|operator| format!("{}.{}", operator.kind, operator.group))
             .chain(["StatefulSet.apps", "Deployment.apps"].map(str::to_owned))
             .map(|kind| SubjectSpec {

@@ -83,7 +83,8 @@ impl Suite {
                 "at least one engine; omit the field to select all",
             ),
         ];
-        let mut errors: Vec<Unreadable> = (rules.into_iter())
+        let mut errors: Vec<Unreadable> = rules
+            .into_iter()
             .filter(|(_, is_valid, _)| !is_valid)
             .map(|(field, _, expected)| field.unreadable(expected))
             .collect();
@@ -125,7 +126,9 @@ impl Suite {
             );
             return vec![field.get("name").unreadable(expected)];
         }
-        let fewest = (self.samples(step).iter())
+        let fewest = self
+            .samples(step)
+            .iter()
             .map(|sample| {
                 CompiledExperiment::compile(sample, ReferencedObjects::NONE)
                     .err()

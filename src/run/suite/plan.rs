@@ -82,7 +82,8 @@ impl Planner<'_> {
             rows.push(row);
         }
         rows.extend(known.into_values().filter_map(|row| self.missing(row)));
-        let wanted: BTreeSet<(&String, &String)> = (rows.iter())
+        let wanted: BTreeSet<(&String, &String)> = rows
+            .iter()
             .flat_map(|row| row.steps.iter().map(|cell| (&row.namespace, &cell.experiment)))
             .collect();
         let owned = &self.observed.experiments;

@@ -26,7 +26,7 @@ pub(crate) async fn access_denial(
     let unmet = requirements.iter().find(|required| !required.any_of.iter().any(is_granted))?;
     let needed = unmet.any_of.iter().map(Permission::to_string).collect::<Vec<_>>().join(" or ");
     let error =
-        (unmet.any_of.iter()).find_map(|permission| decisions.get(permission)?.as_ref().err());
+        unmet.any_of.iter().find_map(|permission| decisions.get(permission)?.as_ref().err());
     let cause = match error {
         Some(error) => format!("failed to check whether you may {needed}: {error}"),
         None => format!("{}, so you must be allowed to {needed}", unmet.cause),
