@@ -92,7 +92,8 @@ pub(crate) fn read_namespaces(field: &Field<'_>) -> Result<LabelSelector, Vec<Un
         let accepted = "at least one name; omit the field to select all namespaces";
         return Err(vec![field.unreadable(accepted)]);
     }
-    let (mut values, mut errors) = (Vec::new(), Vec::new());
+    let mut values = Vec::new();
+    let mut errors = Vec::new();
     for item in &items {
         match item.required_string() {
             Ok(name) if is_dns_label(name) => {

@@ -77,8 +77,8 @@ fn of_experiment(
     let Ok(spec) = policy::read::<SanctionedExperimentSpec>(object) else {
         return Vec::new();
     };
-    let (new, old) =
-        (&object.value()["spec"], old.map_or(&Value::Null, |old| &old.value()["spec"]));
+    let new = &object.value()["spec"];
+    let old = old.map_or(&Value::Null, |old| &old.value()["spec"]);
     let changed: BTreeSet<&str> = [new, old]
         .into_iter()
         .filter_map(Value::as_object)
@@ -131,7 +131,8 @@ fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Re
         .filter_map(|probe| probe.prometheus.as_ref())
         .chain(spec.safety.circuit_breakers.iter().map(|breaker| &breaker.prometheus));
     let requests = probes.iter().filter_map(|probe| probe.http.as_ref());
-    let (mut secrets, mut cas) = (BTreeSet::new(), BTreeSet::new());
+    let mut secrets = BTreeSet::new();
+    let mut cas = BTreeSet::new();
     for auth in requests.map(HttpAuth::from).chain(queries.map(HttpAuth::from)) {
         let headers = auth.headers.into_iter().filter_map(|header| header.value_from);
         secrets.extend(headers.chain(auth.bearer_token).map(|key| key.secret));

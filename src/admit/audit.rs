@@ -92,7 +92,8 @@ impl AuditContext<'_> {
         if is_database(object) {
             return (self.judge_database(object).into(), BTreeSet::new());
         }
-        let (inventory, policies) = (&self.inventory.without_stops(), self.policies);
+        let inventory = &self.inventory.without_stops();
+        let policies = self.policies;
         let request = Request::create(without_status(object.clone()), user.clone());
         let context = Context { account: self.account, ..Context::preview(inventory, policies) };
         let Ruling { mut verdict, gap } = admit(context, &request, self.now);

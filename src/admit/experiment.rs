@@ -150,7 +150,8 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
         let impacts = verdict.assessment.iter().flat_map(|assessment| &assessment.blast.impacts);
         (verdict.decision, impacts.map(|impact| (impact.primary, impact.lost)).max())
     };
-    let (mut worst, mut violations) = (allowed(request, Vec::new()), Vec::new());
+    let mut worst = allowed(request, Vec::new());
+    let mut violations = Vec::new();
     let mut is_first = true;
     runs.runs(limit, |mut run, _| {
         let own = std::mem::take(&mut run.violations)

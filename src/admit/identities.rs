@@ -36,7 +36,8 @@ pub(crate) struct Identities {
 
 /// Returns `None` for a request on any other kind. `account` is firebreak's ServiceAccount.
 pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Option<Identities> {
-    let (object, old) = (own_object(request)?, request.old_object.as_ref());
+    let object = own_object(request)?;
+    let old = request.old_object.as_ref();
     let user = &request.user.name;
     let differs = |path: &[&str]| old.and_then(|old| old.at(path)) != object.at(path);
     let sets = |path: &[&str]| differs(path) && object.at(path).is_some();

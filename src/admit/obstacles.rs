@@ -204,7 +204,8 @@ pub(super) fn pin_preview(
         uid: "run",
         fence: "fence",
     };
-    let (template, referenced) = (sanctioned.template.as_ref()?, inventory.referenced_objects());
+    let template = sanctioned.template.as_ref()?;
+    let referenced = inventory.referenced_objects();
     Some(pin::pin_template(template, targets, run, inventory, referenced))
 }
 

@@ -93,7 +93,8 @@ impl PreviewContext<'_> {
         limit: usize,
         mut each: impl FnMut(Verdict, Request),
     ) -> Result<(), Obstacle> {
-        let (sanctioned, inventory) = (self.sanctioned, self.inventory);
+        let sanctioned = self.sanctioned;
+        let inventory = self.inventory;
         let group = find(&sanctioned.spec, &sanctioned.namespace, inventory)
             .map_err(|message| Obstacle::new(ObstacleKind::TargetNotFound, message))?;
         if sanctioned.spec.restore().is_some() {

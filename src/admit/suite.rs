@@ -94,12 +94,14 @@ impl StepJudge<'_> {
 
     /// Adds the violations on one database to a verdict, and a line on how far the database can climb.
     fn preview(&self, suite: &Suite, group: &Group, verdict: &mut Verdict) {
-        let (mut parts, mut is_blocked) = (Vec::new(), false);
+        let mut parts = Vec::new();
+        let mut is_blocked = false;
         for (index, step) in suite.spec.steps.iter().enumerate() {
             let Some(experiment) = suite.experiment(group, step) else {
                 continue;
             };
-            let (name, judged) = (&step.name, self.violations(&experiment));
+            let name = &step.name;
+            let judged = self.violations(&experiment);
             if let Some((reason, message)) = first_obstacle(&judged) {
                 is_blocked = true;
                 parts.push(format!("{name} cannot run ({reason})"));
@@ -133,7 +135,8 @@ impl StepJudge<'_> {
         let status = planner.plan(&ExperimentSuiteStatus::default()).status;
         let halts = status.conditions.iter().filter(|ready| ready.status != "True");
         verdict.warnings.extend(halts.map(|ready| format!("it starts no runs: {}", ready.message)));
-        let (selected, every) = (status.selected, suite.spec.every.0);
+        let selected = status.selected;
+        let every = suite.spec.every.0;
         let counts = format!(
             "databases: {selected} selected, {} due, {} cannot start",
             status.due, status.cannot_run
@@ -149,8 +152,8 @@ impl StepJudge<'_> {
         let Some(sample) = sample else {
             return;
         };
-        let (runs, interval) =
-            (selected * suite.spec.steps.len(), planner.start_interval(&sample, selected));
+        let runs = selected * suite.spec.steps.len();
+        let interval = planner.start_interval(&sample, selected);
         let pace = format!(
             "runs: {runs} every {}, {} apart, at most {} at once",
             format_duration(every),
@@ -208,7 +211,8 @@ pub(super) fn admit(
         Ok(suite) => suite,
         Err(problems) => return validated(request, object, problems).into(),
     };
-    let (judge, selected) = (StepJudge { context, now }, suite.select(context.inventory));
+    let judge = StepJudge { context, now };
+    let selected = suite.select(context.inventory);
     let is_preview = context.occasion == Occasion::Preview;
     let mut verdict = Verdict::of(request, Vec::new());
     let Some((_, first)) = selected.first() else {

@@ -209,7 +209,8 @@ fn may_overlap(first: &LabelSelector, second: &LabelSelector) -> bool {
 
 impl CompiledDefaults {
     fn compile(object: &Object, spec: BackupDefaultsSpec) -> Result<Self, Vec<Unreadable>> {
-        let (applies, mut problems) = (object.spec().get("appliesTo"), Vec::new());
+        let applies = object.spec().get("appliesTo");
+        let mut problems = Vec::new();
         let kinds = parse_kinds(&applies.get("databases"), &mut problems);
         let dialects: Vec<&Dialect> = kinds.iter().filter_map(|kinds| kinds.dialect()).collect();
         problems.extend(validate_spec(&object.spec(), &spec, &dialects));

@@ -163,7 +163,8 @@ impl Update<'_> {
                 cause.message
             ));
         }
-        let (own, injected) = (self.ownership.without_injected(restored, &[]), record.pointers());
+        let own = self.ownership.without_injected(restored, &[]);
+        let injected = record.pointers();
         kept.retain(|it| injected.iter().any(|pointer| is_within(it, pointer)));
         kept.retain(|it| own.pointer(it) != after.pointer(it));
         kept.sort();
@@ -250,7 +251,9 @@ impl Update<'_> {
 
     /// Returns the backup image that the defaults have for the updated database.
     fn current_image(&self, defaults: &Defaults) -> Option<Value> {
-        let (request, sent, context) = (self.request, self.ownership.sent, self.context);
+        let request = self.request;
+        let sent = self.ownership.sent;
+        let context = self.context;
         let selected = matching_defaults(request, sent, defaults, context).ok()?;
         let ctx = DialectContext::new(
             request,

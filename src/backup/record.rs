@@ -121,7 +121,8 @@ impl Record {
 
     /// Returns the record for a copy of the database that has the stamp `new`.
     pub(super) fn renewed(&self, new: &str) -> Option<Self> {
-        let (old, mut value) = (self.stamp()?, self.0.clone());
+        let old = self.stamp()?;
+        let mut value = self.0.clone();
         merge::replace_text(&mut value, old, new);
         value["copiedStamp"] = json!(old);
         Some(Self(value))

@@ -227,7 +227,8 @@ mod tests {
     #[test]
     fn nesting_beyond_max_depth_is_a_violation() {
         for (levels, is_valid) in [(MAX_DEPTH, true), (MAX_DEPTH + 1, false)] {
-            let (mut schema, mut value) = (json!({"type": "object"}), json!({}));
+            let mut schema = json!({"type": "object"});
+            let mut value = json!({});
             for _ in 1..levels {
                 schema = json!({"type": "object", "properties": {"a": schema}});
                 value = json!({"a": value});

@@ -14,7 +14,8 @@ pub(super) type Split = (u32, u32);
 /// sides, there is only one split.
 pub(super) fn splits(cut: &Cut, objective: &Objective) -> Vec<Split> {
     let reach = (objective.count(&cut.from.candidates), objective.count(&cut.to.candidates));
-    let (from, to) = (reach.0.div_ceil(cut.from.most), reach.1.div_ceil(cut.to.most));
+    let from = reach.0.div_ceil(cut.from.most);
+    let to = reach.1.div_ceil(cut.to.most);
     let copies = cut.copies.min(from.saturating_add(to));
     let split = |on_from: u32| {
         let on_to = copies - on_from;

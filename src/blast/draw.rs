@@ -109,7 +109,8 @@ pub(super) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
 /// has a hundred thousand entries.
 pub(super) fn positions(ids: &[u32], others: &[u32]) -> Vec<u32> {
     let mut found = Vec::with_capacity(ids.len().min(others.len()));
-    let (mut at, mut other) = (0, 0);
+    let mut at = 0;
+    let mut other = 0;
     while let (Some(id), Some(value)) = (ids.get(at), others.get(other)) {
         match id.cmp(value) {
             Ordering::Less => at = gallop(ids, at, *value),
@@ -127,7 +128,8 @@ pub(super) fn positions(ids: &[u32], others: &[u32]) -> Vec<u32> {
 /// Returns the first position at or after `start` whose value is at least `value`.
 fn gallop(ids: &[u32], start: usize, value: u32) -> usize {
     let is_below = |id: &u32| *id < value;
-    let (mut low, mut step) = (start, 1);
+    let mut low = start;
+    let mut step = 1;
     while ids.get(low + step).is_some_and(is_below) {
         low += step;
         step *= 2;

@@ -99,7 +99,8 @@ impl<'a> FaultSet<'a> {
         database.voter_sets().iter().find_map(|set| {
             let is_voter = |pod: u32| set.members.binary_search(&PodId(pod)).is_ok();
             let loss = losses.loss(|pod| is_voter(pod) && self.healthy(pod));
-            let (healthy, needs) = (set.votes(|pod| self.healthy(pod.0)), set.quorum.needs());
+            let healthy = set.votes(|pod| self.healthy(pod.0));
+            let needs = set.quorum.needs();
             // Each lost voter costs at most one failure domain, and only one that a fault can reach.
             let out_of_reach = set.domains.iter().filter(|domain| {
                 domain.iter().all(|pod| self.healthy(pod.0))

@@ -148,8 +148,9 @@ impl<'c> TrafficChange<'c> {
         isolated: &mut IsolatedMembers,
     ) {
         let mut reported: Vec<Dependency> = Vec::new();
-        let (mut selected, mut stranded, mut links) =
-            (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        let mut selected = BTreeSet::new();
+        let mut stranded = BTreeSet::new();
+        let mut links = Vec::new();
         for pod in members {
             let cut = match class {
                 DependencyClass::Vital => self.lost_for_serving(*pod, &mut links),

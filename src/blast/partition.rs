@@ -57,15 +57,19 @@ struct GroupSides {
 impl Partition<'_> {
     /// Returns the victims, and describes the affected connections in `summary`.
     pub(super) fn victims(&self, summary: &mut FaultReach) -> PartitionVictims {
-        let (mut lost, mut sets, mut replaced) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let mut lost = Vec::new();
+        let mut sets = Vec::new();
+        let mut replaced = BTreeSet::new();
         let mut links = BTreeMap::new();
         let mut total = self.from.most;
         let api_server_lost = self.api_server_lost();
         for (id, mut sides) in self.sides_by_group() {
             self.decide(id, &mut sides, api_server_lost, &mut summary.cuts);
             if !sides.near.is_empty() && !sides.far.is_empty() {
-                let (from, to) = (sides.near.clone(), sides.far.clone());
-                let (victims, copies) = (Victims::Cut { from, to }, self.copies);
+                let from = sides.near.clone();
+                let to = sides.far.clone();
+                let victims = Victims::Cut { from, to };
+                let copies = self.copies;
                 links.insert(id, Draw { victims, copies });
             }
             if sides.loses_far {
@@ -114,7 +118,8 @@ impl Partition<'_> {
         [near_loses_api, far_loses_api]: [bool; 2],
         descriptions: &mut Vec<String>,
     ) {
-        let (inventory, group) = (self.inventory, self.inventory.group(id));
+        let inventory = self.inventory;
+        let group = self.inventory.group(id);
         let GroupSides { near, far, .. } = &*sides;
         let needs_api = needs_api_server(group);
         let mut loses_near = needs_api && near_loses_api && !near.is_empty();

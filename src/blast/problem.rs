@@ -181,7 +181,8 @@ mod tests {
     #[test]
     fn size_grows_with_members_and_candidates() {
         let choice = |candidates: &[u32]| Choice { candidates: candidates.to_vec(), most: 1 };
-        let (from, to) = (choice(&[1]), choice(&[2, 3]));
+        let from = choice(&[1]);
+        let to = choice(&[2, 3]);
         let draws = [Victims::Pods(choice(&[1, 2])), Victims::Cut { from, to }]
             .map(|victims| Draw { victims, copies: 1 });
         let size = |draws: &[Draw]| Problem::of_group(&[1, 2, 3], draws, |_| None::<u32>).size();

@@ -232,7 +232,8 @@ fn partition_draws(
     let copies = partition.copies;
     let draw = |victims| Draw { victims, copies };
     let pods = |choice: &Choice| choice.candidates.iter().copied().map(PodId).collect();
-    let (from, to) = (partition.from.clone(), partition.to.clone());
+    let from = partition.from.clone();
+    let to = partition.to.clone();
     let mut far_end = FaultReach { candidates: pods(&to), ..FaultReach::default() };
     let ends = Victims::Cut { from: Choice::default(), to };
     if let Some(Victims::Cut { to, .. }) =
@@ -245,7 +246,8 @@ fn partition_draws(
     if summary.nodes.is_empty() {
         let victims = partition.victims(summary);
         let lost = victims.lost.into_iter().map(Victims::Pods).map(draw);
-        let (lost, links) = (lost.collect(), victims.links);
+        let lost = lost.collect();
+        let links = victims.links;
         return (vec![draw(victims.hit)], Some(CutOff { lost, links }));
     }
     for lost in partition.leaderless_far_end(&mut summary.cuts) {

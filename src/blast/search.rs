@@ -75,7 +75,8 @@ impl<'a> Search<'a> {
         });
         let cuts = self.problem.cuts.iter().map(|cut| {
             let side = |limit: u32, items| limit.min(self.objective.count(items));
-            let (from, to) = (&cut.from, &cut.to);
+            let from = &cut.from;
+            let to = &cut.to;
             let larger = side(from.most, &from.candidates).max(side(to.most, &to.candidates));
             let either = merged(from.candidates.iter().chain(&to.candidates));
             (either, larger.saturating_mul(cut.copies))

@@ -54,7 +54,8 @@ fn parse_minutes(text: &str) -> Option<i64> {
     if !two_digits(hours) || !two_digits(minutes) {
         return None;
     }
-    let (hour, minute) = (hours.parse().ok()?, minutes.parse().ok()?);
+    let hour = hours.parse().ok()?;
+    let minute = minutes.parse().ok()?;
     Time::new(hour, minute, 0, 0).ok()?;
     Some(i64::from(hour) * 60 + i64::from(minute))
 }

@@ -97,7 +97,8 @@ impl Cursor<'_> {
     fn seek_day(&mut self) -> Option<bool> {
         while !self.fields.matches_date(self.wall_time()?.date()) {
             self.truncate_once(self.wall_time()?.date().at(0, 0, 0, 0))?;
-            let (wall, before) = (self.wall_time()?, self.now);
+            let wall = self.wall_time()?;
+            let before = self.now;
             self.set(wall.date().tomorrow().ok()?.to_datetime(wall.time()))?;
             // Midnight may not exist: round 23:00 forward and 01:00 back.
             let hour = i64::from(self.wall_time()?.hour());

@@ -77,7 +77,8 @@ pub(super) fn did_you_mean<'n>(
     candidates: impl IntoIterator<Item = &'n str>,
 ) -> String {
     let distance_if_close = |other: &&str| {
-        let (distance, length) = (strsim::osa_distance(name, other), name.chars().count());
+        let distance = strsim::osa_distance(name, other);
+        let length = name.chars().count();
         (length > 3 && distance <= length.div_ceil(3)).then_some(distance)
     };
     let candidates = candidates.into_iter().filter(|other| *other != name);

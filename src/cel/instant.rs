@@ -137,7 +137,8 @@ impl CivilTime {
 impl fmt::Display for Instant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let civil = self.to_civil(self.offset);
-        let (year, rest) = (civil.year(), civil.shifted());
+        let year = civil.year();
+        let rest = civil.shifted();
         write!(f, "{year:04}{}", rest.strftime("-%m-%dT%H:%M:%S%.f"))?;
         let minutes = self.offset.unsigned_abs() / 60;
         match self.offset {
@@ -214,7 +215,8 @@ impl Cursor<'_> {
             '+' => 1,
             _ => -1,
         };
-        let (hours, minutes) = (self.number(2)?, self.number_after(':', 2)?);
+        let hours = self.number(2)?;
+        let minutes = self.number_after(':', 2)?;
         let in_range = hours <= 24 && minutes <= 60;
         in_range.then_some(sign * (hours * 60 + minutes) * 60)
     }

@@ -173,7 +173,8 @@ impl Unifier {
     /// Returns the common type of `a` and `b`, or `dyn` if they have none.
     pub(super) fn join(&mut self, a: &Type, b: &Type) -> Type {
         if self.unify(a, b) {
-            let (a, b) = (self.resolve(a), self.resolve(b));
+            let a = self.resolve(a);
+            let b = self.resolve(b);
             more_general(&a, &b).clone()
         } else {
             Type::Dyn

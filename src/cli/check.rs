@@ -92,12 +92,14 @@ impl CheckArgs {
     /// # Errors
     /// Fails if the world or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let (mut paths, mut args) = (self.paths.clone(), self.verdict_args.clone());
+        let mut paths = self.paths.clone();
+        let mut args = self.verdict_args.clone();
         let project = self.project.load()?;
         args.require_world |= project.require_world;
         project.fill(Inputs { paths: Some(&mut paths), needs_paths: true, ..args.inputs() })?;
         let mut overrides = PolicyOverride::read(&args.policy)?;
-        let (user, with_policies) = (args.user(), !overrides.has_policies());
+        let user = args.user();
+        let with_policies = !overrides.has_policies();
         let inputs = &args.inputs;
         let (loaded, mut extras) =
             inputs.load_repository(&args.repository, &paths, &user, overrides.read_options())?;
@@ -137,7 +139,9 @@ impl VerdictArgs {
 
     /// Returns the `exempt` command that judges `paths` with the same inputs.
     pub(super) fn exempt_command(&self, paths: &[String], mut flags: Vec<String>) -> String {
-        let (cluster, repository, user) = (&self.inputs.meant, &self.repository, self.user());
+        let cluster = &self.inputs.meant;
+        let repository = &self.repository;
+        let user = self.user();
         let mut add = |flag: &str, values: &mut dyn Iterator<Item = String>| {
             flags.extend(values.map(|value| format!("--{flag}={value}")));
         };
@@ -252,7 +256,8 @@ fn judge_all(
         let own = overlays.get(&subject.source.file).cloned();
         let common = own.map(|it| std::mem::replace(&mut loaded.inventory, it));
         let ruling = judge(&subject, loaded);
-        let (lacks_pods, mut verdict) = (ruling.lacks_pods(), ruling.verdict);
+        let lacks_pods = ruling.lacks_pods();
+        let mut verdict = ruling.verdict;
         // The assessment is large, and no report needs it.
         verdict.assessment = None;
         if let Some(common) = common {

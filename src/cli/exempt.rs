@@ -103,7 +103,9 @@ impl ExemptArgs {
         let policies =
             ActivePolicies::choose(overrides, std::mem::take(&mut loaded.permitted))?.set;
         loaded.now = Timestamp::from_second(loaded.now.as_second())?;
-        let (mut names, mut denied, mut refused) = (UniqueNames::default(), 0, 0);
+        let mut names = UniqueNames::default();
+        let mut denied = 0;
+        let mut refused = 0;
         for subject in &loaded.subjects {
             let inventory = extras.overlays.get(&subject.source.file).unwrap_or(&loaded.inventory);
             let context = Context::preview(inventory, &policies);
@@ -125,7 +127,8 @@ impl ExemptArgs {
                 Err(problems) => problems,
             };
             refused += 1;
-            let (prefix, object) = (subject.source.prefix(), &subject.request.target);
+            let prefix = subject.source.prefix();
+            let object = &subject.request.target;
             let remaining = remaining.join("\n  ");
             print_diagnostic(&format!("{prefix}no Exemption can admit {object}:\n  {remaining}"));
         }

@@ -87,7 +87,8 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
             format!("put {flag} after the command, or write it as an argument of its own");
         return Err(parser.error(ErrorKind::UnknownArgument, message));
     }
-    let (cli, matches) = (Cli::from_arg_matches(&matches)?, innermost(&matches));
+    let cli = Cli::from_arg_matches(&matches)?;
+    let matches = innermost(&matches);
     let format = matches.try_get_raw("format").ok().flatten();
     if !format.is_some_and(|mut values| values.any(|value| value == "yaml")) {
         Ok(Invocation::Command(cli))

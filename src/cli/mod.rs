@@ -225,7 +225,8 @@ const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
 /// The subcommands are not hidden, so completions and man pages still include them.
 fn with_grouped_help(command: clap::Command) -> clap::Command {
     let styles = command.get_styles();
-    let (header, literal) = (styles.get_header(), styles.get_literal());
+    let header = styles.get_header();
+    let literal = styles.get_literal();
     let lengths = command.get_subcommands().map(|it| it.get_name().len());
     let width = lengths.max().unwrap_or_default();
 

@@ -65,7 +65,8 @@ impl NotifyArgs {
 impl TestArgs {
     /// Asks for a test, and returns its error if it failed.
     async fn ask(&self, routes: Api<DynamicObject>) -> anyhow::Result<Option<String>> {
-        let (name, started) = (&self.route, Instant::now());
+        let name = &self.route;
+        let started = Instant::now();
         let all = with_timeout(routes.list_metadata(&ListParams::default())).await;
         let all: Vec<String> =
             all.map_err(explain_not_installed)?.iter().map(ResourceExt::name_any).collect();

@@ -99,7 +99,8 @@ fn locate_errors(verdict: &mut Verdict, subject: &InputRequest, loaded: &LoadedI
     let errors = verdict.violations.iter_mut();
     let name = &object.reference().name;
     for error in errors.filter(|it| it.reason == Reason::PolicyInvalid && it.policy == *name) {
-        let (file, position) = (escape_to_one_line(&source.file), positions.locate(&error.field));
+        let file = escape_to_one_line(&source.file);
+        let position = positions.locate(&error.field);
         error.message = format!("{file}:{position}: {}", error.message);
     }
 }

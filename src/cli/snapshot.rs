@@ -98,7 +98,8 @@ fn record(
 }
 
 fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<Vec<KindSnapshot>> {
-    let (mut parts, mut missing) = (Vec::new(), Vec::new());
+    let mut parts = Vec::new();
+    let mut missing = Vec::new();
     for ListedKind { served, objects } in lists {
         match objects {
             // Without them, verdicts can only be stricter.
@@ -120,7 +121,8 @@ fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<
 fn kind_snapshot(served: &ServedKind, documents: RecordedObjects) -> anyhow::Result<KindSnapshot> {
     let recorded = documents.into_iter().collect::<Result<Vec<_>, _>>()?;
     let (documents, warnings): (Vec<String>, Vec<Vec<String>>) = recorded.into_iter().unzip();
-    let (objects, kind) = (documents.len(), (served.group.as_str(), served.kind.as_str()));
+    let objects = documents.len();
+    let kind = (served.group.as_str(), served.kind.as_str());
     let is_referenced = ReferencedObjects::kinds().any(|it| it == kind);
     let placeholder =
         (objects == 0 && is_referenced).then(|| empty_list(&served.api_version(), &served.kind));

@@ -54,7 +54,8 @@ impl CheckOutput {
     }
 
     fn policies_line(&self) -> String {
-        let (names, origin) = (self.policy_names(), self.rules.origin);
+        let names = self.policy_names();
+        let origin = self.rules.origin;
         if origin == PolicyOrigin::World && self.loaded.inventory.is_from_manifests() {
             format!("policies: {} (from the manifests, valid)", names.join(", "))
         } else {
@@ -150,7 +151,8 @@ impl CheckOutput {
 
 impl LocatedVerdict {
     fn write_text(&self, out: &mut dyn Write, exempt: &str) -> anyhow::Result<()> {
-        let (prefix, verdict) = (self.source.prefix(), &self.verdict);
+        let prefix = self.source.prefix();
+        let verdict = &self.verdict;
         let text = verdict.explain_with(exempt);
         let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
         let first = Paint::decision(verdict.decision, first);

@@ -20,7 +20,8 @@ fn writes(request: &Request, kind: &str) -> bool {
 }
 
 fn without_cluster(request: &Request, alongside: &[&Object]) -> Verdict {
-    let (inventory, policies) = (Inventory::new_unavailable(""), PolicySet::default());
+    let inventory = Inventory::new_unavailable("");
+    let policies = PolicySet::default();
     let context = Context { alongside, ..Context::new(Occasion::Apply, &inventory, &policies) };
     let verdict = admit(context, request, Timestamp::MAX).verdict;
     Verdict { headline: Vec::new(), warnings: Vec::new(), ..verdict }

@@ -239,7 +239,8 @@ const DEPENDENCIES: &[(&str, &str, &str)] = &[
 
 fn check_dependencies(raw: &mut RawSettings) {
     for (key, required_key, value) in DEPENDENCIES {
-        let (text, actual) = (raw.string(key), raw.string(required_key));
+        let text = raw.string(key);
+        let actual = raw.string(required_key);
         let satisfied = if value.is_empty() { !actual.is_empty() } else { actual == *value };
         if text.is_empty() || satisfied {
             continue;

@@ -272,7 +272,8 @@ impl ConfigFile<'_> {
 }
 
 fn invalid_value_message(location: &str, setting: &Setting, value: &str) -> String {
-    let (key, expected) = (setting.key, setting.accepts.describe());
+    let key = setting.key;
+    let expected = setting.accepts.describe();
     format!("{location}: {key}: {value}, expected {expected}")
 }
 

@@ -14,7 +14,8 @@ use crate::terminal::Outcome;
 /// Returns the action that a request names, and a description of its object. Returns `None` unless
 /// the object exists, so that no other name reaches the API server.
 fn find(snapshot: &Snapshot, params: &Params) -> Option<(Action, Value)> {
-    let (name, reason) = (params.get("name").to_owned(), params.get("reason").to_owned());
+    let name = params.get("name").to_owned();
+    let reason = params.get("reason").to_owned();
     let experiment = || {
         let is_named =
             |it: &crate::object::ObjectRef| name.split_once('/') == Some((&it.namespace, &it.name));

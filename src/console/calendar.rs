@@ -35,7 +35,8 @@ impl Scheduled<'_> {
 
 /// Returns each day with its blackouts, and the first tick of each schedule.
 pub(super) fn days(snapshot: &Snapshot) -> Vec<Value> {
-    let (now, mut all) = (snapshot.now, scheduled(snapshot));
+    let now = snapshot.now;
+    let mut all = scheduled(snapshot);
     let today = Timestamp::from_second(now.as_second() / 86_400 * 86_400).unwrap_or(now);
     for it in &mut all {
         it.next = it.tick_after(now);
@@ -93,7 +94,8 @@ fn scheduled(snapshot: &Snapshot) -> Vec<Scheduled<'_>> {
 }
 
 fn tick(snapshot: &Snapshot, it: &Scheduled<'_>, at: Timestamp, end_of_day: Timestamp) -> Value {
-    let (view, account) = (&snapshot.view, account(DEFAULT_NAMESPACE));
+    let view = &snapshot.view;
+    let account = account(DEFAULT_NAMESPACE);
     let closed = it.experiment.and_then(|it| {
         let windows = closed_windows(it, &account, &view.inventory, &view.policies, at).ok()?;
         Some(windows.into_iter().next()?.window)

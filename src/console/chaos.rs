@@ -39,7 +39,8 @@ pub(super) fn open_runs(snapshot: &Snapshot) -> impl Iterator<Item = &RunRecord>
 }
 
 pub(super) fn describe_run(record: &RunRecord) -> Value {
-    let (run, status) = (&record.stored, &record.stored.status);
+    let run = &record.stored;
+    let status = &record.stored.status;
     json!({"run": record.summary, "phase": run.narrative().phase(), "stopping": run.spec.abort,
         "requester": run.object.annotation(REQUESTER), "scheduled": run.spec.tick.is_some(),
         "hypothesis": run.experiment().map(|spec| &spec.hypothesis),
@@ -114,8 +115,8 @@ pub(super) fn by_database<'s>(
     rows: &'s [Value],
     snapshot: &'s Snapshot,
 ) -> BTreeMap<GroupId, DatabaseChaos<'s>> {
-    let (inventory, mut found) =
-        (&*snapshot.view.inventory, BTreeMap::<_, DatabaseChaos<'_>>::new());
+    let inventory = &*snapshot.view.inventory;
+    let mut found = BTreeMap::<_, DatabaseChaos<'_>>::new();
     for (index, row) in rows.iter().enumerate().filter(|(_, row)| row["state"] != "Scheduled") {
         let targets = row["targets"].as_array().into_iter().flatten();
         for (namespace, pod) in targets.filter_map(|target| target.as_str()?.split_once('/')) {

@@ -38,8 +38,9 @@ impl Cluster {
             });
             clusters.push(Arc::clone(&cluster));
             let Ok(access) = access else { continue };
-            let (runtime, namespace, timeout) =
-                (Handle::current(), namespace.map(str::to_owned), fleet.timeout);
+            let runtime = Handle::current();
+            let namespace = namespace.map(str::to_owned);
+            let timeout = fleet.timeout;
             std::thread::spawn(move || {
                 if let Err(error) = runtime
                     .block_on(Box::pin(Arc::clone(&cluster).watch(&access, namespace, timeout)))
@@ -57,7 +58,8 @@ impl Cluster {
         namespace: Option<String>,
         timeout: Duration,
     ) -> anyhow::Result<()> {
-        let (client, cluster) = (access.client().await?, Arc::clone(&self));
+        let client = access.client().await?;
+        let cluster = Arc::clone(&self);
         tokio::spawn(async move {
             loop {
                 cluster.set_error(

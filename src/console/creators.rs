@@ -27,7 +27,8 @@ impl Creators {
 
     /// Returns the user for whom the webhook last admitted an object, if it holds a reservation.
     pub(super) fn user(&self, object: &Object) -> Option<String> {
-        let (uid, ledgers) = (object.uid()?, self.ledgers.last_known()?);
+        let uid = object.uid()?;
+        let ledgers = self.ledgers.last_known()?;
         let reservation = ledgers
             .iter()
             .filter_map(|ledger| ledger.at(&["spec", "reservations"])?.as_array())
@@ -45,7 +46,8 @@ impl Creators {
             return manager.clone();
         }
         managers.insert(uid.clone(), None);
-        let (this, reference) = (self.clone(), object.reference().clone());
+        let this = self.clone();
+        let reference = object.reference().clone();
         tokio::spawn(async move {
             let fields = this.fetch(&reference).await;
             let mut managers = this.managers.lock().unwrap_or_else(PoisonError::into_inner);

@@ -114,7 +114,8 @@ impl<'s> Row<'s> {
         is_under_chaos: bool,
     ) -> Self {
         let inventory = &*snapshot.view.inventory;
-        let (group, results) = (inventory.group(id), coverage.last_results(id, inventory));
+        let group = inventory.group(id);
+        let results = coverage.last_results(id, inventory);
         let runs = results.iter().filter_map(|result| result.run);
         let (passed, failed): (Vec<_>, Vec<_>) =
             runs.partition(|run| run.outcome == Some(RunOutcome::Passed));
@@ -153,7 +154,8 @@ impl<'s> Row<'s> {
     }
 
     fn describe(&self, snapshot: &Snapshot) -> Value {
-        let (group, inventory) = (self.group, &*snapshot.view.inventory);
+        let group = self.group;
+        let inventory = &*snapshot.view.inventory;
         let policies = snapshot.view.policies.policies().iter();
         let policies = policies.filter(|policy| policy.protects.covers(group, &[], inventory));
         json!({"id": full_name(group), "drawing": drawing(group, inventory, Marks::default()),
@@ -214,8 +216,8 @@ pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Opt
     let live: Vec<_> = chaos::rows(snapshot).iter().map(|row| json!(row)).collect();
     let own = chaos::by_database(&live, snapshot).remove(&id);
     let row = Row::new(id, snapshot, &coverage, own.is_some());
-    let (DatabaseChaos { rows, runs, pods }, existing) =
-        (own.unwrap_or_default(), chaos::existing(snapshot));
+    let DatabaseChaos { rows, runs, pods } = own.unwrap_or_default();
+    let existing = chaos::existing(snapshot);
     let recent = coverage.runs(id).iter().take(MAX_RECENT_RUNS).map(|run| {
         let record = snapshot.records.run(&format!("{}/{}", run.namespace, run.name));
         json!({"run": run, "phase": record.map(|record| record.stored.narrative().phase())})

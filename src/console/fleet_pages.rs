@@ -130,7 +130,8 @@ fn overview(views: &[ClusterView<'_>], _: &Params) -> Value {
     let rows = views.iter().filter(|view| view.is_shown).map(|view| {
         let source = view.cluster.source.get();
         let counts = view.snapshot.as_ref().map(|snapshot| {
-            let (inventory, live) = (&snapshot.view.inventory, chaos::rows(snapshot));
+            let inventory = &snapshot.view.inventory;
+            let live = chaos::rows(snapshot);
             json!({
                 "databases": databases::all(inventory).count(),
                 "degraded": databases::all(inventory).filter(|(_, group)| databases::is_degraded(group, inventory)).count(),
@@ -155,7 +156,8 @@ fn risks(views: &[ClusterView<'_>], params: &Params) -> Value {
     fn level(finding: &Value) -> &str {
         if finding["accepted"].is_null() { text(finding, "severity") } else { "Accepted" }
     }
-    let (mut findings, mut gaps) = (Vec::new(), Vec::new());
+    let mut findings = Vec::new();
+    let mut gaps = Vec::new();
     for view in views.iter().filter(|view| view.is_shown) {
         let mut report = view.risks(views).unwrap_or_else(|| json!({"gaps": [view.outage()]}));
         findings.extend(
@@ -165,8 +167,9 @@ fn risks(views: &[ClusterView<'_>], params: &Params) -> Value {
             take_list(&mut report, "gaps").iter().map(|gap| view.label(json!({"message": gap}))),
         );
     }
-    let (mut counts, mut reasons, mut shown) =
-        (BTreeMap::<&str, usize>::new(), BTreeSet::new(), Vec::new());
+    let mut counts = BTreeMap::<&str, usize>::new();
+    let mut reasons = BTreeSet::new();
+    let mut shown = Vec::new();
     for finding in &findings {
         *counts.entry(level(finding)).or_default() += 1;
         reasons.insert(text(finding, "reason"));
@@ -188,7 +191,9 @@ fn risks(views: &[ClusterView<'_>], params: &Params) -> Value {
 }
 
 fn coverage(views: &[ClusterView<'_>], params: &Params) -> Value {
-    let (mut suites, mut rows, mut gaps) = (Vec::new(), Vec::new(), Vec::new());
+    let mut suites = Vec::new();
+    let mut rows = Vec::new();
+    let mut gaps = Vec::new();
     for view in views.iter().filter(|view| view.is_shown) {
         match view.suites() {
             Ok(own) => suites.extend(own),

@@ -27,7 +27,8 @@ const MAX_NAMED: usize = 12;
 
 pub(super) fn now(snapshot: &Snapshot, source: &Source, params: &Params) -> Value {
     let Snapshot { view, records, now, .. } = snapshot;
-    let (mut rows, existing) = (chaos::rows(snapshot), chaos::existing(snapshot));
+    let mut rows = chaos::rows(snapshot);
+    let existing = chaos::existing(snapshot);
     rows.sort_by_key(|row| !row.has_breaches());
     let (waiting, open): (Vec<_>, Vec<_>) =
         chaos::open_runs(snapshot).partition(|run| run.stored.awaits_approval());
@@ -56,7 +57,8 @@ fn is_stopped(it: &ExperimentRecord) -> bool {
 }
 
 pub(super) fn experiment(it: &ExperimentRecord) -> Value {
-    let (reference, spec) = (it.object.reference(), &it.object.value()["spec"]);
+    let reference = it.object.reference();
+    let spec = &it.object.value()["spec"];
     json!({
         "namespace": reference.namespace, "name": reference.name, "hypothesis": spec["hypothesis"],
         "target": it.compiled.as_ref().and_then(|it| it.spec.subject()),
@@ -74,7 +76,8 @@ pub(super) fn experiments(snapshot: &Snapshot, params: &Params) -> Value {
 }
 
 pub(super) fn runs(snapshot: &Snapshot, params: &Params) -> Value {
-    let (mut all, since) = (snapshot.records.history(), params.since(snapshot.now));
+    let mut all = snapshot.records.history();
+    let since = params.since(snapshot.now);
     let faults: BTreeSet<&str> =
         all.iter().map(|it| it.0.fault.as_str()).filter(|it| !it.is_empty()).collect();
     all.retain(|(it, _)| {
@@ -98,7 +101,8 @@ pub(super) fn runs(snapshot: &Snapshot, params: &Params) -> Value {
 
 pub(super) fn run(snapshot: &Snapshot, params: &Params) -> Option<Value> {
     let record = snapshot.records.run(params.get("name"))?;
-    let (run, own) = (&record.stored, &record.summary);
+    let run = &record.stored;
+    let own = &record.summary;
     let siblings = snapshot.records.history().into_iter().map(|it| it.0);
     let siblings =
         siblings.filter(|it| it.namespace == own.namespace && it.experiment == own.experiment);
@@ -129,7 +133,8 @@ pub(super) fn denials(snapshot: &Snapshot, params: &Params) -> Value {
 }
 
 pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {
-    let (set, inventory) = (&snapshot.view.policies, &*snapshot.view.inventory);
+    let set = &snapshot.view.policies;
+    let inventory = &*snapshot.view.inventory;
     let describe = |policy: &Policy| {
         let groups = inventory
             .groups()

@@ -129,7 +129,8 @@ impl Permissions {
 
     /// Approves a run in a dry run, because policies and its requester matter in addition to RBAC.
     async fn try_approval(&self, run: &Object) {
-        let (client, run) = (DynamicClient::new(self.client.clone()), run.reference());
+        let client = DynamicClient::new(self.client.clone());
+        let run = run.reference();
         let check = async {
             let patch = json!({"spec": {"approvedBy": "dry run"}});
             let result = client.dry_run_patch(run, &patch).await;

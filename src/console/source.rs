@@ -139,7 +139,8 @@ impl Source {
         access: &LiveClusterArgs,
         namespace: Option<String>,
     ) -> anyhow::Result<Self> {
-        let (mut client, name) = (access.client().await?, access.describe().await?);
+        let mut client = access.client().await?;
+        let name = access.describe().await?;
         let permissions = Permissions::new(client.clone());
         // The header of a page is not updated, so its emergency stop is checked before the first one.
         let (own, ()) = tokio::join!(team::namespace(&client, None), permissions.check_stops());
@@ -300,8 +301,8 @@ impl Source {
                 (now, view.clone(), Arc::clone(objects), objects.to_vec(), Vec::new())
             }
             Data::Live { watch, mirrors, .. } => {
-                let (now, own) =
-                    (Timestamp::now(), mirrors.iter().filter_map(|it| it.last_known()));
+                let now = Timestamp::now();
+                let own = mirrors.iter().filter_map(|it| it.last_known());
                 let view = watch.view(now);
                 let problems = live_problems(watch, &view, mirrors);
                 (now, view, watch.whole(), own.flatten().collect(), problems)

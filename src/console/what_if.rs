@@ -37,7 +37,8 @@ fn read(text: &str) -> anyhow::Result<ManifestSet> {
 }
 
 fn judge(snapshot: &Snapshot, object: &Object, user: &str) -> Verdict {
-    let (view, request) = (&snapshot.view, Request::create(object.clone(), User::named(user)));
+    let view = &snapshot.view;
+    let request = Request::create(object.clone(), User::named(user));
     let own = snapshot.objects.iter().map(AsRef::as_ref);
     let context = Context {
         alongside: &own.filter(|object: &&Object| is_policy_kind(object)).collect::<Vec<_>>(),
@@ -48,7 +49,8 @@ fn judge(snapshot: &Snapshot, object: &Object, user: &str) -> Verdict {
 
 /// Returns the page for a chaos object. Without one, it shows a starting point for a database.
 pub(super) fn chaos(snapshot: &Snapshot, params: &Params) -> Value {
-    let (inventory, user) = (&*snapshot.view.inventory, params.get("user").trim());
+    let inventory = &*snapshot.view.inventory;
+    let user = params.get("user").trim();
     let name = params.get("database");
     let group = databases::find(inventory, name)
         .map(|(_, group)| group)
@@ -121,7 +123,8 @@ fn take_violations(check: &mut CheckResult) -> Vec<Vec<Value>> {
         let first_word = warning.split([' ', ':']).next();
         violations.iter().all(|violation| first_word != Some(violation.reason.as_str()))
     });
-    let (mut positions, mut groups) = (BTreeMap::new(), Vec::<Vec<Value>>::new());
+    let mut positions = BTreeMap::new();
+    let mut groups = Vec::<Vec<Value>>::new();
     for violation in &violations {
         let position =
             *positions.entry((&violation.reason, &violation.message)).or_insert(groups.len());
@@ -137,7 +140,8 @@ pub(super) fn policy(snapshot: &Snapshot, params: &Params, examples: &[Object]) 
     let named = all().find(|it| it.reference().name == params.get("name"));
     let edited = named.or_else(|| all().min_by_key(|it| &it.reference().name));
     let current = edited.and_then(|it| {
-        let (value, name) = (it.value(), &it.reference().name);
+        let value = it.value();
+        let name = &it.reference().name;
         let value = json!({"apiVersion": value["apiVersion"], "kind": POLICY, "metadata": {"name": name}, "spec": value["spec"]});
         to_yaml(&Object::new(value).ok()?).ok()
     });
@@ -174,7 +178,8 @@ fn with_edit(
 }
 
 fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value {
-    let (inventory, before) = (&*snapshot.view.inventory, &*snapshot.view.policies);
+    let inventory = &*snapshot.view.inventory;
+    let before = &*snapshot.view.policies;
     let chaos = snapshot
         .objects
         .iter()

@@ -109,7 +109,8 @@ mod tests {
         ];
         let objects = objects.map(|it| Object::new(it).unwrap());
         let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-        let (metrics, now) = (Metrics::default(), "1970-01-02T00:00:00Z".parse().unwrap());
+        let metrics = Metrics::default();
+        let now = "1970-01-02T00:00:00Z".parse().unwrap();
         metrics.replace(&FAMILIES, &samples(&inventory, now));
         let text = metrics.encode().replace("PerconaServerMongoDB", "M");
         let lines = text.lines();

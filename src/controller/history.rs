@@ -55,7 +55,8 @@ impl Archiver {
         };
         loop {
             let pass = async {
-                let (runs, oldest) = (finished(), self.ago(self.retention.runs));
+                let runs = finished();
+                let oldest = self.ago(self.retention.runs);
                 let new: Vec<&StoredRun> = runs
                     .iter()
                     .map(Arc::as_ref)

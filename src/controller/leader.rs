@@ -171,7 +171,8 @@ impl LeaderElector {
         if self.is_held_by_other(&spec) {
             return Ok(false);
         }
-        let (lease, params) = (self.lease(lease.metadata, &spec), PostParams::default());
+        let lease = self.lease(lease.metadata, &spec);
+        let params = PostParams::default();
         let replaced = self.leases.replace(&self.name, &params, &lease).await;
         self.record_write(replaced, started)
     }
@@ -270,6 +271,7 @@ async fn wait_for_shutdown(mut phase: watch::Receiver<ListenerPhase>) {
 /// Returns a holder identity that is unique to this process.
 #[must_use]
 pub fn identity(host: &str, clock: &Clock) -> Arc<str> {
-    let (pid, nanos) = (std::process::id(), clock().as_nanosecond());
+    let pid = std::process::id();
+    let nanos = clock().as_nanosecond();
     format!("{host}-{pid:x}-{nanos:x}").into()
 }

@@ -37,7 +37,8 @@ type Observed = HashSet<(String, String, String)>;
 /// Reconciles the ledgers until cancelled.
 pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
     let mut first_seen = FirstSeen::new();
-    let (mut ledgers, mut cluster) = (store.changes(), views.changes());
+    let mut ledgers = store.changes();
+    let mut cluster = views.changes();
     let mut observed = Observed::new();
     let mut last_pass: Option<Instant> = None;
     let mut due = Some(Instant::now());

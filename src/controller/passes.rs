@@ -103,7 +103,8 @@ mod tests {
     async fn pass_runs_only_after_a_change_a_deadline_or_a_timeout() {
         let pace = Pace { name: "test", pause: SECOND, timeout: 10 * SECOND, max_backoff: SECOND };
         let sender = watch::Sender::new(());
-        let (mut passes, start) = (Passes::new(pace, [Changes::of(&sender)]), Instant::now());
+        let mut passes = Passes::new(pace, [Changes::of(&sender)]);
+        let start = Instant::now();
         let mut run = async |inputs: u64, requeue: Option<Requeue>| {
             let pass = async {
                 match requeue {

@@ -291,7 +291,8 @@ fn exemption_warnings(exemption: &Object, view: &View) -> Value {
 }
 
 fn exemption_state(exemption: &Exemption, now: Timestamp) -> ExemptionState {
-    let (from, until) = (exemption.spec.from.0, exemption.spec.until.0);
+    let from = exemption.spec.from.0;
+    let until = exemption.spec.until.0;
     match () {
         () if now < from => ExemptionState::Pending,
         () if now < until => ExemptionState::Active,

@@ -19,7 +19,8 @@ pub(super) fn changed_status(
     }
     let before = profile.value().get("status").cloned().unwrap_or_default();
     let before: DatabaseProfileStatus = serde_json::from_value(before).unwrap_or_default();
-    let (state, generation) = (profile_state(profile, inventory), profile.generation());
+    let state = profile_state(profile, inventory);
+    let generation = profile.generation();
     let ready = Condition::with_status(
         "Ready",
         state.is_ready,

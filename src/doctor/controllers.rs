@@ -142,7 +142,8 @@ impl RunningAccounts<'_> {
             return Check::Operators
                 .finding(Status::Note, format!("{name} is installed, and has no databases"));
         }
-        let (mut found, mut unserved) = (BTreeSet::new(), Vec::new());
+        let mut found = BTreeSet::new();
+        let mut unserved = Vec::new();
         for namespace in namespaces {
             let operator = self.users.iter().find(|it| self.is_operator(it, resource, namespace));
             match operator {

@@ -44,7 +44,8 @@ pub(super) fn observe(
     live: &LiveClusterArgs,
     namespace: Option<&str>,
 ) -> anyhow::Result<Observation> {
-    let (mut served, mut cluster) = (Vec::new(), ClusterCache::default());
+    let mut served = Vec::new();
+    let mut cluster = ClusterCache::default();
     for ListedKind { served: kind, objects } in live.lists(|_| true, ClusterCache::put)? {
         match objects {
             Ok(list) => cluster.replace_kind(&kind.group, &kind.kind, list),
@@ -139,7 +140,8 @@ async fn create_policy(client: &Client) -> DryRun {
 async fn evict_pod(client: &Client) -> DryRun {
     let metadata = json!({"name": DRY_RUN_NAME, "annotations": {ping::ANNOTATION: "true"}});
     let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": metadata});
-    let (pods, params) = (Api::<Pod>::default_namespaced(client.clone()), dry_run());
+    let pods = Api::<Pod>::default_namespaced(client.clone());
+    let params = dry_run();
     let request =
         pods.create_subresource::<Value, Value>("eviction", DRY_RUN_NAME, &params, &eviction);
     DryRun::classify(send(request).await.err())
@@ -169,7 +171,8 @@ async fn review_all(
     needed: BTreeSet<Access>,
 ) -> Result<BTreeMap<Access, bool>, String> {
     let user = User::service_account(namespace, NAME);
-    let (mut waiting, mut running) = (needed.into_iter(), JoinSet::new());
+    let mut waiting = needed.into_iter();
+    let mut running = JoinSet::new();
     let mut granted = BTreeMap::new();
     loop {
         for access in waiting.by_ref().take(MAX_CONCURRENT_REVIEWS - running.len()) {

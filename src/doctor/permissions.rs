@@ -245,7 +245,8 @@ mod tests {
     fn restore_drills_need_only_their_own_role() {
         let drill = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
             "metadata": {"namespace": "shop", "name": "drill"}, "spec": {"native": {"restore": {}}}});
-        let (mut observed, drills) = (Observation::with([]), vec![Object::new(drill).unwrap()]);
+        let mut observed = Observation::with([]);
+        let drills = vec![Object::new(drill).unwrap()];
         let needed = needed(&observed.served, &drills).into_iter();
         observed.granted = Ok(needed.map(|it| (it, false)).collect());
         observed.experiments = Ok(drills);

@@ -197,7 +197,8 @@ impl Baseline {
             return vec!["unknown kind".to_owned()];
         };
         let mut validator = Validator { patterns: &mut self.patterns, found: Vec::new() };
-        let (spec, status) = (object.spec(), object.root().get("status"));
+        let spec = object.spec();
+        let status = object.root().get("status");
         validator.visit(&schema["properties"]["spec"], &spec, true);
         // A release ignores unknown fields in a status, but fails to parse unknown values.
         validator.visit(&schema["properties"]["status"], &status, false);

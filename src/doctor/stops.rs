@@ -26,7 +26,8 @@ pub(super) async fn dry_runs(
     let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
     let mut samples = BTreeMap::new();
     for chaos in existing.iter().filter(|chaos| !chaos.object.is_terminating()) {
-        let (reference, method) = (chaos.reference(), StopMethod::of(chaos));
+        let reference = chaos.reference();
+        let method = StopMethod::of(chaos);
         // Only `firebreak-injections` may delete pods, and a finished Job can no longer be suspended.
         let is_covered = reference.kind != "Pod" && (chaos.is_active || reference.kind != "Job");
         if is_covered && matches!(method, StopMethod::Set(_) | StopMethod::Delete) {

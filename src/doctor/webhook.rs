@@ -106,7 +106,8 @@ fn replicas(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
 
 /// Compares the webhooks with the shipped ones. Without match conditions, their names have a prefix.
 fn configuration(webhooks: &[Webhook]) -> Option<Finding> {
-    let (mut differences, mut status) = (Vec::new(), Status::Warning);
+    let mut differences = Vec::new();
+    let mut status = Status::Warning;
     for entry in ENTRIES {
         let name = format!("{}.{DOMAIN}", entry.name);
         match webhooks.iter().find(|it| it.name.ends_with(&name)) {

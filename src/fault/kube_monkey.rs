@@ -134,7 +134,8 @@ fn kill_fault(object: &Object, labels: &Field<'_>) -> Result<Fault, Unreadable> 
         phases: Phases { include: vec!["Running".to_owned()], exclude: Vec::new() },
         ..PodQuery::default()
     };
-    let (mode, value) = (labels.get(KILL_MODE), labels.get(KILL_VALUE));
+    let mode = labels.get(KILL_MODE);
+    let value = labels.get(KILL_VALUE);
     Ok(Fault {
         action: Action::PodKill,
         effect: Effect::Down,

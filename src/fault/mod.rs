@@ -388,7 +388,8 @@ pub fn without_scheduled_faults(mut experiment: Experiment) -> Option<Experiment
 /// its workflow.
 #[must_use]
 pub fn may_be_run_in(object: &Object, other: &Experiment) -> bool {
-    let (own, parent) = (object.reference(), &other.object);
+    let own = object.reference();
+    let parent = &other.object;
     let same_scope = own.group == parent.group && own.namespace == parent.namespace;
     let has_schedule = parent.kind == "Workflow" && other.schedule.is_some();
     let is_run = || object.controller().is_some_and(|it| it.0 == "Schedule");
@@ -492,7 +493,8 @@ mod tests {
             let faults = experiment.faults.into_iter();
             faults.map(|fault| fault.field).collect()
         };
-        let (once, again) = ("spec.templates[1].podChaos", "spec.templates[2].schedule.podChaos");
+        let once = "spec.templates[1].podChaos";
+        let again = "spec.templates[2].schedule.podChaos";
         assert_eq!(fields(recurring()), [once, again]);
         assert_eq!(fields(without_scheduled_faults(recurring()).unwrap()), [once]);
     }

@@ -81,7 +81,8 @@ impl NetworkPolicy {
     /// Fails if a field has the wrong type or a value that is invalid in a NetworkPolicy.
     pub fn read(object: &Object) -> Result<Self, Unreadable> {
         let spec = object.spec();
-        let (ingress, egress) = (spec.get("ingress"), spec.get("egress"));
+        let ingress = spec.get("ingress");
+        let egress = spec.get("egress");
         let rules = (rules(&ingress, "from")?, rules(&egress, "to")?);
         let types = types(&spec.get("policyTypes"))?;
         // Without `policyTypes`, ingress is always governed, and egress only if it has rules.
@@ -140,7 +141,8 @@ fn read_list<T>(
 
 fn peer(field: &Field<'_>) -> Result<Peer, Unreadable> {
     const EXPECTED: &str = "a podSelector, a namespaceSelector or both, or an ipBlock alone";
-    let (pods, namespaces) = (field.get("podSelector"), field.get("namespaceSelector"));
+    let pods = field.get("podSelector");
+    let namespaces = field.get("namespaceSelector");
     let block = field.get("ipBlock");
     let selects = pods.is_set() || namespaces.is_set();
     if selects == block.is_set() {

@@ -132,7 +132,8 @@ fn shortest_combined_gap(schedules: &[Schedule]) -> Duration {
     let period = periods.max().unwrap_or_default();
     let mut next: Vec<Option<Timestamp>> =
         schedules.iter().map(|schedule| schedule.next_after(SAMPLE_YEAR)).collect();
-    let (mut gap, mut last) = (NEVER, None);
+    let mut gap = NEVER;
+    let mut last = None;
     for _ in 0..MAX_TICKS {
         let soonest = next.iter().enumerate().filter_map(|(at, tick)| Some(((*tick)?, at))).min();
         let Some((tick, at)) = soonest else {

@@ -323,7 +323,8 @@ mod tests {
 
     #[test]
     fn only_suspends_accepts_no_other_change() {
-        let (none, enrolled) = (json!({}), json!({"kube-monkey/enabled": "enabled"}));
+        let none = json!({});
+        let enrolled = json!({"kube-monkey/enabled": "enabled"});
         let cases = [
             ("batch/v1", &none, json!({"suspend": true}), true),
             ("batch/v1", &none, json!({"parallelism": 0}), true),

@@ -142,7 +142,8 @@ impl LiveClusterArgs {
         let put = |list: &mut ClusterCache, object| list.put(object);
         let mut state = LiveClusterState::default();
         for ListedKind { served, objects } in self.lists_for(options.profiles, is_wanted, put)? {
-            let (group, kind) = (served.group.as_str(), served.kind.as_str());
+            let group = served.group.as_str();
+            let kind = served.kind.as_str();
             match objects {
                 Ok(list) if group == GROUP => {
                     state.permitted.found.extend(list.all(group, kind).cloned());

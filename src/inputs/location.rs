@@ -23,7 +23,8 @@ impl SourceLocation {
     /// Creates a source without a line: a whole file, or a name that stands in for one.
     #[must_use]
     pub fn without_line(file: impl Into<String>) -> Self {
-        let (file, line) = (file.into(), 0);
+        let file = file.into();
+        let line = 0;
         Self { file, line }
     }
 
@@ -60,7 +61,8 @@ impl InputFailure {
 
 impl std::fmt::Display for InputFailure {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let (file, message) = (escape_to_one_line(&self.file), &self.message);
+        let file = escape_to_one_line(&self.file);
+        let message = &self.message;
         match (self.line, self.column) {
             (0, _) => write!(f, "{file}: {message}"),
             (line, 0) => write!(f, "{file}:{line}: {message}"),

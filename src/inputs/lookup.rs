@@ -58,7 +58,8 @@ pub async fn with_timeout<T>(request: impl Future<Output = kube::Result<T>>) -> 
     let result = tokio::time::timeout(REQUEST_TIMEOUT, request).await;
     match result.with_context(|| format!("request timed out after {REQUEST_TIMEOUT:?}"))? {
         Err(kube::Error::Api(status)) => {
-            let (code, message) = (status.code, status.message.clone());
+            let code = status.code;
+            let message = status.message.clone();
             Err(ApiError { code, message }.into())
         }
         other => Ok(other?),

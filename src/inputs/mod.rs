@@ -152,7 +152,8 @@ impl InputArgs {
         user: &User,
         with_policies: bool,
     ) -> anyhow::Result<LoadedInputs> {
-        let (repository, options) = (RepositoryArgs::default(), ReadOptions::new(with_policies));
+        let repository = RepositoryArgs::default();
+        let options = ReadOptions::new(with_policies);
         Ok(self.load_repository(&repository, paths, user, options)?.0)
     }
 
@@ -164,7 +165,8 @@ impl InputArgs {
         user: &User,
         options: ReadOptions<'_>,
     ) -> anyhow::Result<(LoadedInputs, Extras)> {
-        let (world, access) = (&self.meant.world, &self.meant.live);
+        let world = &self.meant.world;
+        let access = &self.meant.live;
         let live = self.meant.is_live()?;
         if paths.is_empty() && !live && world.is_empty() {
             bail!("no input given, expected PATHS, --world or --context");

@@ -89,7 +89,8 @@ impl PolicyOverride {
         let objects = into_objects(manifests)?;
         let profiles = profiles?;
         files.validate()?;
-        let (set, defaults) = (compile(&objects)?, backup_defaults(&objects));
+        let set = compile(&objects)?;
+        let defaults = backup_defaults(&objects);
         let has_only_profiles = set.is_empty() && defaults.is_empty();
         if has_only_profiles && profiles.is_empty() {
             bail!("no BlastRadiusPolicy in {}, expected at least one", paths.join(", "));

@@ -75,7 +75,8 @@ pub(crate) struct DenialFilter<'a> {
 
 impl RecordParser {
     pub(crate) fn parse(&mut self, objects: impl IntoIterator<Item = Arc<Object>>) -> Records {
-        let (mut known, mut records) = (std::mem::take(&mut self.0), Records::default());
+        let mut known = std::mem::take(&mut self.0);
+        let mut records = Records::default();
         for object in objects {
             let address = Arc::as_ptr(&object).addr();
             let record = known.remove(&address).map_or_else(|| parse(&object), |it| it.1);
@@ -138,7 +139,8 @@ impl Records {
             return Ok(RecordParser::default().parse(objects.map(Arc::new)));
         }
         cluster.live.try_with_client(async |client| {
-            let (mut objects, mut gaps) = (Vec::new(), Vec::new());
+            let mut objects = Vec::new();
+            let mut gaps = Vec::new();
 let mut from_events = None;
 for kind in kinds {
                 let namespace = if *kind == HISTORY_PAGE { "" } else { namespace };
@@ -218,7 +220,8 @@ pub(crate) fn not_installed(kind: &str) -> String {
 async fn list(client: &Client, kind: &str, namespace: &str) -> anyhow::Result<Vec<Arc<Object>>> {
     let api = DynamicClient::new(client.clone()).api(&firebreak_ref(kind, namespace, ""));
     let api = api.map_err(|error| anyhow!("{error}"))?;
-    let (mut params, mut objects) = (ListParams::default().limit(LIST_LIMIT), Vec::new());
+    let mut params = ListParams::default().limit(LIST_LIMIT);
+    let mut objects = Vec::new();
     loop {
         let list = with_timeout(api.list(&params)).await?;
         for item in &list.items {

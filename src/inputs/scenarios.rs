@@ -16,7 +16,8 @@ pub fn read_document(file: &Path) -> anyhow::Result<Document> {
     let text =
         files::read_file(file).map_err(|cause| anyhow::anyhow!("{}: {cause}", file.display()))?;
     let mut documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-    let (first, rest) = (documents.next(), documents.next());
+    let first = documents.next();
+    let rest = documents.next();
     match (first, rest) {
         (Some(Ok(document)), None) => Ok(document),
         (Some(Err(error)), _) => bail!("{}:{error}", file.display()),

@@ -27,7 +27,8 @@ const OTHER_CLUSTER_SCOPED: [(&str, &[&str]); 7] = [
 /// Whether objects of this kind are cluster-scoped.
 #[must_use]
 pub fn is_cluster_scoped(reference: &ObjectRef) -> bool {
-    let (group, kind) = (reference.group.as_str(), reference.kind.as_str());
+    let group = reference.group.as_str();
+    let kind = reference.kind.as_str();
     let mut webhook_kinds = resources().filter(|it| it.scope == Scope::Cluster);
     let mut others = OTHER_CLUSTER_SCOPED.iter();
     webhook_kinds.any(|it| (it.group, it.kind) == (group, kind))

@@ -102,7 +102,8 @@ impl ActiveExperiment {
     /// Whether this experiment is the given object. Compares names, and creation times if both are
     /// set.
     pub(super) fn is(&self, object: &Object) -> bool {
-        let (own, other) = (&self.experiment.object, object.reference());
+        let own = &self.experiment.object;
+        let other = object.reference();
         let created_at = creation_time(object);
         let same_time =
             created_at.is_none() || self.started.is_none() || created_at == self.started;

@@ -155,7 +155,8 @@ impl ClusterCache {
         if let Some(reason) = rbac_error {
             live.mark_rbac_unknown(&reason);
         }
-        let (unbounded, budgets) = (self.unlistable.unbounded(), self.unlistable.budgets());
+        let unbounded = self.unlistable.unbounded();
+        let budgets = self.unlistable.budgets();
         let trimmed_objects = self.trimmed_objects.as_ref();
         let trimmed_objects =
             trimmed_objects.map(|it| Arc::new(it.with_unlistable(self.unlistable.kinds())));

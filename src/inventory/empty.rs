@@ -45,7 +45,8 @@ impl EmptyWorkload {
     /// Whether pods created from its template would match a query. Unknown labels and annotations
     /// count as empty.
     fn matches(&self, query: &PodQuery) -> bool {
-        let (unlabelled, group) = (Labels::default(), &self.group);
+        let unlabelled = Labels::default();
+        let group = &self.group;
         let labels = self.labels.as_ref().unwrap_or(&unlabelled);
         let is_kind = |kind: &String| group.kind.eq_ignore_ascii_case(kind);
         let is_listed = |names: &Vec<String>| names.iter().any(|it| group.name == *it);

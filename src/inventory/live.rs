@@ -60,7 +60,8 @@ pub struct LiveChaos {
 impl LiveChaos {
     /// Adds the live or past experiment of an object.
     fn add(&mut self, object: &Object, inventory: &Inventory) {
-        let (finished, injected_at) = (is_finished(object), last_injection(object));
+        let finished = is_finished(object);
+        let injected_at = last_injection(object);
         match fault::read(object, inventory.referenced_objects()) {
             Ok(Some(experiment)) => {
                 let found = own_experiment(object, experiment, inventory);

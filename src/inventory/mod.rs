@@ -340,7 +340,8 @@ impl Inventory {
     /// Returns all units of the resource that this database is a unit of, or only the database
     /// itself if it is not a unit.
     pub fn units(&self, id: GroupId) -> impl Iterator<Item = GroupId> {
-        let (group, index) = (self.group(id), id.0 as usize);
+        let group = self.group(id);
+        let index = id.0 as usize;
         let same_resource =
             |it: &&Group| !group.unit.is_empty() && it.resource() == group.resource();
         let (before, rest) = self.resources.groups.split_at(index);

@@ -198,7 +198,8 @@ impl<'s> PodSearch<'s> {
 
     /// Returns the ID ranges to search, one for each occurrence of a namespace in the query.
     fn spans(&self) -> Vec<PodRange> {
-        let (inventory, namespaces) = (self.inventory, &self.query.namespaces);
+        let inventory = self.inventory;
+        let namespaces = &self.query.namespaces;
         let index = &inventory.resources.index;
         let is_match = |name: &str| inventory.selects_namespace(namespaces, name);
         match namespaces {
@@ -251,7 +252,8 @@ impl<'s> PodSearch<'s> {
     }
 
     fn matches(&self, id: PodId) -> bool {
-        let (pod, query) = (self.inventory.pod(id), self.query);
+        let pod = self.inventory.pod(id);
+        let query = self.query;
         query.labels.matches(&pod.labels)
             && !query.except.iter().any(|labels| labels.matches(&pod.labels))
             && annotations_match(query, pod)
@@ -325,7 +327,8 @@ fn owned_by(kind: &str, pod: &Pod) -> bool {
 /// after it and the scheduled minute.
 fn is_self_or_owner(object: &ObjectRef, pod: &Pod) -> bool {
     let owner = pod.workload();
-    let (kind, name) = (owner.kind.as_str(), owner.name.as_str());
+    let kind = owner.kind.as_str();
+    let name = owner.name.as_str();
     let itself = owner.api_group == object.group && kind == object.kind && name == object.name;
     let is_run = || {
         let rest = name.strip_prefix(object.name.as_str());

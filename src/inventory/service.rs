@@ -198,7 +198,8 @@ impl IpBlock {
     /// Parses `10.0.0.0/8`, `10.0.0.1`, `10.0.0.1:5432`, `[::1]:5432` and similar forms.
     pub(super) fn read(text: &str) -> Option<Self> {
         if let Some((address, prefix)) = text.split_once('/') {
-            let (address, prefix) = (address.parse().ok()?, prefix.parse().ok()?);
+            let address = address.parse().ok()?;
+            let prefix = prefix.parse().ok()?;
             return Some(Self { ip: address, prefix });
         }
         let host = text.rsplit_once(':').map_or(text, |(host, _)| host);

@@ -56,7 +56,8 @@ impl Store {
         let reference = object.reference();
         let interner = &mut self.interner;
         interner.collect_garbage();
-        let (ns, name) = (interner.string(namespace(object)), interner.string(&reference.name));
+        let ns = interner.string(namespace(object));
+        let name = interner.string(&reference.name);
         let kind = (reference.group.as_str(), reference.kind.as_str());
         if kind == kinds::POD {
             let facts = Arc::new(PodFacts::from_object(object, interner));
@@ -105,7 +106,8 @@ impl Store {
             return None;
         }
         let interner = &mut self.interner;
-        let (ns, name) = (interner.string(namespace(object)), interner.string(&reference.name));
+        let ns = interner.string(namespace(object));
+        let name = interner.string(&reference.name);
         let kinds = entry(&mut self.objects, &reference.group, interner);
         let by_namespace = entry(kinds, &reference.kind, interner);
         let names = by_namespace.entry(ns).or_default();
@@ -117,7 +119,8 @@ impl Store {
     /// Removes an object.
     pub(super) fn remove(&mut self, reference: &ObjectRef) {
         let kind = (reference.group.as_str(), reference.kind.as_str());
-        let (ns, name) = (namespace_or_default(&reference.namespace), reference.name.as_str());
+        let ns = namespace_or_default(&reference.namespace);
+        let name = reference.name.as_str();
         if kind == kinds::POD {
             remove_entry(&mut self.pods, ns, name);
         } else if kind == kinds::SERVICE {

@@ -21,7 +21,8 @@ impl Toleration {
     }
 
     fn read(toleration: &Value) -> Option<Self> {
-        let (key, value) = (text(toleration, "/key"), text(toleration, "/value"));
+        let key = text(toleration, "/key");
+        let value = text(toleration, "/value");
         let is_no_execute = matches!(text(toleration, "/effect"), "" | NO_EXECUTE);
         let has_time_limit = is_set(toleration, "/tolerationSeconds");
         let value = match text(toleration, "/operator") {

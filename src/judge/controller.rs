@@ -190,7 +190,8 @@ fn target_namespaces(object: &Object, referenced: &ReferencedObjects) -> Vec<Opt
 /// Every caller that deletes a pod is authorized to, so a controller is recognized by a permission
 /// that only it needs: writing the status of its own resources.
 fn pod_removal_controller_checks(request: &Request, inventory: &Inventory) -> Vec<Check> {
-    let (namespace, user) = (request.target.namespace.as_str(), &request.user);
+    let namespace = request.target.namespace.as_str();
+    let user = &request.user;
     let pod = inventory.find_pod(namespace, &request.target.name);
     let Some(pod) = pod.filter(|it| is_member(*it, inventory)) else {
         return Vec::new();

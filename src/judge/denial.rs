@@ -101,7 +101,8 @@ pub fn forbid(request: &Request, reason: Reason, field: &str, cause: &str) -> Ve
 
 /// Returns a violation that belongs to no policy and concerns no field.
 pub(crate) fn policy_independent(request: &Request, reason: Reason, message: &str) -> Violation {
-    let (object, problem) = (request.target.clone(), Unreadable::new("", message, ""));
+    let object = request.target.clone();
+    let problem = Unreadable::new("", message, "");
     Violation {
         reason,
         policy: String::new(),

@@ -163,13 +163,16 @@ impl JudgeContext<'_> {
     /// Returns true if the request comes from a controller, or has no user, as when files are
     /// judged.
     fn is_by_controller(self) -> bool {
-        let (user, trust) = (&self.request.user, self.policies.trust());
+        let user = &self.request.user;
+        let trust = self.policies.trust();
         let is_recognized = fault::is_system_account(user) || trust.is_operator(user);
         is_recognized || user.name.is_empty() || trust.is_tool(user)
     }
 
     fn verdict(self) -> Verdict {
-        let (request, inventory, trust) = (self.request, self.inventory, self.policies.trust());
+        let request = self.request;
+        let inventory = self.inventory;
+        let trust = self.policies.trust();
         let class = match &request.object {
             Some(eviction) if self.policies.judges_autoscaler(request) => {
                 request_class::classify_judged_removal(&request.user, eviction, trust)
@@ -256,7 +259,8 @@ impl JudgeContext<'_> {
 
     /// Names the setting to use if a denied request looks like a controller's own.
     fn controller_hint(self) -> Option<String> {
-        let (user, new) = (&self.request.user, self.request.object.as_ref()?);
+        let user = &self.request.user;
+        let new = self.request.object.as_ref()?;
         user.as_service_account().filter(|_| fault::is_tool_object(new) && !self.is_by_tool())?;
         let old = self.request.old_object.as_ref();
         let writes_status = old.is_some_and(|old| old.at(&["status"]) != new.at(&["status"]));

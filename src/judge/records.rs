@@ -28,7 +28,8 @@ impl JudgeContext<'_> {
         if !fault::writes_only_status(old, new) {
             return false;
         }
-        let (before, after) = (fault::records(old), fault::records(new));
+        let before = fault::records(old);
+        let after = fault::records(new);
         let is_pending = |record: &Value| record["phase"] != "Injected";
         if before.is_empty() {
             if let Some(ends) = traffic_ends(&admitted) {

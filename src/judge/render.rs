@@ -35,7 +35,8 @@ pub(crate) fn merge_violations<'v>(
 impl MergedViolation<'_> {
     /// Returns the violation on one line, for a warning.
     pub(crate) fn summary(&self) -> String {
-        let (reason, message) = (self.violation.reason_name(), &self.violation.message);
+        let reason = self.violation.reason_name();
+        let message = &self.violation.message;
         match self.violation.label_for(&self.policies) {
             Some(label) => format!("{reason} ({label}): {message}"),
             None => format!("{reason}: {message}"),

@@ -235,22 +235,27 @@ mod tests {
                 "appinfo": {"appns": "db", "applabel": label, "appkind": "statefulset"},
                 "experiments": [{"name": "pod-delete"}]})
         };
-        let (runs, stopped) = (engine("active", "app=a"), engine("stop", "app=a"));
+        let runs = engine("active", "app=a");
+        let stopped = engine("stop", "app=a");
         let other = engine("active", "app=b");
         let mut rewritten = runs.clone();
         rewritten["components"] = json!({"runner": {"resources": {}}});
         let mut earlier = runs.clone();
         earlier["annotationCheck"] = json!("false");
-        let (api, kind) = ("litmuschaos.io/v1alpha1", "ChaosEngine");
+        let api = "litmuschaos.io/v1alpha1";
+        let kind = "ChaosEngine";
         assert!(passes(LITMUS, api, kind, [&earlier, &rewritten]));
         assert!(passes(LITMUS, api, kind, [&runs, &stopped]));
         assert!(!passes(LITMUS, api, kind, [&stopped, &runs]));
         assert!(!passes(LITMUS, api, kind, [&runs, &other]));
         assert!(!passes(ARGO, api, kind, [&runs, &rewritten]));
 
-        let (open, closed) = (json!({"ingress": [{}]}), json!({"podSelector": {}}));
-        let (few, many) = (json!({"replicas": 1}), json!({"replicas": 3}));
-        let (idle, busy) = (json!({"template": {}}), json!({"template": {"spec": {}}}));
+        let open = json!({"ingress": [{}]});
+        let closed = json!({"podSelector": {}});
+        let few = json!({"replicas": 1});
+        let many = json!({"replicas": 3});
+        let idle = json!({"template": {}});
+        let busy = json!({"template": {"spec": {}}});
         for user in [ARGO, LITMUS] {
             assert!(
                 !passes(user, "networking.k8s.io/v1", "NetworkPolicy", [&open, &closed]),
@@ -270,7 +275,8 @@ mod tests {
                 "appinfo": {"appns": "db", "applabel": label, "appkind": "statefulset"},
                 "experiments": [{"name": "pod-delete"}]}})
         };
-        let (api, kind) = ("litmuschaos.io/v1alpha1", "ChaosSchedule");
+        let api = "litmuschaos.io/v1alpha1";
+        let kind = "ChaosSchedule";
         let original = schedule("", "app=a");
         for state in ["active", "complete"] {
             let updated = schedule(state, "app=a");
@@ -286,8 +292,10 @@ mod tests {
             json!({"definition": {"image": "litmuschaos/go-runner:3.20.0", "command": ["/bin/bash"],
                 "args": ["-c", format!("./experiments -name {fault}")]}})
         };
-        let (api, kind) = ("litmuschaos.io/v1alpha1", "ChaosExperiment");
-        let (kills, drains) = (definition("pod-delete"), definition("node-drain"));
+        let api = "litmuschaos.io/v1alpha1";
+        let kind = "ChaosExperiment";
+        let kills = definition("pod-delete");
+        let drains = definition("node-drain");
         assert!(!passes(LITMUS, api, kind, [&kills, &drains]));
         assert!(passes(LITMUS, api, kind, [&kills, &kills]));
     }
@@ -308,7 +316,8 @@ mod tests {
             old_object: Some(open.clone()),
             ..Request::create(new.clone(), User::named("engineer"))
         };
-        let (same, other) = (update(&open), update(&closed));
+        let same = update(&open);
+        let other = update(&closed);
         let class_of = |request| classify_request(request, Accounts::BUILT_IN);
         assert_eq!(class_of(&same), RequestClass::Pass("it is being deleted"));
         assert!(matches!(class_of(&other), RequestClass::Injection(_)));

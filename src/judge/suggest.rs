@@ -184,7 +184,8 @@ fn targets(fault: &Fault) -> Vec<&Target> {
 /// Returns the result of `attempt` for the largest count in `1..denied` for which it succeeds. A
 /// smaller count never does more harm, so a binary search works.
 fn largest_below<T>(mut denied: u64, attempt: impl Fn(u64) -> Option<T>) -> Option<T> {
-    let (mut allowed, mut best) = (0, None);
+    let mut allowed = 0;
+    let mut best = None;
     while denied > allowed + 1 {
         let middle = allowed + (denied - allowed) / 2;
         match attempt(middle) {

@@ -80,7 +80,8 @@ pub(crate) async fn stop<'a>(
         let depth = chaos.lineage(target).count();
         generations.entry(depth).or_default().push(target);
     }
-    let (mut attempts, mut progress) = (BTreeMap::<ObjectRef, Attempt>::new(), Vec::new());
+    let mut attempts = BTreeMap::<ObjectRef, Attempt>::new();
+    let mut progress = Vec::new();
     for generation in generations.into_values() {
         let mut requests = Vec::new();
         for target in &generation {
@@ -105,7 +106,8 @@ async fn stop_one(
     parent: Option<(&ChaosObject<'_>, Attempt)>,
     cause: &StopCause,
 ) -> Attempt {
-    let (object, method) = (target.object, StopMethod::of(target));
+    let object = target.object;
+    let method = StopMethod::of(target);
     let attempt = match &parent {
         _ if matches!(method, StopMethod::Manual { .. }) || method.is_requested(object) => {
             Attempt::NotSent

@@ -205,7 +205,8 @@ impl DynamicClient {
 
     /// Replaces an object, with a `resourceVersion` precondition.
     pub(crate) async fn replace(&self, object: &Object) -> Result<(), ApiError> {
-        let (api, name) = (self.api(object.reference())?, &object.reference().name);
+        let api = self.api(object.reference())?;
+        let name = &object.reference().name;
         let data: DynamicObject = serde_json::from_value(object.value().clone())
             .map_err(|error| ApiError::Unavailable(error.to_string()))?;
         with_timeout(api.replace(name, &PostParams::default(), &data)).await.map(drop)
@@ -239,15 +240,18 @@ impl DynamicClient {
             patch["metadata"]["resourceVersion"] =
                 object.value()["metadata"]["resourceVersion"].clone();
         }
-        let (api, name) = (self.api(object.reference())?, &object.reference().name);
-        let (params, patch) = (PatchParams::default(), Patch::Merge(patch));
+        let api = self.api(object.reference())?;
+        let name = &object.reference().name;
+        let params = PatchParams::default();
+        let patch = Patch::Merge(patch);
         with_timeout(api.patch_status(name, &params, &patch)).await.map(drop)
     }
 
     /// Applies a merge patch. A `uid` or `resourceVersion` in the patch acts as a precondition.
     pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), ApiError> {
         let params = PatchParams { dry_run: self.dry_run, ..PatchParams::default() };
-        let (api, patch) = (self.api(it)?, Patch::Merge(patch));
+        let api = self.api(it)?;
+        let patch = Patch::Merge(patch);
         with_timeout(api.patch(&it.name, &params, &patch)).await.map(drop)
     }
 
@@ -381,7 +385,8 @@ mod tests {
     #[test]
     fn missing_injection_permission_names_the_cluster_role() {
         let describe = |text: &str| {
-            let (code, message) = (403, text.to_owned());
+            let code = 403;
+            let message = text.to_owned();
             TargetingError::from(ApiError::Rejected { code, message }).message
         };
         let user = "User \"system:serviceaccount:firebreak:firebreak\"";

@@ -193,7 +193,8 @@ impl OnceEmitter {
             time: (self.now)(),
             series: None,
         };
-        let (client, emitted) = (self.client.clone(), Arc::clone(&self.emitted));
+        let client = self.client.clone();
+        let emitted = Arc::clone(&self.emitted);
         Some(tokio::spawn(async move {
             if let Err(failure) = with_timeout(event.create(client)).await {
                 tracing::debug!(event = event.name.as_str(), %failure, "failed to create Event");

@@ -61,7 +61,8 @@ async fn update(
     name: &str,
     change: impl Fn(&mut HistoryPage),
 ) -> Result<(), ApiError> {
-    let (api, params) = (Api::<HistoryPage>::all(client.clone()), PostParams::default());
+    let api = Api::<HistoryPage>::all(client.clone());
+    let params = PostParams::default();
     let mut result = Ok(());
     for _ in 0..MAX_ATTEMPTS {
         let stored = with_timeout(api.get_opt(name)).await?;

@@ -43,9 +43,11 @@ pub(super) struct OidcProvider {
 impl OidcProvider {
     /// Returns a client that adds a valid ID token to each request of `inner`.
     pub(super) fn authenticate(self, inner: Client) -> Client {
-        let (provider, namespace) = (Arc::new(self), inner.default_namespace().to_owned());
+        let provider = Arc::new(self);
+        let namespace = inner.default_namespace().to_owned();
         let service = tower::service_fn(move |mut request: Request<Body>| {
-            let (provider, inner) = (Arc::clone(&provider), inner.clone());
+            let provider = Arc::clone(&provider);
+            let inner = inner.clone();
             async move {
                 let header = provider.authorization().await;
                 let header = header.map_err(|it| kube::Error::Service(format!("{it:#}").into()))?;
@@ -112,7 +114,8 @@ impl OidcProvider {
         refresh_token: &str,
         with_header: bool,
     ) -> http::Result<Request<Vec<u8>>> {
-        let (id, secret) = (self.setting("client-id"), self.setting("client-secret"));
+        let id = self.setting("client-id");
+        let secret = self.setting("client-secret");
         let mut request = Request::post(endpoint);
         request = request.header(CONTENT_TYPE, "application/x-www-form-urlencoded");
         let mut form = form_urlencoded::Serializer::new(String::new());

@@ -247,7 +247,8 @@ fn parse_field<T: DeserializeOwned>(value: Option<&Value>, field: &str) -> Resul
 /// fault is reverted.
 fn parse_target_only(spec: &Value) -> Option<ExperimentRunSpec> {
     let frozen = spec.get("frozen")?;
-    let (database, workload) = (frozen.get("database"), frozen.get("workload"));
+    let database = frozen.get("database");
+    let workload = frozen.get("workload");
     let mut spec = spec.clone();
     spec["frozen"] = json!({"hypothesis": "", "database": database, "workload": workload});
     serde_json::from_value(spec).ok()

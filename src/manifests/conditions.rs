@@ -183,7 +183,8 @@ fn labelled(labels: &[&str]) -> String {
 
 /// Returns CEL that is true if the field at `path` was changed, added or removed.
 fn changed(path: &str) -> String {
-    let (new, old) = (present("object", path), present("oldObject", path));
+    let new = present("object", path);
+    let old = present("oldObject", path);
     format!("({new}) != ({old}) || ({new}) && object.{path} != oldObject.{path}")
 }
 

@@ -32,7 +32,8 @@ pub(super) fn webhooks(support: MatchConditionSupport) -> Vec<Value> {
         ];
     }
     let keys = json!(ANNOTATIONS);
-    let (new, old) = (annotation("object"), annotation("oldObject"));
+    let new = annotation("object");
+    let old = annotation("oldObject");
     let edits = format!(
         "oldObject == null || object.spec != oldObject.spec || ({keys} + ['{APPROVED_ANNOTATION}']).exists(key, {new} != {old})"
     );

@@ -48,7 +48,8 @@ fn ping_webhook() -> Value {
 #[must_use]
 pub fn deletion_configuration(conditions: MatchConditionSupport) -> Value {
     let entries = DELETIONS.iter().map(|removal| {
-        let (group, version) = ("", "v1");
+        let group = "";
+        let version = "v1";
         let rule =
             rule(group, version, &[removal.operation], &[removal.resource], Scope::Namespaced);
         let mut webhook = validating_webhook(removal.name, &json!([rule]), false, 1);

@@ -19,7 +19,8 @@ const SETTINGS: Settings = Settings {
     backups: "add `spec.backup.storages` and `spec.backup.schedule`",
     // The topology key defaults to the host name, and `advanced` replaces it.
     separates: |members| {
-        let (affinity, advanced) = (&members["affinity"], &members["affinity"]["advanced"]);
+        let affinity = &members["affinity"];
+        let advanced = &members["affinity"]["advanced"];
         let has_key = advanced.is_null() && affinity["antiAffinityTopologyKey"] != "none";
         Some(has_key || has_hard_rule(members, &advanced["podAntiAffinity"]))
     },

@@ -168,7 +168,8 @@ impl<'a> LimitContext<'a> {
         if shared.may_reach_more {
             let inventory = case.inventory;
             let covers = |id| {
-                let (group, hit) = (inventory.group(id), shared.hit(id));
+                let group = inventory.group(id);
+                let hit = shared.hit(id);
                 policy.protects.covers(group, hit, inventory)
             };
             context.addressable = addressable(case, covers);
@@ -435,7 +436,8 @@ mod tests {
         };
         let mut fixture = Fixture::new(2, 1);
         fixture.inventory = Inventory::from_objects(&[pod("a"), pod("b")], Origin::Recorded);
-        let (fault, second) = (fixture.fault().clone(), fixture.impact().clone());
+        let fault = fixture.fault().clone();
+        let second = fixture.impact().clone();
         fixture.experiment.faults.push(fault);
         fixture.blast.impacts.push(Impact { group: GroupId(1), faults: vec![1], ..second });
         let hits = |pod| FaultReach { candidates: vec![pod], ..FaultReach::default() };

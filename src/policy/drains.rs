@@ -41,7 +41,8 @@ pub(super) fn resolve(
     case: &PolicyCase<'_>,
     violations: &mut Vec<Violation>,
 ) {
-    let (request, target) = (case.request, &case.request.target);
+    let request = case.request;
+    let target = &case.request.target;
     let is_eviction = target.kind == "Eviction";
     let is_deletion = target.kind == "Pod" && request.object.is_none();
     if violations.is_empty() || !is_eviction && !is_deletion {

@@ -313,7 +313,8 @@ fn missing_account_hint(
 
 /// Validates the constraints on an exemption that its types do not express.
 fn validate(object: &Object, spec: &ExemptionSpec) -> Vec<Unreadable> {
-    let (field, mut errors) = (object.spec(), Vec::new());
+    let field = object.spec();
+    let mut errors = Vec::new();
     let mut reject_if = |invalid: bool, name: &'static str, accepted: &str| {
         errors.extend(invalid.then(|| field.get(name).unreadable(accepted)));
     };

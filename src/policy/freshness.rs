@@ -99,12 +99,14 @@ impl<'a> Freshness<'a> {
 
     /// Checks `maxAge`.
     pub(crate) fn check_age(self, rule: BackupRule) -> Option<BackupProblem> {
-        let (DurationString(limit), group) = (rule.max_age?, self.group);
+        let DurationString(limit) = rule.max_age?;
+        let group = self.group;
         let permitted = format_duration(limit);
         let (measured, message) = match (&self.database.backup, self.last_backup()) {
             (_, Some((_, age))) if age <= limit => return None,
             (_, Some((_, age))) => {
-                let (age, restore) = (format_seconds(age), self.describe_last_restore());
+                let age = format_seconds(age);
+                let restore = self.describe_last_restore();
                 let message = format!(
                     "the latest backup of {group} is {age} old, which exceeds the limit of {permitted}; {restore}"
                 );
@@ -172,7 +174,8 @@ impl<'a> Freshness<'a> {
             let cause = format!("its latest restorable time is in the future ({at})");
             return Some(unknown(&cause));
         };
-        let (measured, permitted) = (format_seconds(age), format_duration(limit));
+        let measured = format_seconds(age);
+        let permitted = format_duration(limit);
         (age > limit).then(|| {
             if !is_reported {
                 return unknown(&format!(
@@ -192,7 +195,8 @@ impl<'a> Freshness<'a> {
 
     /// Checks `maxRestoreTestAge`.
     pub(crate) fn check_restore_test(self, rule: BackupRule) -> Option<BackupProblem> {
-        let (DurationString(limit), group) = (rule.max_restore_test_age?, self.group);
+        let DurationString(limit) = rule.max_restore_test_age?;
+        let group = self.group;
         let permitted = format_duration(limit);
         let mut remedy =
             "run a SanctionedExperiment with `native.restore` on the database, then retry";

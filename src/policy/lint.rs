@@ -67,7 +67,8 @@ fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
 }
 
 fn unapproved(exemption: &super::Exemption, known: &[&PolicySet]) -> Option<Lint> {
-    let (name, spec) = (&exemption.name, exemption.spec());
+    let name = &exemption.name;
+    let spec = exemption.spec();
     let waits = |policy: &&String| known.iter().any(|set| exemption.awaits_approval(policy, set));
     let message = match spec.policies.iter().find(waits) {
         Some(policy) => format!(

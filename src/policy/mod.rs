@@ -86,7 +86,8 @@ pub struct PolicyCase<'a> {
 #[must_use]
 pub fn evaluate(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
     let mut violations = Vec::new();
-    let (facts, common) = (RuleInputs::of(case), SharedContext::of(case, policies));
+    let facts = RuleInputs::of(case);
+    let common = SharedContext::of(case, policies);
     for policy in policies.policies() {
         let context = LimitContext::new(policy, &common);
         if context.applies() {
@@ -105,7 +106,8 @@ pub fn evaluate(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
 /// none of their match conditions is false.
 #[must_use]
 pub fn applicable_policies<'p>(policies: &'p PolicySet, case: &PolicyCase<'_>) -> Vec<&'p str> {
-    let (facts, common) = (RuleInputs::of(case), SharedContext::of(case, policies));
+    let facts = RuleInputs::of(case);
+    let common = SharedContext::of(case, policies);
     let applies = |policy: &&Policy| {
         let context = LimitContext::new(policy, &common);
         let mut trial = RuleEvaluator::new(&policy.rules, &facts);

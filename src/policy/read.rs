@@ -95,7 +95,8 @@ pub(crate) fn schema_errors(object: &Object) -> Vec<Unreadable> {
 
 /// Returns the errors outside the spec.
 fn header_errors(object: &Object) -> Vec<Unreadable> {
-    let (root, reference) = (object.root(), object.reference());
+    let root = object.root();
+    let reference = object.reference();
     let mut errors = Vec::new();
     if reference.version != VERSION {
         let accepted = format!("{GROUP}/{VERSION}");

@@ -151,7 +151,8 @@ impl<'a> LargestFault<'a> {
         context: &LimitContext<'_>,
         group: &Group,
     ) -> Option<Remedy> {
-        let (inventory, reach) = (context.inventory(), context.reach(self.index)?);
+        let inventory = context.inventory();
+        let reach = context.reach(self.index)?;
         let Writer::Known(primaries) = &group.database.as_ref()?.writer else {
             return None;
         };
@@ -392,7 +393,8 @@ mod tests {
     #[test]
     fn remedy_applies_to_first_fault_with_most_hits() {
         let mut fixture = Fixture::new(10, 6);
-        let (fault, reach) = (fixture.fault().clone(), fixture.blast.faults[0].clone());
+        let fault = fixture.fault().clone();
+        let reach = fixture.blast.faults[0].clone();
         fixture.experiment.faults.push(fault);
         fixture.blast.faults.push(reach);
         let set = PolicySet::compile(&[policy(&json!({}))]).unwrap();

@@ -90,7 +90,8 @@ impl Validator<'_> {
 
     /// Validates a map with fixed keys. As in the API server, a null field counts as absent.
     fn fields(&mut self, schema: &Value, field: &Field<'_>) -> Value {
-        let (mut repaired, mut written) = (Map::new(), Vec::new());
+        let mut repaired = Map::new();
+        let mut written = Vec::new();
         for (key, entry) in field.entries().unwrap_or_default() {
             let name = match schema["properties"].get(key) {
                 Some(_) => Some(key),

@@ -101,13 +101,15 @@ impl PolicySet {
 /// Denies declared chaos that would reserve another team's database, although RBAC gives its
 /// ServiceAccount no access there.
 pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation> {
-    let (case, inventory) = (context.case, context.inventory());
+    let case = context.case;
+    let inventory = context.inventory();
     if !context.policy.teams.isolate || !case.experiment.declared || inventory.is_from_manifests() {
         return Vec::new();
     }
     let source = &case.experiment.object.namespace;
     let violation = |reached: &ReachedGroup<'_>| {
-        let (group, target) = (reached.group, reached.group.namespace.as_str());
+        let group = reached.group;
+        let target = reached.group.namespace.as_str();
         if group.database.is_none() || !context.policies().excludes(target, source, inventory) {
             return None;
         }

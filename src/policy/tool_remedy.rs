@@ -164,7 +164,8 @@ fn primaries<'c>(context: &LimitContext<'c>, violation: &Violation) -> Option<&'
 
 /// Returns a remedy that keeps a fault away from the primary.
 fn spare_primary(context: &LimitContext<'_>, violation: &Violation) -> Option<Remedy> {
-    let (inventory, tool) = (context.inventory(), context.case.experiment.tool);
+    let inventory = context.inventory();
+    let tool = context.case.experiment.tool;
     let primaries = primaries(context, violation).filter(|_| !violation.field.is_empty())?;
     let mut reached = context.reached.iter();
     let reached = reached.find(|it| Some(it.impact.group) == violation.group)?;
@@ -191,7 +192,8 @@ fn spare_primary(context: &LimitContext<'_>, violation: &Violation) -> Option<Re
 
 /// Returns the remedy for memory stress that reaches other pods because a target has no limit.
 fn limit_memory(context: &LimitContext<'_>, violation: &Violation) -> Option<Remedy> {
-    let (experiment, inventory) = (context.case.experiment, context.inventory());
+    let experiment = context.case.experiment;
+    let inventory = context.inventory();
     let spills = |(index, fault): &(usize, &Fault)| {
         fault.action == Action::MemoryStress
             && Spillover::of(fault, experiment.tool) == Spillover::Nobody

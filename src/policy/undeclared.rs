@@ -34,7 +34,8 @@ pub(crate) fn evaluate_suspicion(policies: &PolicySet, case: &PolicyCase<'_>) ->
 
 /// Returns true if the policy protects a database within reach. A fault without a known target can reach any.
 fn protects_reachable_database(policy: &Policy, case: &PolicyCase<'_>) -> bool {
-    let (inventory, blast) = (case.inventory, case.blast);
+    let inventory = case.inventory;
+    let blast = case.blast;
     let protects = |id: GroupId| {
         let group = inventory.group(id);
         group.database.is_some() && policy.protects.covers(group, &[], inventory)

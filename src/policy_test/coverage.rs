@@ -139,7 +139,8 @@ impl Coverage {
     /// Builds the coverage report. `min_percent` is the required percentage, if any.
     #[must_use]
     pub fn report(&self, min_percent: Option<usize>) -> CoverageReport {
-        let (all, missing) = (self.clauses.len(), self.missing());
+        let all = self.clauses.len();
+        let missing = self.missing();
         let violated = all - missing.len();
         CoverageReport {
             all,

@@ -59,7 +59,8 @@ fn test_entry(result: &TestResult, repo: &RepoRoot) -> ReportEntry {
 /// `below_minimum`.
 fn untested_entry(missing: &UncoveredClause, below_minimum: bool, repo: &RepoRoot) -> ReportEntry {
     let location = repo.start(&missing.source);
-    let (name, reason) = (missing.name(), missing.reason());
+    let name = missing.name();
+    let reason = missing.reason();
     let (severity, status) = if below_minimum {
         (Severity::Error, EntryStatus::Wrong("untested"))
     } else {

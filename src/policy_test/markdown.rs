@@ -197,7 +197,8 @@ impl MarkdownParser<'_> {
     /// Parses the requests of an `object` block.
     fn parse_requests(&self, block: &Block) -> Result<Vec<TestRequest>, Vec<InputFailure>> {
         let fail = |message: String| vec![self.sheet.failure(block.line, message)];
-        let (mut user, mut now) = (User::default(), self.now);
+        let mut user = User::default();
+        let mut now = self.now;
         let mut options = block.options.iter();
         while let Some(option) = options.next() {
             match option.split_once('=') {
@@ -234,8 +235,10 @@ fn line_of(text: &str, offset: usize) -> usize {
 
 /// Splits Markdown into sections: one for the text before the first heading, and one per heading.
 fn sections(text: &str) -> Vec<Section> {
-    let (mut done, mut section) = (Vec::new(), Section::default());
-    let (mut in_heading, mut in_block) = (false, false);
+    let mut done = Vec::new();
+    let mut section = Section::default();
+    let mut in_heading = false;
+    let mut in_block = false;
     for (event, range) in Parser::new(text).into_offset_iter() {
         if let Event::Start(Tag::Heading { level, .. }) = &event {
             in_heading = true;

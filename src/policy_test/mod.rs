@@ -189,7 +189,9 @@ impl Session<'_> {
     }
 
     fn parse_file(&self, test_file: &TestFile) -> ParsedTests {
-        let (cache, base, now) = (&self.cache, &self.base, self.args.now);
+        let cache = &self.cache;
+        let base = &self.base;
+        let now = self.args.now;
         if update::is_yaml(&test_file.path) {
             let parser = YamlParser { sheet: test_file, shelf: cache, base, now };
             parser.parse()

@@ -90,7 +90,8 @@ impl TestReport {
     /// Fails if the output cannot be written.
     pub fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in self.results.iter().filter(|it| it.outcome != "passed") {
-            let (source, name) = (&result.source, escape_to_one_line(&result.name));
+            let source = &result.source;
+            let name = escape_to_one_line(&result.name);
             let head = format!("{source}: {name}: {}", result.outcome);
             writeln!(out, "{}", Paint::failure(&head))?;
             for line in &result.difference {
@@ -107,7 +108,8 @@ impl TestReport {
         }
         if let Some(coverage) = &self.coverage {
             for missing in &coverage.missing {
-                let (name, reason) = (missing.name(), missing.reason());
+                let name = missing.name();
+                let reason = missing.reason();
                 writeln!(out, "{}: {name}: {reason}", missing.source)?;
             }
             writeln!(out, "{}", coverage_summary(coverage))?;
@@ -125,7 +127,8 @@ impl TestReport {
             writeln!(out, "- {}", escape(&failure.to_string()))?;
         }
         for result in self.results.iter().filter(|it| it.outcome != "passed") {
-            let (location, name) = (code(&result.source.to_string()), escape(&result.name));
+            let location = code(&result.source.to_string());
+            let name = escape(&result.name);
             let difference = fenced("diff", &escape_invisible(&result.difference.join("\n")));
             write!(out, "\n{location} {name}: {}\n\n{difference}", result.outcome)?;
         }
@@ -134,7 +137,8 @@ impl TestReport {
         };
         writeln!(out, "\n<details><summary>{}</summary>\n", coverage_summary(coverage))?;
         for missing in &coverage.missing {
-            let (location, name) = (code(&missing.source.to_string()), missing.name());
+            let location = code(&missing.source.to_string());
+            let name = missing.name();
             writeln!(out, "- {location} {}: {}", escape(&name), missing.reason())?;
         }
         writeln!(out, "\n</details>")

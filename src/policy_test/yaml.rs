@@ -158,7 +158,8 @@ impl YamlParser<'_> {
             });
             loaded.collect::<Result<Vec<Rc<ManifestSet>>, Vec<InputFailure>>>()
         };
-        let (policies, world) = (load_all("policies", policies)?, load_all("world", world)?);
+        let policies = load_all("policies", policies)?;
+        let world = load_all("world", world)?;
         Ok(outer.with_world(&world).with_policies(&policies))
     }
 

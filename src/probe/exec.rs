@@ -71,7 +71,8 @@ impl ExecProbe {
             ProbeError::Failed(format!("failed to exec in {pod}: {}", describe_api_error(&error)))
         })?;
         let status = process.take_status();
-        let (out, err) = (process.stdout(), process.stderr());
+        let out = process.stdout();
+        let err = process.stderr();
         let status = async {
             match status {
                 Some(status) => status.await,

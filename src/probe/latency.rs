@@ -67,7 +67,8 @@ fn bucket(micros: u64) -> usize {
 /// Returns the largest value in a bucket.
 fn upper_bound(bucket: usize) -> u64 {
     let bucket = u64::try_from(bucket).unwrap_or(u64::MAX);
-    let (doublings, part) = (bucket / SUB_BUCKETS, bucket % SUB_BUCKETS);
+    let doublings = bucket / SUB_BUCKETS;
+    let part = bucket % SUB_BUCKETS;
     if doublings == 0 { part } else { ((SUB_BUCKETS + part + 1) << (doublings - 1)) - 1 }
 }
 

@@ -413,7 +413,8 @@ impl RunState {
 
 impl Measurements {
     fn add(&mut self, other: &Self) {
-        let (to, from) = (&mut self.traffic, &other.traffic);
+        let to = &mut self.traffic;
+        let from = &other.traffic;
         to.asked = to.asked.saturating_add(from.asked);
         to.failed = to.failed.saturating_add(from.failed);
         to.lost = to.lost.saturating_add(from.lost);

@@ -143,11 +143,13 @@ async fn sample_forever(
             it.credentials.get_or_refresh(read).await
         });
         let credentials = join_all(loading).await;
-        let (started, sampled_at) = (Instant::now(), now());
+        let started = Instant::now();
+        let sampled_at = now();
         let members = shared.state().members.clone();
         let samples = members.into_iter().enumerate().map(|(index, member)| {
             let was_read = shared.state().history.has_answered(&member.name);
-            let (logins, credentials) = (&logins, &credentials);
+            let logins = &logins;
+            let credentials = &credentials;
             async move {
                 let state = if index < MAX_MEMBERS {
                     read_member(logins, credentials, &member, was_read).await

@@ -157,7 +157,8 @@ fn group_member(variables: &Row, members: &[Row], seconds: Option<u64>) -> Serve
     }
     let reachable = members.iter();
     let reachable = reachable.filter(|it| it.text("member_state") != "UNREACHABLE");
-    let (reachable, size) = (reachable.count(), members.len());
+    let reachable = reachable.count();
+    let size = members.len();
     if reachable * 2 <= size {
         return ServerState {
             writable: false,

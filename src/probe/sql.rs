@@ -314,7 +314,8 @@ impl WriteState {
     /// Returns the query that counts rows. Its SQL comment stops a proxy from routing it to a
     /// replica.
     fn select_sql(&self) -> String {
-        let (filter, first) = (self.own_rows_filter(), self.writes().first_seq());
+        let filter = self.own_rows_filter();
+        let first = self.writes().first_seq();
         format!(
             "/*NO LOAD BALANCE*/ SELECT seq, count(*) FROM firebreak_probe \
              WHERE {filter} AND seq >= {first} GROUP BY seq"

@@ -162,7 +162,8 @@ mod tests {
 
     #[test]
     fn literals_and_label_keys_are_hashed_but_fields_are_not() {
-        let (team, orders) = (name("acmeteam"), name("orders"));
+        let team = name("acmeteam");
+        let orders = name("orders");
         let found = hashed(
             "object.metadata.labels.acmeteam == 'orders' && labels[\"acmeteam\"] != '' && x.orders",
         );

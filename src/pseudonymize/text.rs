@@ -111,7 +111,8 @@ mod tests {
 
     #[test]
     fn compound_names_are_composed_of_hashed_parts() {
-        let (one, other) = (hashed("orders"), hashed("billing"));
+        let one = hashed("orders");
+        let other = hashed("billing");
         assert_ne!(one, "orders");
         assert_eq!(hashed("orders-billing.orders_0/x"), format!("{one}-{other}.{one}_0/x"));
         assert_eq!(hashed("orders-pxc-0"), format!("{one}-pxc-0"));

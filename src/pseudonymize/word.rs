@@ -140,7 +140,8 @@ fn cycle_walk(key: Key, word: &str, alphabet: &[u8], accept: impl Fn(&str) -> bo
 fn permute(key: Key, word: &str, alphabet: &[u8]) -> String {
     let middle = word.len() / 2;
     let (left, right) = word.split_at_checked(middle).unwrap_or((word, ""));
-    let (mut left, mut right) = (left.to_owned(), right.to_owned());
+    let mut left = left.to_owned();
+    let mut right = right.to_owned();
     for round in 0..FEISTEL_ROUNDS {
         left = add_offset(&left, alphabet, seed(key, &[round, size(word)], &right));
         (left, right) = (right, left);

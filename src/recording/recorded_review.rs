@@ -245,7 +245,8 @@ impl ReplayInputs {
             let policies = policies.with_recognition(view.policies.trust().recognition);
             view.policies = policies.with_accounts(accounts).into();
         }
-        let (request, now) = (&self.request, self.now);
+        let request = &self.request;
+        let now = self.now;
         let context = Context::new(Occasion::Replay, &view.inventory, &view.policies);
         let alone = admit(context, request, now).verdict;
         // A request that is denied anyway reserves nothing, so other reservations are not

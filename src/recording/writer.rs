@@ -116,7 +116,8 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
 
 /// Records the inputs of a verdict other than objects.
 fn record_context(recording: &mut RecordedReview, inputs: &JudgeInputs, trimmed: &TrimmedObjects) {
-    let (inventory, policies) = (&inputs.view.inventory, &inputs.view.policies);
+    let inventory = &inputs.view.inventory;
+    let policies = &inputs.view.policies;
     let accounts = policies.accounts();
     recording.accounts =
         RecordedAccounts { tools: accounts.tools.clone(), operators: accounts.operators.clone() };

@@ -68,7 +68,9 @@ impl UnprotectedDatabase {
 /// database.
 #[must_use]
 pub fn preview(input: &DatabaseQuery<'_>) -> Option<BackupPreview> {
-    let (request, defaults, context) = (&input.subject.request, input.defaults, input.known);
+    let request = &input.subject.request;
+    let defaults = input.defaults;
+    let context = input.known;
     let before = request.object.clone()?;
     database_kind(&before)?;
     let injection = backup::inject(request, defaults, context);

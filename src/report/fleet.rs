@@ -18,7 +18,8 @@ impl Fleet {
         run: impl Fn(&C, &mut dyn Write) -> anyhow::Result<T> + Clone + Send + 'static,
         out: &mut dyn Write,
     ) -> anyhow::Result<Responses<T>> {
-        let (mut calls, mut written) = (self.start(command, run), Ok(()));
+        let mut calls = self.start(command, run);
+        let mut written = Ok(());
         while let Some(batch) = calls.next_batch() {
             for (cluster, text) in batch.output {
                 written = written.and_then(|()| self.write_lines(cluster, &text, out));
@@ -35,7 +36,8 @@ impl Fleet {
         text: &str,
         out: &mut dyn Write,
     ) -> io::Result<()> {
-        let (label, width) = (escape_ci_commands(&escape_to_one_line(cluster)), self.name_width());
+        let label = escape_ci_commands(&escape_to_one_line(cluster));
+        let width = self.name_width();
         for line in text.lines().filter(|line| !line.is_empty()) {
             writeln!(out, "{label:<width$}  {line}")?;
         }
@@ -56,7 +58,8 @@ impl Fleet {
         out: &mut dyn Write,
     ) -> anyhow::Result<Responses<T>> {
         let mut calls = self.start(command, move |command, _| read(command));
-        let (mut header, mut widths) = (Some(("CLUSTER", header.map(str::to_owned))), [0; N]);
+        let mut header = Some(("CLUSTER", header.map(str::to_owned)));
+        let mut widths = [0; N];
         let name_width = self.name_width().max("CLUSTER".len());
         while let Some(batch) = calls.next_batch() {
             let mut lines = Vec::new();

@@ -49,7 +49,8 @@ fn clauses_by_object(version: &PolicyVersion) -> BTreeMap<ObjectKey, Vec<Clause>
 /// Returns every policy and Exemption that was added, removed or changed, sorted by kind and name.
 #[must_use]
 pub fn diff_policies(before: &PolicyVersion, after: &PolicyVersion) -> Vec<PolicyChange> {
-    let (before, after) = (clauses_by_object(before), clauses_by_object(after));
+    let before = clauses_by_object(before);
+    let after = clauses_by_object(after);
     let names: BTreeSet<&ObjectKey> = before.keys().chain(after.keys()).collect();
     let changes = names.into_iter().filter_map(|name| {
         let [before, after] = [before.get(name), after.get(name)];

@@ -46,7 +46,9 @@ pub fn read_files(
     let mut arguments = vec![commit, "--"];
     arguments.extend(roots.iter().map(|path| trim_slash(path)));
     let mut pending = ls_tree("", &arguments)?;
-    let (mut reader, mut contents, mut visited) = (CatFile::start()?, Vec::new(), BTreeSet::new());
+    let mut reader = CatFile::start()?;
+    let mut contents = Vec::new();
+    let mut visited = BTreeSet::new();
     while let Some(TreeEntry { path, is_link }) = pending.pop() {
         if !is_link && !filter(&path) {
             continue;
@@ -151,7 +153,8 @@ impl CatFile {
             .stdout(Stdio::piped())
             .spawn()
             .context("failed to run git")?;
-        let (stdin, stdout) = (git.stdin.take(), git.stdout.take());
+        let stdin = git.stdin.take();
+        let stdout = git.stdout.take();
         Ok(Self {
             git,
             stdin: stdin.context("failed to open stdin of git")?,

@@ -22,7 +22,8 @@ const MAX_REASONS: usize = 3;
 /// Fails if the output cannot be written.
 pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let summary = &report.summary;
-    let (denied, allowed) = (summary.denied, summary.allowed);
+    let denied = summary.denied;
+    let allowed = summary.allowed;
     writeln!(out, "### Chaos policies: {denied} newly denied, {allowed} newly allowed\n")?;
     writeln!(out, "{} to {}: {}.\n", code(&report.from), code(&report.to), counts(report))?;
     let failures = report.failures.iter();
@@ -63,7 +64,8 @@ fn write_collapsed(
 }
 
 fn row(change: &ObjectChange) -> String {
-    let (before, after) = (change.before.decision, change.after.decision);
+    let before = change.before.decision;
+    let after = change.after.decision;
     let object = code(&change.object.to_string());
     format!("| {object} | {before} | {after} | {} |", reasons_cell(change))
 }
@@ -97,6 +99,7 @@ fn describe_clause_change(change: &ClauseChange) -> String {
     let cell = |it: &Option<serde_json::Value>| {
         it.as_ref().map_or_else(|| "unset".to_owned(), |it| code(&format_value(it)))
     };
-    let (before, after) = (cell(&change.before), cell(&change.after));
+    let before = cell(&change.before);
+    let after = cell(&change.after);
     format!("{} changed from {before} to {after}", code(&change.clause))
 }

@@ -79,14 +79,16 @@ impl ReviewArgs {
         let before = self.version(&self.from)?;
         let after = self.version(&self.to)?;
         if before.set.is_empty() && after.set.is_empty() {
-            let (from, to) = (&self.from, &self.to);
+            let from = &self.from;
+            let to = &self.to;
             bail!("no BlastRadiusPolicy in {from} or {to}, expected at least one");
         }
         // A new directory exists in only one version, so a path must be missing from both to be an
         // error.
         let mut missing = before.missing.iter();
         if let Some(path) = missing.find(|it| after.missing.contains(it)) {
-            let (from, to) = (&self.from, &self.to);
+            let from = &self.from;
+            let to = &self.to;
             bail!(
                 "--policy {path:?} not found in {from} or {to}, expected a path in at least one of them"
             );
@@ -116,7 +118,8 @@ impl ReviewArgs {
     }
 
     fn outcome(&self, report: &ReviewReport) -> Outcome {
-        let (denied, allowed) = (report.summary.denied, report.summary.allowed);
+        let denied = report.summary.denied;
+        let allowed = report.summary.allowed;
         let change = [(ChangeKind::Denied, denied), (ChangeKind::Allowed, allowed)];
         let failing = change.iter().filter(|(change, _)| self.fail_on.fails_on(*change));
         Outcome::from_counts(failing.map(|(_, count)| count).sum(), report.failures.len())

@@ -45,7 +45,8 @@ impl PolicyVersion {
                 git::read_files(&commit, search_paths, |path| is_discoverable(path, search_paths))?;
             (texts, missing_in_commit(&commit, search_paths)?)
         };
-        let (mut manifests, mut failures) = (Vec::new(), Vec::new());
+        let mut manifests = Vec::new();
+        let mut failures = Vec::new();
         let reader = ManifestReader::default();
         for (file, text) in texts.iter().filter(|(_, text)| may_contain_policies(text)) {
             let parsed = reader.read_discovered(file, text);

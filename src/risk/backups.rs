@@ -55,7 +55,8 @@ fn check_age(
     has_store: bool,
     findings: &mut Findings,
 ) {
-    let (database, configure) = (subject.database, subject.settings().backups);
+    let database = subject.database;
+    let configure = subject.settings().backups;
     let rule =
         BackupRule { max_age: Some(DurationString(limits.backup_age)), ..BackupRule::default() };
     let repair = if database.backup_schedules.is_empty() {

@@ -27,7 +27,8 @@ pub(super) fn allowed(budget: &DisruptionBudget, inventory: &Inventory) -> usize
 }
 
 pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findings: &mut Findings) {
-    let (inventory, settings) = (subject.inventory, subject.settings());
+    let inventory = subject.inventory;
+    let settings = subject.settings();
     if let Some(cause) = inventory.budgets_unavailable() {
         return findings
             .add(Reason::BudgetUnknown, cause)

@@ -29,7 +29,8 @@ pub(crate) struct Coverage<'r>(BTreeMap<GroupId, Vec<&'r ReportedRun>>);
 impl<'r> Coverage<'r> {
     /// Assigns runs, which are given newest first, to the groups that their targets name now.
     pub(crate) fn new(runs: impl Iterator<Item = &'r ReportedRun>, inventory: &Inventory) -> Self {
-        let (mut targets, mut groups) = (BTreeMap::new(), BTreeMap::<_, Vec<_>>::new());
+        let mut targets = BTreeMap::new();
+        let mut groups = BTreeMap::<_, Vec<_>>::new();
         for run in runs.filter(|it| it.conclusive) {
             let Some(it) = &run.target else { continue };
             let key = (&run.namespace, &it.namespace, &it.kind, &it.name, &it.unit);

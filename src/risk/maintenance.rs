@@ -60,7 +60,8 @@ pub(crate) fn lose(inventory: &Inventory, domains: &[(Domain, String)]) -> Vec<C
 }
 
 fn consequence(subject: &Subject<'_>, lost: &[PodId], unplaced: Option<&str>) -> Consequence {
-    let (loss, doubt) = (subject.lose(lost), unplaced.or(subject.doubt()));
+    let loss = subject.lose(lost);
+    let doubt = unplaced.or(subject.doubt());
     let safety = match doubt {
         _ if loss.is_outage() => Safety::Outage,
         Some(_) => Safety::Unknown,

@@ -27,7 +27,8 @@ pub(crate) fn linked_copies(clusters: &[&Inventory], is_partial: bool) -> Vec<Co
     // Databases with the same first source hold the same data. A switchover can form a cycle.
     let mut families = BTreeMap::<_, BTreeSet<_>>::new();
     for link in &links {
-        let (mut chain, mut next) = (BTreeSet::new(), Some(link.replica));
+        let mut chain = BTreeSet::new();
+        let mut next = Some(link.replica);
         while chain.insert(next)
             && let Some(source) = next.and_then(|database| sources.get(&database))
         {
@@ -57,7 +58,8 @@ pub(super) fn check(subject: &Subject<'_>, copies: &Copies, findings: &mut Findi
     // Members that have to be spread over zones are spread over nodes too.
     let mut is_enforced = false;
     for domain in Domain::ALL.into_iter().rev() {
-        let (kind, mut survives) = (domain.name(), true);
+        let kind = domain.name();
+        let mut survives = true;
         let domains = domain.split(&subject.healthy, subject.inventory);
         for (name, pods) in &domains {
             let Some(name) = name else {
@@ -176,7 +178,8 @@ fn add_loss(
     findings: &mut Findings,
 ) {
     let Some(harm) = loss.harm else { return };
-    let (settings, lost) = (subject.settings(), loss.impact.lost);
+    let settings = subject.settings();
+    let lost = loss.impact.lost;
     let fix = if harm == Harm::StallsWrites
         && subject.database.replication.waits_for == CommitWait::All
     {

@@ -96,7 +96,8 @@ impl Planner<'_> {
     }
 
     fn limit_by_budgets(&mut self) {
-        let (inventory, mut covered) = (self.inventory, BTreeSet::new());
+        let inventory = self.inventory;
+        let mut covered = BTreeSet::new();
         for budget in
             inventory.budgets().iter().filter(|budget| budget.primary_of(inventory).is_none())
         {
@@ -118,7 +119,8 @@ impl Planner<'_> {
                     format!("{name} and another one select the same pod, so it cannot be evicted"),
                 );
             }
-            let (hosts, limit) = (self.hosts(&pods), allowed(budget, inventory));
+            let hosts = self.hosts(&pods);
+            let limit = allowed(budget, inventory);
             for same in hosts.chunk_by(PartialEq::eq).filter(|same| same.len() > limit) {
                 if limit == 0 {
                     self.block(same[0], format!("{name} allows no eviction"));
@@ -197,7 +199,8 @@ impl Planner<'_> {
 
     /// Moves each primary out of the way, if possible to a member that no later wave evicts.
     fn plan_switchovers(&mut self) {
-        let (inventory, waves) = (self.inventory, &mut self.order.waves);
+        let inventory = self.inventory;
+        let waves = &mut self.order.waves;
         let wave_of: BTreeMap<PodId, usize> = waves
             .iter()
             .enumerate()
@@ -213,7 +216,8 @@ impl Planner<'_> {
                 }
                 continue;
             };
-            let (mut candidates, mut done) = (subject.healthy_standbys(), 0);
+            let mut candidates = subject.healthy_standbys();
+            let mut done = 0;
             candidates.push(primary);
             while let Some(&index) = wave_of.get(&primary)
                 && index >= done

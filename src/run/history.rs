@@ -203,7 +203,8 @@ impl RunSummary {
         spec: &ExperimentRunSpec,
         status: &ExperimentRunStatus,
     ) -> Self {
-        let (frozen, restore) = (spec.frozen.as_deref(), status.restore.as_ref());
+        let frozen = spec.frozen.as_deref();
+        let restore = status.restore.as_ref();
         let closed = status.since.filter(|_| status.phase == RunPhase::Closed);
         let recovery = status.recovery.as_ref().and_then(RecoveryStatus::bounds);
         Self {

@@ -193,8 +193,10 @@ mod tests {
             }],
             ..RunSubject::default()
         };
-        let (primary, down) = (subject(true, true), subject(false, true));
-        let (gone, unsure) = (RunSubject::default(), subject(true, false));
+        let primary = subject(true, true);
+        let down = subject(false, true);
+        let gone = RunSubject::default();
+        let unsure = subject(true, false);
         let mut series = RunSeries::default();
         for observed in
             [Some(&primary), Some(&primary), Some(&gone), None, Some(&down), Some(&unsure)]

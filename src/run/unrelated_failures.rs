@@ -47,7 +47,8 @@ fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
 
 fn is_proxy_of(pod: &Pod, member: &Pod) -> bool {
     DATABASE_OPERATORS.iter().flat_map(|operator| &operator.proxies).any(|labels| {
-        let (own, theirs) = (pod.label(labels.database), member.label(labels.database));
+        let own = pod.label(labels.database);
+        let theirs = member.label(labels.database);
         !own.is_empty() && own == theirs && labels.roles.contains(&pod.label(labels.role))
     })
 }

@@ -55,7 +55,8 @@ pub(super) fn auditor(
 
 /// Returns the leader task that reconciles backup objects and the status of BackupDefaults.
 pub(super) fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> LeaderTask {
-    let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
+    let client = deps.client.clone();
+    let views = Arc::clone(&deps.outlook);
     task((client, views, Arc::clone(injector)), |(client, views, injector)| {
         backup::run_on(views.changes(), client, injector, move || views.beside())
     })
@@ -64,7 +65,8 @@ pub(super) fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> Leader
 /// Returns the leader task that checks whether backup storage is reachable, for BackupDefaults that
 /// enable this.
 pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTask {
-    let (client, views) = (deps.client.clone(), Arc::clone(&deps.outlook));
+    let client = deps.client.clone();
+    let views = Arc::clone(&deps.outlook);
     task((client, views, namespace.to_owned()), |(client, views, namespace)| {
         backup::verify_on(views.changes(), client, namespace, move || views.beside())
     })
@@ -72,7 +74,8 @@ pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTa
 
 /// Creates the scheduler of sanctioned experiments.
 pub(super) fn scheduler(config: &Config, deps: &ServerDeps) -> Arc<Scheduler> {
-    let (client, now) = (deps.client.clone(), Arc::clone(&deps.now));
+    let client = deps.client.clone();
+    let now = Arc::clone(&deps.now);
     Arc::new(Scheduler::for_namespace(
         client,
         Arc::clone(&deps.outlook),

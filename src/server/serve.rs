@@ -186,8 +186,8 @@ impl Server {
         }
         match &config.certificates {
             CertificateSource::Files { certificate, key } => {
-                let (serving_cert, now) =
-                    (Arc::clone(&self.serving_cert), Arc::clone(&self.deps.now));
+                let serving_cert = Arc::clone(&self.serving_cert);
+                let now = Arc::clone(&self.deps.now);
                 let paths = [certificate.clone(), key.clone()];
                 let task =
                     files::reload_serving_cert(serving_cert, paths, now, files::POLL_INTERVAL);
@@ -207,7 +207,8 @@ impl Server {
     /// Sets up self-signed certificates. Every replica reads the Secret, and the leader reconciles
     /// it.
     fn add_self_signed_tasks(&mut self, target: secret::CertSecretConfig) {
-        let (serving_cert, now) = (Arc::clone(&self.serving_cert), Arc::clone(&self.deps.now));
+        let serving_cert = Arc::clone(&self.serving_cert);
+        let now = Arc::clone(&self.deps.now);
         let reload_task = secret::reload_serving_cert(
             target.clone(),
             serving_cert,
@@ -216,7 +217,8 @@ impl Server {
         );
         self.deps.tasks.push(Box::pin(reload_task));
         self.leader_tasks.push(Box::new(move || {
-            let (target, now) = (target.clone(), Arc::clone(&now));
+            let target = target.clone();
+            let now = Arc::clone(&now);
             Box::pin(secret::reconcile_loop(
                 target,
                 RotationConfig::default(),

@@ -75,8 +75,8 @@ pub(crate) fn breaches(
             continue;
         };
         // The number of serial targets was fixed when the fault started, and was at least one.
-        let (experiment, referenced) =
-            (Experiment::clone(&active.experiment), inventory.referenced_objects());
+        let experiment = Experiment::clone(&active.experiment);
+        let referenced = inventory.referenced_objects();
         let mut experiment = fault::with_serial_durations(experiment, it.object, referenced, |_| 1);
         if it.object.controller().is_some() {
             end_with_workflow(&mut experiment, it.object, inventory);
@@ -130,7 +130,8 @@ impl Baseline {
         };
         let mut live = inventory.active().to_vec();
         live.retain(|it| !is_delegated(&it.experiment.object));
-        let (mut victims, mut removed) = (BTreeSet::new(), BTreeMap::new());
+        let mut victims = BTreeSet::new();
+        let mut removed = BTreeMap::new();
         let mut hits = BTreeMap::<GroupId, u32>::new();
         for active in &live {
             let blast = blast::measure(&active.experiment, &idle);
@@ -146,7 +147,8 @@ impl Baseline {
             // After a failover that the fault caused, replicas report the old timeline for a while.
             baseline.inventory.ignore_timelines(id);
             // Without an operator, nothing reports a database as unhealthy when a member fails.
-            let (group, failed) = (baseline.inventory.group(id), baseline.other_failures(id));
+            let group = baseline.inventory.group(id);
+            let failed = baseline.other_failures(id);
             if group.database.is_some() && failed > 0 && (failed + hits) * 2 >= group.size {
                 let reason = "another member is down, so no majority is left with this fault";
                 baseline.inventory.mark_database_unhealthy(id, reason);

@@ -58,8 +58,10 @@ impl<'a> ExistingChaos<'a> {
         let is_owned = |it: &Object| {
             it.controller().is_some() && fault::is_workload(it) && !it.is("batch", "Job")
         };
-        let (mut found, mut others) = (Self::default(), Vec::new());
-        let (mut rules, mut of_engines) = (Vec::new(), Vec::new());
+        let mut found = Self::default();
+        let mut others = Vec::new();
+        let mut rules = Vec::new();
+        let mut of_engines = Vec::new();
         for object in objects {
             let is_of_engine = object.label(STOP_LABEL).is_some();
             if is_of_engine && fault::is_workload(object) {

@@ -19,7 +19,8 @@ pub(super) struct Remains {
 
 impl Remains {
     pub(super) fn of(chaos: &ChaosObject<'_>) -> Self {
-        let (object, reference) = (chaos.object, chaos.reference());
+        let object = chaos.object;
+        let reference = chaos.reference();
         let by_label = |kinds: &str, key: &str, value: &str| {
             let namespace = shell_quote(&reference.namespace);
             let selector = shell_quote(&format!("{key}={value}"));

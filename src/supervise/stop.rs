@@ -80,7 +80,8 @@ impl StopMethod {
             Self::Set(Switch { path, stopped, resumed, done })
         };
         let manual = |why, command| Self::Manual { why, command };
-        let (it, active) = (chaos.reference(), Some(json!("active")));
+        let it = chaos.reference();
+        let active = Some(json!("active"));
         match (it.group.as_str(), it.kind.as_str()) {
             _ if PodRules::of(chaos.object).is_some() => Self::Await,
             ("chaos-mesh.org", "Workflow") => set(ABORT, json!("true"), None, "aborted"),
@@ -167,7 +168,8 @@ impl StopMethod {
 
     /// Describes how far an object has stopped, after `attempt` to stop it.
     pub(crate) fn progress(&self, chaos: &ChaosObject<'_>, attempt: &Attempt) -> StoppedObject {
-        let (object, reference) = (chaos.object, chaos.reference());
+        let object = chaos.object;
+        let reference = chaos.reference();
         let is_deleted = object.is_terminating() || *attempt == Attempt::DeletedInstead;
         let done = match self {
             Self::Set(switch) if !is_deleted => switch.done,
@@ -203,7 +205,8 @@ pub(crate) fn restart_command(
     chaos: &ChaosObject<'_>,
     existing: &ExistingChaos<'_>,
 ) -> Option<String> {
-    let (object, ObjectRef { kind, namespace, name, .. }) = (chaos.object, chaos.reference());
+    let object = chaos.object;
+    let ObjectRef { kind, namespace, name, .. } = chaos.reference();
     let has_parent = existing.parent(chaos).is_some() || object.label(RUN_UID_LABEL).is_some();
     let is_over = object.is_terminating() || object.is("batch", "Job") && is_finished(object);
     StopMethod::of(chaos).resume_patch(object)?;
@@ -237,7 +240,8 @@ fn is_instant(chaos: &ChaosObject<'_>) -> bool {
 
 /// Whether the tool reports that nothing is in effect, for an object that was asked to stop.
 fn is_confirmed(chaos: &ChaosObject<'_>) -> bool {
-    let (object, it) = (chaos.object, chaos.reference());
+    let object = chaos.object;
+    let it = chaos.reference();
     match (it.group.as_str(), it.kind.as_str()) {
         // The children of a schedule are stopped and confirmed one by one.
         (_, "Schedule" | "ChaosSchedule" | "CronWorkflow" | "CronJob") => true,

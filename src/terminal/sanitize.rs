@@ -35,9 +35,11 @@ pub fn sanitize_text(text: &str) -> String {
     if !text.contains('\u{1b}') {
         return escape_ci_commands(&escape_invisible(text));
     }
-    let (mut output, mut rest) = (String::with_capacity(text.len()), text);
+    let mut output = String::with_capacity(text.len());
+    let mut rest = text;
     while let Some((before, coloured, after)) = split_colored(rest) {
-        let (before, coloured) = (escape_invisible(before), escape_invisible(coloured));
+        let before = escape_invisible(before);
+        let coloured = escape_invisible(coloured);
         output.extend([before.as_str(), COLOR_PREFIX, &coloured, COLOR_RESET]);
         rest = after;
     }

@@ -166,7 +166,8 @@ impl CaBundleInjector {
         patch: Vec<Value>,
     ) -> kube::Result<()> {
         let patch = serde_json::from_value(Value::Array(patch)).map_err(kube::Error::SerdeError)?;
-        let (patch, params) = (Patch::Json::<()>(patch), PatchParams::default());
+        let patch = Patch::Json::<()>(patch);
+        let params = PatchParams::default();
         let patched = match kind {
             ConfigurationKind::Validating => {
                 self.validating.patch(name, &params, &patch).await.map(drop)

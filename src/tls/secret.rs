@@ -107,7 +107,8 @@ pub async fn reload_serving_cert(
 
 /// Runs one reconcile pass to create the missing Secret.
 async fn create_missing(config: &CertSecretConfig, now: &Clock) {
-    let (rotation, mut injector) = (RotationConfig::default(), config.injector());
+    let rotation = RotationConfig::default();
+    let mut injector = config.injector();
     if let Err(error) = reconcile(config, &mut injector, &rotation, now, &mut None).await {
         tracing::warn!(
             error,
@@ -203,7 +204,8 @@ async fn write_secret(
     existing: Option<Secret>,
     state: &CertState,
 ) -> Result<(), String> {
-    let (secrets, create) = (config.secrets(), existing.is_none());
+    let secrets = config.secrets();
+    let create = existing.is_none();
     let mut secret = existing.unwrap_or_else(|| Secret {
         metadata: ObjectMeta { name: Some(config.secret.clone()), ..ObjectMeta::default() },
         ..Secret::default()

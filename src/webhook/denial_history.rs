@@ -143,7 +143,8 @@ mod tests {
         let page = Arc::new(Mutex::new(json!({"metadata": {}, "spec": {}})));
         let stored = Arc::clone(&page);
         let service = tower::service_fn(move |request| respond(Arc::clone(&stored), request));
-        let (client, mut tasks) = (Client::new(service, "default"), Vec::new());
+        let client = Client::new(service, "default");
+        let mut tasks = Vec::new();
         let replicas = [(); 2].map(|()| DenialHistory::start(client.clone(), &mut tasks));
         tokio::spawn(futures::future::join_all(tasks));
         let denial = json!({"first": "2026-11-21T10:00:00Z", "last": "2026-11-21T10:00:00Z",

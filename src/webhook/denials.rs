@@ -167,7 +167,8 @@ pub(crate) fn denial_record(
     if request.dry_run || verdict.decision != Decision::Deny && !audit {
         return None;
     }
-    let (object, violations) = (regarding(request), denying(verdict));
+    let object = regarding(request);
+    let violations = denying(verdict);
     let merged = merge_violations(violations.iter().copied());
     let messages: Vec<&str> = merged.iter().map(|it| it.violation.message.as_str()).collect();
     // The API server gives each attempt to create an object with `generateName` a new name.
@@ -219,7 +220,8 @@ impl Causes {
     }
 
     fn add(&self, Denial { cause, note, at }: Denial) {
-        let (mut causes, now) = (self.lock(), Instant::now());
+        let mut causes = self.lock();
+        let now = Instant::now();
         causes.retain(|_, entry| now.duration_since(entry.last_received) < CAUSE_TTL);
         let entry = causes.entry(cause.clone()).or_insert_with(|| Occurrences {
             note: String::new(),
@@ -245,7 +247,8 @@ impl Causes {
 /// Chooses a cause of the busiest user in the busiest namespace, so that a flood silences no other user.
 /// That is `new` if it is part of the flood, which limits the number of Events, or else the oldest.
 fn cause_to_drop(causes: &BTreeMap<Cause, Occurrences>, new: &Cause) -> Option<Cause> {
-    let (mut namespaces, mut users) = (BTreeMap::new(), BTreeMap::new());
+    let mut namespaces = BTreeMap::new();
+    let mut users = BTreeMap::new();
     for cause in causes.keys() {
         *namespaces.entry(&cause.object.namespace).or_insert(0) += 1;
         *users.entry(&cause.user).or_insert(0) += 1;

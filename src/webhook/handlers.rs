@@ -81,7 +81,8 @@ impl ValidatingWebhook {
     ) -> (Verdict, VerdictInputs) {
         let (verdict, inputs) = match self.special_verdict(request, lookups).await {
             Some((verdict, validator)) => {
-                let (now, judge_inputs) = ((self.now)(), Err(validator));
+                let now = (self.now)();
+                let judge_inputs = Err(validator);
                 (verdict, VerdictInputs { now, judged: judge_inputs })
             }
             None => self.judge_and_reserve(request, lookups, deadline).await,
@@ -165,7 +166,8 @@ impl ValidatingWebhook {
 
 /// Decides on one of firebreak's own objects.
 fn own_verdict(request: &Request, views: &dyn ViewSource, now: jiff::Timestamp) -> Verdict {
-    let (view, backups) = (views.view(now), views.beside());
+    let view = views.view(now);
+    let backups = views.beside();
     let context = Context {
         alongside: &backups.defaults_objects().collect::<Vec<_>>(),
         ..Context::new(Occasion::Apply, &view.inventory, &view.policies)
@@ -263,7 +265,8 @@ async fn record_users(
     uid: &str,
     request: &Request,
 ) -> Option<review::ReviewResponse> {
-    let (object, started) = (own_object(request)?, Instant::now());
+    let object = own_object(request)?;
+    let started = Instant::now();
     let view = webhook.outlook.view(jiff::Timestamp::now());
     let identities = identities(request, &view, &lookups.account)?;
     let denial = match &identities.denial {

@@ -260,7 +260,8 @@ impl JudgedRequest<'_> {
     /// duration, is not in the cache yet. The first child is created within milliseconds, and Chaos
     /// Mesh skips a step that is denied. The ledger already has the admitted parent.
     fn parent_not_cached(self) -> bool {
-        let (view, request) = (self.view, self.request);
+        let view = self.view;
+        let request = self.request;
         let Some(object) = &request.object else {
             return false;
         };

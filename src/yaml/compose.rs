@@ -174,7 +174,8 @@ impl Composer {
         let Some(target) = self.anchors.get(&anchor) else {
             return Err(position.error("alias refers to a value that contains the alias"));
         };
-        let (size, height) = (target.size, target.height);
+        let size = target.size;
+        let height = target.height;
         self.check_depth(height, position)?;
         self.charge(size, position)?;
         let Some(mut copy) = self.anchors.get(&anchor).cloned() else {

@@ -31,7 +31,8 @@ fn replace_lone_surrogates(text: &str) -> Option<String> {
         let digits = text.get(at..at + ESCAPE_BYTES)?.strip_prefix(r"\u")?;
         u16::from_str_radix(digits, 16).ok()
     };
-    let (mut replaced, mut next) = (None::<String>, 0);
+    let mut replaced = None::<String>;
+    let mut next = 0;
     for (at, _) in text.match_indices('\\') {
         if at < next {
             continue;
@@ -194,7 +195,8 @@ impl<'de> Visitor<'de> for ValueVisitor<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Self::Value, A::Error> {
-        let (mut items, mut positions) = (Vec::new(), Vec::new());
+        let mut items = Vec::new();
+        let mut positions = Vec::new();
         while let Some((value, position)) = list.next_element_seed(ValueSeed(self.input))? {
             items.push(value);
             positions.push(position);
@@ -203,7 +205,8 @@ impl<'de> Visitor<'de> for ValueVisitor<'_> {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
-        let (mut entries, mut positions) = (Map::new(), Vec::new());
+        let mut entries = Map::new();
+        let mut positions = Vec::new();
         while let Some((key, key_position)) = map.next_key_seed(ValueSeed(self.input))? {
             let Value::String(key) = key else {
                 return Err(A::Error::custom("invalid key, expected a string"));

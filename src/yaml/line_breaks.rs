@@ -24,14 +24,15 @@ struct Container {
 /// of the first line break for which there is no such text.
 pub(super) fn fold(text: &str) -> Result<String, usize> {
     let containers = containers(text);
-    let (mut folded, mut copied) = (String::new(), 0);
+    let mut folded = String::new();
+    let mut copied = 0;
     for (at, found) in text.match_indices(UNICODE_BREAKS) {
         let container = containers.get(containers.partition_point(|it| it.bytes.end <= at));
         let container = container.filter(|it| it.bytes.contains(&at)).ok_or(at)?;
         let before = text.get(copied..at).ok_or(at)?;
         let after = text.get(at + found.len()..).ok_or(at)?;
-        let (word_before, word_after) =
-            (before.trim_end_matches(BLANKS), after.trim_start_matches(BLANKS));
+        let word_before = before.trim_end_matches(BLANKS);
+        let word_after = after.trim_start_matches(BLANKS);
         if word_before.ends_with(['\n', '\r', '\\'])
             || word_after.is_empty()
             || word_after.starts_with(['\n', '\r'])

@@ -99,7 +99,8 @@ impl Positions {
     }
 
     fn walk<'p>(&self, path: &'p str) -> (&Positions, &'p str) {
-        let (mut found, mut rest) = (self, path);
+        let mut found = self;
+        let mut rest = path;
         while let Some((next, after)) = found.step(rest) {
             (found, rest) = (next, after);
         }

@@ -47,7 +47,9 @@ struct ParseFailure {
 }
 
 fn first_error(text: &str) -> Option<ParseFailure> {
-    let (mut columns, mut root_indent, mut last_event) = (Vec::<usize>::new(), None, 0);
+    let mut columns = Vec::<usize>::new();
+    let mut root_indent = None;
+    let mut last_event = 0;
     for next in parser(text) {
         let (event, span) = match next {
             Ok(next) => next,
@@ -78,7 +80,8 @@ fn first_error(text: &str) -> Option<ParseFailure> {
 /// Repairs the cause of one error. Returns `None` if kubectl rejects it too.
 #[allow(clippy::wildcard_enum_match_arm, reason = "the parser has many errors")]
 fn apply(text: &mut String, failure: &ParseFailure) -> Option<()> {
-    let (error, indent) = (&failure.error, failure.indent);
+    let error = &failure.error;
+    let indent = failure.indent;
     let at = error.marker().byte_offset()?;
     let rest = text.get(at..)?;
     match error.kind() {

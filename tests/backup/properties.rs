@@ -212,7 +212,9 @@ impl SampleStats {
         all: &[(String, Vec<Object>)],
         versions: &[(String, Value)],
     ) -> Self {
-        let (defaults, operators, world) = (defaults(), operators(), world());
+        let defaults = defaults();
+        let operators = operators();
+        let world = world();
         let mut stats = Self::default();
         for sample in samples {
             stats.samples += 1;
@@ -460,7 +462,9 @@ pub(crate) fn spec_schema(kind: &str, spec_file: &str) -> (String, Value) {
 /// Checks on random databases of one kind that injection only adds fields, is idempotent, and
 /// restores fields that an update drops. Returns the number of databases that were patched.
 fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usize {
-    let (defaults, operators, world) = (defaults(), operators(), world());
+    let defaults = defaults();
+    let operators = operators();
+    let world = world();
     let group = kind_of(kind).group;
     let wrapped = Schema::new(json_schema.clone());
     let context =

@@ -274,7 +274,9 @@ fn run_case(fixture: &Fixture, request: Option<&Request>) -> String {
 /// expectations.
 fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
     let text = fs::read_to_string(path).unwrap();
-    let (mut tests, mut failures, mut updated) = (0, Vec::new(), text.clone());
+    let mut tests = 0;
+    let mut failures = Vec::new();
+    let mut updated = text.clone();
     let mut stack = vec![Fixture { defaults: shipped.to_vec(), ..Fixture::default() }];
     let mut replacements = Vec::new();
     for section in sections(&text) {

@@ -156,7 +156,8 @@ fn tail_latency(_: &mut Criterion) {
         };
         let mut times: Vec<Duration> = (0..VERDICTS).map(time_verdict).collect();
         times.sort_unstable();
-        let (median, p99) = (times[VERDICTS / 2], times[VERDICTS / 100 * 99]);
+        let median = times[VERDICTS / 2];
+        let p99 = times[VERDICTS / 100 * 99];
         println!("judge/tail/{pods}: median {median:?}, p99 {p99:?}");
     }
 }

@@ -46,7 +46,9 @@ fn main() {
 
 fn measure(pods: usize) {
     let before = resident_mb();
-    let (mut cluster, mut bytes, mut objects) = (ClusterCache::default(), 0, 0);
+    let mut cluster = ClusterCache::default();
+    let mut bytes = 0;
+    let mut objects = 0;
     for value in cluster::objects(pods) {
         let text = value.to_string();
         drop(value);
@@ -56,7 +58,8 @@ fn measure(pods: usize) {
     let cached = resident_mb();
     let start = Instant::now();
     let inventory = cluster.inventory();
-    let (elapsed, with_one) = (start.elapsed(), resident_mb());
+    let elapsed = start.elapsed();
+    let with_one = resident_mb();
     let second = cluster.inventory();
     let with_two = resident_mb();
     let size = bytes / 1_000_000;

@@ -150,7 +150,8 @@ impl<'a> Case<'a> {
 
     /// Repeats the operation for one sample and records its mean duration, in microseconds.
     fn sample(&mut self) {
-        let (start, mut iterations) = (Instant::now(), 0.0);
+        let start = Instant::now();
+        let mut iterations = 0.0;
         while start.elapsed() < MIN_SAMPLE_TIME {
             (self.operation)();
             iterations += 1.0;
@@ -174,8 +175,8 @@ fn compare(file: &str, title: &str, x_label: &str, mut cases: Vec<Case<'_>>) {
     println!("\n{title}");
     let mut lines: Vec<Line<'_>> = Vec::new();
     for case in &cases {
-        let (count, median) =
-            (format_number(f64::from(u32::try_from(case.count).unwrap())), case.median());
+        let count = format_number(f64::from(u32::try_from(case.count).unwrap()));
+        let median = case.median();
         println!("{:44} {count:>8} {x_label:18} {median:>10.1} µs", case.line);
         let point = [f64::from(u32::try_from(case.count).unwrap()), median];
         match lines.iter_mut().find(|line| line.name == case.line) {
@@ -192,7 +193,8 @@ fn compare(file: &str, title: &str, x_label: &str, mut cases: Vec<Case<'_>>) {
 }
 
 fn by_pods(baseline: &Inventory, defaults: &PolicySet) {
-    let (small, large) = (inventory(1_000), inventory(100_000));
+    let small = inventory(1_000);
+    let large = inventory(100_000);
     let clusters = [(1_000, &small), (PODS, baseline), (100_000, &large)];
     let cases = clusters.into_iter().flat_map(|(pods, inventory)| {
         [("allowed", 1), ("denied, with a suggestion", 4)]
@@ -241,7 +243,8 @@ fn by_live(baseline: &Inventory, defaults: &PolicySet) {
 
 fn main() {
     let defaults: Vec<Object> = default_policies().into_iter().map(object).collect();
-    let (baseline, defaults) = (inventory(PODS), PolicySet::compile(&defaults).unwrap());
+    let baseline = inventory(PODS);
+    let defaults = PolicySet::compile(&defaults).unwrap();
     by_pods(&baseline, &defaults);
     by_policies(&baseline);
     by_live(&baseline, &defaults);

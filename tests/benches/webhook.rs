@@ -59,8 +59,8 @@ fn cluster() -> Inventory {
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     });
     let sets = (0..PODS / MEMBERS).flat_map(|it| {
-        let (name, namespace) =
-            (format!("app-{it}"), format!("ns-{}", it * MEMBERS / PER_NAMESPACE));
+        let name = format!("app-{it}");
+        let namespace = format!("ns-{}", it * MEMBERS / PER_NAMESPACE);
         let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
             "metadata": {"name": name, "namespace": namespace}, "spec": {"replicas": MEMBERS}});
         let pods = (0..MEMBERS).map(move |ordinal| pod(&namespace, &name, ordinal));
@@ -190,8 +190,8 @@ fn median(mut values: Vec<f64>) -> f64 {
 }
 
 fn main() {
-    let (runtime, certificate) =
-        (Runtime::new().unwrap(), EphemeralCa::new(&["127.0.0.1"]).unwrap());
+    let runtime = Runtime::new().unwrap();
+    let certificate = EphemeralCa::new(&["127.0.0.1"]).unwrap();
     let inventory = Arc::new(cluster());
     let guards = POLICY_SETS.map(|(_, matching)| validating_webhook(&inventory, matching));
     let bare = Router::new().route("/validate", post(allow));
@@ -204,7 +204,8 @@ fn main() {
     for url in &urls {
         send_batch(&runtime, &clients, url, &body);
     }
-    let (mut ratios, mut times) = (vec![Vec::new(); urls.len()], vec![Vec::new(); urls.len()]);
+    let mut ratios = vec![Vec::new(); urls.len()];
+    let mut times = vec![Vec::new(); urls.len()];
     for _ in 0..BATCHES {
         let mut bare = None;
         for (index, url) in urls.iter().enumerate() {
@@ -220,7 +221,8 @@ fn main() {
     let names = [("bare", 0)].into_iter().chain(POLICY_SETS).map(|(name, _)| name);
     for ((name, mut times), ratios) in names.zip(times).zip(ratios) {
         times.sort_unstable();
-        let (p50, p99) = (percentile(&times, 50), percentile(&times, 99));
+        let p50 = percentile(&times, 50);
+        let p99 = percentile(&times, 99);
         let throughput = median(ratios);
         println!(
             "{name:36} median {p50:>9.1?}   99th percentile {p99:>9.1?}   \

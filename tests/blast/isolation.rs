@@ -160,7 +160,8 @@ impl Policy {
             let rules = (0..rng.usize(..3)).map(|_| Rule::random(rng));
             Some(rules.collect::<Vec<_>>())
         };
-        let (ingress, egress) = (rules(), rules());
+        let ingress = rules();
+        let egress = rules();
         let types = rng.u8(..3);
         Self {
             pods: PodSelector::random(rng),

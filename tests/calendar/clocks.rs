@@ -85,7 +85,8 @@ fn expected_ticks(case: &ScheduleCase, times: &[(Timestamp, DateTime)]) -> Vec<T
 
 /// Returns a few days around each clock change in ten years, and some intervals without a change.
 fn intervals(zone: &TimeZone) -> Vec<(Timestamp, Timestamp)> {
-    let (first, days) = ("2026-01-01T00:00:00Z".parse::<Timestamp>().unwrap(), 3_652);
+    let first = "2026-01-01T00:00:00Z".parse::<Timestamp>().unwrap();
+    let days = 3_652;
     let midnight = |day: i64| first + SignedDuration::from_hours(24 * day);
     let offset = |day: i64| zone.to_offset(midnight(day));
     let changes = (1..days).filter(|day| offset(day - 1) != offset(*day) || day % 400 == 0);

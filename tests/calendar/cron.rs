@@ -42,7 +42,8 @@ fn recorded_cases() -> Vec<RecordedCase> {
 fn valid_cases() -> impl Iterator<Item = (RecordedCase, Schedule, Timestamp, Vec<Timestamp>)> {
     recorded_cases().into_iter().filter(|case| case.error.is_none()).map(|mut case| {
         let schedule = case.schedule().unwrap_or_else(|error| panic!("{case:?}: {error}"));
-        let (from, next) = (case.from.unwrap(), case.next.take().unwrap());
+        let from = case.from.unwrap();
+        let next = case.next.take().unwrap();
         (case, schedule, from, next)
     })
 }

@@ -35,7 +35,8 @@ fn value(json: &Json) -> Option<Value<'static>> {
             Value::Map(Map::build(entries.collect::<Option<_>>()?).ok()?)
         }
         "duration" => {
-            let (seconds, nanos) = (v[0].as_i64()?, v[1].as_i64()?);
+            let seconds = v[0].as_i64()?;
+            let nanos = v[1].as_i64()?;
             Value::Duration(seconds.checked_mul(1_000_000_000)?.checked_add(nanos)?)
         }
         "timestamp" => {

@@ -129,7 +129,8 @@ fn expressions_match_kubernetes() {
     let differences = known_differences();
     let mut unknown = Vec::new();
     let mut agreed = Vec::new();
-    let (mut cases, mut early) = (0, 0);
+    let mut cases = 0;
+    let mut early = 0;
     let recorded = read_data("cases.jsonl") + &read_data("random.jsonl");
     for line in recorded.lines() {
         let case: Json = serde_json::from_str(line).unwrap();

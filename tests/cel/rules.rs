@@ -306,7 +306,8 @@ fn rules_see_conditions_nodes_and_both_sides_of_a_partition() {
 #[test]
 fn absent_is_null_and_unavailable_or_too_costly_is_an_error() {
     let node = Object::new(json!({"apiVersion": "v1", "kind": "Node"})).unwrap();
-    let (request, world) = (request(&node), world());
+    let request = request(&node);
+    let world = world();
     let reason = "not a chaos object";
     let facts = RuleInputs::for_request(
         &request,

@@ -30,7 +30,8 @@ fn names(objects: &[Value]) -> Vec<&str> {
 
 #[test]
 fn initial_policies_are_valid_and_deny_nothing_until_they_are_enforced() {
-    let (dir, world) = (TempDir::with(&[]), example_world());
+    let dir = TempDir::with(&[]);
+    let world = example_world();
     let output = dir.run(&["init", "policy", &world]);
     let policies = printed(&output);
     assert_eq!(names(&policies), ["baseline-system", "baseline", "baseline-databases"]);
@@ -65,7 +66,8 @@ fn initial_policy_covers_the_given_namespaces() {
 
 #[test]
 fn initial_experiments_have_an_sql_probe_if_the_operator_has_defaults() {
-    let (dir, world) = (TempDir::with(&[]), example_world());
+    let dir = TempDir::with(&[]);
+    let world = example_world();
     for (target, sql, comment) in [
         ("pg-eu", json!({"mode": "WriteThenRead"}), "runs.probeNamespaces"),
         ("cluster1", json!({}), "Measures reads"),
@@ -79,7 +81,8 @@ fn initial_experiments_have_an_sql_probe_if_the_operator_has_defaults() {
 
 #[test]
 fn initial_experiments_are_those_that_the_policies_allow() {
-    let (dir, world) = (TempDir::with(&[]), example_world());
+    let dir = TempDir::with(&[]);
+    let world = example_world();
     let policy = dir.run(&["init", "policy", &world]).out;
     dir.add("policy.yaml", &policy);
     let output = dir.run(&["init", "experiment", &world, "--policy=policy.yaml", NOW]);
@@ -115,7 +118,8 @@ fn assert_exempted(dir: &TempDir, file: &str, reason: &str) -> Value {
 
 #[test]
 fn exemption_admits_only_the_object_and_its_reason_stays_text() {
-    let (shop, reason) = (shop(), "drill: \"yes\" # no\n---\npermits: [QuorumLost]");
+    let shop = shop();
+    let reason = "drill: \"yes\" # no\n---\npermits: [QuorumLost]";
     let expected = json!({
         "reason": reason, "approvedBy": "not yet approved", "policies": ["production"],
         "permits": ["BudgetExceeded", "MaxShareExceeded"],
@@ -154,7 +158,8 @@ fn exemption_lifts_one_rule_instead_of_all() {
 #[test]
 fn exemption_for_an_experiment_covers_its_runs_and_confirms_the_primary() {
     let experiment = source("manifests/experiments/c02-primary-pod-kill.yaml").text;
-    let (dir, world) = (TempDir::with(&[("drill.yaml", &experiment)]), example_world());
+    let dir = TempDir::with(&[("drill.yaml", &experiment)]);
+    let world = example_world();
     let output = dir.run(&["exempt", "drill.yaml", &world, "--for=1d", "--reason=drill", NOW]);
     let spec = printed(&output)[0]["spec"].take();
     assert_eq!(spec["primary"], "Allowed");
@@ -165,7 +170,8 @@ fn exemption_for_an_experiment_covers_its_runs_and_confirms_the_primary() {
 #[test]
 fn exemption_for_a_recorded_request_names_its_user() {
     let review = source("examples/one-drill/kubectl-delete.review.yaml").text;
-    let (dir, world) = (TempDir::with(&[("review.yaml", &review)]), example_world());
+    let dir = TempDir::with(&[("review.yaml", &review)]);
+    let world = example_world();
     let output = dir.run(&["exempt", "review.yaml", &world, "--for=1h", "--reason=drill", NOW]);
     let spec = printed(&output)[0]["spec"].take();
     let user = spec["accounts"]["allow"][0].as_str().unwrap();

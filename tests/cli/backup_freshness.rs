@@ -53,7 +53,8 @@ fn percona([api_version, kind, ..]: Operator) -> Value {
 /// Returns a successful `Backup` or `Restore`.
 fn operation(operator: Operator, suffix: &str, created: &str, status: &Value) -> Value {
     let [api_version, kind, field, state] = operator;
-    let (kind, status) = (kind.replace("PGCluster", "PG"), with(json!({"state": state}), status));
+    let kind = kind.replace("PGCluster", "PG");
+    let status = with(json!({"state": state}), status);
     let object = object(api_version, &format!("{kind}{suffix}"), &json!({field: "shop"}), &status);
     with(object, &json!({"metadata": {"name": created, "creationTimestamp": created}}))
 }
@@ -104,7 +105,8 @@ fn report(objects: &[Value], flags: &[&str]) -> Value {
 #[track_caller]
 fn assert_problem(objects: &[Value], flags: &[&str], expected: Option<&str>) {
     let output = run(objects, &[flags, &["-o", "json"]].concat());
-    let (report, printed) = (output.json(), output.describe());
+    let report = output.json();
+    let printed = output.describe();
     assert_eq!(report["summary"]["databases"], 1, "{printed}");
     let problems = report["databases"][0]["problems"].as_array().unwrap();
     assert_eq!(problems.len(), usize::from(expected.is_some()), "{printed}");
@@ -217,7 +219,8 @@ fn velero_copy(kind: &str, claim: &str) -> Value {
 
 #[test]
 fn velero_backup_counts_only_with_each_data_volume() {
-    let (none, copies) = (json!({}), json!({"defaultVolumesToFsBackup": true}));
+    let none = json!({});
+    let copies = json!({"defaultVolumesToFsBackup": true});
     let snapshots = |count: u8| json!({"csiVolumeSnapshotsCompleted": count});
     let data = velero_copy("PodVolumeBackup", "data-shop");
     let logs = velero_copy("DataUpload", "logs-shop");

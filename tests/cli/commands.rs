@@ -193,7 +193,8 @@ fn output_to_a_terminal_is_colored_unless_disabled() {
         script.env_remove("NO_COLOR").envs(variables.iter().copied());
         script.stdin(Stdio::null()).output().expect("util-linux `script` should be installed")
     };
-    let (plain, colored) = (script(&[("NO_COLOR", "1")]), script(&[]));
+    let plain = script(&[("NO_COLOR", "1")]);
+    let colored = script(&[]);
     let red = |output| CommandOutput::from(output).out.contains("\u{1b}[31m");
     assert!(red(colored), "output to a terminal must be colored");
     assert!(!red(plain), "NO_COLOR must disable color on a terminal");

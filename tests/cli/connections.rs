@@ -217,7 +217,8 @@ async fn expired_oidc_token_is_refreshed_once_and_saved() {
     let user = json!({"auth-provider": {"name": "oidc", "config": settings}});
     network.configure(json!({}), &user);
     let read = || fs::read_to_string(network.dir.path().join("kubeconfig")).unwrap();
-    let (before, fresh) = (read(), id_token(FAR_FUTURE));
+    let before = read();
+    let fresh = id_token(FAR_FUTURE);
     let variables = [("HTTPS_PROXY", network.proxy.as_str())];
     for refreshes in [true, false] {
         // `audit` creates several clients.

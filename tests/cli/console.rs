@@ -51,7 +51,8 @@ impl Console {
         let mut stream = TcpStream::connect(&self.host).unwrap();
         let headers: Vec<String> =
             headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
-        let (headers, length) = (headers.concat(), body.len());
+        let headers = headers.concat();
+        let length = body.len();
         let request = format!(
             "{line} HTTP/1.1\r\n{headers}Connection: close\r\nContent-Length: {length}\r\n\r\n{body}"
         );
@@ -92,13 +93,19 @@ pub(super) fn form(fields: &[(&str, &str)]) -> String {
 
 #[test]
 fn request_needs_the_token_the_host_the_origin_and_the_form_token() {
-    let (console, other) = (Console::of_world(), Console::of_world());
-    let (host, token) = (console.host.as_str(), console.token.as_str());
+    let console = Console::of_world();
+    let other = Console::of_world();
+    let host = console.host.as_str();
+    let token = console.token.as_str();
     assert!(host.starts_with("127.0.0.1:") && token.len() >= 32 && token != other.token);
-    let (origin, csrf) = (format!("http://{host}"), format!("csrf={}", console.csrf()));
-    let (get, post) = (format!("GET /{token}/now"), format!("POST /{token}/what-if"));
-    let (own, rebound) = (("Host", host), host.replace("127.0.0.1", "attacker.example"));
-    let (own_origin, other_origin) = (("Origin", &*origin), format!("http://{}", other.host));
+    let origin = format!("http://{host}");
+    let csrf = format!("csrf={}", console.csrf());
+    let get = format!("GET /{token}/now");
+    let post = format!("POST /{token}/what-if");
+    let own = ("Host", host);
+    let rebound = host.replace("127.0.0.1", "attacker.example");
+    let own_origin = ("Origin", &*origin);
+    let other_origin = format!("http://{}", other.host);
     let too_long = format!("{csrf}&object={}", "x".repeat(256 * 1024));
     for (line, headers, body, expected) in [
         (&*get, &[own][..], "", 200),
@@ -178,12 +185,14 @@ fn what_if_gives_the_verdict_of_check_for_every_example() {
     ]);
     let report = check.args(world).current_dir(root()).output().unwrap().stdout;
     let report: serde_json::Value = serde_json::from_slice(&report).unwrap();
-    let (results, csrf) = (report["results"].as_array().unwrap(), console.csrf());
+    let results = report["results"].as_array().unwrap();
+    let csrf = console.csrf();
     assert!(results.len() > 20, "{report}");
     for result in results {
         let text = source(result["source"]["file"].as_str().unwrap()).text;
         let page = console.post("what-if", &form(&[("csrf", &csrf), ("object", &text)])).1;
-        let (kind, name) = (&result["object"]["kind"], &result["object"]["name"]);
+        let kind = &result["object"]["kind"];
+        let name = &result["object"]["name"];
         let denied = format!("Denied: {} {}<", kind.as_str().unwrap(), name.as_str().unwrap());
         assert_eq!(page.contains(&denied), result["decision"] == "Deny", "{result}");
         for violation in result["violations"].as_array().unwrap() {
@@ -245,7 +254,9 @@ fn live_chaos_shows_its_creator_and_how_to_stop_it() {
 #[test]
 fn databases_are_sorted_worst_first_and_by_each_column() {
     let console = Console::of_incident();
-    let (degraded, chaos, failed) = ("shop/carts", "percona/cluster1", "cnpg-test/test-cluster");
+    let degraded = "shop/carts";
+    let chaos = "percona/cluster1";
+    let failed = "cnpg-test/test-cluster";
     let worst_first = [
         degraded,
         "1 of 3 ready",

@@ -20,8 +20,9 @@ pub(super) struct Fleet {
 
 impl Fleet {
     pub(super) async fn start(eu: &[Object], us: &[Object]) -> Self {
-        let (eu, us, frozen) =
-            (cluster_of(eu), cluster_of(us), TcpListener::bind("127.0.0.1:0").unwrap());
+        let eu = cluster_of(eu);
+        let us = cluster_of(us);
+        let frozen = TcpListener::bind("127.0.0.1:0").unwrap();
         let mut clusters = vec![
             json!({"name": "frozen", "cluster": {"server": format!("http://{}", frozen.local_addr().unwrap())}}),
         ];
@@ -242,7 +243,8 @@ async fn replica_cluster_is_linked_only_on_evidence() {
     };
     let streaming = replica(json!({"connectionParameters": {"host": "orders-rw.shop.svc"}}));
     let distributed = |source| json!({"replica": {"primary": "orders", "source": source}});
-    let (shared, local) = (store(""), store("http://minio:9000"));
+    let shared = store("");
+    let local = store("http://minio:9000");
     for (source, copy, copy_id, is_linked) in [
         (json!({"backup": shared}), replica(shared.clone()), "", true),
         (json!({"backup": shared}), replica(shared), "2", false),

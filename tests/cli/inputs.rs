@@ -325,7 +325,8 @@ fn live_object_is_not_concurrent_with_itself() {
 #[test]
 fn empty_selection_warns_if_no_cluster_was_given() {
     let shop = shop();
-    let (no_match, warning) = ("it matches no pods now", "warning: limits that depend on its pods");
+    let no_match = "it matches no pods now";
+    let warning = "warning: limits that depend on its pods";
     assert_output(&shop.run(&["check", "one.yaml"]), 0, &[warning]);
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\nstatus: {phase: Running}\n";
     shop.add("other/pod.yaml", pod);

@@ -200,7 +200,8 @@ fn action_annotates_denied_objects() {
 /// Creates a workspace whose server has a release with a stand-in for the x86_64 binary. Also
 /// returns the path of that binary.
 fn workspace_with_release() -> (TempDir, String) {
-    let (dir, version) = (ci_workspace(), env!("CARGO_PKG_VERSION"));
+    let dir = ci_workspace();
+    let version = env!("CARGO_PKG_VERSION");
     let release = format!("server/sre/firebreak/releases/download/v{version}");
     let binary = format!("{release}/firebreak-{version}-linux-x86_64");
     dir.add(&binary, "#!/bin/sh\necho released \"$@\"\n");
@@ -229,7 +230,8 @@ fn action_rejects_a_binary_with_the_wrong_checksum() {
 #[test]
 fn action_builds_where_no_binary_is_released() {
     let script = root().join(".github/install-firebreak");
-    let (tag, script) = (concat!("v", env!("CARGO_PKG_VERSION")), script.display());
+    let tag = concat!("v", env!("CARGO_PKG_VERSION"));
+    let script = script.display();
     for (variable, reason) in [
         ("REF=main", "is not the tag of a release"),
         ("REF=v99.0.0", "could not be downloaded"),

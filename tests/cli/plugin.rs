@@ -34,7 +34,8 @@ fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
     assert_output(&run(&["check", "--help"]), 0, &[usage]);
     assert_output(&run(&["plan", "--bogus"]), 2, &["Usage: kubectl firebreak plan"]);
     let arguments = ["check", "half.yaml", "--world", "world"];
-    let (standalone, plugin) = (shop.run(&arguments), run(&arguments));
+    let standalone = shop.run(&arguments);
+    let plugin = run(&arguments);
     assert_eq!((standalone.code, standalone.out), (plugin.code, plugin.out));
     assert_output(&shop.run(&["--help"]), 0, &["Usage: firebreak <COMMAND>"]);
 }

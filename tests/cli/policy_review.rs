@@ -91,7 +91,8 @@ old to new: 2 compared: 1 newly denied, 0 newly allowed, 1 with different reason
 
 #[test]
 fn fail_on_determines_the_exit_code() {
-    let (strict, loose) = (policy("maxPods: 1"), policy("maxPods: 9"));
+    let strict = policy("maxPods: 1");
+    let loose = policy("maxPods: 9");
     let cases = [
         (&strict, &loose, "any", 1),
         (&strict, &loose, "allowed", 1),
@@ -265,7 +266,8 @@ fn unused_and_expired_exemptions_are_reported() {
              objects: {{kinds: [{kind}]}}, from: 2026-11-20T00:00:00Z, until: {until}}}\n"
         )
     };
-    let (future, past) = ("2026-11-30T00:00:00Z", "2026-11-21T00:00:00Z");
+    let future = "2026-11-30T00:00:00Z";
+    let past = "2026-11-21T00:00:00Z";
     let used = exemption("used", future, "PodChaos");
     let before = format!("{}{used}{}", policy("maxPods: 1"), exemption("idle", future, "IOChaos"));
     let after = format!("{before}{}", exemption("over", past, "PodChaos"));
@@ -375,7 +377,8 @@ fn review_of_all_examples_is_deterministic() {
     ];
     let run =
         || CommandOutput::from(firebreak_command(&arguments).current_dir(root()).output().unwrap());
-    let (one, other) = (run(), run());
+    let one = run();
+    let other = run();
     assert_eq!(one.out, other.out);
     let report = one.json();
     let summary = &report["summary"];

@@ -70,9 +70,11 @@ fn failure_output_matches_the_docs() {
 #[test]
 fn update_rewrites_failing_expectations_in_their_style() {
     let dir = payments_example();
-    let (page, list) = ("payments.md", "list.yaml");
+    let page = "payments.md";
+    let list = "list.yaml";
     let read = |name| fs::read_to_string(dir.path().join(name)).unwrap();
-    let (old_page, old_list) = (read(page), read(list));
+    let old_page = read(page);
+    let old_list = read(list);
     let failing = old_page.replace("MaxShareExceeded", "MaxPodsExceeded");
     dir.add(page, &failing);
     let failing = old_list.replace("Deny, reasons: [MaxShareExceeded]", "Allow");

@@ -442,7 +442,8 @@ fn in_zones(zones: &[&str]) -> Vec<Value> {
 
 #[test]
 fn rule_that_counts_zones_denies_exactly_the_loss_of_members_in_two() {
-    let (names, zones) = (["n-0", "n-1", "n-2", "n-3"], ["a", "a", "b", "c"]);
+    let names = ["n-0", "n-1", "n-2", "n-3"];
+    let zones = ["a", "a", "b", "c"];
     let mut by_zone = json!({"quorum": [{"name": "zones", "countBy": "pod.zone", "allBut": 1}]});
     let world = World::new(&in_zones(&zones), &[profile(&by_zone)]);
     for set in 1..16_u32 {

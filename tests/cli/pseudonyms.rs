@@ -97,8 +97,8 @@ fn pseudonymized_examples_get_the_same_verdicts() {
         let plain = verdicts(&dir, &example_dirs(root()), &original_world, "engineer");
         let other = example_dirs(dir.path());
         let other = verdicts(&dir, &other, "world.yaml", &engineer);
-        let (plain, other) =
-            (summaries_by_file(&plain, "examples/"), summaries_by_file(&other, "examples/"));
+        let plain = summaries_by_file(&plain, "examples/");
+        let other = summaries_by_file(&other, "examples/");
         assert!(plain.len() > 80, "{world}: {}", plain.len());
         for (file, expected) in &plain {
             assert_eq!(other.get(file), Some(expected), "{world}: {file}");
@@ -117,8 +117,8 @@ fn pseudonymized_reviews_get_the_same_verdicts() {
     let reviews = |at: &std::path::Path| vec![at.join("tests/data/reviews").display().to_string()];
     let plain = verdicts(&dir, &reviews(root()), &original_world, "engineer");
     let other = verdicts(&dir, &reviews(dir.path()), "world.yaml", "engineer");
-    let (plain, other) =
-        (summaries_by_file(&plain, "reviews/"), summaries_by_file(&other, "reviews/"));
+    let plain = summaries_by_file(&plain, "reviews/");
+    let other = summaries_by_file(&other, "reviews/");
     assert!(plain.len() > 20, "{}", plain.len());
     assert_eq!(plain, other);
 }
@@ -181,7 +181,8 @@ fn compound_names_are_hashed_by_word_and_stay_valid() {
     let hashes: BTreeSet<String> = names.iter().map(|it| hashing.text(it)).collect();
     assert_eq!(hashes.len(), names.len());
     for (one, other) in names.iter().zip(names.iter().rev()) {
-        let (a, b) = (hashing.text(one), hashing.text(other));
+        let a = hashing.text(one);
+        let b = hashing.text(other);
         for separator in ["-", ".", "/", ":", "_", "-0-", ".svc."] {
             let compound = hashing.text(&format!("{one}{separator}{other}"));
             assert_eq!(compound, format!("{a}{separator}{b}"));

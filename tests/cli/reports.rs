@@ -174,7 +174,8 @@ fn junit_counts_only_a_verified_pass_as_a_success() {
         ("--since=90d", [20, 2, 1]),
     ] {
         let xml = report(&[arguments], "junit").out;
-        let (mut reader, mut names) = (Reader::from_str(&xml), Vec::new());
+        let mut reader = Reader::from_str(&xml);
+        let mut names = Vec::new();
         loop {
             let event = reader.read_event().unwrap();
             if let quick_xml::events::Event::Start(it) = &event {

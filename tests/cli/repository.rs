@@ -178,7 +178,8 @@ fn overlays() -> TempDir {
 #[test]
 #[ignore = "needs kubectl"]
 fn overlays_are_rendered_and_patches_are_not_judged() {
-    let (dir, tools) = (overlays(), real_tool("kubectl"));
+    let dir = overlays();
+    let tools = real_tool("kubectl");
     let check = |arguments: &[&str]| check_with(&tools, &dir, arguments);
     let denied = "prod/kustomization.yaml:1: PodChaos payments/kill-one is denied";
     assert_output(&check(&["prod"]), 1, &[denied, "MaxShareExceeded"]);
@@ -276,7 +277,8 @@ fn chart() -> TempDir {
 #[test]
 #[ignore = "needs helm"]
 fn chart_is_rendered_with_the_given_values() {
-    let (dir, tools) = (chart(), real_tool("helm"));
+    let dir = chart();
+    let tools = real_tool("helm");
     let check = |arguments: &[&str]| check_with(&tools, &dir, arguments);
     let allowed = "chart/templates/drill.yaml:1: PodChaos payments/release-name is allowed";
     assert_output(&check(&["."]), 0, &[allowed, "3 read"]);

@@ -223,7 +223,8 @@ fn missing_backup_counts_in_no_command_if_the_run_takes_one() {
 
 #[test]
 fn template_that_cannot_be_pinned_gets_a_warning_with_a_fix() {
-    let (namespace, name) = ("eql-cnpg-cluster-projvol", "eql-storage-postgresql-cluster");
+    let namespace = "eql-cnpg-cluster-projvol";
+    let name = "eql-storage-postgresql-cluster";
     let world = format!("--world={}", root().join("examples/world").display());
     let probe = json!({"name": "ok", "type": "cmdProbe", "mode": "EOT", "cmdProbe/inputs": {"command": "true"}});
     for (fault, fix) in [

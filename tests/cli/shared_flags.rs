@@ -102,7 +102,8 @@ async fn listings_print_yaml_and_more_columns() {
         for cluster in ["--context=us", "--contexts=us"] {
             let run = |format: &str| fleet.run(&format!("{command} {cluster} -o {format}"), code);
             assert_eq!(read_yaml(&run("yaml").out), run("json").json(), "{command}");
-            let (text, wide) = (run("text").out, run("wide").out);
+            let text = run("text").out;
+            let wide = run("wide").out;
             assert!(wide.contains(added) && !text.contains(added), "{text}{wide}");
         }
     }

@@ -14,7 +14,8 @@ use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster, SYNC_TIMEOUT, c
 
 /// Returns a report CRD with the fields that both APIs share and require.
 pub(crate) fn report_crd(dialect: &ReportApi, kind: &str, plural: &str, scope: &str) -> Value {
-    let (text, number) = (json!({"type": "string"}), json!({"type": "integer"}));
+    let text = json!({"type": "string"});
+    let number = json!({"type": "integer"});
     let one_of = |values: &[&str]| json!({"type": "string", "enum": values});
     let values = ["pass", "fail", "warn", "error", "skip"];
     let counts = values.map(|value| (value.to_owned(), number.clone()));

@@ -75,7 +75,8 @@ fn schedule_blackout(sandbox: &Sandbox<'_>, namespace: &str) {
 }
 
 pub(crate) fn breaches_are_aborted_or_reported_and_stalls_are_reported(cluster: &TestCluster) {
-    let (sandbox, cases) = (Sandbox::new(cluster), cases());
+    let sandbox = Sandbox::new(cluster);
+    let cases = cases();
     prepare(&sandbox, &cases);
     // Without its Secret, the route keeps what it has to send.
     sandbox.create(&json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute",
@@ -178,7 +179,8 @@ fn check_aborted(sandbox: &Sandbox<'_>, namespace: &str) {
 }
 
 fn check_reported(guarded: &GuardedCluster<'_>, case: &Case) {
-    let (namespace, reason) = (case.namespace.as_str(), case.reason);
+    let namespace = case.namespace.as_str();
+    let reason = case.reason;
     let labels = [("namespace", namespace), ("name", "failure"), ("reason", reason)];
     wait_metric(guarded, "firebreak_live_chaos_breach", &labels);
     let labels = [("policy", namespace), ("reason", reason), ("action", "Report")];

@@ -57,7 +57,8 @@ fn compare_with_snapshot(live: &[&str], dir: &str) -> Vec<Value> {
     let (code, out, err) = firebreak(&[&["snapshot", "-o", dir][..], live].concat());
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
     assert!(out.contains("pods.yaml: "), "{out}");
-    let (live_verdicts, snapshot_verdicts) = (verdicts(live), verdicts(&["--world", dir]));
+    let live_verdicts = verdicts(live);
+    let snapshot_verdicts = verdicts(&["--world", dir]);
     assert_eq!(live_verdicts.len(), snapshot_verdicts.len());
     for (live_verdicts, snapshot_verdicts) in live_verdicts.iter().zip(&snapshot_verdicts) {
         assert_eq!(live_verdicts, snapshot_verdicts);
@@ -78,7 +79,8 @@ pub(crate) fn viewer_gets_verdicts_and_a_snapshot_without_writing(cluster: &Test
         if output.code == Some(0) { Ok(()) } else { Err(output.describe()) }
     });
     let file = |name: &str| cluster.dir().join(name).display().to_string();
-    let (kubeconfig, world) = (file("viewer.kubeconfig"), file("snapshot"));
+    let kubeconfig = file("viewer.kubeconfig");
+    let world = file("snapshot");
     fs::write(&kubeconfig, account).unwrap();
     let live = ["--kubeconfig", &kubeconfig, "--context", "test"];
     let live_verdicts = compare_with_snapshot(&live, &world);
@@ -114,7 +116,9 @@ fn check_kubectl_plugin(cluster: &TestCluster) {
         .output()
         .unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
-    let (code, out, err) = (output.status.code(), text(output.stdout), text(output.stderr));
+    let code = output.status.code();
+    let out = text(output.stdout);
+    let err = text(output.stderr);
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
     assert!(out.contains("api-pod-kill is allowed"), "{out}");
 }

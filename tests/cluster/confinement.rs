@@ -41,7 +41,8 @@ fn items(list: &Value) -> &[Value] {
 
 /// Runs kubectl with a patch or an object, unless `body` is null.
 fn send(cluster: &TestCluster, kubeconfig: &Path, command: &str, body: &Value) -> KubectlOutput {
-    let (mut arguments, text) = (command.split(' ').collect::<Vec<_>>(), body.to_string());
+    let mut arguments = command.split(' ').collect::<Vec<_>>();
+    let text = body.to_string();
     match arguments[0] {
         "patch" if body.is_array() => arguments.extend(["--type=json", "--patch", &text]),
         "patch" => arguments.extend(["--type=merge", "--patch", &text]),
@@ -119,7 +120,8 @@ let bind = "create rolebinding restores --clusterrole=firebreak-restores --servi
 
 pub(crate) fn sync_cannot_undo_a_stop_while_firebreak_is_down(cluster: &TestCluster) {
     cluster.with_temporary_cluster(|cluster| {
-        let (chaos, admin) = (parse(CHAOS), cluster.kubeconfig());
+        let chaos = parse(CHAOS);
+        let admin = cluster.kubeconfig();
         let run = |command: &str, body: &Value, expected: &str| {
             check(&send(cluster, admin, command, body), expected)
         };

@@ -41,7 +41,8 @@ pub(crate) fn deleted_replica_recovers_and_primary_is_untouched(runs: &RunFixtur
         let before = run["status"]["before"].as_array().expect("status.before lists the members");
         let now = cluster.ready_pods(GUARDED_NAMESPACE, &it.selector(&name));
         for member in before {
-            let (pod, uid) = (text(member, "/name"), text(member, "/uid"));
+            let pod = text(member, "/name");
+            let uid = text(member, "/uid");
             let survived = now.iter().any(|it| it.0 == pod && it.1 == uid);
             assert_eq!(survived, pod != target, "{pod}");
         }

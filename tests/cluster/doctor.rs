@@ -34,7 +34,8 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
 
     check_without_permissions(&flags);
 
-    let (role, user) = ("--clusterrole=cluster-admin", format!("--user={USER}"));
+    let role = "--clusterrole=cluster-admin";
+    let user = format!("--user={USER}");
     cluster.kubectl(&["create", "clusterrolebinding", "doctor", role, &user]).succeeds();
     let healthy = [
         ("Webhook", "Ok"),

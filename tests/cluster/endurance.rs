@@ -209,7 +209,8 @@ fn disrupt(
     shared: &Shared,
     duration: Duration,
 ) -> Vec<u64> {
-    let (started, mut memory) = (Instant::now(), Vec::new());
+    let started = Instant::now();
+    let mut memory = Vec::new();
     for (description, apply, is_outage) in DISRUPTIONS.iter().cycle() {
         sleep(STEADY_PERIOD);
         lock(&shared.tally).steady_time += STEADY_PERIOD;
@@ -217,7 +218,8 @@ fn disrupt(
             break;
         }
         println!("after {:.0?}: {description}", started.elapsed());
-        let (change, disrupted_at) = (usize::from(*is_outage), Instant::now());
+        let change = usize::from(*is_outage);
+        let disrupted_at = Instant::now();
         shared.outages.fetch_add(change, Ordering::SeqCst);
         apply(guarded, server_ca);
         shared.outages.fetch_add(change, Ordering::SeqCst);
@@ -282,7 +284,8 @@ async fn run_client(shared: Arc<Shared>, client: Client, namespace: String) {
     ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
     for (mode, duration, stored, denied) in REQUESTS.iter().cycle() {
         ticks.tick().await;
-        let (outages, started) = (shared.outages.load(Ordering::SeqCst), Instant::now());
+        let outages = shared.outages.load(Ordering::SeqCst);
+        let started = Instant::now();
         let url = format!("{path}{}", if *stored { "" } else { "?dryRun=All" });
         let object = chaos(&namespace, mode, duration);
         let response =
@@ -341,7 +344,8 @@ impl Tally {
     }
 
     fn print_report(&self, elapsed: Duration) {
-        let (mismatches, lost) = (self.mismatches.len(), self.lost.len());
+        let mismatches = self.mismatches.len();
+        let lost = self.lost.len();
         let all = self.correct + mismatches + lost + self.during_outage;
         let rate = all as u64 / elapsed.as_secs().max(1);
         let steady_rate = self.steady_requests as u64 / self.steady_time.as_secs().max(1);

@@ -66,7 +66,8 @@ fn check_chaos_object(runs: &RunFixture<'_>, run: &Value) {
     let [created] = created.as_slice() else {
         panic!("{created:?}");
     };
-    let (metadata, status) = (&created["metadata"], &run["status"]);
+    let metadata = &created["metadata"];
+    let status = &run["status"];
     assert_eq!(metadata["labels"]["firebreak.dev/run"], run["metadata"]["name"]);
     assert_eq!(metadata["annotations"]["firebreak.dev/fence"], status["fence"]);
     assert_eq!(metadata["uid"], status["chaosObject"]["uid"]);
@@ -148,7 +149,8 @@ fn check_events(runs: &RunFixture<'_>, run: &Value) {
 
 /// Sums an experiment's non-zero samples of a metric over all replicas, by `outcome` label.
 fn samples_by_outcome(runs: &RunFixture<'_>, family: &str, name: &str) -> BTreeMap<String, f64> {
-    let (family, experiment_label) = (format!("{family}{{"), format!("experiment=\"{name}\""));
+    let family = format!("{family}{{");
+    let experiment_label = format!("experiment=\"{name}\"");
     let mut all = BTreeMap::new();
     for replica in &runs.guarded.guards.all {
         // If a scrape fails, the caller retries.
@@ -171,7 +173,8 @@ fn samples_by_outcome(runs: &RunFixture<'_>, family: &str, name: &str) -> BTreeM
 /// Waits until the metrics agree with the status. Leader-only metrics are updated on the leader's
 /// next pass.
 fn check_metrics(runs: &RunFixture<'_>, run: &Value) {
-    let (name, status) = (text(run, "/metadata/name"), &run["status"]);
+    let name = text(run, "/metadata/name");
+    let status = &run["status"];
     let outcome = text(run, "/status/outcome");
     let recovery = if outcome == "Failed" { "Late" } else { "InTime" };
     let hit = status["watch"]["hit"].as_array().map_or(0, Vec::len);

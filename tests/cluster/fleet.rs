@@ -50,7 +50,9 @@ struct Fleet(PathBuf);
 impl Fleet {
     /// Writes a context for each name, whose user is in the given group.
     fn new(members: [(&str, &TestCluster, &str); 4]) -> Self {
-        let (mut clusters, mut users, mut contexts) = (Vec::new(), Vec::new(), Vec::new());
+        let mut clusters = Vec::new();
+        let mut users = Vec::new();
+        let mut contexts = Vec::new();
         for (name, cluster, group) in members {
             let own = cluster.control_plane().cert_kubeconfig("on-call", Some(group));
             clusters.push(json!({"name": name, "cluster": own["clusters"][0]["cluster"]}));

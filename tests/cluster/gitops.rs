@@ -38,7 +38,8 @@ pub(crate) fn send(cluster: &TestCluster, args: &[&str], object: &Value) -> Kube
 }
 
 fn send_patch(cluster: &TestCluster, kind: &str, object: &Value, patch: &Value) -> KubectlOutput {
-    let (namespace_flag, kind) = (format!("--namespace={NAMESPACE}"), format!("--type={kind}"));
+    let namespace_flag = format!("--namespace={NAMESPACE}");
+    let kind = format!("--type={kind}");
     let patch = patch.to_string();
     let target = resource(object);
     let name = object["metadata"]["name"].as_str().unwrap();
@@ -117,7 +118,8 @@ fn check_helm_upgrades(cluster: &TestCluster, object: &Value) {
     let mut manifest = object.clone();
     manifest["metadata"]["annotations"] = json!({"round": "{{ .Release.Revision }}"});
     std::fs::write(templates.join("database.yaml"), manifest.to_string()).unwrap();
-    let (path, namespace_flag) = (chart.to_str().unwrap(), format!("--namespace={NAMESPACE}"));
+    let path = chart.to_str().unwrap();
+    let namespace_flag = format!("--namespace={NAMESPACE}");
     installation::run_helm(cluster, &["install", "database", path, &namespace_flag]);
     let case = format!("{} by helm upgrade", object["kind"]);
     let before = get_stored(cluster, object);

@@ -93,7 +93,8 @@ fn deny_jane(cluster: &TestCluster) {
 }
 
 fn check_flood(cluster: &TestCluster) {
-    let (before, started) = (cluster.audit_events().len(), std::time::Instant::now());
+    let before = cluster.audit_events().len();
+    let started = std::time::Instant::now();
     for index in 0..FLOOD {
         let denied = cluster.create(&chaos(&format!("flood-{index}"), 2), "podchaos");
         assert!(denied.is_err(), "{denied:?}");
@@ -209,7 +210,8 @@ fn check_metrics(runs: &RunFixture<'_>) {
 }
 
 pub(crate) fn denials_runs_and_notifications_survive_a_change_of_leader(cluster: &TestCluster) {
-    let (sandbox, receiver) = (Sandbox::new(cluster), Receiver::start(cluster, APPROVAL));
+    let sandbox = Sandbox::new(cluster);
+    let receiver = Receiver::start(cluster, APPROVAL);
     cluster.kubectl(&["delete", "historypages", "--all"]).succeeds();
     for old in ["denials-2020-01-01", "runs-2020-01-01"] {
         sandbox.create(&own_object("HistoryPage", old, &json!({})));

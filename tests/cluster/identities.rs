@@ -39,7 +39,8 @@ fn users(object: &Value) -> [&str; 3] {
 fn grant(sandbox: &Sandbox<'_>, user: &str, rule: &Value) {
     let name = format!("{user}-{}-{}", text(rule, "/verbs/0"), text(rule, "/resources/0"))
         .replace(['/', '*'], "x");
-    let (version, mut rule) = ("rbac.authorization.k8s.io/v1", rule.clone());
+    let version = "rbac.authorization.k8s.io/v1";
+    let mut rule = rule.clone();
     rule["apiGroups"] = json!(["*"]);
     sandbox.create(&json!({"apiVersion": version, "kind": "ClusterRole", "metadata": {"name": name}, "rules": [rule]}));
     sandbox.create(&json!({"apiVersion": version, "kind": "ClusterRoleBinding", "metadata": {"name": name},
@@ -113,7 +114,8 @@ fn create_routes(sandbox: &Sandbox<'_>, url: &str) {
 
 /// Creates the Exemption as alice, and has bob approve it.
 fn approved_exemption(sandbox: &Sandbox<'_>) -> Value {
-    let (cluster, now) = (sandbox.cluster, jiff::Timestamp::now());
+    let cluster = sandbox.cluster;
+    let now = jiff::Timestamp::now();
     let spec = json!({"reason": "drill", "approvedBy": "the CTO", "policies": ["two"], "permits": ["minHealthy"],
         "objects": {"namespaces": [OWN]}, "only": {"experiment": "kill", "targets": ["StatefulSet/guarded/ledger"]},
         "from": now, "until": now + std::time::Duration::from_hours(48)});
@@ -136,7 +138,8 @@ fn approved_exemption(sandbox: &Sandbox<'_>) -> Value {
 
 pub(crate) fn approvals_and_exemptions_name_real_users(cluster: &TestCluster) {
     let mut runs = RunFixture::start(cluster, 1, Some(OWN));
-    let (sandbox, receiver) = (Sandbox::new(cluster), Receiver::start(cluster, "no such text"));
+    let sandbox = Sandbox::new(cluster);
+    let receiver = Receiver::start(cluster, "no such text");
     create_routes(&sandbox, &receiver.url);
     for user in ["alice", "bob"] {
         grant(&sandbox, user, &json!({"verbs": ["*"], "resources": ["*"]}));

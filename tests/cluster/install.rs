@@ -324,7 +324,8 @@ fn check_optional_values(cluster: &TestCluster, chart: &str) {
         cluster,
         &["upgrade", "firebreak", chart, "--namespace=firebreak", "--reuse-values", values],
     );
-    let (inside, outside) = ("--namespace=default", "--namespace=kube-system");
+    let inside = "--namespace=default";
+    let outside = "--namespace=kube-system";
     for granted in [["delete", "pods", inside], ["get", "secrets/app", inside]] {
         until("the permission is granted", || can_i(cluster, &granted));
     }

@@ -358,7 +358,8 @@ fn clean_up(cluster: &TestCluster, apis: &[Api<DynamicObject>]) {
         }
     });
     cluster.block_on(join_all(apis.iter().map(|api| async {
-        let (all, list_params) = (DeleteParams::default(), ListParams::default());
+        let all = DeleteParams::default();
+        let list_params = ListParams::default();
         let deleted = api.delete_collection(&all, &list_params).await;
         deleted.expect("the objects are deleted");
     })));

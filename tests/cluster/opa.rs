@@ -63,7 +63,8 @@ pub(crate) fn run(cluster: &TestCluster) {
     println!("{pods} pods, {CONNECTIONS} connections");
     println!("server | reviews per second | CPU time per review | resident memory");
     for (index, name) in ["firebreak", "OPA"].into_iter().enumerate() {
-        let (process, rate) = (servers[index].0, rates[BATCHES / 2][index]);
+        let process = servers[index].0;
+        let rate = rates[BATCHES / 2][index];
         let cpu: Duration = cpu_time(process).saturating_sub(cpu_before[index]) / requests;
         let megabytes = process.memory().expect("/proc has memory") * 1024 / 1_000_000;
         println!("{name} | {rate:.0} | {cpu:.0?} | {megabytes} MB");
@@ -123,7 +124,8 @@ fn check_verdicts(cluster: &TestCluster, client: &Client, url: &str) -> Result<(
 
 /// Sends one batch, and returns the reviews per second.
 async fn send_batch(clients: &[Client], url: &str) -> f64 {
-    let (body, started) = (&review("1", "5m"), Instant::now());
+    let body = &review("1", "5m");
+    let started = Instant::now();
     join_all(clients.iter().map(async |client| {
         for _ in 0..REQUESTS_PER_CONNECTION {
             let response: Value = client.post(url, body.clone()).await.expect("it answers");

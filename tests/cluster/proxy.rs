@@ -65,10 +65,12 @@ fn tls_config(ca: &TestCa) -> ServerConfig {
 }
 
 pub(crate) fn notifications_go_through_https_proxy(cluster: &TestCluster) {
-    let (ca, receiver) = (TestCa::new("receiver"), Receiver::start(cluster, "never busy"));
+    let ca = TestCa::new("receiver");
+    let receiver = Receiver::start(cluster, "never busy");
     let [tls, proxy] =
         [(); 2].map(|()| cluster.block_on(TcpListener::bind("127.0.0.1:0")).unwrap());
-    let (port, address) = (tls.local_addr().unwrap().port(), proxy.local_addr().unwrap());
+    let port = tls.local_addr().unwrap().port();
+    let address = proxy.local_addr().unwrap();
     let _tasks = [
         cluster.spawn(serve_tls(tls, tls_config(&ca), receiver.url.replace("http://", ""))),
         cluster.spawn(serve_proxy(proxy, port)),

@@ -142,8 +142,8 @@ fn exercise_backup_objects(cluster: &TestCluster) {
     let patch = ["patch", "backupdefaults", "every", "--type=json", "--patch"];
     cluster.kubectl(&[&patch[..], &[change]].concat()).succeeds();
     wait_until_used("patch");
-    let (ignore, namespace_flag) =
-        ("firebreak.dev/backup-defaults=ignore", format!("--namespace={NAMESPACE}"));
+    let ignore = "firebreak.dev/backup-defaults=ignore";
+    let namespace_flag = format!("--namespace={NAMESPACE}");
     for it in ["mariadbs.k8s.mariadb.com/rbac-test", "clusters.postgresql.cnpg.io/rbac-test"] {
         cluster.kubectl(&["annotate", it, ignore, &namespace_flag]).succeeds();
     }

@@ -134,7 +134,8 @@ fn wait_closed(watcher: &RunWatcher, run: &str) -> Value {
 /// Deletes a standby that takes seconds to rejoin. Returns the time until the deletion, and the
 /// width of the reported recovery interval.
 fn measure_run(sandbox: &Sandbox<'_>, watcher: &RunWatcher, name: &str) -> (Sample, Sample) {
-    let (cluster, [_, operator, _]) = (sandbox.cluster, &OPERATORS);
+    let cluster = sandbox.cluster;
+    let [_, operator, _] = &OPERATORS;
     let _operator = operator.start(cluster, name);
     let path =
         format!("/apis/postgresql.cnpg.io/v1/namespaces/{GUARDED_NAMESPACE}/clusters/{name}");
@@ -146,7 +147,8 @@ fn measure_run(sandbox: &Sandbox<'_>, watcher: &RunWatcher, name: &str) -> (Samp
         "native": {"podDelete": {"count": 1}}});
     create_experiment(sandbox, GUARDED_NAMESPACE, name, spec);
     let pods = || cluster.ready_pods(GUARDED_NAMESPACE, &operator.selector(name));
-    let (before, started) = (pods(), Instant::now());
+    let before = pods();
+    let started = Instant::now();
     let run = start_run(cluster, GUARDED_NAMESPACE, name);
     let injection = time_until(started, || pods() != before);
     let status = &wait_closed(watcher, &run)["status"];
@@ -164,7 +166,8 @@ fn measure_run(sandbox: &Sandbox<'_>, watcher: &RunWatcher, name: &str) -> (Samp
 
 /// Prints the time from a change in a namespace until the live chaos there is paused.
 fn print_aborts(sandbox: &Sandbox<'_>, change: &str, apply: impl Fn(&str)) {
-    let (cluster, name) = (sandbox.cluster, format!("member {change} to abort patch"));
+    let cluster = sandbox.cluster;
+    let name = format!("member {change} to abort patch");
     let policy = |namespace: &str| {
         let mut policy = database_policy(namespace);
         policy["spec"]["onBreach"] = json!("Abort");

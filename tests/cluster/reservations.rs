@@ -205,7 +205,8 @@ impl<'a> Replicas<'a> {
     }
 
     fn clean_up(&self) -> kube::Result<()> {
-        let (params, all) = (DeleteParams::default(), ListParams::default());
+        let params = DeleteParams::default();
+        let all = ListParams::default();
         self.cluster.block_on(async {
             self.chaos.delete_collection(&params, &all).await?;
             self.ledgers.delete_collection(&params, &all).await.map(drop)
@@ -341,7 +342,8 @@ impl RealTimeStore {
 
 impl LedgerStore for RealTimeStore {
     fn read<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<VersionedLedger, StoreError>> {
-        let (store, name) = (Arc::clone(&self.0), name.to_owned());
+        let store = Arc::clone(&self.0);
+        let name = name.to_owned();
         self.run(async move { store.read(&name).await })
     }
 
@@ -355,7 +357,9 @@ impl LedgerStore for RealTimeStore {
         name: &'a str,
         ledger: &'a VersionedLedger,
     ) -> BoxFuture<'a, Result<(), StoreError>> {
-        let (store, name, ledger) = (Arc::clone(&self.0), name.to_owned(), ledger.clone());
+        let store = Arc::clone(&self.0);
+        let name = name.to_owned();
+        let ledger = ledger.clone();
         self.run(async move { store.write(&name, &ledger).await })
     }
 
@@ -364,7 +368,9 @@ impl LedgerStore for RealTimeStore {
         name: &'a str,
         ledger: &'a VersionedLedger,
     ) -> BoxFuture<'a, Result<(), StoreError>> {
-        let (store, name, ledger) = (Arc::clone(&self.0), name.to_owned(), ledger.clone());
+        let store = Arc::clone(&self.0);
+        let name = name.to_owned();
+        let ledger = ledger.clone();
         self.run(async move { store.remove(&name, &ledger).await })
     }
 }
@@ -377,7 +383,8 @@ fn run_until_released(cluster: &TestCluster) -> Duration {
     let mut builder = tokio::runtime::Builder::new_current_thread();
     let runtime = builder.enable_time().start_paused(true).build().unwrap();
     runtime.block_on(async {
-        let (started, real_start) = (tokio::time::Instant::now(), Instant::now());
+        let started = tokio::time::Instant::now();
+        let real_start = Instant::now();
         tokio::spawn(firebreak::controller::ledger::run(Arc::new(store.clone()), Arc::new(view())));
         // A failed list does not show that the ledgers are empty.
         while store.all().await.map_or(true, |it| !it.is_empty()) {

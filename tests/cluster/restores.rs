@@ -64,8 +64,8 @@ impl Drills<'_> {
     }
 
     fn patch(&self, object: &str, patch: &Value, subresource: &str) {
-        let (patch, subresource) =
-            (format!("--patch={patch}"), format!("--subresource={subresource}"));
+        let patch = format!("--patch={patch}");
+        let subresource = format!("--subresource={subresource}");
         self.kubectl(&["patch", object, "--type=merge", &patch, &subresource]).succeeds();
     }
 
@@ -73,7 +73,8 @@ impl Drills<'_> {
     fn create_sources(&self) {
         let sources = SOURCES.replace("namespace: db", &format!("namespace: {NAMESPACE}"));
         for manifest in ManifestReader::default().read_text("sources", &sources).manifests {
-            let (it, mut object) = (manifest.object.reference(), manifest.object.value().clone());
+            let it = manifest.object.reference();
+            let mut object = manifest.object.value().clone();
             let status = object.as_object_mut().unwrap().remove("status");
             self.kubectl(&["create", "-f", "-"]).input(object.to_string()).succeeds();
             if let Some(status) = status {
@@ -142,7 +143,8 @@ impl Drills<'_> {
     /// Only a user who can read the database may write a drill.
     fn authors(&self) {
         let grant = |name: &str, verb: &str, resource: &str| {
-            let (verb, resource) = (format!("--verb={verb}"), format!("--resource={resource}"));
+            let verb = format!("--verb={verb}");
+            let resource = format!("--resource={resource}");
             self.kubectl(&["create", "role", name, &verb, &resource]).succeeds();
             self.kubectl(&[
                 "create",
@@ -190,7 +192,8 @@ fn job(node_selector: &Value) -> Value {
 pub(crate) fn drills_respect_crds_rbac_and_quotas_and_leave_nothing(cluster: &TestCluster) {
     let _webhook = BackupFixture::start(cluster);
     cluster.ensure_nodes();
-    let (drills, ledger) = (Drills(cluster), "StatefulSet/ledger");
+    let drills = Drills(cluster);
+    let ledger = "StatefulSet/ledger";
     drills.create_sources();
     drills.start("unbound", ledger, &job(&json!({})));
     assert!(drills.ends("unbound", "Denied").contains("bind the ClusterRole firebreak-restores"));

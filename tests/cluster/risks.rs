@@ -62,7 +62,8 @@ fn create_databases(sandbox: &Sandbox<'_>) {
 
 /// The databases have no PodDisruptionBudgets, so only the order protects them.
 pub(crate) fn nodes_are_drained_in_waves_without_losing_quorum(cluster: &TestCluster) {
-    let (sandbox, mut primary) = (Sandbox::new(cluster), "pg-0");
+    let sandbox = Sandbox::new(cluster);
+    let mut primary = "pg-0";
     create_databases(&sandbox);
     settle(&sandbox, primary);
     let order = risks(cluster, "--drain-order");
@@ -100,7 +101,8 @@ pub(crate) fn nodes_are_drained_in_waves_without_losing_quorum(cluster: &TestClu
 }
 
 pub(crate) fn server_exports_and_notifies_findings(cluster: &TestCluster) {
-    let (sandbox, namespace) = (Sandbox::new(cluster), "exported-risks");
+    let sandbox = Sandbox::new(cluster);
+    let namespace = "exported-risks";
     sandbox.create_databases(&[namespace.to_owned()]);
     let own = |kind: &str, spec: Value| json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": kind, "metadata": {"name": "risks"}, "spec": spec});
     let run = json!({"namespace": namespace, "name": "pruned", "experiment": "kill", "target": {"kind": "StatefulSet", "name": "pg"},

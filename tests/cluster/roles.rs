@@ -177,9 +177,11 @@ fn containing(text: String, expected: &str) -> Result<String, String> {
 fn page(console: &Process, path: &str, expected: &str) -> String {
     let log = until("the console's link", || containing(console.log(), "Ctrl-C"));
     let link: Vec<&str> = log.split_once("http://").unwrap().1.split('/').collect();
-    let (host, token) = (link[0], link[1]);
+    let host = link[0];
+    let token = link[1];
     until(path, || {
-        let (mut stream, mut response) = (TcpStream::connect(host).unwrap(), String::new());
+        let mut stream = TcpStream::connect(host).unwrap();
+        let mut response = String::new();
         write!(stream, "GET /{token}/{path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n")
             .unwrap();
         stream.read_to_string(&mut response).unwrap();

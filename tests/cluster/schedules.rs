@@ -110,8 +110,9 @@ fn suspend(runs: &RunFixture<'_>, name: &str) {
 
 /// Kills each leader 20 to 40 seconds after its election, until `duration` has elapsed.
 fn kill_leaders(runs: &mut RunFixture<'_>, duration: Duration, seed: u64) -> Observations {
-    let (started, mut random, mut observed) =
-        (Instant::now(), fastrand::Rng::with_seed(seed), Observations::default());
+    let started = Instant::now();
+    let mut random = fastrand::Rng::with_seed(seed);
+    let mut observed = Observations::default();
     while started.elapsed() < duration {
         let leader = runs.guarded.guards.leader();
         let next = Instant::now() + Duration::from_millis(random.u64(20_000..40_000));
@@ -196,7 +197,9 @@ fn check_ticks(
     observed: &mut Observations,
     histories: &[RunHistory],
 ) -> Vec<String> {
-    let (mut failures, mut all, mut missed) = (Vec::new(), 0, 0);
+    let mut failures = Vec::new();
+    let mut all = 0;
+    let mut missed = 0;
     let ran: Ticks = histories
         .iter()
         .filter_map(|it| {

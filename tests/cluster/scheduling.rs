@@ -41,7 +41,8 @@ pub(crate) fn deleted_pod_recovers_and_recovery_is_measured(runs: &RunFixture<'_
     runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
     let after = runs.pods(name);
     for member in run["status"]["before"].as_array().expect("status.before lists the members") {
-        let (pod, uid) = (text(member, "/name"), text(member, "/uid"));
+        let pod = text(member, "/name");
+        let uid = text(member, "/uid");
         let survived = after.iter().any(|it| it.0 == pod && it.1 == uid);
         assert_eq!(survived, text(&run, "/status/pinned/0/name") != pod, "{pod}");
     }
@@ -86,7 +87,9 @@ pub(crate) fn deleted_run_is_aborted_and_cleaned_up(runs: &RunFixture<'_>) {
 
 pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>) {
     // firebreak may inject only in another namespace.
-    let (cluster, namespace, name) = (runs.cluster(), "elsewhere", "denied");
+    let cluster = runs.cluster();
+    let namespace = "elsewhere";
+    let name = "denied";
     cluster.ensure_namespace(namespace);
     // No run is given the time to get through its pre-flight checks.
     let launch = |name: &str, mut spec: Value| {
@@ -130,7 +133,9 @@ pub(crate) fn run_is_skipped_without_permission_to_inject(runs: &RunFixture<'_>)
 }
 
 pub(crate) fn namespace_with_an_active_run_can_be_deleted(runs: &RunFixture<'_>) {
-    let (cluster, namespace, name) = (runs.cluster(), "leaving", "left");
+    let cluster = runs.cluster();
+    let namespace = "leaving";
+    let name = "left";
     cluster.ensure_namespace(namespace);
     cluster.apply(binding(Some(namespace)).to_string());
     runs.launch_in(

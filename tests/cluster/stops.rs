@@ -221,7 +221,8 @@ pub(crate) fn reported_states(status: &Value) -> States {
 fn printed_states(output: &str) -> States {
     let row = |line: &str| {
         let mut cells = line.split_whitespace();
-        let (state, name) = (cells.next()?, cells.nth(1)?.rsplit('/').next()?);
+        let state = cells.next()?;
+        let name = cells.nth(1)?.rsplit('/').next()?;
         let is_row = ["NotStoppable", "Stopping", "Stopped"].contains(&state);
         is_row.then(|| (name.to_owned(), state.to_owned()))
     };
@@ -281,7 +282,8 @@ fn check_status_command(foreign: &ForeignChaos<'_>) {
 
 /// Asserts that without its ClusterRoleBinding, firebreak reports what it cannot stop.
 fn check_missing_binding(foreign: &ForeignChaos<'_>) {
-    let (sandbox, cluster) = (&foreign.sandbox, foreign.sandbox.cluster);
+    let sandbox = &foreign.sandbox;
+    let cluster = foreign.sandbox.cluster;
     let mut binding = cluster.kubectl(&["get", "clusterrolebinding", ROLE]).json();
     binding["metadata"] = json!({"name": ROLE, "labels": binding["metadata"]["labels"]});
     let permission = ["patch", "podchaos.chaos-mesh.org", "--all-namespaces"];
@@ -308,7 +310,8 @@ fn check_missing_binding(foreign: &ForeignChaos<'_>) {
 
 /// Asserts that a stop for one workload leaves other chaos alone. Then undoes the stop.
 fn check_scoped_stop(foreign: &ForeignChaos<'_>) {
-    let (sandbox, cluster) = (&foreign.sandbox, foreign.sandbox.cluster);
+    let sandbox = &foreign.sandbox;
+    let cluster = foreign.sandbox.cluster;
     let workload = json!({"kind": "StatefulSet", "namespace": NAMESPACE, "name": "cache"});
     let stop = apply_stop(foreign, "cache", &json!({"scope": {"database": workload}}));
     let status = wait_status(cluster, &stop, "lists objects", |it| it["objects"].is_array());

@@ -171,7 +171,8 @@ fn assert_orderly(runs: &[Value], opens: Timestamp) {
     assert_eq!(databases.len(), 30);
     for runs in databases.values_mut() {
         runs.sort_by_key(|run| span(run).start);
-        let (mut passed, mut end) = (0, 0);
+        let mut passed = 0;
+        let mut end = 0;
         for run in &*runs {
             let expected = ["-replica-loss-", "-kill-", "no further run"][passed];
             assert!(
@@ -187,7 +188,8 @@ fn assert_orderly(runs: &[Value], opens: Timestamp) {
 
 pub(crate) fn failures_stop_a_database_and_then_the_suite(cluster: &TestCluster) {
     cluster.with_temporary_cluster(|cluster| {
-        let (fixture, receiver) = (RunFixture::start(cluster, 1, None), Receiver::start(cluster, "never busy"));
+        let fixture = RunFixture::start(cluster, 1, None);
+        let receiver = Receiver::start(cluster, "never busy");
         allow_suites(cluster);
         kubectl(cluster, &format!("create secret generic firebreak-notifications -n firebreak --from-literal=url={}/slack", receiver.url));
         create(cluster, &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute", "metadata": {"name": "team"},
@@ -315,7 +317,8 @@ pub(crate) fn suite_acts_for_its_author_and_follows_its_selection(cluster: &Test
 
 /// Creates a healthy CloudNativePG Cluster, as its operator would.
 fn create_cnpg(cluster: &TestCluster, number: u64) {
-    let (namespace, name) = (format!("team{}", number / 10), format!("pg{number}"));
+    let namespace = format!("team{}", number / 10);
+    let name = format!("pg{number}");
     cluster.ensure_namespace(&namespace);
     let database = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
         "metadata": {"name": name, "namespace": namespace}, "spec": {"instances": 3, "storage": {"size": "1Gi"}}});
@@ -339,8 +342,8 @@ fn create_cnpg(cluster: &TestCluster, number: u64) {
 /// Measures a suite of four steps over `FIREBREAK_DATABASES` databases. It is suspended, so it plans
 /// everything and then has nothing to do.
 pub(crate) fn benchmark(cluster: &TestCluster) {
-    let (fixture, databases) =
-        (RunFixture::start(cluster, 1, None), env_number("FIREBREAK_DATABASES", 500));
+    let fixture = RunFixture::start(cluster, 1, None);
+    let databases = env_number("FIREBREAK_DATABASES", 500);
     allow_suites(cluster);
     for number in 0..databases {
         create_cnpg(cluster, number);
@@ -367,7 +370,8 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
         println!("{} experiments {stage} after {:.1?}", 4 * databases, started.elapsed());
     }
     let process = &fixture.guarded.guards.all[0].process;
-    let (cpu, started) = (process.cpu_time().unwrap_or_default(), Instant::now());
+    let cpu = process.cpu_time().unwrap_or_default();
+    let started = Instant::now();
     println!("lists and writes when idle: {:?}", idle_requests(cluster));
     println!(
         "CPU time: {:.1?} in {:.0?}",

@@ -143,7 +143,8 @@ pub(crate) fn long_running(mut spec: Value) -> Value {
 /// Asserts that a run keeps its reservation while its fault may be active, and that the chaos
 /// object, which is needed to revert it, still exists.
 fn assert_still_reserved(runs: &RunFixture<'_>, run: &Value) {
-    let (name, uid) = (text(run, "/metadata/name"), text(run, "/metadata/uid"));
+    let name = text(run, "/metadata/name");
+    let uid = text(run, "/metadata/uid");
     assert!(!runs.reservations(name).is_empty(), "{name} has no reservation");
     let created = runs.created_objects(uid);
     assert_eq!(created.len(), 1, "{created:?}");

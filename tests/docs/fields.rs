@@ -74,7 +74,8 @@ fn element(path: String, schema: &Value) -> (String, &Value) {
 
 /// Appends a list item with the field names of an object, then one for each nested object.
 fn write_names(page: &mut String, path: &str, object: &Value) {
-    let (mut names, mut nested) = (Vec::new(), String::new());
+    let mut names = Vec::new();
+    let mut nested = String::new();
     for (name, field) in object["properties"].as_object().into_iter().flatten() {
         if description(field).starts_with("Deprecated") {
             continue;
@@ -112,7 +113,8 @@ struct Reference {
 impl Reference {
     /// Writes the section of a kind: a table for `spec`, and a list for `status`.
     fn write_kind(&mut self, kind: &str, schema: &Value) {
-        let (spec, status) = (&schema["properties"]["spec"], &schema["properties"]["status"]);
+        let spec = &schema["properties"]["spec"];
+        let status = &schema["properties"]["status"];
         write!(self.page, "\n## {kind}\n\n{}\n", description(spec)).unwrap();
         self.write_table(kind, "spec", spec);
         if status.is_null() {
@@ -159,7 +161,8 @@ impl Reference {
             let text = format!("{text} {}", reference.as_deref().unwrap_or_default());
             // The table header names the first segment.
             let (_, label) = field_path.split_once('.').unwrap();
-            let (type_name, text) = (type_name(field), text.trim());
+            let type_name = type_name(field);
+            let text = text.trim();
             writeln!(self.page, "| `{label}` | {type_name}{mark} | {text} |").unwrap();
             if reference.is_none() {
                 self.write_rows(kind, &element_path, element);

@@ -71,7 +71,8 @@ fn message_sources() -> String {
 
 #[test]
 fn documented_messages_exist_in_the_source() {
-    let (page, code) = (source(TROUBLESHOOTING_PAGE).text, message_sources());
+    let page = source(TROUBLESHOOTING_PAGE).text;
+    let code = message_sources();
     let rows = page.lines().filter(|line| line.starts_with("| `"));
     let messages = rows.filter_map(|row| row.split(" | ").next());
     let messages: Vec<&str> = messages.flat_map(quoted).collect();
@@ -172,8 +173,8 @@ fn inherited_label(rule: &Value, role: &Value, all: &[Value]) -> Option<String> 
 
 /// Formats an RBAC rule as the page does.
 fn rule_label(rule: &Value, role: &Value) -> String {
-    let (verbs, resources) =
-        (string_list(&rule["verbs"]).join(", "), string_list(&rule["resources"]));
+    let verbs = string_list(&rule["verbs"]).join(", ");
+    let resources = string_list(&rule["resources"]);
     let watching = WATCH_ROLES.contains(&as_string(&role["metadata"]["name"]));
     let is_extra = resources == ["customresourcedefinitions"]
         || resources == ["events"]
@@ -230,7 +231,8 @@ fn removable_rbac_rule_is_first_in_its_role() {
 
 /// Returns the inline code spans of a page and the lines of its `sh` blocks.
 fn code_snippets(page: &str) -> Vec<&str> {
-    let (mut found, mut block) = (Vec::new(), None);
+    let mut found = Vec::new();
+    let mut block = None;
     for line in page.lines() {
         match (line.strip_prefix("```"), block) {
             (Some(language), None) => block = Some(language),
@@ -261,7 +263,8 @@ fn kubectl_logs_with_a_selector_sets_tail() {
 fn documented_commands_parse_and_their_files_exist() {
     let pages = pages();
     let code: BTreeSet<&str> = pages.iter().flat_map(|page| code_snippets(&page.text)).collect();
-    let (mut commands, mut files) = (0, 0);
+    let mut commands = 0;
+    let mut files = 0;
     // A snippet that contains `…` is a message, not a command.
     for command in code.into_iter().filter(|it| !it.contains('…')) {
         if let Some(arguments) = command.strip_prefix("firebreak ") {

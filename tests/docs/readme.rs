@@ -143,7 +143,9 @@ struct Block {
 }
 
 fn blocks(markdown: &str) -> Vec<Block> {
-    let (mut found, mut open, mut follows) = (Vec::new(), None, false);
+    let mut found = Vec::new();
+    let mut open = None;
+    let mut follows = false;
     for event in Parser::new(markdown) {
         if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) = event {
             open = Some(Block {

@@ -107,8 +107,9 @@ fn write_kubernetes_record_table(page: &mut String) {
 fn write_variable_table(page: &mut String, rows: &[Declaration]) {
     page.push_str("| Name | Type | Description | Example |\n|---|---|---|---|\n");
     for row in rows {
-        let (name, kind, example) =
-            (code_span(row.name), code_span(row.kind), code_span(row.example));
+        let name = code_span(row.name);
+        let kind = code_span(row.kind);
+        let example = code_span(row.example);
         let description = row.says.replace('|', "\\|");
         writeln!(page, "| {name} | {kind} | {description} | {example} |").unwrap();
     }
@@ -140,7 +141,8 @@ fn generate_table(mark: &str) -> String {
         "kubernetes-records" => write_kubernetes_record_table(&mut page),
         "records" => {
             for shape in SHAPES.iter().filter(|it| !is_kubernetes_record(it.name)) {
-                let (name, description) = (shape.name, shape.says.trim());
+                let name = shape.name;
+                let description = shape.says.trim();
                 writeln!(page, "\n### {name}\n\n{description}\n").unwrap();
                 write_variable_table(&mut page, shape.fields);
             }

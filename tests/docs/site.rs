@@ -35,7 +35,8 @@ fn events(markdown: &str) -> Parser<'_> {
 
 /// Returns the relative links in `markdown`, which is part of `page`.
 fn links(markdown: &str, page: &ProjectFile) -> Vec<Link> {
-    let (mut found, mut open) = (Vec::new(), None);
+    let mut found = Vec::new();
+    let mut open = None;
     for event in events(markdown) {
         if let Event::Start(Tag::Link { dest_url, .. }) = event {
             let (file, heading) = dest_url.split_once('#').unwrap_or((&dest_url, ""));
@@ -72,7 +73,8 @@ fn resolve_path(dir: &str, path: &str) -> String {
 
 /// Returns the anchor of each heading. GitHub, GitLab and mdBook generate the same anchors.
 fn heading_anchors(markdown: &str) -> BTreeSet<String> {
-    let (mut found, mut open) = (BTreeSet::new(), None);
+    let mut found = BTreeSet::new();
+    let mut open = None;
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for event in events(markdown) {
         if let Event::Start(Tag::Heading { .. }) = event {
@@ -174,7 +176,8 @@ fn every_link_anchor_exists() {
     let pages = pages();
     let headings: BTreeMap<&str, BTreeSet<String>> =
         pages.iter().map(|page| (page.path.as_str(), heading_anchors(&page.text))).collect();
-    let (mut checked, mut dead) = (0, Vec::new());
+    let mut checked = 0;
+    let mut dead = Vec::new();
     for page in &pages {
         let links = links(&page.text, page);
         for link in links.into_iter().filter(|link| !link.heading.is_empty()) {

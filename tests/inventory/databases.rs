@@ -32,7 +32,8 @@ fn recorded_database(overrides: &Value) -> Database {
     let expanded = manifests(vec![cluster(&json!({}))]);
     let pods = expanded.pods().map(|(_, pod)| {
         let labels: BTreeMap<&str, &str> = pod.labels.iter().collect();
-        let (name, namespace) = (pod.name.as_str(), pod.namespace.as_str());
+        let name = pod.name.as_str();
+        let namespace = pod.namespace.as_str();
         json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": name, "namespace": namespace, "labels": labels}})
     });

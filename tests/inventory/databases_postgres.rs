@@ -173,7 +173,8 @@ fn spec_objects() -> Vec<Object> {
 fn malformed_resources_still_produce_an_inventory() {
     const PATH_PREFIXES: [&str; 3] = ["/spec", "/status", "/metadata/"];
     let oddities = odd_values();
-    let (mut seen, mut group_count) = (BTreeSet::new(), 0);
+    let mut seen = BTreeSet::new();
+    let mut group_count = 0;
     for object in spec_objects() {
         let mut paths = Vec::new();
         collect_paths(object.value(), "", &mut paths);

@@ -135,11 +135,14 @@ fn dropped_fields_do_not_affect_inventory_or_verdicts_in_upstream_worlds() {
 }
 
 fn check_dropped_fields(worlds: &[Vec<Object>]) {
-    let (policies, requests) = (policies(), requests());
+    let policies = policies();
+    let requests = requests();
     for world in worlds {
         let noisy: Vec<Object> = world.iter().map(noisy).collect();
-        let (quiet, loud) = (watched_cluster(world), watched_cluster(&noisy));
-        let (quiet, loud) = (quiet.inventory(), loud.inventory());
+        let quiet = watched_cluster(world);
+        let loud = watched_cluster(&noisy);
+        let quiet = quiet.inventory();
+        let loud = loud.inventory();
         assert!(quiet.pods().eq(loud.pods()));
         assert!(quiet.nodes().eq(loud.nodes()));
         assert!(quiet.groups().eq(loud.groups()));
@@ -418,7 +421,8 @@ fn injected(chaos: &Object, inventory: &Inventory) -> Object {
 
 #[test]
 fn updated_chaos_object_is_not_counted_twice() {
-    let (world, policies) = (example_world(), policies());
+    let world = example_world();
+    let policies = policies();
     let inventory = recorded(&world);
     let mut rejudged = 0;
     for (file, request) in requests() {

@@ -88,7 +88,8 @@ fn paused_chaos_that_a_schedule_can_resume_stays_live() {
     };
     let schedule = json!([{"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Schedule",
         "name": "nightly", "controller": true}]);
-    let (none, nightly) = (json!({}), json!({"managed-by": "nightly"}));
+    let none = json!({});
+    let nightly = json!({"managed-by": "nightly"});
     assert_eq!(paused(&nightly, &json!([])), 1);
     assert_eq!(paused(&none, &json!([])), 0, "unpausing it goes through admission");
     assert_eq!(paused(&nightly, &schedule), 0, "it is a run that the Schedule owns");
@@ -317,7 +318,8 @@ fn steps_of_one_workflow_are_one_experiment() {
         object(value)
     };
     let injected = records(&["Injected"], "Run");
-    let (own, other) = (step("drill", "a", &injected), step("other", "a", &injected));
+    let own = step("drill", "a", &injected);
+    let other = step("other", "a", &injected);
     let new = step("drill", "b", &Value::Null);
     assert!(!exceeds_concurrency(&new, TOOL, std::slice::from_ref(&own)));
     assert!(exceeds_concurrency(&new, TOOL, &[other]));

@@ -122,7 +122,8 @@ fn finished_workload_reaches_only_the_database_it_hit() {
 fn pods_that_a_workload_may_hit_are_reserved() {
     let script = "kubectl delete pod pg-0";
     let request = Request::create(job(script, &Value::Null), User::named("engineer"));
-    let (world, policies) = (world(&[]), policies(&json!({"minHealthy": 2})));
+    let world = world(&[]);
+    let policies = policies(&json!({"minHealthy": 2}));
     let verdict = judge(&world, &policies, &request, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
     assert_eq!(ledgers_for_verdict(&verdict, &world, &policies).len(), 1);
@@ -170,7 +171,8 @@ fn harmless_owned_job_is_neither_measured_nor_reserved() {
     let owner = json!({"apiVersion": "a.io/v1", "kind": "Chore", "name": "a", "controller": true});
     job["metadata"]["ownerReferences"] = json!([owner]);
     let request = Request::create(object(job), User::named("engineer"));
-    let (world, policies) = (world(&[]), policies(&json!({"minHealthy": 3})));
+    let world = world(&[]);
+    let policies = policies(&json!({"minHealthy": 3}));
     let verdict = judge(&world, &policies, &request, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
     assert!(applied_policies(&verdict, &request, &world, &policies, now()).is_empty());

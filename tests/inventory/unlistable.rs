@@ -49,7 +49,8 @@ fn policy(limits: &Value) -> PolicySet {
 #[test]
 fn unlistable_kind_never_makes_a_verdict_more_permissive() {
     let cluster = watched_cluster(&example_world());
-    let (known, requests) = (cluster.inventory(), requests());
+    let known = cluster.inventory();
+    let requests = requests();
     let sets = [
         policies(),
         policy(&json!({"respectBudgets": true})),
@@ -209,10 +210,8 @@ fn ordinary_workloads_are_allowed_while_inventory_is_stale() {
     let killing_pod = pod(&json!({"name": "kill", "image": "kubectl",
         "command": ["sh", "-c", "kubectl delete pod pg-0 -n db"]}));
     let litmus_pod = pod(&json!({"name": "fault", "image": "litmuschaos/go-runner:3.0.0"}));
-    let (inventory, policies) = (
-        Inventory::new_unavailable("pods was last seen 5m ago"),
-        policy(&json!({"minHealthy": 1})),
-    );
+    let inventory = Inventory::new_unavailable("pods was last seen 5m ago");
+    let policies = policy(&json!({"minHealthy": 1}));
     for (user, object, expected) in [
         (REPLICAS, &web_pod, Decision::Allow),
         ("jane", &deployment, Decision::Allow),

@@ -234,7 +234,9 @@ fn databases(path: &Path, kinds: &[&str]) -> Vec<String> {
 
 fn line(group: &Group) -> Option<String> {
     let database = group.database.as_ref()?;
-    let (members, size, quorum) = (group.members.len(), group.size, database.quorum);
+    let members = group.members.len();
+    let size = group.size;
+    let quorum = database.quorum;
     let doubt = database.doubt.as_ref().or(database.warning.as_ref());
     let doubt = doubt.map_or_else(String::new, |doubt| format!(", {doubt}"));
     Some(format!("{group}: {members} of {size}, {quorum:?}{doubt}"))

@@ -132,7 +132,8 @@ fn custom_resources_in_worlds_fit_their_crds() {
         let has_crd = known.any(|[group, kind, _]| group == family.group && kind == family.kind);
         assert!(has_crd, "no CRD for {}", family.kind);
     }
-    let (mut checked, mut failures) = (0, Vec::new());
+    let mut checked = 0;
+    let mut failures = Vec::new();
     for (location, objects, is_off_schema) in worlds() {
         let found: Vec<_> = objects.iter().filter_map(|it| problems(&schemas, it)).collect();
         checked += found.len();

@@ -39,7 +39,8 @@ fn reasons(verdict: &Verdict) -> Vec<(&str, Reason)> {
 
 #[test]
 fn invalid_policy_denies_all_chaos_and_is_named_in_the_denial() {
-    let (good, lax) = (policy("good", &json!({})), policy("typo", &json!({})));
+    let good = policy("good", &json!({}));
+    let lax = policy("typo", &json!({}));
     let typo = policy("typo", &json!({"maxPod": 3}));
     let fixed = PolicySet::in_force([&good, &lax]);
     let allowed = verdict(&fixed, kill());

@@ -133,7 +133,9 @@ async fn every_example_gets_its_expected_verdict() {
         };
         if decision != example.expected.decision || !example.expected.reasons.iter().all(has_reason)
         {
-            let (file, expected, message) = (example.file, example.expected, message.unwrap_or(""));
+            let file = example.file;
+            let expected = example.expected;
+            let message = message.unwrap_or("");
             failures.push(format!("{file}: {decision}, expected {expected:?}\n{message}"));
         }
     }

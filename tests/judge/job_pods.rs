@@ -97,7 +97,8 @@ fn pod_of_an_undeclared_job_passes_if_the_controller_creates_it() {
         let objects = objects.iter().map(|it| Object::new((*it).clone()).unwrap());
         Inventory::from_objects(&objects.collect::<Vec<_>>(), Origin::Recorded)
     };
-    let (without, with) = (inventory(&[&set, &member]), inventory(&[&set, &member, &job]));
+    let without = inventory(&[&set, &member]);
+    let with = inventory(&[&set, &member, &job]);
     let decision = |inventory: &Inventory, user: &str, object: Value| {
         judge(inventory, &policies(), &create_request(user, object), now()).decision
     };

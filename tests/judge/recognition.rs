@@ -44,7 +44,8 @@ fn save(before: &[(u32, &str)], after: &[(u32, &str)]) -> Request {
 
 #[test]
 fn a_looping_account_saves_records_and_injects_nothing_more() {
-    let (done, pending) = ("Injected", "Not Injected");
+    let done = "Injected";
+    let pending = "Not Injected";
     for (request, expected) in [
         (save(&[], &[(1, done)]), Decision::Allow),
         (save(&[], &[(1, pending)]), Decision::Allow),

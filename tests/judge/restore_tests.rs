@@ -75,8 +75,8 @@ fn verdict(cluster: &ClusterCache, backup: &Value) -> Verdict {
     let chaos = object(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill", "namespace": "shop"},
         "spec": {"action": "pod-kill", "mode": "one", "selector": {"namespaces": ["shop"]}}}));
-    let (policies, request) =
-        (PolicySet::compile([&policy]).unwrap(), Request::create(chaos, User::named("engineer")));
+    let policies = PolicySet::compile([&policy]).unwrap();
+    let request = Request::create(chaos, User::named("engineer"));
     let now = NOW.parse().unwrap();
     judge(&cluster.inventory(), &policies, &request, now)
 }
@@ -106,7 +106,8 @@ fn identity_is_the_custom_resource_or_else_the_workload() {
 
 #[test]
 fn only_a_recent_test_of_the_same_database_admits_chaos() {
-    let (never, future) = (Some("has never passed"), "2026-11-22T10:00:00Z");
+    let never = Some("has never passed");
+    let future = "2026-11-22T10:00:00Z";
     let rows = [
         (vec![("shop", "u1", YESTERDAY)], None),
         (vec![("shop", "u1", "2026-11-14T10:00:00Z")], None),

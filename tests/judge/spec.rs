@@ -194,7 +194,9 @@ pub(crate) fn account(name: &str) -> User {
 /// the actual output in place of the expected.
 fn check(path: &Path) -> (usize, Vec<String>, String) {
     let text = fs::read_to_string(path).unwrap();
-    let (mut tests, mut failures, mut updated) = (0, Vec::new(), text.clone());
+    let mut tests = 0;
+    let mut failures = Vec::new();
+    let mut updated = text.clone();
     let mut stack = vec![Inputs::default()];
     let mut replacements = Vec::new();
     for section in sections(&text) {
@@ -307,7 +309,8 @@ fn root() -> PathBuf {
 
 /// Returns the files in a directory of the specification, or the file with that name.
 fn part_files(name: &str) -> Vec<PathBuf> {
-    let (all, part) = (files(&root()).into_iter(), root().join(name));
+    let all = files(&root()).into_iter();
+    let part = root().join(name);
     all.filter(|path| path.starts_with(&part)).collect()
 }
 

@@ -193,7 +193,8 @@ fn every_suggestion_would_be_allowed() {
 
 #[test]
 fn denial_has_a_suggestion_if_a_smaller_number_is_allowed() {
-    let (mut with_suggestion, mut without_suggestion) = (0, 0);
+    let mut with_suggestion = 0;
+    let mut without_suggestion = 0;
     for (index, object, verdict) in denials() {
         let reasons: BTreeSet<Reason> = verdict.violations.iter().map(|it| it.reason).collect();
         let numeric = reasons.iter().all(|reason| NUMERIC_REASONS.contains(reason));

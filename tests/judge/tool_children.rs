@@ -235,7 +235,8 @@ fn new_workflow_does_not_own_earlier_steps_with_its_label() {
 
 #[test]
 fn finished_experiment_counts_for_min_interval() {
-    let (often, other) = (run("second", "often"), run("second", "other"));
+    let often = run("second", "often");
+    let other = run("second", "other");
     let rows = [
         ("2026-11-21T09:55:00Z", TOOL, &other, Some("5m")),
         ("2026-11-21T09:55:00Z", "jane", &often, Some("5m")),

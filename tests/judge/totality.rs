@@ -39,7 +39,8 @@ fn requests() -> Vec<Request> {
 
 #[test]
 fn malformed_object_gets_a_deterministic_verdict() {
-    let (inventory, policies) = (world(), policies("strict"));
+    let inventory = world();
+    let policies = policies("strict");
     let mut denied = 0;
     for request in requests() {
         let Some(object) = &request.object else {
@@ -65,7 +66,8 @@ fn malformed_object_gets_a_deterministic_verdict() {
 
 #[test]
 fn request_without_an_object_passes() {
-    let (inventory, policies) = (world(), policies("default"));
+    let inventory = world();
+    let policies = policies("default");
     for mut request in requests() {
         request.object = None;
         request.old_object = None;
@@ -77,7 +79,8 @@ fn request_without_an_object_passes() {
 
 #[test]
 fn malformed_status_gets_a_verdict() {
-    let (inventory, policies) = (world(), policies("default"));
+    let inventory = world();
+    let policies = policies("default");
     for request in requests() {
         for oddity in odd_values() {
             let mut request = request.clone();

@@ -446,7 +446,8 @@ fn self_signed_certificate_is_valid_only_for_the_service() {
     let script = root().join("certs/throwaway.sh").to_string_lossy().into_owned();
     let output = run("bash", &[&script, &path(""), "guard", "chaos"]).unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let (ca, certificate) = (path("ca.crt"), path("tls.crt"));
+    let ca = path("ca.crt");
+    let certificate = path("tls.crt");
     for (host, valid) in [("guard.chaos.svc", true), ("firebreak.firebreak.svc", false)] {
         let arguments = ["verify", "-CAfile", &ca, "-verify_hostname", host, &certificate];
         let verified = run("openssl", &arguments).unwrap().status.success();

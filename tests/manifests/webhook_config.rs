@@ -115,7 +115,8 @@ fn resource_plurals_and_scopes_match_upstream_crds() {
     let mut checked = 0;
     for value in find_crds(&dir) {
         let spec = &value["spec"];
-        let (group, kind) = (as_string(&spec["group"]), as_string(&spec["names"]["kind"]));
+        let group = as_string(&spec["group"]);
+        let kind = as_string(&spec["names"]["kind"]);
         let row = resources().find(|row| row.group == group && row.kind == kind);
         if let Some(row) = row {
             assert_eq!(row.plural, as_string(&spec["names"]["plural"]), "{kind} of {group}");

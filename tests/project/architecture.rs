@@ -610,7 +610,8 @@ fn lines_with(file: &ProjectFile, words: &[&str]) -> Vec<(usize, String)> {
     let within = |c: char| c.is_alphanumeric() || "_-.".contains(c);
     let has_word = |line: &str, word: &str| {
         line.match_indices(word).any(|(at, _)| {
-            let (before, after) = (&line[..at], &line[at + word.len()..]);
+            let before = &line[..at];
+            let after = &line[at + word.len()..];
             !before.ends_with(within) && (word.ends_with('/') || !after.starts_with(within))
         })
     };

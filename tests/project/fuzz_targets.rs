@@ -10,7 +10,8 @@ const MAX_SEED_LEN: usize = 24_000;
 
 #[test]
 fn every_fuzz_target_is_built_and_has_seeds() {
-    let (manifest, makefile) = (source("tests/fuzz/Cargo.toml").text, source("Makefile").text);
+    let manifest = source("tests/fuzz/Cargo.toml").text;
+    let makefile = source("Makefile").text;
     assert!(makefile.contains(&format!("-max_len={MAX_SEED_LEN} ")));
     let targets = rust_sources("tests/fuzz/fuzz_targets");
     assert!(targets.len() > 7, "{} targets", targets.len());

@@ -54,8 +54,8 @@ fn mangled_chaos_object_is_still_recognized_as_chaos() {
     for object in all_spec_objects() {
         let mut paths = Vec::new();
         collect_paths(object.value(), "", &mut paths);
-        let (is_tool_object, before) =
-            (object.reference().group.contains("chaos"), is_chaos(&object));
+        let is_tool_object = object.reference().group.contains("chaos");
+        let before = is_chaos(&object);
         for path in paths.iter().filter(|path| path.starts_with("/spec")) {
             for replacement in &replacements {
                 let mut value = object.value().clone();

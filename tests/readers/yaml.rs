@@ -406,7 +406,8 @@ fn mutated_input_does_not_panic() {
     let merged = "a: &a {mode: all}\nb: [*a, {<<: *a, x: 017}]\n---\nc: !!str 5\n--- \n- d\n";
     let json = "{\"kind\": \"List\", \"items\": [{\"a\": [1, -2.5e3, null, \"\\u00fc\"]}]}";
     let mut random = fastrand::Rng::with_seed(7);
-    let (mut read, mut rejected) = (0, 0);
+    let mut read = 0;
+    let mut rejected = 0;
     for iteration in 0..20_000 {
         let base = [POD_CHAOS, merged, json][iteration % 3];
         for document in documents(&mutate(&mut random, base)) {

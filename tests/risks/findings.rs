@@ -334,7 +334,8 @@ fn page_gives_the_severity_of_every_reason() {
 #[test]
 #[ignore = "needs upstream"]
 fn fixes_name_only_fields_of_the_operators_crds() {
-    let (schemas, path) = (schemas(), Regex::new(r#"(?:`|size: ")(spec\.[\w.\[\]]+)"#).unwrap());
+    let schemas = schemas();
+    let path = Regex::new(r#"(?:`|size: ")(spec\.[\w.\[\]]+)"#).unwrap();
     let has_field = |schema: &Value, path: &str| {
         let found = path.split('.').try_fold(schema, |parent, key| match key.strip_suffix("[]") {
             _ if parent["properties"].is_null()

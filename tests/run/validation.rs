@@ -311,7 +311,8 @@ fn circuit_breaker_and_safety_probe_names_must_differ() {
     let breaker =
         json!({"name": "a", "prometheus": {"url": "http://p", "query": "up", "under": 1.0}});
     let with_probe_in = |list: &'static str| {
-        let (probe, breaker) = (probe.clone(), breaker.clone());
+        let probe = probe.clone();
+        let breaker = breaker.clone();
         validate(move |it| {
             it["spec"]["safety"] = json!({"circuitBreakers": [breaker]});
             it["spec"][list]["probes"] = json!([probe]);

@@ -145,7 +145,8 @@ fn set_crds_installed(api: &FakeApi, dialect: &ReportApi, installed: bool) {
 impl Leader {
     /// Returns the report, in the API `dialect`, on an object in the `shop` namespace.
     fn report(&self, dialect: &ReportApi, uid: &str) -> Option<Value> {
-        let (api_version, plural) = (dialect.api_version(), dialect.kinds[0].1);
+        let api_version = dialect.api_version();
+        let plural = dialect.kinds[0].1;
         let name = report_name(uid);
         self.api.get(&format!("/apis/{api_version}/namespaces/shop/{plural}/{name}"))
     }
@@ -166,7 +167,8 @@ async fn existing_objects_are_reported_in_the_preferred_report_api() {
     for (installed, used) in
         [(vec![open_reports, wg_policy], open_reports), (vec![wg_policy], wg_policy)]
     {
-        let (api, source) = (FakeApi::default(), cluster());
+        let api = FakeApi::default();
+        let source = cluster();
         for dialect in installed {
             set_crds_installed(&api, dialect, true);
         }
@@ -194,7 +196,8 @@ async fn existing_objects_are_reported_in_the_preferred_report_api() {
 
 #[tokio::test(start_paused = true)]
 async fn failed_status_write_does_not_block_other_policies() {
-    let (api, source) = (FakeApi::default(), cluster());
+    let api = FakeApi::default();
+    let source = cluster();
     let path = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
     // The policy `production` is in the cache, but no longer exists when its status is written.
     let mut other = policy(1);
@@ -213,7 +216,8 @@ async fn failed_status_write_does_not_block_other_policies() {
 
 #[tokio::test(start_paused = true)]
 async fn invalid_policy_is_reported_and_does_not_block_other_statuses() {
-    let (api, source) = (FakeApi::default(), cluster());
+    let api = FakeApi::default();
+    let source = cluster();
     let path = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
     // A limit that a later release might add.
     let mut later = policy(1);
@@ -237,7 +241,8 @@ async fn invalid_policy_is_reported_and_does_not_block_other_statuses() {
 
 #[tokio::test(start_paused = true)]
 async fn policy_status_is_not_rewritten_in_steady_state() {
-    let (api, source) = (FakeApi::default(), cluster());
+    let api = FakeApi::default();
+    let source = cluster();
     let all = |plural: &str| format!("/apis/firebreak.dev/v1alpha1/{plural}");
     api.define(&all("exemptions"), true);
     let path = all("blastradiuspolicies/production");
@@ -262,7 +267,8 @@ async fn policy_status_is_not_rewritten_in_steady_state() {
 
 #[tokio::test(start_paused = true)]
 async fn burst_of_policy_changes_causes_one_audit() {
-    let (api, source) = (FakeApi::default(), cluster());
+    let api = FakeApi::default();
+    let source = cluster();
     set_crds_installed(&api, &REPORT_APIS[0], true);
     source.put(chaos("all", "all"));
     let _leader = start_leader(&api, &source, "10m");
@@ -278,7 +284,8 @@ async fn burst_of_policy_changes_causes_one_audit() {
 
 #[tokio::test(start_paused = true)]
 async fn report_is_written_only_when_its_results_change() {
-    let (api, source) = (FakeApi::default(), cluster());
+    let api = FakeApi::default();
+    let source = cluster();
     let [open_reports, _] = &REPORT_APIS;
     set_crds_installed(&api, open_reports, true);
     source.put(chaos("all", "all"));
@@ -303,7 +310,8 @@ async fn report_is_written_only_when_its_results_change() {
 
 #[tokio::test(start_paused = true)]
 async fn report_is_deleted_with_its_object_or_when_unmaintained() {
-    let (api, source) = (FakeApi::default(), cluster());
+    let api = FakeApi::default();
+    let source = cluster();
     let [open_reports, wg_policy] = &REPORT_APIS;
     set_crds_installed(&api, wg_policy, true);
     source.put(chaos("all", "all"));
@@ -328,7 +336,8 @@ async fn report_is_deleted_with_its_object_or_when_unmaintained() {
 
 #[tokio::test(start_paused = true)]
 async fn policy_status_reports_missing_report_crds() {
-    let (api, source) = (FakeApi::default(), cluster());
+    let api = FakeApi::default();
+    let source = cluster();
     source.put(chaos("all", "all"));
     let leader = start_leader(&api, &source, "10m");
     assert_eq!(leader.auditor.status_for("production"), AuditStatus::AsBefore);
@@ -341,7 +350,9 @@ async fn policy_status_reports_missing_report_crds() {
 
 #[tokio::test(start_paused = true)]
 async fn existing_cron_job_is_reported_without_caching_credentials() {
-    let (api, source, dialect) = (FakeApi::default(), cluster(), &REPORT_APIS[0]);
+    let api = FakeApi::default();
+    let source = cluster();
+    let dialect = &REPORT_APIS[0];
     set_crds_installed(&api, dialect, true);
     let world = crate::manifests::install::documents("tests/data/ordinary/corpus-world.yaml");
     for object in world.into_iter().filter(|it| it["metadata"].is_object()) {

@@ -175,7 +175,8 @@ async fn unreadable_secret_is_reported_once_and_certificate_is_retained() {
         reload_serving_cert(secret_config(&api), Arc::clone(&cert), Arc::clone(&now), MINUTE);
     tokio::spawn(reloader);
     sleep(2 * MINUTE).await;
-    let (served, changes) = (cert.info().unwrap(), cert.changes());
+    let served = cert.info().unwrap();
+    let changes = cert.changes();
     let before = *changes.borrow();
     let original = api.get(SECRET);
     api.put(SECRET, Some(json!({"data": 5})));
@@ -221,7 +222,8 @@ async fn no_handshake_fails_during_ca_and_certificate_rotation() {
     // A second concurrent leader is harmless.
     start_leader(&api, MINUTE + Duration::from_secs(7));
     sleep(MINUTE).await;
-    let (mut leaves, mut cas) = (Vec::new(), Vec::new());
+    let mut leaves = Vec::new();
+    let mut cas = Vec::new();
     let mut bundles = vec![ca_bundle(&api, 0)];
     for _ in 0..(400 * 60 / 3) {
         sleep(3 * MINUTE).await;

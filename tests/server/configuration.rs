@@ -207,7 +207,8 @@ fn configuration_reference_is_up_to_date() {
         page.split_once("\n| key | ").expect("the page should contain the settings table");
     let aliases = SETTINGS.iter().flat_map(|setting| {
         setting.aliases().map(|it| {
-            let (flag, env_var) = (it.flag(), it.env_var());
+            let flag = it.flag();
+            let env_var = it.env_var();
             let meaning = format!("Deprecated alias of `{}`.", setting.key);
             format!("| `{}` | `--{flag}` | `{env_var}` | | | {meaning} |", it.key)
         })
@@ -226,7 +227,9 @@ fn configuration_reference_is_up_to_date() {
 }
 
 fn row(setting: &Setting) -> String {
-    let (key, flag, env_var) = (setting.key, setting.flag(), setting.env_var());
+    let key = setting.key;
+    let flag = setting.flag();
+    let env_var = setting.env_var();
     let default = match setting.default {
         "" => String::new(),
         default => format!("`{default}`"),

@@ -18,7 +18,8 @@ const LEASE: &str = "/apis/coordination.k8s.io/v1/namespaces/firebreak/leases/fi
 
 /// Returns a clock that follows the test's virtual time, offset by `skew`.
 pub(crate) fn clock(skew: SignedDuration) -> Clock {
-    let (started, start) = (Instant::now(), "2026-11-21T12:00:00Z".parse::<Timestamp>());
+    let started = Instant::now();
+    let start = "2026-11-21T12:00:00Z".parse::<Timestamp>();
     let start = start.unwrap() + skew;
     Arc::new(move || start + started.elapsed())
 }
@@ -69,7 +70,8 @@ fn start_replica(api: &FakeApi, name: &str, minutes: i64, all: &LeaderCount) -> 
         LeaseConfig::default(),
         now,
     );
-    let (all, leaders) = (all.clone(), LeaderCount::default());
+    let all = all.clone();
+    let leaders = LeaderCount::default();
     let own = leaders.clone();
     let leader_task: LeaderTask = Box::new(move || {
         let guards = [all.enter(), own.enter()];
@@ -93,7 +95,8 @@ async fn wait_until(condition: impl Fn() -> bool) -> Duration {
 #[tokio::test(start_paused = true)]
 async fn expired_lease_is_taken_over_despite_clock_skew() {
     for minutes in [-5, 0, 5] {
-        let (api, all) = (FakeApi::default(), LeaderCount::default());
+        let api = FakeApi::default();
+        let all = LeaderCount::default();
         let first = start_replica(&api, "first", 0, &all);
         wait_until(|| first.leaders.count() == 1).await;
         let second = start_replica(&api, "second", minutes, &all);
@@ -113,7 +116,8 @@ async fn expired_lease_is_taken_over_despite_clock_skew() {
 
 #[tokio::test(start_paused = true)]
 async fn lease_is_released_on_shutdown() {
-    let (api, all) = (FakeApi::default(), LeaderCount::default());
+    let api = FakeApi::default();
+    let all = LeaderCount::default();
     let first = start_replica(&api, "first", 0, &all);
     wait_until(|| first.leaders.count() == 1).await;
     let second = start_replica(&api, "second", 5, &all);
@@ -127,7 +131,8 @@ async fn lease_is_released_on_shutdown() {
 
 #[tokio::test(start_paused = true)]
 async fn leader_that_cannot_renew_steps_down_before_the_lease_expires() {
-    let (api, all) = (FakeApi::default(), LeaderCount::default());
+    let api = FakeApi::default();
+    let all = LeaderCount::default();
     let first = start_replica(&api, "first", 0, &all);
     wait_until(|| first.leaders.count() == 1).await;
     sleep(Duration::from_mins(1)).await;
@@ -143,7 +148,8 @@ async fn leader_that_cannot_renew_steps_down_before_the_lease_expires() {
 async fn failed_leader_task_restarts_without_affecting_others() {
     let api = FakeApi::default();
     let [failed, started] = [0, 0].map(|it| Arc::new(AtomicUsize::new(it)));
-    let (failures, starts) = (Arc::clone(&failed), Arc::clone(&started));
+    let failures = Arc::clone(&failed);
+    let starts = Arc::clone(&started);
     let failing_task: LeaderTask = Box::new(move || {
         let before = failures.fetch_add(1, Ordering::SeqCst);
         Box::pin(async move { assert!(before > 1000, "intentional panic") })
@@ -172,7 +178,8 @@ async fn failed_leader_task_restarts_without_affecting_others() {
 
 #[tokio::test(start_paused = true)]
 async fn one_of_many_concurrent_candidates_is_elected() {
-    let (api, all) = (FakeApi::default(), LeaderCount::default());
+    let api = FakeApi::default();
+    let all = LeaderCount::default();
     let names: Vec<String> = (0..8).map(|number| format!("replica-{number}")).collect();
     let replicas: Vec<Replica> =
         names.iter().map(|name| start_replica(&api, name, 0, &all)).collect();

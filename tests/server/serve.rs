@@ -137,8 +137,10 @@ async fn oversized_body_is_truncated_one_byte_past_the_limit() {
 
 #[tokio::test]
 async fn bodies_wait_when_the_memory_budget_is_exhausted() {
-    let (started, release) = (Arc::new(Semaphore::new(0)), Arc::new(Semaphore::new(0)));
-    let (started_tx, release_rx) = (Arc::clone(&started), Arc::clone(&release));
+    let started = Arc::new(Semaphore::new(0));
+    let release = Arc::new(Semaphore::new(0));
+    let started_tx = Arc::clone(&started);
+    let release_rx = Arc::clone(&release);
     let slow = async move || {
         started_tx.add_permits(1);
         release_rx.acquire().await.unwrap().forget();
@@ -170,8 +172,10 @@ async fn bodies_wait_when_the_memory_budget_is_exhausted() {
 
 #[tokio::test]
 async fn requests_over_the_in_flight_limit_get_429() {
-    let (started, release) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
-    let (started_tx, release_rx) = (Arc::clone(&started), Arc::clone(&release));
+    let started = Arc::new(Notify::new());
+    let release = Arc::new(Notify::new());
+    let started_tx = Arc::clone(&started);
+    let release_rx = Arc::clone(&release);
     let slow = async move || {
         started_tx.notify_one();
         release_rx.notified().await;
@@ -203,8 +207,10 @@ async fn handler_panic_fails_only_its_request() {
 
 #[tokio::test]
 async fn shutdown_drains_requests_and_refuses_new_connections() {
-    let (started, release) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
-    let (started_tx, release_rx) = (Arc::clone(&started), Arc::clone(&release));
+    let started = Arc::new(Notify::new());
+    let release = Arc::new(Notify::new());
+    let started_tx = Arc::clone(&started);
+    let release_rx = Arc::clone(&release);
     let slow = async move || {
         started_tx.notify_one();
         release_rx.notified().await;
@@ -348,11 +354,13 @@ async fn no_request_is_lost_during_shutdown() {
     let mut server = ServerProcess::start(&dir, &["--drain-delay=15s", "--drain-timeout=30s"]);
     server.wait_for_log("loaded serving certificate");
     let [webhook, ops] = server.addresses;
-    let (stop, responses) = (Arc::new(AtomicBool::new(false)), Arc::new(AtomicUsize::new(0)));
+    let stop = Arc::new(AtomicBool::new(false));
+    let responses = Arc::new(AtomicUsize::new(0));
     let load = (0..4).map(|number| {
         let caller = TlsClient::trusting(&ca.pem());
         let caller = if number < 2 { caller } else { caller.with_http2() };
-        let (stop, responses) = (Arc::clone(&stop), Arc::clone(&responses));
+        let stop = Arc::clone(&stop);
+        let responses = Arc::clone(&responses);
         tokio::spawn(async move {
             while !stop.load(Ordering::Relaxed) {
                 let (status, body) = caller.post(webhook, "/validate", review()).await.unwrap();

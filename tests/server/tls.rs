@@ -118,8 +118,10 @@ async fn weak_protocols_and_cipher_suites_are_rejected() {
     const HANDSHAKE: u8 = 22;
     let ca = TestCa::new("test");
     let (address, _phase) = listen(&serving_cert(&ca), &[]);
-    let (tls_1_1, tls_1_2) = ([3, 2], [3, 3]);
-    let (gcm, cbc) = ([0xc0, 0x2b], [0xc0, 0x23]);
+    let tls_1_1 = [3, 2];
+    let tls_1_2 = [3, 3];
+    let gcm = [0xc0, 0x2b];
+    let cbc = [0xc0, 0x23];
     let (kind, _) = client_hello(address, tls_1_2, gcm).await;
     assert_eq!(kind, HANDSHAKE, "the ClientHello must be well-formed");
     let weak = [
@@ -151,7 +153,8 @@ async fn certificate_reload_under_load_fails_no_handshake() {
     let (address, _phase) = listen(&cert, &[]);
     let done = Arc::new(AtomicBool::new(false));
     let load = (0..4).map(|_| {
-        let (caller, done) = (TlsClient::trusting(&ca.pem()), Arc::clone(&done));
+        let caller = TlsClient::trusting(&ca.pem());
+        let done = Arc::clone(&done);
         tokio::spawn(async move {
             let mut handshakes = 0;
             while !done.load(Ordering::Relaxed) {
@@ -184,7 +187,8 @@ async fn certificate_reload_under_load_fails_no_handshake() {
 #[tokio::test]
 async fn invalid_key_pair_is_rejected_and_the_old_one_retained() {
     let ca = TestCa::new("test");
-    let (good, other) = (ca.issue("localhost"), ca.issue("localhost"));
+    let good = ca.issue("localhost");
+    let other = ca.issue("localhost");
     let cert = serving_cert(&ca);
     let before = cert.info();
     let truncate = |text: &str| text[..text.len() / 2].to_owned();
@@ -198,7 +202,8 @@ async fn invalid_key_pair_is_rejected_and_the_old_one_retained() {
         (&expired.certificate, &expired.key, "the certificate expired at 2020-01-01T00:00:00Z"),
     ];
     for (certificate, key, reason) in invalid {
-        let (certificate, key) = (certificate.to_owned(), key.to_owned());
+        let certificate = certificate.to_owned();
+        let key = key.to_owned();
         let result = cert.set_certificate(parse_pair(&CertAndKey { certificate, key }));
         assert_eq!(result.unwrap_err().to_string(), reason);
         assert_eq!(cert.info(), before);
@@ -227,7 +232,8 @@ async fn missing_or_expired_certificate_is_reported() {
 
 #[tokio::test]
 async fn client_certificate_is_required_when_a_client_ca_is_set() {
-    let (ca, client_ca) = (TestCa::new("server"), TestCa::new("clients"));
+    let ca = TestCa::new("server");
+    let client_ca = TestCa::new("clients");
     let cert = Arc::new(ServingCert::new(true));
     cert.set_certificate(parse_pair(&ca.issue("localhost"))).unwrap();
     assert!(cert.unready_reason(Timestamp::now()).is_some(), "the client CA is not loaded yet");
@@ -255,7 +261,8 @@ async fn client_certificate_is_required_when_a_client_ca_is_set() {
 
 #[tokio::test]
 async fn client_ca_is_reloaded_when_its_file_changes() {
-    let (ca, client_ca) = (TestCa::new("server"), TestCa::new("clients"));
+    let ca = TestCa::new("server");
+    let client_ca = TestCa::new("clients");
     let dir = TempDir::with(&[("ca.crt", "nothing")]);
     let cert = Arc::new(ServingCert::new(true));
     cert.set_certificate(parse_pair(&ca.issue("localhost"))).unwrap();

@@ -89,7 +89,8 @@ fn headline(fault: &Fault) -> String {
         Overlap::Unbounded => ", without bound at once".to_owned(),
     };
     let later = if fault.later { ", later" } else { "" };
-    let (action, effect) = (fault.action.name(), fault.effect.name());
+    let action = fault.action.name();
+    let effect = fault.effect.name();
     let intensity = intensity(fault.intensity);
     format!("{}: {action}, {effect} {lifetime}{overlap}{later}{intensity}\n", fault.field)
 }
@@ -135,7 +136,8 @@ fn render_target(fault: &Fault, world: &Inventory) -> String {
             format!("  {pods}: worst {each:?} of each set, {all} together\n")
         }
         FaultTarget::Cut { from, to } => {
-            let (from, to) = (pods(fault, from, world), pods(fault, to, world));
+            let from = pods(fault, from, world);
+            let to = pods(fault, to, world);
             format!("  from {from}\n  to {to}\n")
         }
         FaultTarget::Nodes(target) => format!("  {}\n", nodes(fault, target, world)),

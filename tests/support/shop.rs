@@ -49,7 +49,8 @@ pub(crate) fn kill_one() -> String {
 /// Creates a directory with the workload and its policy in `world/`, one experiment that is denied
 /// and one that is allowed.
 pub(crate) fn shop() -> TempDir {
-    let (half, one) = (kill_half(), kill_one());
+    let half = kill_half();
+    let one = kill_one();
     TempDir::with(&[
         ("world/ledger.yaml", LEDGER),
         ("world/policy.yaml", POLICY),

@@ -83,7 +83,9 @@ pub(crate) struct CodePath<'a> {
 /// Returns every path in the code, in order. A single identifier is a path of one segment.
 pub(crate) fn paths(code: &str) -> Vec<CodePath<'_>> {
     let tokens = tokens(code);
-    let (mut found, mut at, mut braces) = (Vec::new(), 0, 0);
+    let mut found = Vec::new();
+    let mut at = 0;
+    let mut braces = 0;
     let mut modules: Vec<usize> = Vec::new();
     while let Some(token) = tokens.get(at) {
         if is_identifier(token.text) {
@@ -166,7 +168,9 @@ fn is_identifier(text: &str) -> bool {
 
 /// Splits code into identifiers and punctuation, without comments and literals.
 fn tokens(code: &str) -> Vec<Token<'_>> {
-    let (mut tokens, mut rest, mut line) = (Vec::new(), code, 1);
+    let mut tokens = Vec::new();
+    let mut rest = code;
+    let mut line = 1;
     while !rest.is_empty() {
         let skipped = skipped_len(rest);
         let (text, after) = rest.split_at(skipped.unwrap_or_else(|| token_len(rest)));

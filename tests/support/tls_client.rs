@@ -52,7 +52,9 @@ impl TestCa {
         params.extended_key_usages =
             vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         let end = jiff::tz::TimeZone::UTC.to_datetime(until);
-        let (year, month, day) = (end.year(), end.month(), end.day());
+        let year = end.year();
+        let month = end.month();
+        let day = end.day();
         params.not_after = rcgen::date_time_ymd(
             i32::from(year),
             u8::try_from(month).unwrap(),

@@ -37,7 +37,8 @@ async fn repeated_denials_are_aggregated_into_one_event() {
     let (denials, task) = Denials::new(api.client(), "firebreak-0");
     let task = tokio::spawn(task);
     let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
-    let (policies, now) = (policies(), examples::now());
+    let policies = policies();
+    let now = examples::now();
     let record = |request: &Request| {
         let verdict = judge(&inventory, &policies, request, now);
         denials.report(request, &verdict, now);
@@ -75,7 +76,8 @@ async fn denials_with_distinct_names_create_a_bounded_number_of_events() {
     let (denials, task) = Denials::new(api.client(), "firebreak-0");
     let task = tokio::spawn(task);
     let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
-    let (policies, now) = (policies(), examples::now());
+    let policies = policies();
+    let now = examples::now();
     let verdict = judge(&inventory, &policies, &kill("all"), now);
     for number in 0..400 {
         denials.report(&kill(&format!("kill-{number}")), &verdict, now);
@@ -94,7 +96,8 @@ async fn audit_mode_reports_what_it_would_deny() {
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "trial"}, "spec": {"enforcement": "Audit", "limits": {"maxPods": 1}}});
     let policies = PolicySet::compile(&[Object::new(policy).unwrap()]).unwrap();
-    let (request, now) = (kill("all"), examples::now());
+    let request = kill("all");
+    let now = examples::now();
     denials.report(&request, &judge(&inventory, &policies, &request, now), now);
     drop(denials);
     task.await;
@@ -109,7 +112,8 @@ async fn flood_silences_no_other_namespace_or_user() {
     let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
     let now = examples::now();
     let verdict = judge(&inventory, &policies(), &kill("all"), now);
-    let (mut elsewhere, mut colleague) = (kill("elsewhere"), kill("colleague"));
+    let mut elsewhere = kill("elsewhere");
+    let mut colleague = kill("colleague");
     elsewhere.target.namespace = "shop".to_owned();
     colleague.user = User::named("jane");
     for writer_keeps_up in [true, false] {

@@ -112,7 +112,9 @@ async fn concurrent_replicas_lose_no_counts() {
     let api = api();
     let (request, verdict) = kill();
     for _ in 0..4 {
-        let (uses, request, verdict) = (start_counter(&api), request.clone(), verdict.clone());
+        let uses = start_counter(&api);
+        let request = request.clone();
+        let verdict = verdict.clone();
         tokio::spawn(async move {
             for _ in 0..25 {
                 uses.count(&request, &verdict, now());

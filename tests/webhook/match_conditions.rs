@@ -30,7 +30,8 @@ const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
 #[test]
 fn conditions_filter_only_requests_allowed_without_lookup() {
     let mut decisive = BTreeSet::new();
-    let (mut delivered, mut generated) = (0, 0);
+    let mut delivered = 0;
+    let mut generated = 0;
     let synthetic = generated_requests(|_| true).inspect(|_| generated += 1);
     for (description, request) in recorded().into_iter().chain(synthetic) {
         let matching: Vec<&WebhookEntry> =

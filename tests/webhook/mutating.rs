@@ -183,7 +183,8 @@ async fn backup_path_is_new_for_each_creation_and_constant_in_dry_runs() {
         review["request"]["dryRun"] = json!(is_dry_run);
         patch(&send(&webhook, &review).await.1["response"]).to_string()
     };
-    let (real, dry) = (patch_for("a", false).await, patch_for("a", true).await);
+    let real = patch_for("a", false).await;
+    let dry = patch_for("a", true).await;
     assert_ne!(patch_for("b", false).await, real);
     assert_eq!(patch_for("b", true).await, dry);
     let placeholder = "YYYYMMDD-xxxxxxxx";

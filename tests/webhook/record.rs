@@ -382,7 +382,8 @@ async fn write_failure_does_not_block_responses_and_recording_resumes() {
 
 /// Returns all alphanumeric tokens in the strings of a JSON value.
 fn tokens(value: &Value) -> BTreeSet<String> {
-    let (mut found, mut waiting) = (BTreeSet::new(), vec![value]);
+    let mut found = BTreeSet::new();
+    let mut waiting = vec![value];
     while let Some(value) = waiting.pop() {
         match value {
             Value::String(text) => {
@@ -408,7 +409,8 @@ async fn pseudonymized_recording_leaks_no_names_and_keeps_decision() {
         send_and_record(&view, &plain, &review, examples::now()).await;
         send_and_record(&view, &hashed, &review, examples::now()).await;
     }
-    let (plain, hashed) = (read_recordings(&plain.folder), read_recordings(&hashed.folder));
+    let plain = read_recordings(&plain.folder);
+    let hashed = read_recordings(&hashed.folder);
     assert_eq!(plain.len(), hashed.len());
     let hashing = Pseudonymizer::new("any");
     for (plain, hashed) in plain.iter().zip(&hashed) {

@@ -258,7 +258,8 @@ async fn dry_runs_neither_wait_nor_block_other_requests() {
         read_latency: Some(Duration::from_millis(200)),
         ..MemoryStore::default()
     });
-    let (ledgers, view) = (Ledgers::new(store.clone()), view(PODS, &[]));
+    let ledgers = Ledgers::new(store.clone());
+    let view = view(PODS, &[]);
     let dry = Request { dry_run: true, ..create("dry", "dry") };
     let real = create("real", "real");
     let all = std::iter::repeat_n(&dry, 100).chain([&real]);
@@ -396,7 +397,8 @@ async fn observed_object_and_its_reservation_count_once() {
 #[tokio::test]
 async fn clock_skew_between_replicas_does_not_affect_the_limit() {
     let store = Arc::new(MemoryStore::default());
-    let (early, late) = (Ledgers::new(store.clone()), Ledgers::new(store.clone()));
+    let early = Ledgers::new(store.clone());
+    let late = Ledgers::new(store.clone());
     let skew = SignedDuration::from_mins(5);
     let view = view(PODS, &[]);
     let mut admitted = 0;

@@ -95,7 +95,8 @@ fn find_conflict(spec: &Field<'_>) -> Option<String> {
 }
 
 fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
-    let (plugins, backup) = (ctx.spec().get("plugins"), ctx.spec().get("backup"));
+    let plugins = ctx.spec().get("plugins");
+    let backup = ctx.spec().get("backup");
     let mut proposal = Proposal::default();
     if wal_archiver(ctx.object).is_some() {
         return Ok(proposal);

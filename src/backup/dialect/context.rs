@@ -315,7 +315,8 @@ impl<'a> DialectContext<'a> {
     pub(super) fn overrides(&self, section: &[&str]) -> (Map<String, Value>, Vec<String>) {
         let mut overrides = self.defaults.spec.overrides.iter();
         let found = overrides.find(|(kind, _)| self.dialect.is_named(kind));
-        let (mut valid, mut warnings) = (Map::new(), Vec::new());
+        let mut valid = Map::new();
+        let mut warnings = Vec::new();
         for (key, value) in found.into_iter().flat_map(|(_, fields)| fields) {
             let mut path: Vec<String> = section.iter().map(|key| (*key).to_owned()).collect();
             path.push(key.clone());

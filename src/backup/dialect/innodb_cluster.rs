@@ -66,8 +66,8 @@ fn find_conflict(spec: &Field<'_>) -> Option<String> {
 }
 
 fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
-    let (profiles, schedules) =
-        (ctx.spec().get("backupProfiles"), ctx.spec().get("backupSchedules"));
+    let profiles = ctx.spec().get("backupProfiles");
+    let schedules = ctx.spec().get("backupSchedules");
     let mut proposal = Proposal::default();
     if schedules.is_set() {
         if schedules.items()?.is_empty() {

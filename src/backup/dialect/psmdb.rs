@@ -82,7 +82,8 @@ fn find_conflict(spec: &Field<'_>) -> Option<String> {
     let found = storages.entries().unwrap_or_default();
     let mains = found.iter().filter(|(_, it)| is_main(it)).count();
     if found.len() > 1 && mains != 1 {
-        let (path, count) = (storages.path(), found.len());
+        let path = storages.path();
+        let count = found.len();
         return Some(format!("{path}: {count} storages without exactly one main storage"));
     }
     section_conflict(&spec.get("backup"), "tasks")

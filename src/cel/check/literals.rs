@@ -51,7 +51,8 @@ impl Checker<'_> {
 
     pub(super) fn map(&mut self, ast: &Ast, entries: &[(bool, Ast, Ast)]) -> CheckResult {
         let mut exprs = Vec::with_capacity(entries.len());
-        let (mut keys, mut values) = (Vec::new(), Vec::new());
+        let mut keys = Vec::new();
+        let mut values = Vec::new();
         for (optional, key, value) in entries {
             let at = (key.at, value.at);
             let key = self.check_expr(key)?;

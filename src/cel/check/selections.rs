@@ -92,7 +92,8 @@ impl Checker<'_> {
             ty => return self.error(ast.at, format!("type {ty} does not support indexing")),
         };
         if !self.types.unify(&key.ty, &expected) {
-            let (found, expected) = (self.types.finalize(&key.ty), self.types.finalize(&expected));
+            let found = self.types.finalize(&key.ty);
+            let expected = self.types.finalize(&expected);
             let message = format!("cannot index {inner} with {found}; expected {expected}");
             return self.error(ast.at, message);
         }

@@ -93,6 +93,7 @@ fn not_selectable(value: &Value<'_>, name: &str) -> EvalError {
 }
 
 fn not_indexable(value: &Value<'_>, key: &Value<'_>) -> EvalError {
-    let (value, key) = (value.type_name(), key.type_name());
+    let value = value.type_name();
+    let key = key.type_name();
     eval_error(format!("cannot index {value} with {key}"))
 }

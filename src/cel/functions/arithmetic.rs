@@ -136,7 +136,8 @@ mod tests {
 
     #[test]
     fn integer_overflow_is_an_error() {
-        let (min, max) = (i64::MIN, i64::MAX);
+        let min = i64::MIN;
+        let max = i64::MAX;
         assert_eq!(apply_to_ints(add, max, 1), None);
         assert_eq!(apply_to_ints(add, max, -1), Some(max - 1));
         assert_eq!(apply_to_ints(subtract, 0, min), None);

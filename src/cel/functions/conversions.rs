@@ -162,7 +162,8 @@ pub(super) fn string<'a>(args: &[Value<'a>], budget: &mut CostBudget) -> EvalRes
 /// Formats a duration in seconds, going through a float as Go does.
 #[expect(clippy::cast_precision_loss, reason = "Go computes this in floats")]
 pub(super) fn format_seconds(nanos: i64) -> String {
-    let (seconds, rest) = (nanos / 1_000_000_000, nanos % 1_000_000_000);
+    let seconds = nanos / 1_000_000_000;
+    let rest = nanos % 1_000_000_000;
     format!("{}s", seconds as f64 + rest as f64 / 1e9)
 }
 

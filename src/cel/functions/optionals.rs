@@ -192,7 +192,8 @@ mod tests {
 
     #[test]
     fn empty_optional_uses_the_fallback() {
-        let (one, empty) = (Value::Int(1).some(), Value::Optional(None));
+        let one = Value::Int(1).some();
+        let empty = Value::Optional(None);
         let two = Value::Int(2);
         let or_two =
             |receiver: &Value<'static>| or_value(&[receiver.clone(), two.clone()], &mut budget());

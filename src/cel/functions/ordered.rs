@@ -134,7 +134,8 @@ fn check_sortable(pairs: &[(Value<'_>, Value<'_>)], key: &Value<'_>) -> Result<(
     }
     match pairs.first() {
         Some((first, _)) if discriminant(first) != discriminant(key) => {
-            let (first, ty) = (first.type_name(), key.type_name());
+            let first = first.type_name();
+            let ty = key.type_name();
             Err(eval_error(format!("cannot sort values of mixed types \"{first}\" and \"{ty}\"")))
         }
         _ => Ok(()),

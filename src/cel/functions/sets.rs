@@ -115,7 +115,8 @@ mod tests {
 
     #[test]
     fn every_comparison_is_charged() {
-        let (a, b) = (numbers(&[1.0; 50]), numbers(&[2.0; 50]));
+        let a = numbers(&[1.0; 50]);
+        let b = numbers(&[2.0; 50]);
         let result = intersects(&[a, b], &mut CostBudget::new(2_000));
         assert!(matches!(result, Err(EvalError::Exhausted)));
     }

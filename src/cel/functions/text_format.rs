@@ -150,7 +150,8 @@ impl Clause {
     }
 
     fn type_mismatch(&self, ty: &str) -> EvalError {
-        let (letter, expected) = (self.letter, self.expected);
+        let letter = self.letter;
+        let expected = self.expected;
         eval_error(format!("\"%{letter}\" takes {expected}, not a value of type \"{ty}\""))
     }
 }

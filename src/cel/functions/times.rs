@@ -231,7 +231,8 @@ fn timestamp_or_duration_field<'a>(
     reason = "Go computes this in floats"
 )]
 fn total_units(nanos: i64, unit: i64) -> i64 {
-    let (units, rest) = (nanos / unit, nanos % unit);
+    let units = nanos / unit;
+    let rest = nanos % unit;
     (units as f64 + rest as f64 / unit as f64) as i64
 }
 
@@ -271,8 +272,10 @@ mod tests {
 
     #[test]
     fn timestamp_accessors_work_in_utc_and_time_zones() {
-        let (evening, first) = ("2009-02-13T23:31:30Z", "0001-01-01T00:00:00Z");
-        let (dawn, last) = ("2009-02-13T02:00:00Z", "9999-12-31T23:59:59Z");
+        let evening = "2009-02-13T23:31:30Z";
+        let first = "0001-01-01T00:00:00Z";
+        let dawn = "2009-02-13T02:00:00Z";
+        let last = "9999-12-31T23:59:59Z";
         for (name, time, zone, number) in [
             ("getFullYear", evening, "", 2009),
             ("getFullYear", evening, "-09:30", 2009),

@@ -107,7 +107,8 @@ pub fn mutating_webhook() -> anyhow::Result<MutatingWebhook> {
 pub async fn show_database(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Result<()> {
     let mut all = databases()?.subjects.into_iter();
     let example = all.find(|it| it.source.file == EXAMPLE_FILE).context(EXAMPLE_FILE)?;
-    let (source, before) = (example.source, example.request.object.context(EXAMPLE_FILE)?);
+    let source = example.source;
+    let before = example.request.object.context(EXAMPLE_FILE)?;
     let body = serde_json::to_vec(&review(&before, "example-database"))?;
     let response = client.post(url, body).await?;
     let patch = review::patch(&response)

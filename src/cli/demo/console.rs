@@ -50,7 +50,9 @@ pub(super) fn source() -> anyhow::Result<Source> {
         all.manifests.iter().map(|manifest| manifest.object.clone()).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let policies = PolicySet::in_force(objects.iter());
-    let (mut page, mut submitted, mut time) = (HistoryPageSpec::default(), Vec::new(), now());
+    let mut page = HistoryPageSpec::default();
+    let mut submitted = Vec::new();
+    let mut time = now();
     let mut examples = examples()?;
     examples
         .retain(|example| SUBMITTED.iter().any(|directory| example.file.starts_with(directory)));

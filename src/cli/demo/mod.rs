@@ -191,7 +191,8 @@ async fn serve_until_interrupted(
 ) -> anyhow::Result<()> {
     let dir = std::env::temp_dir().join(format!("firebreak-demo-{}", std::process::id()));
     std::fs::create_dir_all(&dir).context("failed to create temporary directory")?;
-    let (ca_file, review) = (dir.join("ca.crt"), dir.join("review.json"));
+    let ca_file = dir.join("ca.crt");
+    let review = dir.join("review.json");
     std::fs::write(&ca_file, &certificate.authority).context("failed to write CA certificate")?;
     let denied = |example: &Example| example.expected.decision == "Deny";
     let example = examples()?.into_iter().find(denied).context("no example expects a denial")?;

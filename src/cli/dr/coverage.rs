@@ -85,7 +85,8 @@ impl CoverageArgs {
         objects.extend(self.cluster_objects()?);
         let cluster = self.cluster_policies.read(&mut files)?;
         let now = self.now.unwrap_or_else(Timestamp::now);
-        let (mut best, mut seen) = (BTreeMap::new(), BTreeSet::new());
+        let mut best = BTreeMap::new();
+        let mut seen = BTreeSet::new();
         for experiment in objects.iter().filter(|it| it.is(GROUP, KIND)) {
             let reference = experiment.reference();
             let name = format!("{}/{}", reference.namespace, reference.name);
@@ -115,7 +116,8 @@ impl CoverageArgs {
             return Ok(objects.filter(|it| it.reference().group == GROUP).collect());
         }
         cluster.live.with_client(async |client| {
-            let (client, mut objects) = (DynamicClient::new(client), Vec::new());
+            let client = DynamicClient::new(client);
+            let mut objects = Vec::new();
             for kind in [KIND, RUN_KIND] {
                 let listed = list_all(&client, kind).await;
                 let listed = listed.map_err(|error| anyhow::anyhow!("{error}"));
@@ -148,7 +150,8 @@ fn admission(experiment: &Object, cluster: &ClusterPolicies, now: Timestamp) -> 
 fn last_passed(experiment: &Object, objects: &[Object]) -> Option<Timestamp> {
     let experiment = experiment.reference();
     let passed_at = |run: &Object| {
-        let (spec, status) = (&run.value()["spec"], &run.value()["status"]);
+        let spec = &run.value()["spec"];
+        let status = &run.value()["status"];
         let has_passed = run.reference().namespace == experiment.namespace
             && spec["experiment"] == experiment.name.as_str()
             && status["outcome"] == "Passed"

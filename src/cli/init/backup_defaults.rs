@@ -49,7 +49,8 @@ impl BackupDefaultsArgs {
         })?;
         let mut steps = Vec::new();
         if !needs.secret_keys.is_empty() {
-            let (namespace, secret) = (group.namespace.as_str(), self.secret.as_str());
+            let namespace = group.namespace.as_str();
+            let secret = self.secret.as_str();
             steps.extend(self.database.secret_gap(namespace, secret, needs.secret_keys));
             let rbac = inventory.referenced_objects();
             let may_read = |verb| may_read_secret(verb, namespace, secret, rbac) == Some(true);

@@ -43,7 +43,8 @@ impl DrillArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let inventory = self.database.read()?;
         let group = self.database.find(&inventory)?;
-        let (namespace, rbac) = (group.namespace.as_str(), inventory.referenced_objects());
+        let namespace = group.namespace.as_str();
+        let rbac = inventory.referenced_objects();
         let text = drill(group);
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();

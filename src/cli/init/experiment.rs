@@ -85,8 +85,9 @@ impl ExperimentArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let (inventory, policies) = self.judge.read()?;
         let now = self.judge.now.unwrap_or_else(Timestamp::now);
-        let (mut names, mut allowed, mut omitted) =
-            (UniqueNames::default(), Vec::new(), Vec::new());
+        let mut names = UniqueNames::default();
+        let mut allowed = Vec::new();
+        let mut omitted = Vec::new();
         for group in self.targets(&inventory)? {
             let suits = |it: &&Proposal| group.database.is_some() || !it.only_databases;
             for proposal in PROPOSALS.iter().filter(suits) {

@@ -105,7 +105,8 @@ fn draft(workload: &str, pods: &[&Pod], inventory: &Inventory) -> anyhow::Result
         name if shipped_profiles().iter().any(|it| it.name == name) => format!("{name}-custom"),
         name => name.to_owned(),
     };
-    let (mut text, name) = (header(workload, pods, inventory), scalar(&name));
+    let mut text = header(workload, pods, inventory);
+    let name = scalar(&name);
     let _ = writeln!(text, "metadata: {{name: {name}}}\nspec:\n  members:\n    {selector}");
     match instance {
         Some((key, _)) => drop(writeln!(text, "  groupBy: {}", list([key]))),
@@ -137,7 +138,8 @@ fn header(workload: &str, pods: &[&Pod], inventory: &Inventory) -> String {
     ));
     let group = pods.first().map(|it| inventory.group(it.group));
     if let Some(database) = group.and_then(|it| it.database.as_ref()) {
-        let (engine, reason) = (&database.engine, &database.recognised_by);
+        let engine = &database.engine;
+        let reason = &database.recognised_by;
         text += &comment(&format!("They are already recognized as {engine}: {reason}."));
     }
     text + "apiVersion: firebreak.dev/v1alpha1\nkind: DatabaseProfile\n"

@@ -42,7 +42,9 @@ impl JudgeArgs {
         if engines.is_empty() {
             bail!("found no database to target");
         }
-        let (mut names, mut suites, mut omitted) = (UniqueNames::default(), Vec::new(), Vec::new());
+        let mut names = UniqueNames::default();
+        let mut suites = Vec::new();
+        let mut omitted = Vec::new();
         for (engine, mut groups) in engines {
             let steps = allowed_steps(&judge, &all, &mut groups, &mut omitted);
             let namespaces: BTreeSet<&str> = groups.iter().map(|group| &*group.namespace).collect();

@@ -80,7 +80,8 @@ pub fn offer(query: &DatabaseQuery<'_>) -> Option<DatabaseOffer> {
 }
 
 fn build_offer(object: &Object, query: &DatabaseQuery<'_>) -> Option<DatabaseOffer> {
-    let (defaults, context) = (query.defaults, query.known);
+    let defaults = query.defaults;
+    let context = query.known;
     let kind = database_kind(object)?;
     let offer = backup::offer(object, defaults, context);
     let skip = offer.injection.left.as_ref();

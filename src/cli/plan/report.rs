@@ -117,7 +117,8 @@ impl PlanSummary {
 /// Builds the plan for an object that was read and measured.
 #[must_use]
 pub fn plan(source: SourceLocation, assessment: &Assessment, inventory: &Inventory) -> Plan {
-    let (experiment, blast) = (&assessment.experiment, &assessment.blast);
+    let experiment = &assessment.experiment;
+    let blast = &assessment.blast;
     let names = |pods: &[PodId]| pods.iter().map(|pod| pod_name(inventory, *pod)).collect();
     let faults = &experiment.faults;
     let nodes = blast.faults.iter().flat_map(|fault| &fault.nodes);

@@ -52,7 +52,8 @@ pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
     let mut listed = recording.listed.clone();
     let reproduces = |listed: &[(String, String)], world: &[Object]| {
         let world = FixtureWorld::from(cluster(listed, world));
-        let (view, request) = (&recorded.view, &recorded.request);
+        let view = &recorded.view;
+        let request = &recorded.request;
         let verdict =
             admit(Context::preview(world.inventory(), &view.policies), request, recorded.now)
                 .verdict;
@@ -177,7 +178,8 @@ impl Block {
 
 /// Returns the possible representations of the request, simplest first.
 fn request_blocks(recording: &RecordedReview, recorded: &Recorded) -> anyhow::Result<Vec<Block>> {
-    let (request, now) = (&recorded.request, recorded.now);
+    let request = &recorded.request;
+    let now = recorded.now;
     let mut blocks = Vec::new();
     if let (Operation::Create, Some(object)) = (request.operation, &request.object) {
         let object = strip_generated(object, &[])?;
@@ -205,7 +207,9 @@ fn render_test(
     request_block: &Block,
     verdict_summary: &ActualVerdict,
 ) -> String {
-    let (target, now, uid) = (&recorded.request.target, recorded.now, &recording.uid);
+    let target = &recorded.request.target;
+    let now = recorded.now;
+    let uid = &recording.uid;
     let outcome = match verdict_summary.decision {
         "Deny" => "is denied",
         "Warn" => "is allowed with a warning",
@@ -223,7 +227,8 @@ fn render_test(
 
 /// Whether `firebreak test` passes the generated test with the same reasons.
 fn passes(text: &str, verdict_summary: &ActualVerdict) -> bool {
-    let (cache, base) = (ManifestCache::new(ManifestReader::default()), Fixture::default());
+    let cache = ManifestCache::new(ManifestReader::default());
+    let base = Fixture::default();
     let file = TestFile {
         path: PathBuf::from("case.md"),
         file: "case.md".to_owned(),

@@ -129,7 +129,8 @@ fn difference(before: &Value, after: &Value) -> Vec<String> {
     if before == after {
         return Vec::new();
     }
-    let (old, new) = (lines(before), lines(after));
+    let old = lines(before);
+    let new = lines(after);
     let removed = old.iter().filter(|line| !new.contains(line));
     let added = new.iter().filter(|line| !old.contains(line));
     let removed = removed.map(|line| format!("-{line}"));

@@ -128,10 +128,12 @@ impl Auditor {
         let triggers = [self.views.changes(), Changes::of(&self.findings_changed)];
         let mut passes = Passes::new(PACE, triggers);
         let specs = || hash_specs(&self.views.whole());
-        let (mut last_specs, mut last_problem) = (None, None);
+        let mut last_specs = None;
+        let mut last_problem = None;
         loop {
             let pass = async {
-                let (view, specs) = (self.views.view((self.now)()), specs());
+                let view = self.views.view((self.now)());
+                let specs = specs();
                 // Existing reports are left alone while the inventory is unavailable.
                 if view.inventory.unavailable().is_some() {
                     return Requeue::After(PACE.pause);
@@ -169,7 +171,8 @@ impl Auditor {
 
     /// Runs one audit and writes its reports. Returns whether a report API is installed.
     async fn audit_once(&self, view: View) -> Result<bool, String> {
-        let (started, now) = (Instant::now(), (self.now)());
+        let started = Instant::now();
+        let now = (self.now)();
         let mut desired = DesiredReports::default();
         let subjects = self.subjects(&view, &mut desired).await?;
         let count = subjects.len();
@@ -201,7 +204,8 @@ impl Auditor {
         view: &View,
         desired: &mut DesiredReports,
     ) -> Result<Vec<AuditSubject>, String> {
-        let (full_objects, inventory) = (self.views.whole(), Arc::clone(&view.inventory));
+        let full_objects = self.views.whole();
+        let inventory = Arc::clone(&view.inventory);
         let task = tokio::task::spawn_blocking(move || {
             let chaos = select_chaos(full_objects.iter().cloned(), Arc::as_ref, &inventory);
             chaos.into_iter().map(|it| (it, Vec::new())).collect()
@@ -248,7 +252,9 @@ impl Auditor {
             return Ok(None);
         };
         let findings = self.findings().get(object.reference()).cloned();
-        let (view, account, now) = (view.clone(), self.account.clone(), (self.now)());
+        let view = view.clone();
+        let account = self.account.clone();
+        let now = (self.now)();
         let started = Instant::now();
         let subject = object.reference().clone();
         let task = tokio::task::spawn_blocking(move || {

@@ -47,7 +47,8 @@ pub(super) async fn sync_reports(
     desired: &DesiredReports,
     now: Timestamp,
 ) -> Result<Option<&'static ReportApi>, String> {
-    let (mut used, nothing) = (None, DesiredReports::default());
+    let mut used = None;
+    let nothing = DesiredReports::default();
     for report_api in &REPORT_APIS {
         let desired = if used.is_none() { desired } else { &nothing };
         for (kind, plural) in report_api.kinds {

@@ -48,7 +48,8 @@ mod tests {
             let step = Step::Remove(ObjectRef::default(), "u-1".to_owned());
             vec![(ObjectRef::default(), vec![step])]
         };
-        let (mut missing, start) = (MissingDefaults::default(), Instant::now());
+        let mut missing = MissingDefaults::default();
+        let start = Instant::now();
         let mut due = |pending: Vec<(ObjectRef, Vec<Step>)>, after: Duration| {
             let steps = missing.due_steps(pending, start + after);
             steps.len()

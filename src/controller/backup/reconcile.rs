@@ -54,7 +54,8 @@ pub(crate) async fn run_on(
         injector,
         missing_defaults: MissingDefaults::default(),
     };
-    let (mut passes, mut version) = (Passes::new(PACE, [changes]), CacheVersion::default());
+    let mut passes = Passes::new(PACE, [changes]);
+    let mut version = CacheVersion::default();
     loop {
         let pass = async {
             let cache = cache();
@@ -90,7 +91,8 @@ impl BackupReconciler {
     /// Returns whether nothing is left to do.
     async fn reconcile(&mut self, cache: &BackupCache) -> bool {
         let deadline = Instant::now() + QUERY_BUDGET;
-        let (mut results, mut is_settled) = (watched_namespaces(cache), true);
+        let mut results = watched_namespaces(cache);
+        let mut is_settled = true;
         let mut coverage = BTreeMap::<String, DefaultsCoverage>::new();
         let mut without_defaults = Vec::new();
         for database in cache.databases() {

@@ -52,10 +52,12 @@ pub(crate) async fn verify_on(
     namespace: String,
     cache: impl Fn() -> Arc<BackupCache>,
 ) {
-    let (mut passes, mut version) = (Passes::new(PACE, [changes]), CacheVersion::default());
+    let mut passes = Passes::new(PACE, [changes]);
+    let mut version = CacheVersion::default();
     loop {
         let pass = async {
-            let (cache, mut requeue) = (cache(), Requeue::Never);
+            let cache = cache();
+            let mut requeue = Requeue::Never;
             for defaults in cache.defaults_objects() {
                 if defaults.annotation(VERIFY_ANNOTATION).is_some() {
                     requeue = Requeue::After(EXPIRY_INTERVAL);
@@ -99,7 +101,8 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Resu
     match &result {
         Ok(()) => tracing::info!(name, "verified storage of BackupDefaults"),
         Err(why) => {
-            let (reason, why) = (why.reason, &why.message);
+            let reason = why.reason;
+            let why = &why.message;
             tracing::warn!(name, reason, why, "failed to verify storage of BackupDefaults");
         }
     }
@@ -108,7 +111,8 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Resu
     conditions.push(condition(&result, defaults.generation(), Timestamp::now()));
     // The precondition keeps this write and the writer of the rest of the status from overwriting
     // each other.
-    let (client, status) = (DynamicClient::new(client.clone()), json!({"conditions": conditions}));
+    let client = DynamicClient::new(client.clone());
+    let status = json!({"conditions": conditions});
     match client.merge_status(defaults, &status, true).await {
         // The next pass verifies the updated object.
         Err(error) if error.is_conflict() => Ok(()),

@@ -123,7 +123,8 @@ impl Sources {
     }
 
     fn of_experiment(&self, experiment: &Object) -> [Option<Notification>; 2] {
-        let (it, generation) = (experiment.reference(), experiment.generation().unwrap_or(0));
+        let it = experiment.reference();
+        let generation = experiment.generation().unwrap_or(0);
         let uid = experiment.uid().unwrap_or_default();
         let target = ["database", "workload"].map(|key| experiment.at(&["spec", key, "namespace"]));
         let new = |event, cause: &dyn Display, message| {
@@ -183,7 +184,8 @@ impl Sources {
         let notice = route.exemption_notice.map_or(DEFAULT_EXEMPTION_NOTICE, |notice| notice.0);
         let mut all = Vec::new();
         for exemption in self.view.policies.exemptions() {
-            let (spec, until) = (exemption.spec(), exemption.spec().until.0);
+            let spec = exemption.spec();
+            let until = exemption.spec().until.0;
             let permits: Vec<&str> = spec.permits.iter().map(|permit| permit.0.as_str()).collect();
             let message = format!(
                 "It expires at {until}.\nPermits: {}\nAuthor: {}\nApproved by: {}\nReason: {}",

@@ -207,7 +207,8 @@ impl Notifier {
             None => Ok(None),
         };
         let url = self.secret(&route.url).await?;
-        let (key, ca) = (optional(&route.signing_key).await?, optional(&route.ca).await?);
+        let key = optional(&route.signing_key).await?;
+        let ca = optional(&route.ca).await?;
         let (request, body) =
             request::build(route, notification, &url, key.as_deref(), (self.now)())?;
         // Proxies usually tunnel only TLS, and a receiver without it is usually in the cluster.

@@ -78,7 +78,9 @@ mod tests {
 
     #[test]
     fn burst_is_sent_once_and_in_order_through_a_bounded_queue() {
-        let (current, mut status, mut sent) = (events(250), Outbox::default(), Vec::new());
+        let current = events(250);
+        let mut status = Outbox::default();
+        let mut sent = Vec::new();
         for _ in 0..300 {
             status.enqueue(&current, true, START);
             assert!(status.pending.len() <= MAX_PENDING);
@@ -96,7 +98,9 @@ mod tests {
 
     #[test]
     fn failures_back_off_until_the_notification_expires() {
-        let (mut status, mut now, mut delays) = (Outbox::default(), START, Vec::new());
+        let mut status = Outbox::default();
+        let mut now = START;
+        let mut delays = Vec::new();
         status.enqueue(&events(1), true, now);
         while let Some(due) = status.due(now).cloned() {
             status.record(&due.id, Err("down".to_owned().into()), now);
@@ -113,7 +117,8 @@ mod tests {
 
     #[test]
     fn rejected_notification_does_not_block_the_next() {
-        let (current, mut status) = (events(2), Outbox::default());
+        let current = events(2);
+        let mut status = Outbox::default();
         status.enqueue(&current, true, START);
         let rejection = DeliveryError { is_rejected: true, .."too large".to_owned().into() };
         status.record(&current[0].id, Err(rejection), START);

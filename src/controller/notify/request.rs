@@ -93,7 +93,8 @@ fn slack_message(it: &Notification, cluster: Option<&str>) -> Value {
     let cluster = cluster.map(|it| format!("Cluster: {it}\n")).unwrap_or_default();
     let target = it.run.as_ref().and_then(|run| {
         let target = run.target.as_ref()?;
-        let (kind, namespace) = (target.kind_and_group().0, target.namespace.as_ref()?);
+        let kind = target.kind_and_group().0;
+        let namespace = target.namespace.as_ref()?;
         Some(format!("Target: {kind} {namespace}/{}\n", target.name))
     });
     let text = format!("{cluster}{}\n{}{}", it.subject, target.unwrap_or_default(), it.message);

@@ -49,8 +49,8 @@ impl LastRuns {
 
     /// Adds the archived runs. Once is enough, because later ones pass through the cache.
     async fn load(&mut self, client: &Client) -> Result<(), ApiError> {
-        let (api, mut params) =
-            (Api::<HistoryPage>::all(client.clone()), ListParams::default().limit(LIST_LIMIT));
+        let api = Api::<HistoryPage>::all(client.clone());
+        let mut params = ListParams::default().limit(LIST_LIMIT);
         loop {
             let list = with_timeout(api.list(&params)).await?;
             self.extend(list.items.iter().flat_map(|page| page.spec.reported_runs("")));
@@ -64,7 +64,8 @@ impl LastRuns {
 
 impl RiskMonitor {
     pub(super) async fn run(&self, notifier: &Notifier) {
-        let (mut last_runs, mut load_at) = (LastRuns::default(), Some(Instant::now()));
+        let mut last_runs = LastRuns::default();
+        let mut load_at = Some(Instant::now());
         loop {
             if load_at.is_some_and(|time| time <= Instant::now()) {
                 load_at = last_runs.load(&notifier.client).await.err().as_ref().map(retry_time);
@@ -121,7 +122,8 @@ impl RiskMonitor {
         let mut current = BTreeMap::<_, Vec<Notification>>::new();
         for finding in findings.iter().filter(|finding| finding.rank() <= (false, Severity::Medium))
         {
-            let (group, reason) = (inventory.group(finding.group), finding.reason);
+            let group = inventory.group(finding.group);
+            let reason = finding.reason;
             let message = format!(
                 "{} ({}): {}\nFix: {}",
                 reason.name(),
@@ -139,7 +141,8 @@ impl RiskMonitor {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let mut previous = std::mem::take(&mut *all);
         for (id, group) in inventory.groups().filter(|(_, group)| group.database.is_some()) {
-            let (name, current) = (group.to_string(), current.remove(&id).unwrap_or_default());
+            let name = group.to_string();
+            let current = current.remove(&id).unwrap_or_default();
             let (complete_at, earlier) =
                 previous.remove(&name).unwrap_or_else(|| (Instant::now(), Vec::new()));
             let entry = if !degraded.contains(&id) {

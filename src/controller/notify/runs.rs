@@ -18,7 +18,9 @@ use crate::run::spec::sanctioned::SubjectSpec;
 use crate::run::spec::status::{RunOutcome, RunPhase};
 
 pub(super) fn of_run(run: &StoredRun, now: Timestamp) -> [Option<Notification>; 3] {
-    let (it, status, frozen) = (run.object.reference(), &run.status, run.experiment());
+    let it = run.object.reference();
+    let status = &run.status;
+    let frozen = run.experiment();
     let since = status.since.map_or(now, |it| it.0);
     let is_closed = status.phase == RunPhase::Closed;
     if run.spec.dry_run || is_closed && now.duration_since(since).unsigned_abs() > MAX_AGE {

@@ -65,7 +65,8 @@ impl Scheduler {
         }
         let policy = lacks_second_person(loaded, view);
         loaded.run.unapproved |= policy.is_some();
-        let (run, status) = (&loaded.run, &loaded.run.status);
+        let run = &loaded.run;
+        let status = &loaded.run.status;
         let waits = run.unapproved && !run.spec.abort && !run.deleting;
         let message = waits.then(|| self.approval_request(loaded, policy, view));
         let is_ours = status.reason.as_deref().is_none_or(|reason| reason == AWAITING_APPROVAL);

@@ -390,7 +390,8 @@ mod tests {
     #[test]
     fn request_and_status_match_each_operator() {
         for case in &CASES {
-            let (kind, world) = (case.kind, case.world(true));
+            let kind = case.kind;
+            let world = case.world(true);
             let method = backup_method(world.group()).unwrap();
             let body = world.request_body(&method);
             assert_eq!(body, case.expected(), "{kind}");

@@ -291,7 +291,8 @@ mod tests {
     #[test]
     fn changed_object_is_marked_and_restored_from_the_mark() {
         for (kind, replicas, original, desired) in cases() {
-            let (before, undo) = (fixture(kind, &original), undo(kind, replicas));
+            let before = fixture(kind, &original);
+            let undo = undo(kind, replicas);
             let during = changed(&before, &undo).unwrap();
             assert_eq!(during["metadata"]["labels"][CHANGED_BY], "run", "{kind}");
             for path in

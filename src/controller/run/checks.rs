@@ -43,7 +43,8 @@ fn check_tool(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
     let group = template.reference().group.as_str();
     let (_, is_controller) = TOOLS.iter().find(|(of, _)| *of == group)?;
     let pods = inventory.pods().map(|(_, pod)| pod).filter(|pod| is_controller(pod));
-    let (mut all, mut healthy) = (0, 0);
+    let mut all = 0;
+    let mut healthy = 0;
     for pod in pods {
         all += 1;
         healthy += usize::from(pod.healthy);

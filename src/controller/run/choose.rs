@@ -175,7 +175,8 @@ fn check_policies(
     context: SelectionContext<'_>,
 ) -> Result<(), TargetingError> {
     let refused = |reason, message| Err(TargetingError { reason, message });
-    let (inventory, policies) = (&*context.view.inventory, &context.view.policies);
+    let inventory = &*context.view.inventory;
+    let policies = &context.view.policies;
     if let Some(cause) = inventory.unavailable() {
         return refused(TargetingErrorReason::GuardUnavailable, cause.to_owned());
     }

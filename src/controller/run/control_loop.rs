@@ -53,7 +53,8 @@ impl Scheduler {
     /// Reconciles runs concurrently, so that a run that waits for slow responses does not keep
     /// another run's fault from being monitored or ended.
     pub(super) async fn run_loop(&self) {
-        let (mut runs, mut stops) = (self.caches.runs.changes(), self.caches.stops.changes());
+        let mut runs = self.caches.runs.changes();
+        let mut stops = self.caches.stops.changes();
         let mut views = self.views.changes();
         let mut queue = WorkQueue::new(MAX_BACKOFF);
         let mut in_flight = FuturesUnordered::new();
@@ -63,7 +64,8 @@ impl Scheduler {
                 let mut open = snapshot.runs.clone();
                 open.retain(|it| !it.is_finished());
                 has_open_runs = !open.is_empty();
-                let (view, objects) = (self.views.view((self.now)()), self.views.whole());
+                let view = self.views.view((self.now)());
+                let objects = self.views.whole();
                 let inputs =
                     |run: &StoredRun| triggers::of_run(run, &snapshot.stops, &view, &objects);
                 let due = open.into_iter().filter(|run| queue.start(run.uid(), inputs(run)));
@@ -86,7 +88,8 @@ impl Scheduler {
         run: Arc<StoredRun>,
         snapshot: Arc<RunSnapshot>,
     ) -> (Arc<StoredRun>, Requeue) {
-        let (namespace, name) = (run.namespace(), run.name());
+        let namespace = run.namespace();
+        let name = run.name();
         let reconcile = self.reconcile(namespace, name, &snapshot.stops, ReplicaRole::Leader);
         let requeue = timeout(RECONCILE_TIMEOUT, reconcile).await;
         (run, requeue.unwrap_or(Requeue::Backoff))
@@ -138,7 +141,8 @@ impl Scheduler {
             let runs = snapshot.runs.iter();
             let runs = runs.filter(|run| needs_any_replica(run, &snapshot.stops, &before));
             let reconciles = runs.map(|run| {
-                let (namespace, name) = (run.namespace(), run.name());
+                let namespace = run.namespace();
+                let name = run.name();
                 let reconcile = self.reconcile(namespace, name, &snapshot.stops, ReplicaRole::Any);
                 // The next pass retries whatever timed out.
                 timeout(RECONCILE_TIMEOUT, reconcile)

@@ -88,7 +88,8 @@ impl Scheduler {
 
     /// Writes the RestoreTest. The database owns it, so that it outlives the run and the experiment.
     async fn record_restore_test(&self, loaded: &LoadedRun) -> Result<(), ApiError> {
-        let (run, status) = (&loaded.run, &loaded.run.status);
+        let run = &loaded.run;
+        let status = &loaded.run.status;
         let restore = status.restore.as_ref();
         let source = restore.and_then(|it| it.source.as_ref());
         let (Some(restore), Some(source), Some(revert)) = (restore, source, &status.revert) else {

@@ -49,8 +49,10 @@ impl Scheduler {
         spec: &RestoreSpec,
         role: ReplicaRole,
     ) -> Result<(DrillObserved, Vec<ProbeResult>), ApiError> {
-        let (mut observed, mut probes) = (DrillObserved::default(), Vec::new());
-        let (status, scratch) = (&loaded.run.status, scratch_of(loaded));
+        let mut observed = DrillObserved::default();
+        let mut probes = Vec::new();
+        let status = &loaded.run.status;
+        let scratch = scratch_of(loaded);
         let method = status.restore.as_ref().map(|it| it.method);
         let is_leader = role == ReplicaRole::Leader;
         match (status.phase, method) {
@@ -210,11 +212,13 @@ impl Scheduler {
         spec: &RestoreSpec,
         server: &Member,
     ) -> Result<Vec<Answer>, String> {
-        let (run, queries) = (&loaded.run, spec.queries());
+        let run = &loaded.run;
+        let queries = spec.queries();
         if queries.is_empty() {
             return Ok(Vec::new());
         }
-        let (login, database) = (spec.login(&server.ip), loaded.spec.database.as_ref());
+        let login = spec.login(&server.ip);
+        let database = loaded.spec.database.as_ref();
         // Without an address, the login would default to the source's Service.
         let endpoint = SqlEndpoint::resolve(&login, database, &run.namespace).ok();
         let endpoint = endpoint.filter(|_| !server.ip.is_empty());

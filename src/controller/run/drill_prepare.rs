@@ -74,7 +74,8 @@ impl Scheduler {
     }
 
     async fn build(&self, loaded: &LoadedRun, spec: &RestoreSpec) -> Result<Prepared, ApiError> {
-        let (scratch, now) = (scratch_of(loaded), (self.now)());
+        let scratch = scratch_of(loaded);
+        let now = (self.now)();
         let inventory = self.views.view(now).inventory;
         let group = match target::find(&loaded.spec, scratch.namespace, &inventory) {
             Ok(id) => inventory.group(id),

@@ -31,7 +31,8 @@ impl Scheduler {
             let run = loaded.stored.object.reference();
             tracing::warn!(%run, effect = effect_name(effect), %failure, "failed to execute effect of ExperimentRun");
             if failure.lacks_permission() {
-                let (name, message) = (effect_name(effect), failure.with_injection_hint());
+                let name = effect_name(effect);
+                let message = failure.with_injection_hint();
                 drop(self.events.emit(&loaded.stored.object, "Forbidden", name, &message));
             }
         }
@@ -255,7 +256,8 @@ impl Scheduler {
 /// Returns the scope of a stop for the target of a run. If the run names a database by one of its
 /// workloads, the scope names the database, because that workload may be gone by then.
 fn stop_scope(loaded: &LoadedRun, inventory: &Inventory) -> Option<SubjectSpec> {
-    let (mut scope, run) = (loaded.spec.subject()?.clone(), &loaded.run);
+    let mut scope = loaded.spec.subject()?.clone();
+    let run = &loaded.run;
     scope.namespace.get_or_insert_with(|| run.namespace.clone());
     let before = &run.status.before;
     let found = target::find_for_run(&loaded.spec, &run.namespace, before, inventory);

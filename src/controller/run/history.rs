@@ -229,8 +229,10 @@ mod tests {
             run.status = serde_json::from_value(status_json).unwrap();
             classify(&run)
         };
-        let (healthy, unhealthy) = (json!("2026-10-01T10:02:00Z"), Value::Null);
-        let (late, stuck) = (json!("2026-10-01T10:04:00Z"), json!("2026-10-01T10:03:00Z"));
+        let healthy = json!("2026-10-01T10:02:00Z");
+        let unhealthy = Value::Null;
+        let late = json!("2026-10-01T10:04:00Z");
+        let stuck = json!("2026-10-01T10:03:00Z");
         let rows = [
             ("Aborted", "Blind"),
             ("Aborted", "Maintenance"),

@@ -18,7 +18,8 @@ use crate::telemetry::metrics::probes::ProbeTraffic;
 impl Scheduler {
     /// Samples a run whose target is being observed, and returns its series.
     pub(super) fn series(&self, loaded: &LoadedRun, observed: &Observed) -> Option<RunSeries> {
-        let (run, subject) = (&loaded.run, observed.subject.value());
+        let run = &loaded.run;
+        let subject = observed.subject.value();
         let is_observed = (RunPhase::Preflight..=RunPhase::Verifying).contains(&run.status.phase);
         is_observed.then(|| self.prober.sample(&run.uid, &run.status, subject))
     }
@@ -31,7 +32,8 @@ pub(super) fn annotate(
     series: Option<RunSeries>,
     view: &View,
 ) {
-    let (run, inventory) = (&loaded.run, &*view.inventory);
+    let run = &loaded.run;
+    let inventory = &*view.inventory;
     if *next == run.status {
         return;
     }
@@ -63,7 +65,8 @@ pub(super) fn resilience_metrics(
     let recovery = status.recovery.as_ref().and_then(|it| it.seconds);
     let has_requests = traffic.asked > 0;
     let has_writes = traffic.write_downtime.is_some();
-    let (lost, duplicated) = (traffic.lost > 0, traffic.doubled > 0);
+    let lost = traffic.lost > 0;
+    let duplicated = traffic.doubled > 0;
     // The absence of data loss is known only if the rows could be read back at the end.
     let is_known = |has_errors: bool| has_writes && (has_errors || !traffic.unseen);
     let worst = status.worst.as_ref();

@@ -341,7 +341,8 @@ mod tests {
     fn stress_runs_on_target_nodes_with_its_limits() {
         let stress = native(json!({"stress": {"duration": "60s", "image": "stress:1",
             "command": ["stress"], "limits": {"cpu": "1", "memory": "1Gi"}}}));
-        let (one, two) = (member(0), member(1));
+        let one = member(0);
+        let two = member(1);
         let world = world("app");
         let built = object(&stress, &[&one, &two], RUN_REF, &world).unwrap().unwrap();
         assert_eq!(built.value().pointer("/spec/parallelism"), Some(&json!(2)));

@@ -52,7 +52,8 @@ impl Scheduler {
         let spec = &loaded.spec;
         let view = self.views.view(now);
         let inventory = &view.inventory;
-        let (namespace, before) = (&loaded.run.namespace, &loaded.run.status.before);
+        let namespace = &loaded.run.namespace;
+        let before = &loaded.run.status.before;
         let group = target::find_for_run(spec, namespace, before, inventory);
         let id = group.clone().ok();
         let pinned = loaded.run.status.pinned.as_deref().unwrap_or_default();
@@ -332,7 +333,8 @@ fn stage(phase: RunPhase) -> FaultStage {
 /// written rows must be read back even if there are no recovery probes.
 fn probes_for_phase(loaded: &LoadedRun) -> Option<(Vec<&ProbeSpec>, Vec<&BreakerSpec>)> {
     let spec = &loaded.spec;
-    let (safety, breakers) = (&spec.safety.probes, &spec.safety.circuit_breakers);
+    let safety = &spec.safety.probes;
+    let breakers = &spec.safety.circuit_breakers;
     let before = spec.preflight.probes.iter().filter(|it| !safety.contains(it));
     Some(match loaded.run.status.phase {
         RunPhase::Preflight => (safety.iter().chain(before).collect(), breakers.iter().collect()),

@@ -70,7 +70,8 @@ impl Scheduler {
 }
 
 fn needed(loaded: &LoadedRun) -> Vec<Permission> {
-    let (own, subject) = (Some(loaded.run.namespace.as_str()), loaded.spec.subject());
+    let own = Some(loaded.run.namespace.as_str());
+    let subject = loaded.spec.subject();
     let target = subject.and_then(|subject| subject.namespace.as_deref()).or(own);
     let lifecycle = |group: &str, resource: &str, namespace| {
         ["create", "delete"].map(|verb| Permission::new(verb, group, resource, namespace))

@@ -65,7 +65,8 @@ pub(super) fn current_denial(
         let mut denying = verdict.enforced(Enforcement::Deny);
         let violation = denying
             .find(|it| !it.reason.needs_no_policy() && !TRANSIENT_REASONS.contains(&it.reason))?;
-        let (policy, reason) = (&violation.policy, violation.reason_name());
+        let policy = &violation.policy;
+        let reason = violation.reason_name();
         Some(format!("policy {policy} now denies the fault: {reason}, {}", violation.message))
     };
     // Judge at the injection time too: an exemption must last as long as the fault, whose end was

@@ -89,7 +89,8 @@ async fn dry_run_one(
     result.map_err(|failure| {
         // A PodDisruptionBudget rejects an eviction with 429.
         if failure.has_code(429) {
-            let (reason, message) = (TargetingErrorReason::Denied, failure.to_string());
+            let reason = TargetingErrorReason::Denied;
+            let message = failure.to_string();
             TargetingError { reason, message }
         } else {
             failure.into()

@@ -281,7 +281,8 @@ pub(super) fn run_verdict(
 /// as its stand-in.
 fn verdict(fault: Option<&NativeFault>, request: &Request, view: &View, now: Timestamp) -> Verdict {
     // A run that an EmergencyStop has aborted keeps its reservation until its targets recover.
-    let (inventory, policies) = (&view.inventory.without_stops(), &*view.policies);
+    let inventory = &view.inventory.without_stops();
+    let policies = &*view.policies;
     let mut verdict = judge(inventory, policies, request, now);
     let can_judge = inventory.unavailable().is_none() && policies.broken().is_empty();
     if let Some(fault) = fault.filter(|_| can_judge) {

@@ -46,7 +46,8 @@ pub(super) fn observe<'a>(
 }
 
 fn fact(run: &StoredRun, experiment: &Object) -> RunFact {
-    let (summary, status) = (run.summary(), &run.status);
+    let summary = run.summary();
+    let status = &run.status;
     let is_current = run.object.annotation(GENERATION).and_then(|text| text.parse().ok())
         == experiment.generation()
         && Some(run.created()) >= created(experiment)

@@ -74,8 +74,8 @@ impl SuiteController {
 
     /// Hashes what suites react to at once. Statuses and the health of pods change too often.
     fn inputs(&self) -> u64 {
-        let (suites, caches) =
-            (self.suites.last_known().unwrap_or_default(), &self.scheduler.caches);
+        let suites = self.suites.last_known().unwrap_or_default();
+        let caches = &self.scheduler.caches;
         if suites.is_empty() {
             return 0;
         }
@@ -116,7 +116,8 @@ impl SuiteController {
     async fn pass(&self, rejections: &mut BTreeMap<String, Rejections>) -> Requeue {
         let suites = self.suites.last_known().unwrap_or_default();
         rejections.retain(|uid, _| suites.iter().any(|suite| suite.uid() == Some(uid)));
-        let (mut delay, mut has_failed) = (RESYNC_INTERVAL, false);
+        let mut delay = RESYNC_INTERVAL;
+        let mut has_failed = false;
         for suite in &suites {
             if suite.is_terminating() {
                 continue;
@@ -200,11 +201,13 @@ impl SuiteController {
         rejections: &Rejections,
     ) -> Result<SuitePlan, ApiError> {
         let now = (self.scheduler.now)();
-        let (view, account) = (self.scheduler.views.view(now), self.scheduler.account.clone());
+        let view = self.scheduler.views.view(now);
+        let account = self.scheduler.account.clone();
         if let Some(cause) = view.inventory.unavailable() {
             return Err(ApiError::Unavailable(cause.to_owned()));
         }
-        let (object, snapshot) = (Arc::clone(object), Arc::clone(snapshot));
+        let object = Arc::clone(object);
+        let snapshot = Arc::clone(snapshot);
         let write_errors =
             rejections.iter().map(|(key, (cause, _))| (key.clone(), cause.clone())).collect();
         let now = Timestamp::from_second(now.as_second()).unwrap_or(now);

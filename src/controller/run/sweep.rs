@@ -47,7 +47,8 @@ impl Scheduler {
 
     async fn sweep_all(&self) -> Requeue {
         if let Some(snapshot) = self.caches.snapshot() {
-            let (objects, mut leftovers) = (self.views.whole(), LeftoverCounts::default());
+            let objects = self.views.whole();
+            let mut leftovers = LeftoverCounts::default();
             for object in objects.iter() {
                 let it = object.reference();
                 let is_in =

@@ -83,7 +83,8 @@ impl Scheduler {
         let index = snapshot.by_experiment();
         let mut due = Vec::new();
         for object in all {
-            let (uid, runs) = (object.uid().unwrap_or_default(), index.of(object));
+            let uid = object.uid().unwrap_or_default();
+            let runs = index.of(object);
             if !queue.start(uid, triggers::of_experiment(object, runs)) {
                 continue;
             }
@@ -258,7 +259,9 @@ impl Scheduler {
         written?;
         if let Some(skip) = after.last_skip.as_ref().filter(|_| after.last_skip != before.last_skip)
         {
-            let (experiment, reason, message) = (object.reference(), &skip.reason, &skip.message);
+            let experiment = object.reference();
+            let reason = &skip.reason;
+            let message = &skip.message;
             tracing::info!(%experiment, reason, message, "skipped tick of SanctionedExperiment");
         }
         record_ticks(object, &before, &after);

@@ -65,7 +65,8 @@ impl Drop for GaugeGuard {
 
 impl Supervisor {
     pub(super) async fn breach_loop(&self) {
-        let (mut memory, _guard) = (Memory::default(), GaugeGuard);
+        let mut memory = Memory::default();
+        let _guard = GaugeGuard;
         let pace = Pace::new("breaches", Duration::ZERO);
         let mut passes = Passes::new(pace, [self.views.changes()]);
         loop {
@@ -74,11 +75,13 @@ impl Supervisor {
     }
 
     async fn find_breaches(&self, memory: &mut Memory) -> Requeue {
-        let (view, objects) = (self.views.view((self.now)()), self.views.whole());
+        let view = self.views.view((self.now)());
+        let objects = self.views.whole();
         let started = Instant::now();
         // Nothing is known without an inventory, so the last findings stay as they are.
         if view.inventory.unavailable().is_none() {
-            let (cached, now) = (view.clone(), (self.now)());
+            let cached = view.clone();
+            let now = (self.now)();
             let pass = tokio::task::spawn_blocking(move || examine(&cached, &objects, now)).await;
             let pause = started.elapsed().saturating_mul(PAUSE_FACTOR);
             Box::pin(self.act(pass.unwrap_or_default(), &view, memory)).await;
@@ -168,7 +171,8 @@ impl Supervisor {
         reason: &str,
         message: String,
     ) {
-        let (it, uid) = (object.reference(), object.uid().unwrap_or_default());
+        let it = object.reference();
+        let uid = object.uid().unwrap_or_default();
         let cause = format!("{uid} {} {reason}", breach.violation.policy);
         let targets = breach.groups.iter().map(|id| &*view.inventory.group(*id).namespace);
         let event = Notification::new(NotificationEvent::Breach, it, cause, (self.now)(), message);
@@ -176,13 +180,16 @@ impl Supervisor {
     }
 
     fn report(&self, breaches: &[Breach], stalls: &[Stall], existing: &ExistingChaos<'_>) {
-        let (mut findings, mut samples) = (Findings::new(), Vec::new());
+        let mut findings = Findings::new();
+        let mut samples = Vec::new();
         for breach in breaches {
-            let (it, violation) = (&breach.object, &breach.violation);
+            let it = &breach.object;
+            let violation = &breach.violation;
             let Some(found) = existing.get(it) else {
                 continue;
             };
-            let (policy, reason) = (violation.policy.as_str(), violation.built_in_reason());
+            let policy = violation.policy.as_str();
+            let reason = violation.built_in_reason();
             let labels = [&it.namespace, &it.kind, &it.name, policy, reason];
             if let Some(emitting) =
                 self.events.emit(found.object, "PolicyBreached", labels, &describe(breach))

@@ -32,7 +32,8 @@ const RESYNC_INTERVAL: Duration = Duration::from_mins(1);
 
 impl Supervisor {
     pub(super) async fn stop_loop(&self) {
-        let (stops, runs) = (self.caches.stops.changes(), self.caches.runs.changes());
+        let stops = self.caches.stops.changes();
+        let runs = self.caches.runs.changes();
         let mut passes = Passes::new(PACE, [stops, runs, self.views.changes()]);
         let active = || {
             let snapshot = self.caches.snapshot()?;

@@ -48,7 +48,8 @@ pub(super) fn add_faults(
 
 /// Returns true if a CronWorkflow references the template.
 fn references(cron: &Object, template: &Object, referenced: &ReferencedObjects) -> bool {
-    let (cron_ref, template_ref) = (cron.reference(), template.reference());
+    let cron_ref = cron.reference();
+    let template_ref = template.reference();
     let cluster = template_ref.kind == "ClusterWorkflowTemplate";
     if !cluster && cron_ref.namespace != template_ref.namespace {
         return false;
@@ -79,7 +80,8 @@ mod tests {
             "spec": {"workflowSpec": {"workflowTemplateRef": {"name": "t", "clusterScope": true}}}
         });
         let cron = Object::new(cron).unwrap();
-        let (called, other) = (template("t"), template("other"));
+        let called = template("t");
+        let other = template("other");
         let referenced = ReferencedObjects::NONE.with([&called, &other]);
         assert!(references(&cron, &called, &referenced));
         assert!(!references(&cron, &other, &referenced));

@@ -265,7 +265,9 @@ fn sequence_iterations(sequence: &Value, scope: &Scope, budget: &mut ByteBudget)
         }
     };
     let bounds = || {
-        let (start, end, count) = (number("start")?, number("end")?, number("count")?);
+        let start = number("start")?;
+        let end = number("end")?;
+        let count = number("count")?;
         let start = start.unwrap_or(0);
         let last = |count: i64| match count {
             // A count of zero is treated as one.

@@ -63,7 +63,8 @@ fn max_start_delay(spec: &Field<'_>, experiment: &mut Experiment) -> Result<Dura
 
 /// Reads both `schedule`, which older workflows use, and the newer `schedules` list.
 fn recurrence(spec: &Field<'_>) -> Result<Recurrence, Unreadable> {
-    let (single, list) = (spec.get("schedule"), spec.get("schedules"));
+    let single = spec.get("schedule");
+    let list = spec.get("schedules");
     let mut schedules = list.strings()?.unwrap_or_default();
     schedules.extend(single.string()?.filter(|text| !text.is_empty()).map(str::to_owned));
     if schedules.is_empty() {

@@ -181,7 +181,8 @@ impl Expander<'_> {
             let Some(template) = partial.template.clone() else {
                 continue;
             };
-            let (scope, path) = (partial.scope.clone(), partial.location.path.clone());
+            let scope = partial.scope.clone();
+            let path = partial.location.path.clone();
             let calls = calls::of_template(&template, &path, &scope, &mut self.budget);
             self.follow(fragment, &calls);
         }

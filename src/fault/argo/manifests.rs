@@ -93,7 +93,8 @@ impl ManifestScan {
 
     fn scan_script(&mut self, text: &str, depth: usize) {
         let script = Script::parse(text);
-        let (before, mut parse_failed) = (self.objects.len(), false);
+        let before = self.objects.len();
+        let mut parse_failed = false;
         let is_quoted = |it: &String| it.contains([' ', '\n', '"']) || it.contains("\\n");
         let (quoted, unquoted): (Vec<String>, Vec<String>) =
             script.strings.into_iter().partition(is_quoted);

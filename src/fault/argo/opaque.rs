@@ -29,7 +29,8 @@ const IN_CLUSTER_SEGMENTS: &[&str] = &[
 
 /// Returns the path and a reason for each part of a fragment that hides what it applies.
 pub(super) fn opaque_parts(fragment: &Fragment) -> Vec<(String, String)> {
-    let (path, template) = (&fragment.path, &fragment.content);
+    let path = &fragment.path;
+    let template = &fragment.content;
     let mut found = Vec::new();
     let from = template.pointer("/resource/manifestFrom/artifact");
     if from.is_some_and(|artifact| artifact.pointer("/raw/data").is_none()) {
@@ -61,7 +62,8 @@ pub(super) fn opaque_parts(fragment: &Fragment) -> Vec<(String, String)> {
 fn mutating_request(template: &Value) -> Option<String> {
     let http = template.get("http")?;
     let text = |key: &str| http.get(key).and_then(Value::as_str).unwrap_or_default();
-    let (method, url) = (text("method").to_ascii_uppercase(), text("url"));
+    let method = text("method").to_ascii_uppercase();
+    let url = text("url");
     let changes = !READ_ONLY_METHODS.contains(&method.as_str()) && !is_external_url(url);
     changes.then(|| format!("the effect of {method} {url} cannot be determined"))
 }

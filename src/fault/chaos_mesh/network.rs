@@ -83,7 +83,8 @@ fn add_faults(
     if let (Action::NetworkPartition, Some(from), Some(to)) =
         (impact.action, &endpoints.targets, &endpoints.externals)
     {
-        let (from, to) = (from.clone(), to.clone());
+        let from = from.clone();
+        let to = to.clone();
         findings.add_fault(chaos, impact, FaultTarget::Cut { from, to });
     }
 }

@@ -29,7 +29,8 @@ pub(super) fn retarget(faults: &mut [Fault], object: &Object) {
     let (targets, sources): (Vec<&Value>, Vec<&Value>) =
         records.iter().partition(|record| text(record, "selectorKey") == TARGET_SELECTOR_KEY);
     let ids = |records: &[&Value]| records.iter().map(|it| text(it, "id")).collect::<Vec<_>>();
-    let (mut sources, mut targets) = (ids(&sources), ids(&targets));
+    let mut sources = ids(&sources);
+    let mut targets = ids(&targets);
     // If one side has no records, Chaos Mesh disrupts all traffic of the other.
     if sources.is_empty() {
         std::mem::swap(&mut sources, &mut targets);

@@ -124,7 +124,8 @@ impl RunPolicy {
 
     /// Adds a note on how the lifetime of a run affects the next run.
     fn note_lifetime(&self, spec: &Field<'_>, lifetime: Lifetime, findings: &mut SpecFindings) {
-        let (cadence, policy) = (self.cadence, spec.get("concurrencyPolicy"));
+        let cadence = self.cadence;
+        let policy = spec.get("concurrencyPolicy");
         match lifetime {
             Lifetime::For(duration) if !cadence.allows_overlap && duration >= cadence.gap => findings.note(
                 policy.path(),

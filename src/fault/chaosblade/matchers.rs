@@ -31,7 +31,8 @@ impl Matchers {
         let list = experiment.get("matchers");
         let mut by_name = BTreeMap::new();
         for matcher in list.items()? {
-            let (name, value) = (matcher.get("name"), matcher.get("value"));
+            let name = matcher.get("name");
+            let value = matcher.get("value");
             let text = value.strings()?.unwrap_or_default().join(",");
             let previous =
                 by_name.insert(name.required_string()?.to_owned(), (text, value.path().to_owned()));

@@ -165,7 +165,8 @@ pub(super) fn read(object: &Object) -> ReadResult {
 
 /// Reads one experiment, and adds its notes and errors to `read`.
 fn read_experiment(experiment: &Field<'_>, read: &mut Experiment) -> Result<Fault, Unreadable> {
-    let (scope, target) = (experiment.get("scope"), experiment.get("target"));
+    let scope = experiment.get("scope");
+    let target = experiment.get("target");
     let action = experiment.get("action").required_string()?;
     let matchers = Matchers::read(experiment)?;
     let aim = match scope.required_string()? {
@@ -180,7 +181,8 @@ fn read_experiment(experiment: &Field<'_>, read: &mut Experiment) -> Result<Faul
         return Ok(Fault::unresolved(matchers.path("channel"), cause));
     }
     let on_node = matches!(aim, FaultTarget::Nodes(_));
-    let (scope, target) = (scope.required_string()?, target.required_string()?);
+    let scope = scope.required_string()?;
+    let target = target.required_string()?;
     let Some(entry) = BladeAction::lookup(scope, target, action) else {
         return Ok(Fault::unresolved(experiment.path(), describe_unknown(scope, target, action)));
     };

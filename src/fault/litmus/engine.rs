@@ -38,7 +38,8 @@ pub(super) struct EngineFindings {
 
 impl EngineFindings {
     pub(super) fn note(&mut self, field: impl Into<String>, message: impl Into<String>) {
-        let (field, message) = (field.into(), message.into());
+        let field = field.into();
+        let message = message.into();
         self.notes.push(Note { field, message });
     }
 

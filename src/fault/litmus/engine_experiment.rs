@@ -435,7 +435,8 @@ mod tests {
             let entry = EngineExperiment::read(&item, &context, &mut EngineFindings::default());
             entry.unwrap().unwrap().release < Release::TARGETS
         };
-        let (old, new) = ("go-runner:2.14.0", "go-runner:3.1.0");
+        let old = "go-runner:2.14.0";
+        let new = "go-runner:3.1.0";
         assert!(is_old("", old));
         assert!(is_old(old, new));
         assert!(!is_old(new, old));

@@ -229,7 +229,8 @@ impl Env {
 
     /// Returns the notes and errors about the variables read so far.
     pub(super) fn diagnostics(&self) -> (Vec<Note>, Vec<Unreadable>) {
-        let (mut notes, mut errors) = (Vec::new(), Vec::new());
+        let mut notes = Vec::new();
+        let mut errors = Vec::new();
         for (name, diagnostic) in self.diagnostics.borrow().iter() {
             notes.extend(
                 diagnostic

@@ -192,7 +192,8 @@ mod tests {
             let spec = json!({"experiments": experiments});
             dependents.refers_to_experiment(&Field::at("spec", &spec))
         };
-        let (own, other) = (json!({"name": "pod-delete"}), json!({"name": "disk-fill"}));
+        let own = json!({"name": "pod-delete"});
+        let other = json!({"name": "disk-fill"});
         assert!(is_named(&json!([other, own])));
         assert!(!is_named(&json!([other])));
         assert!(is_named(&json!("a text where a list belongs")));

@@ -238,7 +238,8 @@ mod tests {
     /// Returns the intensity for these variables. If `available` is true, they are layered over a
     /// ChaosExperiment that sets none.
     fn intensity(read: IntensityReader, own: &Value, available: bool) -> Intensity {
-        let (experiment, none) = (json!({"spec": {"components": {"env": own}}}), json!([]));
+        let experiment = json!({"spec": {"components": {"env": own}}});
+        let none = json!([]);
         let definition = Field::at("definition", &none);
         let definition = available.then_some(&definition);
         let env = Env::for_experiment(&Field::at("", &experiment), definition).unwrap();

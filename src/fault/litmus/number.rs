@@ -73,7 +73,8 @@ fn parse_malformed_range(text: &str) -> ParsedNumber {
     match text.split('-').collect::<Vec<_>>()[..] {
         [only] => ParsedNumber::malformed(NumberRange::exact(parse_lenient(only))),
         [first, second] => {
-            let (first, second) = (parse_lenient(first), parse_lenient(second));
+            let first = parse_lenient(first);
+            let second = parse_lenient(second);
             ParsedNumber {
                 crashes: first > second,
                 ..ParsedNumber::malformed(NumberRange {
@@ -105,7 +106,8 @@ pub(super) fn parse_digits(text: &str) -> Option<u32> {
 /// Parses an inclusive range such as `20-40`.
 pub(super) fn parse_range(text: &str) -> Option<(u32, u32)> {
     let (min, max) = text.split_once('-')?;
-    let (min, max) = (parse_digits(min)?, parse_digits(max)?);
+    let min = parse_digits(min)?;
+    let max = parse_digits(max)?;
     (min <= max).then_some((min, max))
 }
 

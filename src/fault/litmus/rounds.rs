@@ -118,7 +118,8 @@ pub(crate) fn waits_for_recovery<'k, K: Iterator<Item = Option<&'k str>>>(
         return false;
     };
     let object = &experiment.object;
-    let (mut notes, mut queries) = (experiment.notes.iter(), target.selection.queries.iter());
+    let mut notes = experiment.notes.iter();
+    let mut queries = target.selection.queries.iter();
     fault.overlap != Overlap::AtMost(1)
         && (object.group.as_str(), object.kind.as_str()) == ENGINE
         && !notes.any(|it| it.field == fault.field && it.message == NO_WAIT_NOTE)

@@ -43,7 +43,9 @@ pub(super) fn build_target_string(
     }
     let info = spec.get("appinfo");
     let text = |name: &'static str| Ok(info.get(name).string()?.unwrap_or_default());
-    let (kind, app_namespace, labels) = (text("appkind")?, text("appns")?, text("applabel")?);
+    let kind = text("appkind")?;
+    let app_namespace = text("appns")?;
+    let labels = text("applabel")?;
     let path = info.path().to_owned();
     if [kind, app_namespace, labels].iter().all(|part| part.is_empty()) {
         return Ok((String::new(), path));
@@ -63,7 +65,8 @@ fn join(
 
 fn format_workload(entry: &Field<'_>) -> Result<String, Unreadable> {
     let text = |name: &'static str| Ok(entry.get(name).string()?.unwrap_or_default());
-    let (names, labels) = (text("names")?, text("labels")?);
+    let names = text("names")?;
+    let labels = text("labels")?;
     let members = if names.is_empty() { labels } else { names };
     Ok(format!("{}:{}:[{members}]", text("kind")?, text("namespace")?))
 }

@@ -132,7 +132,8 @@ pub(super) fn load_faults(
 
 /// Returns the commands that generate load. Options and time limits that cannot be trusted are removed.
 fn stress_commands(container: &ParsedContainer<'_>) -> Vec<Command> {
-    let (field, script) = (&container.field, &container.script);
+    let field = &container.field;
+    let script = &container.script;
     let bare = |name: &str| Command { words: vec![name.to_owned()], ..Command::default() };
     let trusted = |command: &Command| {
         let is_literal = command.words.iter().all(|arg| is_literal(arg));

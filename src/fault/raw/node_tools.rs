@@ -55,7 +55,8 @@ pub(super) fn read(
     workload: &WorkloadSpec<'_>,
     parsed: &ParsedContainer<'_>,
 ) -> Result<Findings, Unreadable> {
-    let (container, commands) = (&parsed.field, &parsed.script.commands);
+    let container = &parsed.field;
+    let commands = &parsed.script.commands;
     let mut findings = Findings::default();
     let is_pumba = |command: &&Command| command.program() == PUMBA_NAME;
     for command in commands.iter().filter(is_pumba) {

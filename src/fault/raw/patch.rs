@@ -43,7 +43,8 @@ impl WorkloadPatch {
 
     fn add_operation(&mut self, change: &Value) -> Option<()> {
         let text = |key: &str| change.get(key).and_then(Value::as_str);
-        let (operation, path) = (text("op")?, text("path")?);
+        let operation = text("op")?;
+        let path = text("path")?;
         if operation == TEST_OP || path.starts_with("/metadata/") {
             return Some(());
         }

@@ -349,9 +349,11 @@ mod tests {
     #[test]
     fn permissions_are_known_only_with_both_binding_kinds() {
         let binding = |kind: &str| object(kind, &json!({"name": "x"}), &json!({}));
-        let (namespaced, cluster_wide) = (binding("RoleBinding"), binding("ClusterRoleBinding"));
+        let namespaced = binding("RoleBinding");
+        let cluster_wide = binding("ClusterRoleBinding");
         let is_known = |bindings: &[Object]| {
-            let (referenced, nothing) = (ReferencedObjects::of(bindings), json!({}));
+            let referenced = ReferencedObjects::of(bindings);
+            let nothing = json!({});
             grants_of(&WorkloadSpec::of_pod(&nothing, &referenced), &Field::at("", &nothing))
                 .is_some()
         };

@@ -96,7 +96,8 @@ fn read_commands<'c>(
     let is_this_cluster = !uses_kubeconfig(field) && !mentions(&argv(field), CONTEXT_SWITCHES);
     let before = preceding_init_containers(workload, field).into_iter().filter(|_| once);
     let mut waited = total(before.map(|it| container_wait(&ParsedContainer::parse(&it))));
-    let (mut findings, mut unresolved) = (Findings::default(), Vec::new());
+    let mut findings = Findings::default();
+    let mut unresolved = Vec::new();
     for command in &container.script.commands {
         let name = command.program();
         if once {

@@ -171,7 +171,8 @@ fn allows_overlap(field: &Field<'_>) -> Result<bool, Unreadable> {
 
 impl<'a> WorkloadSpec<'a> {
     fn of(object: &'a Object, referenced: &'a ReferencedObjects) -> Result<Self, Unreadable> {
-        let (spec, kind) = (object.spec(), object.reference().kind.as_str());
+        let spec = object.spec();
+        let kind = object.reference().kind.as_str();
         let owner = object.controller().map(|(kind, _)| kind);
         let job = match kind {
             "Job" => Some(spec.clone()),
@@ -288,7 +289,8 @@ impl<'a> WorkloadSpec<'a> {
         container: &Field<'a>,
         findings: &mut Findings,
     ) -> Result<(), Unreadable> {
-        let (lifetime, deadline) = (self.lifetime(None)?, self.deadline());
+        let lifetime = self.lifetime(None)?;
+        let deadline = self.deadline();
         let mut has_instant_fault = false;
         for fault in findings.faults.iter_mut().chain(&mut findings.evidence) {
             if fault.lifetime == Lifetime::Instant {
@@ -392,7 +394,8 @@ mod tests {
 
     #[test]
     fn chaos_label_declares_a_deployment_only_if_it_is_disruptive() {
-        let (plain, chaos) = (json!({"app": "x"}), json!({"chaos-type": "kill"}));
+        let plain = json!({"app": "x"});
+        let chaos = json!({"chaos-type": "kill"});
         for (own, pod_labels, declared) in
             [(&plain, &plain, false), (&plain, &chaos, true), (&chaos, &plain, true)]
         {

@@ -78,7 +78,8 @@ fn try_tokenize(text: &str) -> Option<Vec<Token>> {
     if nesting_bound(text) > MAX_TOKENIZER_NESTING {
         return None;
     }
-    let (text, options) = (format!("{text}\n"), options().tokenizer_options());
+    let text = format!("{text}\n");
+    let options = options().tokenizer_options();
     let found = catch_unwind(|| uncached_tokenize_str(&text, &options).ok()).ok()??;
     let mut tokens = Vec::with_capacity(found.len());
     // The end of the previous token, if that is a number: directly before a redirection it is a file descriptor.

@@ -63,7 +63,8 @@ struct ClusterWriter<T> {
 impl<T: 'static> ClusterWriter<T> {
     /// Calls `work`, and sends its diagnostics, its output and its result.
     fn run(mut self, work: impl FnOnce(&mut dyn Write) -> anyhow::Result<T>) {
-        let (index, sender) = (self.index, self.sender.clone());
+        let index = self.index;
+        let sender = self.sender.clone();
         redirect_diagnostics(move |text| {
             drop(sender.send((index, Event::Diagnostic(text.to_owned()))));
         });
@@ -101,7 +102,8 @@ impl Fleet {
     ) -> Calls<T> {
         let (sender, events) = channel();
         for (index, (_, access)) in self.clusters.iter().enumerate() {
-            let (mut command, work) = (command.clone(), work.clone());
+            let mut command = command.clone();
+            let work = work.clone();
             let out = ClusterWriter { index, sender: sender.clone(), buffer: Vec::new() };
             let spawned = access.clone().map_err(anyhow::Error::msg).and_then(|access| {
                 if let Some(live) = command.inputs().into_live() {
@@ -139,7 +141,8 @@ impl<T> Calls<T> {
         }
         let mut events = self.receive();
         events.sort_by_key(|(index, _)| *index);
-        let (mut output, mut finished) = (Vec::new(), Vec::new());
+        let mut output = Vec::new();
+        let mut finished = Vec::new();
         for (index, event) in events {
             let call = &mut self.clusters[index];
             match event {
@@ -174,7 +177,8 @@ impl<T> Calls<T> {
     }
 
     fn receive(&mut self) -> Vec<(usize, Event<T>)> {
-        let (mut events, mut first) = (Vec::new(), None::<Instant>);
+        let mut events = Vec::new();
+        let mut first = None::<Instant>;
         let progress = ProgressBar::no_length();
         if let Ok(style) = ProgressStyle::with_template("{msg}") {
             progress.set_style(style);

@@ -75,7 +75,8 @@ impl ClusterStatus {
 
 impl<T> Responses<T> {
     pub(super) fn new(calls: impl Iterator<Item = (ClusterStatus, Option<T>)>) -> Self {
-        let (mut results, mut clusters) = (Vec::new(), Vec::new());
+        let mut results = Vec::new();
+        let mut clusters = Vec::new();
         for (status, value) in calls {
             results.extend(value.map(|value| (status.cluster.clone(), value)));
             clusters.push(status);

@@ -20,8 +20,8 @@ impl Scan<'_> {
             return;
         }
         let unfiltered = PathFilter { use_gitignore: false, ..self.filter.clone() };
-        let (mut ignored, listed) =
-            (unfiltered.walk(dir).files, files.iter().collect::<BTreeSet<_>>());
+        let mut ignored = unfiltered.walk(dir).files;
+        let listed = files.iter().collect::<BTreeSet<_>>();
         ignored.retain(|file| !listed.contains(file));
         if ignored.is_empty() {
             return;

@@ -101,7 +101,8 @@ impl Kustomization {
 
     /// Reads a kustomization file, followed by those that it includes, directly or not.
     pub(crate) fn read_with_bases(file: &Path) -> Vec<Self> {
-        let (mut all, mut visited) = (Vec::new(), BTreeSet::new());
+        let mut all = Vec::new();
+        let mut visited = BTreeSet::new();
         let mut pending = vec![file.to_owned()];
         while let Some(file) = pending.pop() {
             if visited.insert(identity(&file)) {

@@ -297,7 +297,8 @@ impl Scan<'_> {
     }
 
     fn fail(&mut self, path: &Path, message: String) {
-        let (file, position) = (path.display().to_string(), None);
+        let file = path.display().to_string();
+        let position = None;
         self.output.set.failures.push(ReadFailure { file, position, message });
     }
 }

@@ -60,7 +60,8 @@ impl OverlayInventories {
 
 /// Removes the rendered policies that repeat another one, as overlays with a common base do.
 pub(crate) fn remove_repeated_policies(objects: &mut RepositoryObjects) {
-    let (rendered_by, manifests) = (&objects.rendered_by, &mut objects.set.manifests);
+    let rendered_by = &objects.rendered_by;
+    let manifests = &mut objects.set.manifests;
     let is_rendered = |it: &Manifest| rendered_by.contains_key(&it.file);
     let written = manifests.iter().filter(|it| is_policy_kind(&it.object) && !is_rendered(it));
     let mut seen: Vec<Object> = written.map(|it| it.object.clone()).collect();

@@ -25,13 +25,15 @@ impl Scan<'_> {
         // Those that are included come last, and are then only left if they form a cycle.
         let (bases, roots): (Vec<_>, Vec<_>) =
             files.iter().partition(|it| included.contains(&identity(it)));
-        let (mut listed, mut trees) = (Vec::new(), Vec::new());
+        let mut listed = Vec::new();
+        let mut trees = Vec::new();
         for file in roots.into_iter().chain(bases) {
             if !self.consumed.contains(&identity(file)) {
                 self.kustomization(file, &mut listed, &mut trees);
             }
         }
-        let (remote_bases, working_dir) = (self.args.remote_bases, &self.filter.working_dir);
+        let remote_bases = self.args.remote_bases;
+        let working_dir = &self.filter.working_dir;
         let outputs = tools::in_parallel(&trees, |(file, tree)| {
             render(file, tree, remote_bases, working_dir)
         });
@@ -110,7 +112,8 @@ impl Scan<'_> {
                 charts.push((chart, templates, namespace));
             }
         }
-        let (args, default_namespace) = (self.args, self.reader.namespace);
+        let args = self.args;
+        let default_namespace = self.reader.namespace;
         let outputs = tools::in_parallel(&charts, |(chart, _, namespace)| {
             let options = HelmOptions {
                 release: args.release.as_deref(),
@@ -153,7 +156,8 @@ impl Scan<'_> {
             }
         }
         self.rendered(chart.file, output, &sources);
-        let (filter, set) = (&self.filter, &mut self.output.set);
+        let filter = &self.filter;
+        let set = &mut self.output.set;
         let is_excluded = |file: &Path| {
             sources.iter().any(|it| it.1 == file) && filter.rejects(file, root, false)
         };

@@ -126,8 +126,8 @@ fn run(program: &str, mut command: Command) -> Option<Result<String, String>> {
 }
 
 fn collect(child: &mut Child) -> Result<String, String> {
-    let (stdout, stderr) =
-        (read_in_background(child.stdout.take()), read_in_background(child.stderr.take()));
+    let stdout = read_in_background(child.stdout.take());
+    let stderr = read_in_background(child.stderr.take());
     let timed_out = |_| format!("no result after {}", format_duration(TIMEOUT));
     let output = stdout.recv_timeout(TIMEOUT).map_err(timed_out)??;
     let errors = stderr.recv_timeout(TIMEOUT).map_err(timed_out)??;

@@ -58,7 +58,8 @@ impl PathFilter {
     pub(crate) fn rejects(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
         let absolute = |path: &Path| normalize(&self.working_dir.join(path));
         let is_excluded = !self.excludes.is_empty() && {
-            let (path, root) = (absolute(path), absolute(root));
+            let path = absolute(path);
+            let root = absolute(root);
             self.excludes.iter().any(|it| it.matches(&path, &root, is_dir))
         };
         is_excluded || ((is_dir || self.may_be_world_file(path)) && self.is_in_world(path))
@@ -82,9 +83,11 @@ impl PathFilter {
         let canonical = root.canonicalize().unwrap_or_default();
         let in_repository = super::kustomization::git_root(root).is_some();
         let visited = Arc::new(Mutex::new(BTreeSet::from([canonical])));
-        let (filter, start) = (self.clone(), root.to_owned());
+        let filter = self.clone();
+        let start = root.to_owned();
         let is_wanted = move |entry: &DirEntry| {
-            let (path, is_dir) = (entry.path(), entry.file_type().is_some_and(|it| it.is_dir()));
+            let path = entry.path();
+            let is_dir = entry.file_type().is_some_and(|it| it.is_dir());
             let is_new = || match (path.canonicalize(), visited.lock()) {
                 (Ok(path), Ok(mut visited)) => visited.insert(path),
                 _ => true,

@@ -14,7 +14,8 @@ use crate::terminal::sanitize::print_diagnostic;
 /// Reads one path. Any unreadable part of a snapshot is an error, because it may hide a database. A
 /// repository is read as by `check`, and what cannot be rendered is a warning.
 pub(crate) fn read(reader: &ManifestReader<'_>, argument: &String) -> anyhow::Result<ManifestSet> {
-    let (path, paths) = (Path::new(argument), std::slice::from_ref(argument));
+    let path = Path::new(argument);
+    let paths = std::slice::from_ref(argument);
     let is_repository = path.is_dir()
         && (path.join(".git").exists()
             || find_manifests(path).files.iter().any(|file| is_entry_point(file)));

@@ -24,7 +24,8 @@ pub(super) enum Store<'w> {
 impl<'w> Archive<'w> {
     /// Returns the archives that a Cluster writes to.
     pub(super) fn all_of(cluster: &'w Object) -> Vec<Self> {
-        let (resource, name) = (cluster.value(), cluster.reference().name.as_str());
+        let resource = cluster.value();
+        let name = cluster.reference().name.as_str();
         let inline = resource.pointer(IN_TREE);
         list(resource, "/spec/plugins")
             .iter()
@@ -97,7 +98,8 @@ pub(crate) fn changes_archive(before: &Object, after: &Object) -> bool {
     if !after.is(CNPG.group(), CNPG.name()) {
         return false;
     }
-    let (former, current) = (Archive::all_of(before), Archive::all_of(after));
+    let former = Archive::all_of(before);
+    let current = Archive::all_of(after);
     let is_kept = |archive: &Archive<'_>| former.iter().any(|other| archive.may_be(other));
     !former.is_empty() && !current.is_empty() && !current.iter().any(is_kept)
 }

@@ -78,7 +78,8 @@ pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery
 pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
     let (mut backups, former) = completed_backups(evidence);
     if has_wal(evidence) {
-        let (in_status, in_store) = ("/lastSuccessfulBackup", "/lastSuccessfulBackupTime");
+        let in_status = "/lastSuccessfulBackup";
+        let in_store = "/lastSuccessfulBackupTime";
         let reported = reported_times(evidence, in_status, in_store, &former);
         backups.extend(reported.into_iter().map(|at| CompletedOperation {
             description: format!("Cluster {}", evidence.name),
@@ -118,7 +119,8 @@ fn completed_backups(
     evidence: &Evidence<'_>,
 ) -> (Vec<CompletedOperation>, Vec<CompletedOperation>) {
     let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
-    let (mut usable, mut former) = (Vec::new(), Vec::new());
+    let mut usable = Vec::new();
+    let mut former = Vec::new();
     for backup in BACKUPS.succeeded(evidence) {
         let mut methods =
             ["/status/method", "/spec/method"].map(|field| text(backup.value(), field)).into_iter();

@@ -17,7 +17,8 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
     if object.annotation("cnpg.io/hibernation") == Some("on") {
         return Vec::new();
     }
-    let (name, ns) = (&object.reference().name, namespace(object));
+    let name = &object.reference().name;
+    let ns = namespace(object);
     let owner = Owner {
         api_group: CNPG.group().into(),
         kind: CNPG.name().into(),
@@ -57,7 +58,8 @@ fn template(object: &Object, instance: &str, primary: bool) -> Value {
 /// Returns the pods of all Poolers. They form a workload and are not members.
 pub(super) fn poolers(world: &World<'_>) -> Vec<Pod> {
     let pods = |pooler: &Object| {
-        let (name, ns) = (pooler.reference().name.clone(), namespace(pooler).to_owned());
+        let name = pooler.reference().name.clone();
+        let ns = namespace(pooler).to_owned();
         let cluster = text(pooler.value(), "/spec/cluster/name");
         let labels = json!({CLUSTER: cluster, POD_ROLE: "pooler", "cnpg.io/poolerName": name});
         let template = json!({

@@ -66,7 +66,8 @@ impl Topology {
             "" => evidence.name,
             name => name,
         };
-        let (primary, source) = (text(settings, "/primary"), text(settings, "/source"));
+        let primary = text(settings, "/primary");
+        let source = text(settings, "/source");
         let is_replica =
             settings["enabled"].as_bool().unwrap_or(!primary.is_empty() && primary != name);
         let external = external_cluster(resource, source).unwrap_or(&Value::Null);
@@ -100,7 +101,8 @@ impl ArchiveKey {
 impl Candidate<'_> {
     /// Ranks the evidence that this is the `source` of a replica. Lower is stronger.
     fn rank_as_source(&self, replica: &Self, source: &ExternalCluster) -> Option<usize> {
-        let (own, other) = (self.topology, replica.topology);
+        let own = self.topology;
+        let other = replica.topology;
         let is_local = self.cluster == replica.cluster;
         let has_ids = !own.system_id.is_empty() && !other.system_id.is_empty();
         if is_local && self.id == replica.id || has_ids && own.system_id != other.system_id {

@@ -43,7 +43,8 @@ fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
 
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
-    let (backups, restores) = (pgbackrest::backups(evidence), pgbackrest::restores(evidence));
+    let backups = pgbackrest::backups(evidence);
+    let restores = pgbackrest::restores(evidence);
     let backup = newest(evidence, &backups, &restores);
     let earliest = oldest(valid_since(evidence.created(), &restores), &backups);
     let recovery = evidence.recovery(pgbackrest::log_archive(evidence), &backup, earliest);

@@ -122,7 +122,8 @@ impl<'o> ExternalBackups<'o> {
 /// Adds the backups that other tools take to what a database's operator reports. They are full
 /// backups: the operator cannot replay its log on them.
 pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database) {
-    let (world, volumes) = (evidence.world, DataVolumes::of_operator(evidence));
+    let world = evidence.world;
+    let volumes = DataVolumes::of_operator(evidence);
     let named = NamedDatabase {
         namespace: evidence.namespace,
         names: vec![evidence.name],
@@ -155,7 +156,8 @@ fn chart_selector<'c>(
     release: &'c DatabaseRelease<'_>,
     all: &[DatabaseRelease<'_>],
 ) -> ChartSelector<'c> {
-    let (namespace, instance) = (release.namespace(), release.instance());
+    let namespace = release.namespace();
+    let instance = release.instance();
     let same_instance = |it: &&DatabaseRelease<'_>| it.instance() == instance;
     let databases = all.iter().filter(same_instance).filter(|it| it.engine != SENTINEL);
     let first = release.workloads.first();

@@ -182,7 +182,8 @@ struct Component<'p> {
 const SERVER_CONTAINERS: &[&str] = &["sidecar", "mysql"];
 
 fn expand(object: &Object) -> Vec<Pod> {
-    let (resource, name) = (object.value(), object.reference().name.as_str());
+    let resource = object.value();
+    let name = object.reference().name.as_str();
     let spec = resource.pointer("/spec").unwrap_or(&Value::Null);
     let servers = Component {
         owner: Owner::app("StatefulSet", name),

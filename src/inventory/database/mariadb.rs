@@ -318,7 +318,8 @@ fn describe_not_ready(resource: &Value) -> String {
     let Some(ready) = conditions.find(|it| text(it, "/type") == "Ready") else {
         return "its Ready condition is not set".to_owned();
     };
-    let (status, reason) = (text(ready, "/status"), text(ready, "/reason"));
+    let status = text(ready, "/status");
+    let reason = text(ready, "/reason");
     format!("its Ready condition is {status} ({reason})")
 }
 

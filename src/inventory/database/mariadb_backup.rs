@@ -78,7 +78,8 @@ fn referring<'e>(
     evidence: &Evidence<'e>,
     kind: Kind,
 ) -> impl Iterator<Item = &'e Object> + use<'e> {
-    let (name, ns) = (evidence.name, evidence.namespace);
+    let name = evidence.name;
+    let ns = evidence.namespace;
     evidence.world.all(kind).filter(move |object| {
         let reference = |field: &str| text(object.value(), &format!("/spec/mariaDbRef/{field}"));
         let target_ns = match reference("namespace") {

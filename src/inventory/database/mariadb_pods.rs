@@ -44,7 +44,8 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
 }
 
 fn members(object: &Object) -> Vec<Pod> {
-    let (resource, name) = (object.value(), object.reference().name.as_str());
+    let resource = object.value();
+    let name = object.reference().name.as_str();
     let galera = is_true(resource, "/spec/galera/enabled");
     let replication = is_true(resource, "/spec/replication/enabled");
     let mut template = Template {
@@ -114,7 +115,8 @@ fn inherited(
 /// Returns the pods of all MaxScales and their exporters. They form workloads and are not members.
 pub(super) fn proxies(world: &World<'_>) -> Vec<Pod> {
     let pods = |object: &Object| {
-        let (resource, name) = (object.value(), object.reference().name.as_str());
+        let resource = object.value();
+        let name = object.reference().name.as_str();
         let template = Template {
             labels: inherited(resource, "labels", &[(NAME, "maxscale"), (INSTANCE, name)]),
             annotations: inherited(resource, "annotations", &[]),

@@ -49,7 +49,8 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod], claimed: &[bool]) -> Vec<G
 /// several workloads, otherwise the workload itself.
 fn grouping_key(workload: &DatabaseWorkload<'_>) -> String {
     let DatabaseWorkload { set, engine, role: part, .. } = workload;
-    let (instance, components) = (set.first_label(&INSTANCE_LABELS), set.components());
+    let instance = set.first_label(&INSTANCE_LABELS);
+    let components = set.components();
     let spans_workloads = match engine::replication_model(engine) {
         _ if *part == WorkloadRole::Coordinator => false,
         ReplicationModel::Sharded => true,

@@ -97,7 +97,8 @@ impl<'c> ProfileContext<'c> {
             let described = result.as_ref().err().map(|it| self.describe(it));
             record(result, &mut errors).flatten().or(described)
         };
-        let (unhealthy, busy) = (or_error(self.unhealthy()), or_error(self.busy()));
+        let unhealthy = or_error(self.unhealthy());
+        let busy = or_error(self.busy());
         let lag = record(self.lag(), &mut errors).flatten();
         let backup = self.backup(&mut backups, &mut errors);
         let workloads = &self.release.workloads;

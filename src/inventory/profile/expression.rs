@@ -271,7 +271,8 @@ impl Evaluator {
             _ => format!("{field} failed: {error}"),
         })?;
         convert(&value).ok_or_else(|| {
-            let (found, expected) = (value.type_name(), expression.result_types());
+            let found = value.type_name();
+            let expected = expression.result_types();
             format!("{field} returned an invalid {found}, expected {expected}")
         })
     }

@@ -53,7 +53,8 @@ pub async fn backup_coverage(
         return None;
     }
     let deadline = Instant::now() + LOOKUP_TIMEOUT;
-    let (mut results, mut all) = (watched_namespaces(cache), Vec::new());
+    let mut results = watched_namespaces(cache);
+    let mut all = Vec::new();
     for database in cache.databases() {
         let evaluate = |results: &QueryResults| coverage_of(database, cache, results);
         let coverage = injector.resolve(&mut results, deadline, evaluate).await;

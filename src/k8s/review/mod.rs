@@ -142,7 +142,8 @@ pub fn read(body: &[u8]) -> Result<(String, Request), ReviewError> {
             Category::Io | Category::Syntax | Category::Eof => ReviewError::Json(error.to_string()),
         })?;
     if review.api_version != API_VERSION || review.kind != KIND {
-        let (kind, api_version) = (review.kind, review.api_version);
+        let kind = review.kind;
+        let api_version = review.api_version;
         return Err(ReviewError::Version { kind, api_version });
     }
     let missing = || ReviewError::Shape("missing field `request`".to_owned());

@@ -185,10 +185,8 @@ impl<'de, F: FnMut(TruncatedObject)> Visitor<'de> for ListVisitor<'_, F> {
             match key.as_str() {
                 "metadata" => {
                     let metadata = map.next_value::<Value>()?;
-                    let (version, next) = (
-                        string_at(&metadata, "/resourceVersion"),
-                        string_at(&metadata, "/continue"),
-                    );
+                    let version = string_at(&metadata, "/resourceVersion");
+                    let next = string_at(&metadata, "/continue");
                     page = Some(ListMetadata { version, next });
                 }
                 "items" => {
@@ -300,7 +298,8 @@ mod tests {
 
     #[test]
     fn list_decoder_matches_the_general_decoder_after_any_event() {
-        let (events, served) = (varied_events(), pods());
+        let events = varied_events();
+        let served = pods();
         let mut decoder = ListDecoder::default();
         assert!(decoder.parse(events[0].as_bytes()).is_some());
         let pairs =

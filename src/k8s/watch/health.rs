@@ -186,7 +186,8 @@ impl HealthRegistry {
     pub(super) fn stale(&self, limit: Duration) -> Option<String> {
         let (age, resource) = self.oldest(|health| health.served.resource())?;
         (age > limit).then(|| {
-            let (age, limit) = (format_measured(age), format_measured(limit));
+            let age = format_measured(age);
+            let limit = format_measured(limit);
             format!("cache of {resource} is stale: last synced {age} ago, limit is {limit}")
         })
     }
@@ -266,7 +267,8 @@ mod tests {
         let policies =
             WatchHealth::new(ServedKind::named(GROUP, "v1", "BlastRadiusPolicy", "policies"));
         registry.set(vec![Arc::clone(&pods), Arc::clone(&policies)]);
-        let (limit, longer) = (Duration::from_mins(2), Duration::from_mins(3));
+        let limit = Duration::from_mins(2);
+        let longer = Duration::from_mins(3);
         pods.touch();
         tokio::time::advance(longer).await;
         policies.touch();

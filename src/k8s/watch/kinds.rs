@@ -57,7 +57,8 @@ impl WatchManager {
         let mut failures = 0;
         let mut rediscoveries = Vec::new();
         loop {
-            let (known, wanted) = (self.watched_group_versions(), self.registry.wanted.load_full());
+            let known = self.watched_group_versions();
+            let wanted = self.registry.wanted.load_full();
             let discovery = discover::discover(&self.shared.client, &known, &wanted).await;
             self.log_discovery(&discovery);
             failures = match discovery {

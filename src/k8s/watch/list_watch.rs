@@ -226,7 +226,8 @@ impl ListWatch {
             }
         }
         let mut list = empty_cluster(self.shared.recording);
-        let (client, served) = (&self.shared.client, self.served());
+        let client = &self.shared.client;
+        let served = self.served();
         let resource_version = requests::list(client, served, |object| list.put(object)).await?;
         drop(permit);
         self.finish_list(list, resource_version.clone()).await?;

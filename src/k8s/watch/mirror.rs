@@ -233,7 +233,8 @@ impl Mirror {
     async fn watch(&self, mut version: String) -> Result<(), WatchError> {
         let mut deadline = Instant::now() + MAX_SILENCE.random();
         loop {
-            let (start, opened) = (WatchStart::After(&version), Instant::now());
+            let start = WatchStart::After(&version);
+            let opened = Instant::now();
             let lasts = watch_timeout(DEFAULT_STALENESS).random();
             let mut lines = requests::watch(&self.client, &self.served, start, lasts).await?;
             loop {
@@ -259,7 +260,8 @@ impl Mirror {
             serde_json::from_slice(line).map_err(|it| WatchError::Decode(it.to_string()))?;
         let object = self.object(event.object);
         let object = object.ok_or_else(|| WatchError::Decode("expected an object".to_owned()))?;
-        let (key, version) = (key(&object), resource_version(&object).to_owned());
+        let key = key(&object);
+        let version = resource_version(&object).to_owned();
         match event.kind.as_str() {
             "ADDED" | "MODIFIED" => self.update(|all| drop(all.insert(key, Arc::new(object)))),
             "DELETED" => self.update(|all| drop(all.remove(&key))),

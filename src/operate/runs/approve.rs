@@ -81,8 +81,8 @@ impl ApproveArgs {
     }
 
     async fn approve_exemption(&self, client: Client) -> anyhow::Result<String> {
-        let (api, reference) =
-            (DynamicClient::new(client.clone()), firebreak_ref(EXEMPTION, "", &self.run));
+        let api = DynamicClient::new(client.clone());
+        let reference = firebreak_ref(EXEMPTION, "", &self.run);
         let exemption = api
             .get(&reference)
             .await

@@ -194,7 +194,8 @@ impl EventPrinter {
                 let duration = duration.map_or_else(String::new, |duration| {
                     format!(" (after {})", format_measured(duration))
                 });
-                let (phase, event) = (narrative.phase_name(it.phase), narrative.event(it));
+                let phase = narrative.phase_name(it.phase);
+                let event = narrative.event(it);
                 writeln!(out, "{}", format_line(it.at.0, &phase, &(event + &duration)))?;
             }
         }
@@ -427,7 +428,8 @@ mod tests {
     #[test]
     fn plain_output_prints_a_line_when_the_observation_changes() {
         let written = |plain: bool| {
-            let (mut printer, mut out) = (EventPrinter::default(), Vec::new());
+            let mut printer = EventPrinter::default();
+            let mut out = Vec::new();
             for observation in ["1 of 3", "1 of 3", "2 of 3"] {
                 let checks =
                     json!({"checks": [check_status_json("NotReady", "Waiting", observation)]});
@@ -445,7 +447,8 @@ mod tests {
 
     #[test]
     fn new_measurement_of_the_same_failure_prints_no_line() {
-        let (mut printer, mut out) = (EventPrinter::default(), Vec::new());
+        let mut printer = EventPrinter::default();
+        let mut out = Vec::new();
         let printed = [
             "writes: 3 of 5 attempts failed (60%) in 30s",
             "writes: 4 of 6 attempts failed (67%) in 30s",

@@ -156,7 +156,8 @@ impl Progress {
             lines.push(render_objects(&self.objects).trim_end().to_owned());
         }
         lines.extend(self.unlisted.iter().map(|it| format!("not verified: {it}")));
-        let (remaining, all) = (self.remaining(), self.objects.len());
+        let remaining = self.remaining();
+        let all = self.objects.len();
         lines.push(match remaining {
             0 if !self.unlisted.is_empty() => {
                 "chaos of the kinds that could not be listed may still be live".to_owned()

@@ -198,7 +198,8 @@ async fn restart(
 /// Resumes an object. An update is admitted unjudged while the webhook is down, so a dry run that the
 /// webhook must deny comes first.
 async fn unpause(client: &DynamicClient, object: &Object, patch: &Value) -> Result<(), ApiError> {
-    let (api, name) = (client.api(object.reference())?, &object.reference().name);
+    let api = client.api(object.reference())?;
+    let name = &object.reference().name;
     let send = async |patch: &Value, dry_run: bool| {
         let params = PatchParams {
             dry_run,

@@ -124,14 +124,16 @@ pub(super) async fn stop_all(
         scope.resolve(inventory.as_ref()).map_err(|error| NotFound::only_if(is_complete, error))?;
     let spec = EmergencyStopSpec { reason: reason.to_owned(), scope: spec_scope };
     let stop = create(&stops, &name, &spec, whoami(client.clone()).await.ok()).await?;
-    let (name, stop) = (stop.name_any(), Object::new(serde_json::to_value(&stop)?)?);
+    let name = stop.name_any();
+    let stop = Object::new(serde_json::to_value(&stop)?)?;
     let cause = StopCause::of_stop(&stop);
     let selection = match (scope, inventory) {
         (Scope::All, _) => Selection::All,
         (_, Ok(inventory)) => Selection::Scope(stop, Box::new(inventory)),
         (_, Err(error)) => Selection::Unknown(error),
     };
-    let (client, started) = (DynamicClient::new(client), Instant::now());
+    let client = DynamicClient::new(client);
+    let started = Instant::now();
     let mut progress = Progress::default();
     let (webhook, ()) = tokio::join!(
         Box::pin(WebhookState::check(&client)),

@@ -51,7 +51,8 @@ impl FleetCommand for StopArgs {
                 "a command above needs the --context of its cluster; `firebreak resume` also takes --contexts"
             )?;
         }
-        let (all, found) = (responses.clusters.len(), responses.results.len());
+        let all = responses.clusters.len();
+        let found = responses.results.len();
         let summary = match unconfirmed.len() {
             0 if found == all => format!("confirmed by {all} of {all} clusters"),
             0 => {

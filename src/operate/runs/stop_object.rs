@@ -110,7 +110,8 @@ pub(super) async fn stop_object(
     timeout: Duration,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
-    let (client, started) = (DynamicClient::new(client), Instant::now());
+    let client = DynamicClient::new(client);
+    let started = Instant::now();
     let listing = chaos::list(&client).await;
     let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
     let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
@@ -129,7 +130,8 @@ pub(super) async fn stop_object(
         reason: reason.to_owned(),
         stop: None,
     };
-    let (selection, mut progress) = (Selection::Objects(objects), Progress::default());
+    let selection = Selection::Objects(objects);
+    let mut progress = Progress::default();
     loop {
         Box::pin(progress.advance(&client, &selection, &cause)).await;
         if !progress.is_stopping() || started.elapsed() >= timeout {

@@ -182,7 +182,8 @@ fn row<'a>(
     inventory: &Inventory,
     findings: Option<&[(ObjectRef, Violation)]>,
 ) -> ChaosRow {
-    let (object, own) = (it.object, it.reference());
+    let object = it.object;
+    let own = it.reference();
     let mut experiment = it.reading.clone().ok().flatten();
     if let Some(experiment) = &mut experiment {
         end_with_workflow(experiment, object, inventory);

@@ -23,7 +23,8 @@ pub(super) struct PausedRow {
 
 impl PausedRow {
     pub(super) fn of(chaos: &ChaosObject<'_>, existing: &ExistingChaos<'_>) -> Option<Self> {
-        let (object, own) = (chaos.object, chaos.reference());
+        let object = chaos.object;
+        let own = chaos.reference();
         let row = Self {
             api_version: own.api_version(),
             kind: own.kind.clone(),

@@ -65,10 +65,12 @@ fn moments(scenario: &str) -> Vec<Moment> {
             "metadata": {"namespace": "shop", "name": "pg", "annotations": annotations},
             "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "pg"}}}}),
     ];
-    let (mut stored, mut moments) = (BTreeMap::new(), Vec::new());
+    let mut stored = BTreeMap::new();
+    let mut moments = Vec::new();
     let changes = lines(scenario, "states");
     for (time, change) in &changes {
-        let (time, mut object) = (*time, change["object"].clone());
+        let time = *time;
+        let mut object = change["object"].clone();
         // A change of labels alone is not recorded, and no scenario here has a failover.
         let is_standby = changes.iter().any(|(_, other)| {
             let metadata = &other["object"]["metadata"];
@@ -104,7 +106,8 @@ fn default_policies() -> PolicySet {
 fn no_write_of_a_tool_is_denied() {
     let policies = default_policies();
     for scenario in HEALTHY {
-        let (moments, mut writes) = (moments(scenario), 0);
+        let moments = moments(scenario);
+        let mut writes = 0;
         for (time, line) in lines(scenario, "reviews") {
             let (_, request) = review::read(line.to_string().as_bytes()).unwrap();
             if !request.user.name.starts_with("system:")

@@ -96,7 +96,8 @@ pub(super) async fn show(
 
 impl RunReport<'_> {
     fn render(&self) -> String {
-        let (status, narrative) = (self.status, self.stored.narrative());
+        let status = self.status;
+        let narrative = self.stored.narrative();
         let checks = narrative.checks().into_iter().filter(|check| !is_remark(check));
         let checks = checks.map(|check| {
             let result = narrative.result_name(check.result).to_owned();
@@ -112,7 +113,8 @@ impl RunReport<'_> {
             Some([String::new(), figure.name.to_owned(), figure.text?, target, result])
         });
         let timeline = status.timeline.iter().map(|entry| {
-            let (at, phase) = (format!("{:.1}", entry.at.0), narrative.phase_name(entry.phase));
+            let at = format!("{:.1}", entry.at.0);
+            let phase = narrative.phase_name(entry.phase);
             [String::new(), at, phase, narrative.event(entry)]
         });
         let figures = columns(&figures.collect::<Vec<_>>()) + &unmeasured.unwrap_or_default();
@@ -128,7 +130,9 @@ impl RunReport<'_> {
 
     /// Returns the facts that are known, each with its label.
     fn summary(&self) -> Vec<[String; 2]> {
-        let (run, status, frozen) = (&self.run, self.status, self.spec.frozen.as_deref());
+        let run = &self.run;
+        let status = self.status;
+        let frozen = self.spec.frozen.as_deref();
         let recovery = status.recovery.as_ref();
         let target = frozen.and_then(|it| it.subject());
         let breaches = status.watch.iter().flat_map(|it| &it.breaches);

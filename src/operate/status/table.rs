@@ -194,7 +194,8 @@ fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
         None => format!("{scope} {until}"),
         Some(warning) => format!("{warning}\n  it exists {until}"),
     };
-    let (ending, ended) = (stop.stopping, stop.stopped);
+    let ending = stop.stopping;
+    let ended = stop.stopped;
     format!("EMERGENCY STOP {name}{suffix}\n  {effect}; stopping: {ending}, stopped: {ended}")
 }
 

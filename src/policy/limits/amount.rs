@@ -40,8 +40,10 @@ fn min_healthy_violation(
     reached: ReachedGroup<'_>,
     minimum: u32,
 ) -> Violation {
-    let (impact, group) = (reached.impact, reached.group);
-    let (healthy, left) = (impact.healthy, impact.remaining);
+    let impact = reached.impact;
+    let group = reached.group;
+    let healthy = impact.healthy;
+    let left = impact.remaining;
     let limit = context.policy.limits.min_healthy;
     let limit_text = limit.map(|limit| limit.to_string()).unwrap_or_default();
     let percentage = if limit_text.ends_with('%') {
@@ -90,7 +92,8 @@ pub(super) fn max_share(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     };
     let exceeds = |reached: &&ReachedGroup<'_>| {
-        let (hits, size) = (u64::from(reached.impact.hits), u64::from(reached.impact.size));
+        let hits = u64::from(reached.impact.hits);
+        let size = u64::from(reached.impact.size);
         hits * 100 > size * u64::from(limit)
     };
     let violation = |reached: &ReachedGroup<'_>| {
@@ -240,7 +243,9 @@ fn budget_violation(
     impact: &BudgetImpact,
     budget: &DisruptionBudget,
 ) -> Violation {
-    let (lost, allowed, name) = (impact.lost, impact.allowed, &budget.name);
+    let lost = impact.lost;
+    let allowed = impact.allowed;
+    let name = &budget.name;
     let covered = u32::try_from(budget.pods.len()).unwrap_or(u32::MAX);
     let violation = Violation {
         measured: lost.to_string(),

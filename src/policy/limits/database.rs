@@ -207,7 +207,8 @@ fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
 /// Returns a `StandbysTooFew` violation with its remedy. If another experiment hits the primary,
 /// this one already selects only replicas, so the remedy is to wait.
 fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
-    let (reason, limit) = (Reason::StandbysTooFew, "database.minStandbys");
+    let reason = Reason::StandbysTooFew;
+    let limit = "database.minStandbys";
     let other = db.context.wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
     match other.filter(|_| !is_primary_at_risk(db)) {
         Some(remedy) => Violation { remedy, ..db.violation(reason, limit) },

@@ -54,7 +54,8 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     }
     let violation = |reached: &ReachedGroup<'_>| {
-        let (group, hit) = (reached.group, reached.impact.candidates);
+        let group = reached.group;
+        let hit = reached.impact.candidates;
         let violation = Violation {
             measured: hit.to_string(),
             permitted: "0".to_owned(),
@@ -208,7 +209,8 @@ pub(super) fn effects(context: &LimitContext<'_>) -> Vec<Violation> {
         if permitted.contains(&EffectName(applicable.fault.effect)) {
             return check_corruption(context, applicable);
         }
-        let (effect, action) = (applicable.fault.effect.name(), applicable.fault.action.name());
+        let effect = applicable.fault.effect.name();
+        let action = applicable.fault.action.name();
         Some(Violation {
             measured: effect.to_owned(),
             permitted: join(permitted),
@@ -242,7 +244,8 @@ fn check_corruption(
     let later = later.filter(|(fault, _)| *fault == applicable.index);
     let mut all = now.map(|it| it.group).chain(later.map(|(_, id)| context.inventory().group(*id)));
     let database = all.find(|group| group.database.is_some())?;
-    let (effect, action) = (applicable.fault.effect.name(), applicable.fault.action.name());
+    let effect = applicable.fault.effect.name();
+    let action = applicable.fault.action.name();
     Some(Violation {
         measured: effect.to_owned(),
         permitted: "an Exemption".to_owned(),

@@ -122,7 +122,8 @@ fn check_interval_after_finished(
     reached: ReachedGroup<'_>,
     limit: Duration,
 ) -> Option<Violation> {
-    let (case, inventory) = (context.case, context.inventory());
+    let case = context.case;
+    let inventory = context.inventory();
     let starts_now = !starts_later(case.experiment) && !case.experiment.dormant;
     if !starts_now || !case.experiment.declared {
         return None;

@@ -122,7 +122,8 @@ impl<'c> BlastView<'c> {
     /// a zone and each pod without a known node counts as a separate, unnamed zone.
     fn zones(&self) -> Vec<&'c str> {
         let mut zones = BTreeSet::new();
-        let (mut nodes_without_zone, mut pods_without_node) = (BTreeSet::new(), 0);
+        let mut nodes_without_zone = BTreeSet::new();
+        let mut pods_without_node = 0;
         for pod in self.pods() {
             match pod.inventory_pod.node {
                 None => pods_without_node += 1,

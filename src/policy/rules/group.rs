@@ -74,7 +74,8 @@ impl<'c> GroupImpact<'c> {
     }
 
     fn hit_percent(&self) -> i64 {
-        let (hits, size) = (self.impact.hits, self.impact.size.max(1));
+        let hits = self.impact.hits;
+        let size = self.impact.size.max(1);
         (i64::from(hits) * 100 + i64::from(size) - 1) / i64::from(size)
     }
 }
@@ -113,7 +114,8 @@ impl<'c> DatabaseView<'c> {
 
     /// Returns the names of the members that may be the primary.
     fn writers(&self) -> impl Iterator<Item = &'c str> {
-        let (group, inventory) = (self.group, self.inventory);
+        let group = self.group;
+        let inventory = self.inventory;
         let ids: &'c [PodId] = match &self.database.writer {
             Writer::Known(ids) => ids,
             Writer::Any { .. } | Writer::Untold { .. } => &group.members,
@@ -291,7 +293,8 @@ mod tests {
     fn backup_is_known_unless_unreported_or_in_the_future() {
         let at = |text: &str| text.parse::<Timestamp>().unwrap();
         let now = at("2026-11-21T10:00:00Z");
-        let (earlier, later) = (at("2026-11-21T09:00:00Z"), at("2026-11-22T10:00:00Z"));
+        let earlier = at("2026-11-21T09:00:00Z");
+        let later = at("2026-11-22T10:00:00Z");
         let cases = [
             (LastBackup::At(earlier), true, Some(earlier)),
             (LastBackup::At(later), false, None),

@@ -36,7 +36,8 @@ impl<'c> RuleInputs<'c> {
     /// Creates the inputs for a case.
     #[must_use]
     pub fn of(case: &PolicyCase<'c>) -> Self {
-        let (experiment, blast) = (Ok(case.experiment), Ok(case.blast));
+        let experiment = Ok(case.experiment);
+        let blast = Ok(case.blast);
         Self::for_request(case.request, case.inventory, case.now, experiment, blast)
     }
 

@@ -95,8 +95,8 @@ impl FleetCommand for DatabasesArgs {
         let inventories = Arc::new(Mutex::new(Vec::new()));
         let collected = Arc::clone(&inventories);
         let read = move |args: &Self| {
-            let (cluster, inventory) =
-                (args.cluster.live.context.clone().unwrap_or_default(), args.read()?);
+            let cluster = args.cluster.live.context.clone().unwrap_or_default();
+            let inventory = args.read()?;
             let report = args.report(&inventory);
             collected.lock().unwrap_or_else(PoisonError::into_inner).push((cluster, inventory));
             report

@@ -41,7 +41,8 @@ pub(crate) struct DatabasesArgs {
 impl DatabasesArgs {
     fn read(&self) -> anyhow::Result<Inventory> {
         let overrides = PolicyOverride::read(&self.policy)?;
-        let (namespace, name) = (self.namespace.as_deref(), self.name.as_deref());
+        let namespace = self.namespace.as_deref();
+        let name = self.name.as_deref();
         self.cluster.read_visible_inventory(overrides.profiles(), namespace, name)
     }
 

@@ -162,15 +162,16 @@ impl ReportEntry {
     pub fn from_failure(repo: &RepoRoot, failure: &InputFailure) -> Self {
         let position = Position { line: failure.line, column: failure.column };
         let location = repo.locate(&failure.file, position);
-        let (reason, message) = ("InputUnreadable", &failure.message);
+        let reason = "InputUnreadable";
+        let message = &failure.message;
         let finding = Finding::new(reason, Severity::Error, location.clone(), message);
         Self::from_findings(location, "", EntryStatus::Unread, vec![finding])
     }
 
     /// Creates an entry for an input that could not be rendered, and shows no sign of chaos.
     pub(crate) fn unrendered(repo: &RepoRoot, input: &Unrendered) -> Self {
-        let (location, message) =
-            (repo.locate(&input.file, Position { line: 1, column: 1 }), input.problem.to_string());
+        let location = repo.locate(&input.file, Position { line: 1, column: 1 });
+        let message = input.problem.to_string();
         let finding = Finding::new("NotRendered", Severity::Warning, location.clone(), &message);
         Self::from_findings(location, "", EntryStatus::LeftAside(message), vec![finding])
     }

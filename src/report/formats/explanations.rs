@@ -148,7 +148,8 @@ impl Explanation {
 
 /// Makes the links in `text` absolute, or replaces each with its label if there is no base URL.
 fn resolve_links(text: &str, docs: Option<&str>) -> String {
-    let (mut resolved, mut rest) = (String::new(), text);
+    let mut resolved = String::new();
+    let mut rest = text;
     while let Some((before, label, target, after)) = split_at_link(rest) {
         resolved.push_str(before);
         let _ = match docs {

@@ -16,7 +16,8 @@ use crate::terminal::sanitize::escape_ci_commands;
 const MAX_ANNOTATIONS: usize = 10;
 
 pub(super) fn render(findings: &Findings) -> String {
-    let (mut commands, mut lines) = (String::new(), String::new());
+    let mut commands = String::new();
+    let mut lines = String::new();
     let mut quota = annotation_quota();
     for keyed in by_severity(&findings.keyed()) {
         let remaining = quota.entry(keyed.finding.weight).or_default();
@@ -33,7 +34,8 @@ pub(super) fn render(findings: &Findings) -> String {
         let more = lines.lines().count();
         summary.push(format!("{more} more in the log of this step"));
     }
-    let (title, summary) = (escape_property(findings.command), escape_data(&summary.join("\n")));
+    let title = escape_property(findings.command);
+    let summary = escape_data(&summary.join("\n"));
     format!("{commands}::notice title={title}::{summary}\n{lines}")
 }
 

@@ -14,7 +14,8 @@ pub(super) fn render(findings: &Findings) -> String {
     let _ = writeln!(xml, "<testsuites name=\"{}\" {totals}>", findings.command);
     for suite in findings.entries.chunk_by(|a, b| a.place.file == b.place.file) {
         let file = suite.first().map_or("", |it| it.place.file.as_str());
-        let (file, counts) = (escape_attribute(file), counts(suite));
+        let file = escape_attribute(file);
+        let counts = counts(suite);
         let _ = writeln!(xml, "  <testsuite name=\"{file}\" {counts}>");
         for entry in suite {
             let _ = writeln!(xml, "    {}", test_case(entry, &file));
@@ -44,7 +45,8 @@ fn test_case(entry: &ReportEntry, file: &str) -> String {
         "" => format!("line {line}"),
         name => escape_attribute(name),
     };
-    let (text, reasons) = (escape_text(&entry.text), escape_attribute(&entry.reasons().join(", ")));
+    let text = escape_text(&entry.text);
+    let reasons = escape_attribute(&entry.reasons().join(", "));
     let body = match &entry.ending {
         EntryStatus::Wrong(label) => {
             format!(

@@ -35,7 +35,8 @@ pub(super) fn render(findings: &Findings) -> String {
     reported.sort_by_key(|it| Reverse(it.max_severity()));
     let mut comment = Comment { text: String::new(), length: 0 };
     // The first line is a marker by which a CI job can find its previous comment.
-    let (command, counts) = (findings.command, &findings.counts);
+    let command = findings.command;
+    let counts = &findings.counts;
     comment.add(&format!("<!-- {command} -->\n**{command}**: {counts}\n"));
     if !reported.is_empty() {
         comment.add("\n| | object | location | reasons |\n|---|---|---|---|\n");

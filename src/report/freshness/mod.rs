@@ -72,7 +72,8 @@ pub(crate) fn default_rule() -> BackupRule {
 impl BackupsArgs {
     fn read(&self) -> anyhow::Result<BackupsReport> {
         let overrides = PolicyOverride::read(&self.policy)?;
-        let (namespace, name) = (self.namespace.as_deref(), self.name.as_deref());
+        let namespace = self.namespace.as_deref();
+        let name = self.name.as_deref();
         let inventory =
             self.cluster.read_visible_inventory(overrides.profiles(), namespace, name)?;
         let groups = select(&inventory, namespace, name)?;

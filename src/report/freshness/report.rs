@@ -102,7 +102,8 @@ impl DatabaseBackups {
     }
 
     pub(crate) fn new(freshness: Freshness<'_>, rule: BackupRule) -> Self {
-        let (group, database) = (freshness.group, freshness.database);
+        let group = freshness.group;
+        let database = freshness.database;
         let (last_backup, age) = freshness.last_backup().unzip();
         let schedules = database.backup_schedules.iter().cloned();
         let schedules = schedules.map(|(cron, time_zone)| Schedule { cron, time_zone });

@@ -59,7 +59,8 @@ pub(super) fn problems(report: &BackupsReport) -> String {
     let problems = problems.map(|it| [it.reason.to_owned(), it.message.clone()]);
     let problems: Vec<_> = problems.collect();
     let gap = if problems.is_empty() { "" } else { "\n" };
-    let (with_problems, all) = (report.summary.with_problems, report.summary.databases);
+    let with_problems = report.summary.with_problems;
+    let all = report.summary.databases;
     format!("{}{gap}databases with problems: {with_problems} of {all}", columns(&problems))
 }
 

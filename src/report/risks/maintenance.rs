@@ -128,8 +128,8 @@ impl Output<'_> {
 
     fn add_losses(&mut self, inventory: &Inventory, domains: &[(Domain, String)]) {
         for consequence in lose(inventory, domains) {
-            let (group, result) =
-                (inventory.group(consequence.group), format!("{:?}", consequence.safety));
+            let group = inventory.group(consequence.group);
+            let result = format!("{:?}", consequence.safety);
             self.worst = self.worst.min(consequence.safety);
             self.line(&format!("{result:9}  {group}: {}", consequence.evidence));
             if let Some(instruction) = &consequence.switchover {
@@ -146,8 +146,8 @@ impl Output<'_> {
             self.line(&format!("Wave {number}"));
             let mut switchovers = Vec::new();
             for switchover in &wave.switchovers {
-                let (group, instruction) =
-                    (inventory.group(switchover.group), &switchover.instruction);
+                let group = inventory.group(switchover.group);
+                let instruction = &switchover.instruction;
                 let [from, to] =
                     [switchover.from, switchover.to].map(|pod| inventory.pod(pod).name.as_str());
                 self.line(&format!("  switch over {group}: {instruction}"));

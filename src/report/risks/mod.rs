@@ -160,7 +160,8 @@ impl RisksArgs {
         limits.backup_age = self.max_backup_age.unwrap_or(limits.backup_age);
         limits.test_age = self.max_test_age.unwrap_or(limits.test_age);
         let inventories: Vec<_> = clusters.iter().map(|(_, input)| &input.inventory).collect();
-        let (mut report, mut errors) = (RisksReport::new(limits, gaps), Vec::new());
+        let mut report = RisksReport::new(limits, gaps);
+        let mut errors = Vec::new();
         for ((cluster, input), copies) in
             clusters.iter().zip(linked_copies(&inventories, is_partial))
         {

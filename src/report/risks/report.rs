@@ -142,8 +142,8 @@ impl<'i> RisksReport<'i> {
                 (_, Severity::Low) => &mut summary.low,
                 (_, Severity::Unknown) => &mut summary.unknown,
             } += 1;
-            let (group, is_manifest) =
-                (inventory.group(finding.group), inventory.is_from_manifests());
+            let group = inventory.group(finding.group);
+            let is_manifest = inventory.is_from_manifests();
             self.findings.push(Row { cluster, group, source, is_manifest, finding });
         }
         self.findings.sort_by_key(|row| row.finding.rank());
@@ -185,7 +185,8 @@ impl<'i> RisksReport<'i> {
 
     pub(super) fn write_explained(&self, out: &mut dyn Write) -> io::Result<()> {
         for row in &self.findings {
-            let (finding, [origin, severity, ..]) = (&row.finding, row.cells());
+            let finding = &row.finding;
+            let [origin, severity, ..] = row.cells();
             let title = format!("{severity} {}: {}", finding.reason.name(), row.group);
             writeln!(out, "{}", escape_to_one_line(&in_cluster(&origin, &title)))?;
             for line in row.explanation() {
@@ -216,10 +217,11 @@ impl<'i> RisksReport<'i> {
 
     /// Converts the gaps, and the findings that are not accepted, for a CI system.
     pub(super) fn to_findings(&self) -> Findings {
-        let (repo, nowhere) = (RepoRoot::discover(), SourceLocation::without_line("-"));
+        let repo = RepoRoot::discover();
+        let nowhere = SourceLocation::without_line("-");
         let entry = |row: &Row<'_>| {
-            let (reason, location) =
-                (row.finding.reason, repo.start(row.source.unwrap_or(&nowhere)));
+            let reason = row.finding.reason;
+            let location = repo.start(row.source.unwrap_or(&nowhere));
             let level = match reason.severity() {
                 Severity::Critical | Severity::High => formats::Severity::Error,
                 Severity::Medium => formats::Severity::Warning,

@@ -42,7 +42,8 @@ impl Axis {
 
     /// Returns the position of a period with a description, unless it is outside the axis.
     fn span(self, from: Timestamp, until: Timestamp, what: &Value) -> Option<Value> {
-        let (x, width) = (self.x(from), percent(self.x(until) - self.x(from), 100.0));
+        let x = self.x(from);
+        let width = percent(self.x(until) - self.x(from), 100.0);
         (width > 0.0)
             .then(|| json!({"x": x, "width": width, "from": from, "until": until, "what": what}))
     }
@@ -111,7 +112,8 @@ fn members(series: &RunSeries, axis: Axis) -> Vec<Value> {
 fn probe(series: &ProbeSeries, axis: Axis) -> Value {
     let intervals = series.good.iter().zip(&series.failed).zip(&series.slowest_microseconds);
     let shown = intervals.enumerate().filter_map(|(index, ((good, failed), micros))| {
-        let (from, until) = (series.start_of(index), series.start_of(index + 1));
+        let from = series.start_of(index);
+        let until = series.start_of(index + 1);
         let is_shown = (*good > 0 || *failed > 0) && until > axis.start && from < axis.end;
         is_shown.then_some((from, until, [*good, *failed], f64::from(*micros) / 1e6))
     });

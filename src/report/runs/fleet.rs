@@ -20,7 +20,8 @@ const PARTS: &str = "<!-- clusters -->\n";
 
 impl FleetCommand for ReportArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let (format, now) = (self.format()?, self.now.unwrap_or_else(Timestamp::now));
+        let format = self.format()?;
+        let now = self.now.unwrap_or_else(Timestamp::now);
         let mut responses = fleet.read(self, move |args| args.read(now));
         link_risks(&mut responses, now);
         let lists: &[&str] = if self.run.is_some() { &[] } else { &PERIOD_LISTS };

@@ -206,7 +206,8 @@ fn run_not_found(
 
 impl ReportArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let (format, now) = (self.format()?, self.now.unwrap_or_else(Timestamp::now));
+        let format = self.format()?;
+        let now = self.now.unwrap_or_else(Timestamp::now);
         let report = self.read(now)?;
         self.deliver(&report.render(format)?, now, out)?;
         Ok(report.outcome())

@@ -92,8 +92,8 @@ impl Period<'_> {
     }
 
     fn databases(&self, runs: &[&ReportedRun]) -> Vec<Value> {
-        let (inventory, coverage) =
-            (self.inventory, Coverage::new(runs.iter().copied(), self.inventory));
+        let inventory = self.inventory;
+        let coverage = Coverage::new(runs.iter().copied(), self.inventory);
         let groups = inventory.groups().filter(|it| self.includes(&it.1.namespace));
         let databases = groups.filter_map(|(id, group)| {
             let it = Freshness::of(inventory, group, self.until)?;
@@ -168,8 +168,8 @@ impl Period<'_> {
     fn exemptions(&self) -> Vec<Value> {
         let all = self.objects.iter().filter(|it| it.is(GROUP, EXEMPTION));
         let rows = all.filter_map(|object| {
-            let (spec, time) =
-                (&object.value()["spec"], |it: &Value| it.as_str()?.parse::<Timestamp>().ok());
+            let spec = &object.value()["spec"];
+            let time = |it: &Value| it.as_str()?.parse::<Timestamp>().ok();
             let applies = spec["objects"]["namespaces"].as_array().is_none_or(|all| {
                 all.iter().any(|it| self.includes(it.as_str().unwrap_or_default()))
             });
@@ -183,7 +183,8 @@ impl Period<'_> {
 
 /// Describes an Exemption.
 pub(crate) fn exemption(object: &Object) -> Value {
-    let (spec, status) = (&object.value()["spec"], &object.value()["status"]);
+    let spec = &object.value()["spec"];
+    let status = &object.value()["status"];
     json!({"name": object.reference().name, "reason": spec["reason"], "approvedBy": spec["approvedBy"],
         "policies": spec["policies"], "permits": spec["permits"], "from": spec["from"], "until": spec["until"],
         "author": object.annotation(AUTHOR), "approver": identity::describe(object.annotation(APPROVER), spec["approvedBy"].as_str()),
@@ -202,8 +203,8 @@ pub(crate) fn requests(denials: &[&DenialRecord]) -> [u64; 2] {
 pub(crate) fn totals(runs: &[&ReportedRun]) -> Value {
     let conclusive = runs.iter().filter(|it| it.conclusive);
     let has_passed = |it: &&&ReportedRun| it.outcome == Some(RunOutcome::Passed);
-    let (count, passed) =
-        (conclusive.clone().count(), conclusive.clone().filter(has_passed).count());
+    let count = conclusive.clone().count();
+    let passed = conclusive.clone().filter(has_passed).count();
     let mut outcomes = BTreeMap::<String, usize>::new();
     for outcome in runs.iter().filter_map(|it| it.outcome) {
         *outcomes.entry(format!("{outcome:?}")).or_default() += 1;

@@ -11,8 +11,10 @@ use crate::run::narrative::is_remark;
 
 /// Builds the report of a run.
 pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
-    let (status, frozen) = (&run.status, run.experiment());
-    let (narrative, figures) = (run.narrative(), figures(run));
+    let status = &run.status;
+    let frozen = run.experiment();
+    let narrative = run.narrative();
+    let figures = figures(run);
     let checks = status.checks.iter().zip(narrative.checks()).map(|(stored, check)| {
         let verdict = (!is_remark(&check)).then(|| narrative.result_name(check.result));
         json!({"name": check.name, "result": stored.result, "verdict": verdict, "seen": check.seen, "at": check.at})

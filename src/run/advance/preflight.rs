@@ -171,7 +171,8 @@ pub(super) fn other_checks(transition: &Transition<'_>) -> Vec<Check> {
 /// Returns the health checks of the subject, which must pass before injection and again for
 /// recovery.
 pub(super) fn subject_checks(subject: &RunSubject, transition: &Transition<'_>) -> Vec<Check> {
-    let (ready, size) = (subject.ready(), subject.size);
+    let ready = subject.ready();
+    let size = subject.size;
     let writers = transition.writers(subject);
     let primary = writers != Some(0) && !subject.is_read_only();
     let awaited = |name: &str, good: bool, detail: String| {
@@ -362,7 +363,8 @@ mod tests {
 
     #[test]
     fn backup_check_requires_a_finished_backup() {
-        let (now, hour) = (Timestamp::UNIX_EPOCH, Duration::from_hours(1));
+        let now = Timestamp::UNIX_EPOCH;
+        let hour = Duration::from_hours(1);
         let run = run(false, now);
         let mut observed = observed(Observation::Seen(false));
         let in_future = BackupState::At { finished: now + Duration::from_hours(24), own: false };

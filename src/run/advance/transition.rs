@@ -75,7 +75,8 @@ impl<'a> Transition<'a> {
 
     /// Requests an Event, to be emitted after the status is stored.
     pub(super) fn emit_event(&mut self, reason: &str, message: &str) {
-        let (reason, message) = (reason.to_owned(), message.to_owned());
+        let reason = reason.to_owned();
+        let message = message.to_owned();
         self.request(RunEffect::Tell { reason, message });
     }
 

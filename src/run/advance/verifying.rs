@@ -167,7 +167,8 @@ fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
     let low = recovery.last_bad.map_or(Duration::ZERO, |bad| after(bad.0));
     let high = after(good);
     let nanos = |it: Duration| u64::try_from(it.as_nanos()).unwrap_or(u64::MAX);
-    let (low, high) = (nanos(low), nanos(high));
+    let low = nanos(low);
+    let high = nanos(high);
     BoundsStatus { low, high }.in_units_of(1_000_000)
 }
 

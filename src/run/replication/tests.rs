@@ -53,7 +53,8 @@ fn state(text: &str, instance: usize) -> State {
         ["donor"] => it.link = Link::Donor("donor".to_owned()),
         ["hidden"] => it.link = Link::NeedsGrant("pg_monitor"),
         ["peer", id, size] => {
-            let (id, size) = (id.to_owned(), size.parse().unwrap());
+            let id = id.to_owned();
+            let size = size.parse().unwrap();
             (it.writable, it.link, it.view) = (true, Link::Streaming, Some(View { id, size }));
         }
         _ => panic!("{text}"),
@@ -79,7 +80,8 @@ fn subject(has_primary: bool) -> RunSubject {
 
 /// Records one round per second. Rounds are separated by `;`, and `ROUND * N` repeats one.
 fn history(subject: &RunSubject, rounds: &str) -> (History, Duration) {
-    let (mut history, mut now) = (History::default(), Duration::ZERO);
+    let mut history = History::default();
+    let mut now = Duration::ZERO;
     for round in rounds.split(';') {
         let (round, times) = round.split_once(" * ").unwrap_or((round, "1"));
         for _ in 0..times.parse().unwrap() {

@@ -34,7 +34,8 @@ const COPIED: [&str; 17] = [
 ];
 
 pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
-    let (source, name) = (&restore.source.resource["spec"], restore.scratch.name());
+    let source = &restore.source.resource["spec"];
+    let name = restore.scratch.name();
     let origin = origin(restore)?;
     let backup_finished_at = latest_backup(restore);
     if backup_finished_at.is_none() && restore.source.never_backed_up {

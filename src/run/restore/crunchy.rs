@@ -28,7 +28,8 @@ const COPIED: [&str; 8] = [
 ];
 
 pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
-    let (cluster, name) = (restore.source.resource, restore.scratch.name());
+    let cluster = restore.source.resource;
+    let name = restore.scratch.name();
     let source = &cluster["spec"];
     let repos = &source["backups"]["pgbackrest"]["repos"];
     let backups = items(&cluster["status"]["pgbackrest"]["scheduledBackups"]);

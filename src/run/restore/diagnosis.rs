@@ -93,7 +93,8 @@ mod tests {
         let signs = CAUSES.iter().flat_map(|cause| cause.signs).copied();
         let noise = [RESTORED_SEGMENT, "\\", "\"", "000000010000", "€", "row", "\n"];
         let parts: Vec<&str> = signs.chain(noise.repeat(12)).collect();
-        let (mut random, mut segments) = (fastrand::Rng::with_seed(1), 0);
+        let mut random = fastrand::Rng::with_seed(1);
+        let mut segments = 0;
         for _ in 0..20_000 {
             let log: String = (0..12).filter_map(|_| random.choice(&parts).copied()).collect();
             let message = diagnose(&log).map(|ending| ending.message).unwrap_or_default();

@@ -143,7 +143,8 @@ fn host_names(source: &Source<'_>, namespace: &str) -> BTreeSet<String> {
         let ports = items(&service.value()["spec"]["ports"]);
         ports.filter_map(|it| it["port"].as_u64()).collect()
     };
-    let (mut names, mut member_ports) = (Vec::new(), BTreeSet::new());
+    let mut names = Vec::new();
+    let mut member_ports = BTreeSet::new();
     for service in source.services {
         let name = &service.reference().name;
         let members = source.members.iter();

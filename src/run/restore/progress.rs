@@ -192,7 +192,8 @@ impl Instance {
     }
 
     fn job(&self, job: &Value) -> Progress {
-        let (pod, failed) = (self.pods().next(), condition(job, "Failed"));
+        let pod = self.pods().next();
+        let failed = condition(job, "Failed");
         let cause = pod.and_then(failed_container);
         let cause =
             cause.or_else(|| (failed["status"] == "True").then(|| text(&failed["message"])));
@@ -206,8 +207,8 @@ impl Instance {
         for container in containers() {
             let status = statuses(pod).find(|it| it["name"] == container["name"]);
             let status = status.unwrap_or(&Value::Null);
-            let (name, has_exited) =
-                (text(&container["name"]), status["state"]["terminated"].is_object());
+            let name = text(&container["name"]);
+            let has_exited = status["state"]["terminated"].is_object();
             match (job::is_server(container), has_exited) {
                 (true, true) => return failure(&format!("server container {name} exited")),
                 (true, false) if status["ready"] != true => {
@@ -275,7 +276,8 @@ fn failed_status(pod: &Value) -> Option<&Value> {
 /// Describes the first container of a pod that failed.
 fn failed_container(pod: &Value) -> Option<String> {
     let status = failed_status(pod)?;
-    let (name, exit) = (text(&status["name"]), &status["state"]["terminated"]);
+    let name = text(&status["name"]);
+    let exit = &status["state"]["terminated"];
     let detail = text(exit.get("message").unwrap_or(&exit["reason"]));
     Some(format!("container {name} exited with {}: {detail}", exit["exitCode"]))
 }

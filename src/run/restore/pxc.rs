@@ -48,7 +48,8 @@ event_scheduler=OFF
 ";
 
 pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
-    let (source, name) = (&restore.source.resource["spec"], restore.scratch.name());
+    let source = &restore.source.resource["spec"];
+    let name = restore.scratch.name();
     let version = source["crVersion"].as_str().and_then(parse_major_minor);
     if version.is_some_and(|version| version < OLDEST_SAFE_VERSION) {
         let message = "before crVersion 1.17, the operator can delete the source's Secret together \
@@ -142,7 +143,8 @@ fn configuration(members: &Value) -> String {
 /// same finalizer deletes the Secret in `secretsName`, so one write replaces that name, and the
 /// cluster never has both the finalizer and the source's Secret.
 pub(super) fn patch_before_deletion(object: &Object, name: &str) -> Option<Value> {
-    let (secret, current) = (format!("{name}-secrets"), object.value());
+    let secret = format!("{name}-secrets");
+    let current = object.value();
     let finalizers = json!(["percona.com/delete-pxc-pvc", "percona.com/delete-ssl"]);
     let is_patched =
         current["spec"]["secretsName"] == secret && current["metadata"]["finalizers"] == finalizers;

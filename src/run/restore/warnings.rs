@@ -52,7 +52,8 @@ pub(crate) fn missing_roles(
     namespace: &str,
     rbac: &ReferencedObjects,
 ) -> Option<Vec<String>> {
-    let (restore, account) = (spec.restore()?, installed_account(rbac)?);
+    let restore = spec.restore()?;
+    let account = installed_account(rbac)?;
     let mut missing = Vec::new();
     // Only `firebreak-restores` has this permission, so it stands for the role.
     let record = Permission::new("create", GROUP, "restoretests", Some(namespace));
@@ -98,6 +99,7 @@ pub(crate) fn login(
 fn installed_account(rbac: &ReferencedObjects) -> Option<User> {
     let mut bindings = rbac.all(CLUSTER_ROLE_BINDING).map(Object::value);
     let subject = &bindings.find(|binding| binding["roleRef"]["name"] == CORE_ROLE)?["subjects"][0];
-    let (namespace, name) = (subject["namespace"].as_str()?, subject["name"].as_str()?);
+    let namespace = subject["namespace"].as_str()?;
+    let name = subject["name"].as_str()?;
     Some(User::named(format!("system:serviceaccount:{namespace}:{name}")))
 }

@@ -18,7 +18,8 @@ pub(super) fn approved(object: &Object, spec: &SanctionedExperimentSpec) -> bool
 /// Returns the command that approves an experiment, if it has `approval: Once` and its current
 /// generation is not approved.
 pub(crate) fn approval_command(experiment: &Object) -> Option<String> {
-    let (it, generation) = (experiment.reference(), experiment.generation()?.to_string());
+    let it = experiment.reference();
+    let generation = experiment.generation()?.to_string();
     let is_needed = experiment.at(&["spec", "approval"])? == "Once"
         && experiment.annotation(APPROVED_ANNOTATION) != Some(&generation);
     is_needed.then(|| {

@@ -21,7 +21,8 @@ pub(super) fn validate(
     spec: &SanctionedExperimentSpec,
     restore: &RestoreSpec,
 ) -> Vec<Unreadable> {
-    let (root, namespace) = (object.spec(), &object.reference().namespace);
+    let root = object.spec();
+    let namespace = &object.reference().namespace;
     let field = root.get("native").get("restore");
     let mut aimed = spec.clone();
     aimed.recovery.probes = restore.aim(&spec.recovery.probes, ANY_HOST);
@@ -36,7 +37,8 @@ pub(super) fn validate(
         errors.extend(job::validate(&field.get("job")));
     }
     if !restore.queries().is_empty() {
-        let (login, database) = (restore.login(ANY_HOST), spec.database.as_ref());
+        let login = restore.login(ANY_HOST);
+        let database = spec.database.as_ref();
         errors.extend(probes::validate_sql(&field.get("sql"), &login, database, namespace));
     }
     errors

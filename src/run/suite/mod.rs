@@ -67,7 +67,8 @@ impl Suite {
     }
 
     fn errors(&self, object: &Object) -> Vec<Unreadable> {
-        let (spec, field) = (&self.spec, object.spec());
+        let spec = &self.spec;
+        let field = object.spec();
         let rules = [
             (
                 object.root().get("metadata").get("name"),

@@ -60,7 +60,8 @@ impl Planner<'_> {
         let pause = self.check_growth(&mut plan.status, selected.len());
         let mut known: BTreeMap<_, _> =
             before.databases.iter().map(|row| (row.key(), row)).collect();
-        let (mut rows, mut candidates) = (Vec::new(), Vec::new());
+        let mut rows = Vec::new();
+        let mut candidates = Vec::new();
         for (id, group) in selected {
             let steps = match known.remove(&key(group)) {
                 Some(row) => row.steps.clone(),
@@ -118,8 +119,8 @@ impl Planner<'_> {
                 ),
             ));
         }
-        let (baseline, is_expected) =
-            (status.baseline, Some(count) <= self.suite.spec.expected_databases);
+        let baseline = status.baseline;
+        let is_expected = Some(count) <= self.suite.spec.expected_databases;
         if status.baseline_at.is_some()
             && !is_expected
             && count > baseline.saturating_add(baseline.max(ALLOWED_GROWTH))

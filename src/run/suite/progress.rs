@@ -131,7 +131,8 @@ impl Planner<'_> {
         id: GroupId,
         writes: &mut Vec<Object>,
     ) -> Option<Candidate> {
-        let (group, before) = (self.inventory.group(id), std::mem::take(&mut row.steps));
+        let group = self.inventory.group(id);
+        let before = std::mem::take(&mut row.steps);
         let mut experiments = Vec::new();
         for step in &self.suite.spec.steps {
             let desired = self.suite.experiment(group, step)?;
@@ -276,7 +277,8 @@ impl Planner<'_> {
 
 /// Returns the stored progress of a step, without its results if the step has changed.
 fn carried_over(before: &[StepProgress], step: &StepSpec, desired: &Object) -> StepProgress {
-    let (name, revision) = (&desired.reference().name, short_hash(&[&json!(step).to_string()]));
+    let name = &desired.reference().name;
+    let revision = short_hash(&[&json!(step).to_string()]);
     let mut cell = before.iter().find(|cell| cell.experiment == *name).cloned().unwrap_or_default();
     if cell.revision != revision {
         cell = StepProgress {

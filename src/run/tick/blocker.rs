@@ -55,7 +55,8 @@ impl Timetable {
             return skip("EmergencyStop", detail.clone());
         }
         if late > self.starting_deadline {
-            let (late, deadline) = (format_measured(late), format_duration(self.starting_deadline));
+            let late = format_measured(late);
+            let deadline = format_duration(self.starting_deadline);
             return skip(
                 "TooLate",
                 format!(
@@ -76,7 +77,8 @@ impl Timetable {
         }
         let since = context.last_on_subject.map(|last| elapsed(last, tick));
         if let Some(since) = since.filter(|since| *since < self.minimum_interval) {
-            let (since, minimum) = (format_measured(since), format_duration(self.minimum_interval));
+            let since = format_measured(since);
+            let minimum = format_duration(self.minimum_interval);
             let message = format!(
                 "the last run on this target was due {since} earlier; minimumInterval is {minimum}"
             );

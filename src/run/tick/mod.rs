@@ -322,7 +322,8 @@ mod tests {
     #[test]
     fn suspended_experiment_skips_tick_and_lists_no_next_ticks() {
         let timetable = Timetable { suspended: true, ..daily() };
-        let (before, none) = (handled("02T10:00:00"), TickContext::default());
+        let before = handled("02T10:00:00");
+        let none = TickContext::default();
         let due = timetable.decide(&before, &none, at("03T10:00:01"));
         assert_eq!(skip_reason(&due), "Suspended");
         assert!(due.status.next_ticks.is_empty());
@@ -331,7 +332,8 @@ mod tests {
     #[test]
     fn jittered_tick_waits_for_its_delay() {
         let timetable = Timetable { jitter: Duration::from_mins(2), ..daily() };
-        let (tick, none) = (at("03T10:00:00"), TickContext::default());
+        let tick = at("03T10:00:00");
+        let none = TickContext::default();
         let starts_at = tick + timetable.delay(tick);
         let early = timetable.decide(&handled("02T10:00:00"), &none, tick);
         assert_eq!((early.wanted, early.wake), (TickAction::Nothing, Some(starts_at)));

@@ -128,7 +128,8 @@ mod tests {
             days.map(|day| timetable.delay(at(&format!("{day:02}T10:00:00"))).as_secs()).collect();
         let again = timetable.delay(at("01T10:00:00")).as_secs();
         assert_eq!(again, delays[0]);
-        let (min, max) = (delays.iter().min().unwrap(), delays.iter().max().unwrap());
+        let min = delays.iter().min().unwrap();
+        let max = delays.iter().max().unwrap();
         assert!(*max <= 600 && max - min > 200, "{delays:?}");
     }
 

@@ -11,7 +11,8 @@ pub(super) fn job_state(object: &Object) -> ToolState {
         let count = object.root().get(map).get(field).integer();
         count.ok().flatten().unwrap_or(0)
     };
-    let (active, ready) = (count("status", "active"), count("status", "ready"));
+    let active = count("status", "active");
+    let ready = count("status", "ready");
     let has = |condition: &str| object.has_condition(&[condition]);
     if has("Failed") {
         ToolState::Failed("the Job failed".to_owned())

@@ -286,10 +286,12 @@ impl Random {
 
 #[test]
 fn admitted_chaos_has_no_breach_before_or_after_its_victims_fail() {
-    let (mut random, mut admitted) = (Random(30), 0);
+    let mut random = Random(30);
+    let mut admitted = 0;
     for _ in 0..300 {
         let states = random.pick(&["PR", "PRR", "RPRR", "PRRRR", "PRRr", "PrRRR"]);
-        let (count, role) = (random.pick(&[1_usize, 1, 2]), random.pick(&[Some("replica"), None]));
+        let count = random.pick(&[1_usize, 1, 2]);
+        let role = random.pick(&[Some("replica"), None]);
         let rules = [limits(&json!({
             "minHealthy": random.pick(&[1, 2]), "maxSharePercent": random.pick(&[50, 100]), "maxDuration": "5m",
             "database": {"primary": random.pick(&["Never", "WithHealthyStandby"]), "state": "Any"}}))];

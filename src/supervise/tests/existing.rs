@@ -21,7 +21,8 @@ fn names(objects: &[&ChaosObject<'_>]) -> Vec<String> {
 
 /// Returns the names of the objects that a stop with this spec covers.
 fn covered(objects: &[Value], spec: &Value) -> Vec<String> {
-    let (cluster, stop) = (Cluster::with(objects), object(&emergency_stop(spec)));
+    let cluster = Cluster::with(objects);
+    let stop = object(&emergency_stop(spec));
     names(&cluster.chaos().covered_by(&ActiveStop::read(&stop), &cluster.inventory))
 }
 
@@ -148,7 +149,8 @@ fn family_of_a_step_includes_its_workflow_and_the_schedule_of_that() {
 
 #[test]
 fn objects_that_own_each_other_are_all_covered() {
-    let (a, b) = (schedule("a"), schedule("b"));
+    let a = schedule("a");
+    let b = schedule("b");
     let objects = [owned(&a, &b), owned(&b, &a), owned(&schedule("c"), &schedule("c"))];
     assert_eq!(all_covered(&objects), ["a", "b", "c"]);
     assert!(family(&objects, "a").contains(&"a".to_owned()));

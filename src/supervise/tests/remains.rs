@@ -81,7 +81,8 @@ fn failed_recovery_shows_the_error_and_the_pods_to_delete() {
 
 #[test]
 fn rules_are_live_only_once_no_experiment_accounts_for_them() {
-    let (rules, empty) = (network_rules("pg-1", &["cut"]), network_rules("pg-1", &[]));
+    let rules = network_rules("pg-1", &["cut"]);
+    let empty = network_rules("pg-1", &[]);
     assert_eq!(active(&[partition("cut"), rules.clone()]), ["cut"]);
     assert_eq!(active(std::slice::from_ref(&empty)), [""; 0]);
     let unapplied = with_status(&empty, &json!({"failedMessage": NO_DAEMON}));

@@ -9,7 +9,8 @@ use crate::supervise::runs::progress;
 
 /// Returns the state of a run, given the state of one PodChaos.
 fn state(status: &Value, name: &str, of_object: StopState) -> StopState {
-    let (run, chaos) = (resource(FIREBREAK, "ExperimentRun", "r", &json!({})), failure(name));
+    let run = resource(FIREBREAK, "ExperimentRun", "r", &json!({}));
+    let chaos = failure(name);
     let listed = StoppedObject::new(object(&chaos).reference(), of_object, String::new(), None);
     let status = serde_json::from_value(status.clone()).unwrap();
     let found = progress(object(&run).reference(), &status, &[listed]);

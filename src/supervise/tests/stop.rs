@@ -74,8 +74,10 @@ fn cases() -> Vec<Case> {
     let aborted = Some(json!({"engineStatus": "stopped"}));
     let job = with_status(&labelled(&job("a")), &json!({"active": 1}));
     let idle = merged(&condition("Suspended"), &json!({"active": 0}));
-    let (argo, failed) = (labelled(&argo_workflow("a")), json!({"phase": "Failed"}));
-    let (suspend, done) = ("/spec/suspend", Some(condition("Accomplished")));
+    let argo = labelled(&argo_workflow("a"));
+    let failed = json!({"phase": "Failed"});
+    let suspend = "/spec/suspend";
+    let done = Some(condition("Accomplished"));
     vec![
         case(injected, PAUSE, json!("true"), Some(recovered), true),
         case(schedule("a"), PAUSE, json!("true"), None, true),
@@ -111,7 +113,8 @@ fn patch_sets_the_tools_field_and_records_the_cause() {
     for Case { chaos, field, value, .. } in cases() {
         let after = stopped(&chaos);
         assert_eq!(after.pointer(field), Some(&value), "{after}");
-        let (method, after) = (method(&chaos), object(&after));
+        let method = method(&chaos);
+        let after = object(&after);
         assert!(!method.is_requested(&object(&chaos)) && method.is_requested(&after), "{chaos}");
         assert_eq!(
             [STOPPED_BY, STOP_REASON, STOPPED_BY_STOP].map(|it| after.annotation(it)),

@@ -52,7 +52,8 @@ impl Exemplars {
         let exemplars = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let exemplar = exemplars.get(&(series.to_owned(), bound.to_bits()));
         exemplar.map_or_else(String::new, |it| {
-            let (seconds, at) = (it.seconds, it.at.as_duration().as_secs_f64());
+            let seconds = it.seconds;
+            let at = it.at.as_duration().as_secs_f64();
             format!(" # {{trace_id=\"{}\"}} {seconds} {at:.3}", it.trace_id)
         })
     }

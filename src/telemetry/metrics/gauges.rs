@@ -135,7 +135,8 @@ pub fn experiment_gauges(
     runs: &[RunGaugeInput<'_>],
 ) -> Vec<Sample> {
     let mut samples: Vec<Sample> = experiments.iter().flat_map(experiment_samples).collect();
-    let (mut attempted, mut passed) = (BTreeSet::new(), BTreeSet::new());
+    let mut attempted = BTreeSet::new();
+    let mut passed = BTreeSet::new();
     for run in runs {
         let labels = [run.namespace, run.spec.experiment.as_str()];
         if run.status.phase != RunPhase::Closed {
@@ -231,7 +232,8 @@ fn experiment_samples(it: &ExperimentGaugeInput) -> Vec<Sample> {
 
 /// Returns the mean interval between `ticks`, in seconds.
 fn period(ticks: &[Rfc3339Time]) -> Option<f64> {
-    let (first, last) = (ticks.first()?, ticks.last()?);
+    let first = ticks.first()?;
+    let last = ticks.last()?;
     let gaps = u32::try_from(ticks.len()).ok()?.checked_sub(1)?;
     let total = seconds_between(first.0, Some(*last))?;
     (gaps > 0).then(|| total / f64::from(gaps))
@@ -254,7 +256,8 @@ fn target_samples(it: &ExperimentGaugeInput, target: &TargetGaugeInput) -> Vec<S
 }
 
 fn open_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
-    let (labels, status) = (run.labels(), run.status);
+    let labels = run.labels();
+    let status = run.status;
     let phase = |phase: RunPhase| {
         let is_current = f64::from(u8::from(status.phase == phase));
         labels.sample(Family::Phase, &[run.name, &format!("{phase:?}")], is_current)
@@ -280,7 +283,8 @@ fn open_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
 
 /// Computes the gauges of the newest run that was not skipped.
 fn last_run_samples(run: &RunGaugeInput<'_>) -> Vec<Sample> {
-    let (labels, status) = (run.labels(), run.status);
+    let labels = run.labels();
+    let status = run.status;
     let outcome = status.outcome.map_or_else(String::new, |it| format!("{it:?}"));
     let reason = base_reason(status.reason.as_deref().unwrap_or_default());
     let ended = seconds_between(Timestamp::UNIX_EPOCH, status.since);

@@ -24,7 +24,8 @@ impl SpanContext {
             (part.len() == length && part.bytes().all(digit)).then_some(part)
         };
         let version = part(2)?;
-        let (trace, span) = (part(32)?, part(16)?);
+        let trace = part(32)?;
+        let span = part(16)?;
         let flags = u8::from_str_radix(part(2)?, 16).ok()?;
         // Future versions may append fields.
         let is_supported = version != "ff" && (version != "00" || parts.next().is_none());

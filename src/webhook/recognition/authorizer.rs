@@ -61,7 +61,8 @@ impl Authorizer {
         if let Some((granted, _)) = cached.filter(|(_, expiry)| Instant::now() < *expiry) {
             return Ok(granted);
         }
-        let (params, review) = (PostParams::default(), review(user, permission));
+        let params = PostParams::default();
+        let review = review(user, permission);
         let created = self.reviews.create(&params, &review).await;
         let status = created.map_err(|error| error.to_string())?.status;
         let granted = status.ok_or("the response has no status")?.allowed;

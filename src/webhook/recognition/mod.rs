@@ -100,7 +100,8 @@ impl ControllerRecognizer {
 
     /// Returns true if a database's operator writes its custom resource.
     pub(crate) async fn is_operator(&self, request: &Request) -> bool {
-        let (user, target) = (&request.user, &request.target);
+        let user = &request.user;
+        let target = &request.target;
         let resources = DATABASE_OPERATORS.iter().filter(|it| it.group == target.group);
         let checks =
             resources.flat_map(|it| controller::operator_checks(it, &target.namespace, user));
@@ -155,7 +156,8 @@ impl ControllerRecognizer {
             suspects.retain(|_, it| Some(it.last) != oldest);
         }
         let before = suspects.get(&user.name).map_or(0, |it| it.denials);
-        let (denials, last) = (before.saturating_add(denials), Instant::now());
+        let denials = before.saturating_add(denials);
+        let last = Instant::now();
         suspects.insert(user.name.clone(), Suspect { denials, last });
         denials
     }

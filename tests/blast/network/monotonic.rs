@@ -122,7 +122,8 @@ fn narrower_fault_never_gets_a_worse_verdict_with_synchronous_replication() {
 }
 
 fn assert_monotonic(world: Vec<Value>) {
-    let (inventory, policy_sets) = (inventory(world), policy_sets());
+    let inventory = inventory(world);
+    let policy_sets = policy_sets();
     let syntaxes = [&TOOLS[..], &[Syntax::NetworkPolicy]].concat();
     let mut compared = vec![0; syntaxes.len()];
     for seed in seeds((cases() / 50).max(400)) {
@@ -151,7 +152,8 @@ fn assert_monotonic(world: Vec<Value>) {
 
 #[test]
 fn network_fault_gets_the_same_verdict_in_every_tool() {
-    let (inventory, policy_sets) = (inventory(world()), policy_sets());
+    let inventory = inventory(world());
+    let policy_sets = policy_sets();
     for seed in seeds((cases() / 100).max(200)) {
         let mut rng = Rng::with_seed(seed);
         let drill = random_network_drill(&mut rng);

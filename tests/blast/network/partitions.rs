@@ -25,7 +25,8 @@ fn impact_on<'v>(group: &str, verdict: &'v Verdict, inventory: &Inventory) -> Op
 
 /// Checks the reasons for which the default policies deny a drill, in every tool.
 fn assert_reasons(drill: &Drill, expected: &[&str]) {
-    let (inventory, policies) = (inventory(world()), default_policies());
+    let inventory = inventory(world());
+    let policies = default_policies();
     for object in TOOLS.iter().filter_map(|it| drill.written_as(*it)) {
         let verdict = verdict(object.clone(), &inventory, &policies);
         let expected: BTreeSet<&str> = expected.iter().copied().collect();
@@ -44,7 +45,8 @@ fn recorded(drill: &Drill, records: &[(&str, &str)], phase: &str) -> Value {
 
 #[test]
 fn every_split_of_a_database_loses_the_members_outside_its_largest_side() {
-    let (inventory, policies) = (inventory(world()), default_policies());
+    let inventory = inventory(world());
+    let policies = default_policies();
     for group in ["zk", "kv", "mysql"] {
         let all = members(group);
         for split in 1..(1_u32 << all.len()) - 1 {
@@ -52,7 +54,8 @@ fn every_split_of_a_database_loses_the_members_outside_its_largest_side() {
                 let numbered = (0..).zip(&all).filter(|(at, _)| split >> at & 1 == bit);
                 numbered.map(|(_, pod)| pod).collect()
             };
-            let (near, far) = (side(1), side(0));
+            let near = side(1);
+            let far = side(0);
             let minority = if far.len() < near.len() { &far } else { &near };
             let drill = Drill::new(Harm::Partition, &near, &far);
             for syntax in TOOLS.into_iter().chain([Syntax::NetworkPolicy]) {
@@ -96,7 +99,8 @@ fn primary_is_at_risk_only_without_a_majority() {
 
 #[test]
 fn remedy_for_a_primary_that_is_cut_off_from_its_replicas_removes_the_violation() {
-    let (inventory, policies) = (inventory(world()), default_policies());
+    let inventory = inventory(world());
+    let policies = default_policies();
     let remedy = |syntax, pods: &[&str], far_end: &str| {
         let object = Drill::new(Harm::Partition, pods, &[far_end]).written_as(syntax);
         let mut violations = verdict(object.unwrap(), &inventory, &policies).violations.into_iter();

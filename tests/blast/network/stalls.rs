@@ -156,7 +156,8 @@ fn freezing_a_standby_or_losing_its_node_stalls_writes() {
     };
     let mut world = synchronous_world("first 1", "none");
     world.extend((0..5).map(|index| json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": format!("node-{index}")}})));
-    let (inventory, policies) = (inventory(world), policy(&json!({"maxPods": 9})));
+    let inventory = inventory(world);
+    let policies = policy(&json!({"maxPods": 9}));
     for (object, expected) in [
         (blade("container", "process", "stop"), true),
         (blade("container", "process", "kill"), false),
@@ -190,8 +191,8 @@ fn stall_that_is_not_certain_is_only_a_warning() {
 
 #[test]
 fn standbys_that_live_chaos_takes_cannot_confirm() {
-    let (mut world, policies) =
-        (synchronous_world("any 1", "none"), policy(&json!({"maxPods": 9})));
+    let mut world = synchronous_world("any 1", "none");
+    let policies = policy(&json!({"maxPods": 9}));
     let judge = |world| verdict(chaos(Harm::Partition, &["pg-1"]), &inventory(world), &policies);
     assert!(!stalls(&judge(world.clone())));
     let mut live = chaos(Harm::Partition, &["pg-2"]);

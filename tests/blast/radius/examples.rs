@@ -285,7 +285,8 @@ fn per_set_selection_on_missing_node_fails_like_the_tool() {
     let drawn = |node: &str| {
         let query = NodeQuery { names: vec![node.to_owned()], ..NodeQuery::default() };
         let target = target(PodQuery { nodes: Some(query), ..PodQuery::default() });
-        let (sets, max) = (SetGrouping::Owners, 1);
+        let sets = SetGrouping::Owners;
+        let max = 1;
         fault(Effect::Down, FaultTarget::Each { target, sets, most: max })
     };
     let drawn = experiment(vec![drawn("missing"), drawn("one")]);
@@ -334,7 +335,8 @@ fn zones_come_from_the_nodes_of_candidates() {
 
 #[test]
 fn database_without_quorum_has_no_quorum_result() {
-    let (labels, version) = (json!({"app": "postgresql"}), "apps/v1");
+    let labels = json!({"app": "postgresql"});
+    let version = "apps/v1";
     let set = json!({"apiVersion": version, "kind": "StatefulSet",
         "metadata": {"name": "single", "namespace": "db", "labels": labels},
         "spec": {"replicas": 1, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],

@@ -220,7 +220,8 @@ fn generated_objects_get_a_verdict_and_match_brute_force() {
         ManifestReader::default().read_text("strict", &source("policies/strict.yaml").text);
     let policies: Vec<Object> = policies.manifests.into_iter().map(|it| it.object).collect();
     let policies = PolicySet::compile(&policies).unwrap();
-    let (mut denied, mut compared) = (0, 0);
+    let mut denied = 0;
+    let mut compared = 0;
     let cases = crate::blast::worst_case::cases() / 5;
     for seed in crate::blast::worst_case::seeds(cases.div_ceil(EXPERIMENTS_PER_SCENARIO)) {
         let mut rng = Rng::with_seed(seed);

@@ -156,7 +156,8 @@ fn larger_draw_never_shrinks_the_blast_radius() {
         |rng, seed, (_, inventory), experiments| {
             for experiment in experiments {
                 let larger = enlarge(rng, &experiment);
-                let (less, more) = (measure(&experiment, inventory), measure(&larger, inventory));
+                let less = measure(&experiment, inventory);
+                let more = measure(&larger, inventory);
                 // A larger partition may cost a group another side. `network::monotonic`
                 // compares the verdicts on those.
                 let is_partition = |it: &Fault| {
@@ -181,7 +182,8 @@ fn blast_radius_is_deterministic_and_ignores_object_order() {
         |rng, seed, (scenario, inventory), experiments| {
             let mut shuffled = scenario.clone();
             rng.shuffle(&mut shuffled.world.objects);
-            let (again, shuffled) = (scenario.inventory(), shuffled.inventory());
+            let again = scenario.inventory();
+            let shuffled = shuffled.inventory();
             let inventories = [inventory, &again, &shuffled];
             for experiment in experiments {
                 let [found, again, shuffled] = &inventories.map(|it| measure(&experiment, it));

@@ -323,7 +323,8 @@ fn max_draws(mode: Mode, listed: usize) -> u32 {
         Mode::Percent(pct) | Mode::UpToPercent(pct) => percent(pct).div_ceil(100),
         Mode::AtLeastOne(pct) => (percent(pct) / 100).max(1).min(listed),
         Mode::Nearest { percent: pct, most: max } => {
-            let (quotient, remainder) = (percent(pct) / 100, percent(pct) % 100);
+            let quotient = percent(pct) / 100;
+            let remainder = percent(pct) % 100;
             let up = u32::from(remainder >= 50);
             listed.min(quotient + up).min(u32::try_from(max).unwrap())
         }

@@ -18,7 +18,8 @@ impl Choice {
     /// Returns the subsets of `scope` that a draw may hit. Any number of its picks may fall outside
     /// `scope`.
     fn draws(&self, scope: Pods) -> impl Iterator<Item = Pods> + Clone {
-        let (among, max) = (self.among & scope, self.max);
+        let among = self.among & scope;
+        let max = self.max;
         let subsets = std::iter::successors(Some(among), move |set| {
             set.checked_sub(1).map(|less| less & among)
         });

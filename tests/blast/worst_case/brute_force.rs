@@ -57,7 +57,8 @@ impl Case {
                 pod_sets(all).filter(|set| set.count_ones() <= *max).collect()
             }
             Victims::Cut { from, to } => {
-                let (from, to) = (subsets(from), subsets(to));
+                let from = subsets(from);
+                let to = subsets(to);
                 from.iter().flat_map(|one| to.iter().flat_map(|two| cut(*one, *two))).collect()
             }
         };

@@ -170,7 +170,8 @@ fn max_hits(engine: &Engine, list: &[&Pod]) -> usize {
 
 impl Engine {
     fn object(&self) -> Object {
-        let (mut env, mut spec) = (json!({}), json!({}));
+        let mut env = json!({});
+        let mut spec = json!({});
         let name = match self.fault {
             Fault::Delete(duration, interval) => {
                 env["TOTAL_CHAOS_DURATION"] = json!(duration.to_string());
@@ -265,7 +266,8 @@ fn compare(rng: &mut Rng) -> Result<bool, String> {
     if !(reached == expected || moved && reached.is_superset(&expected)) {
         return Err(with_context(format!("candidates are {reached:?}, Litmus has {expected:?}")));
     }
-    let (found, max) = (blast.pods as usize, max_hits(&engine, &list));
+    let found = blast.pods as usize;
+    let max = max_hits(&engine, &list);
     if !(found == max || moved && found >= max) {
         return Err(with_context(format!("hits {found} pods, Litmus hits {max}")));
     }

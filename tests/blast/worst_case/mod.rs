@@ -264,7 +264,8 @@ fn node_search_is_bounded_and_skips_nodes_without_healthy_members() {
         problem.loss(|pod| pod != 30)
     };
     // 12 steps: two nodes, each with four members and two candidates to examine.
-    let (found, bound) = (loss(12), loss(11));
+    let found = loss(12);
+    let bound = loss(11);
     assert_eq!((found.lost, found.is_exact()), (3, true));
     assert_eq!((bound.lost, bound.is_exact()), (3, false));
 }

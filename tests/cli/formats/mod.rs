@@ -61,7 +61,8 @@ spec:
 /// Creates inputs for a denial, a warning, an exemption, an allowed object, an unreadable file, a
 /// database without backups, and a file that is not a Kubernetes object.
 fn examples() -> TempDir {
-    let (half, one) = (kill_half(), kill_one());
+    let half = kill_half();
+    let one = kill_one();
     let two = pod_failure("kill-two", "mode: fixed\n  value: \"2\"");
     let drill = pod_failure("drill", "mode: all");
     TempDir::with(&[

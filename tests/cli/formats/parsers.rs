@@ -125,7 +125,8 @@ pub(super) struct RenderedMarkdown {
 
 pub(super) fn markdown(text: &str) -> RenderedMarkdown {
     let mut rendered = RenderedMarkdown::default();
-    let (mut in_cell, mut in_block) = (false, false);
+    let mut in_cell = false;
+    let mut in_block = false;
     for part in Parser::new_ext(text, Options::ENABLE_TABLES) {
         match &part {
             Part::Start(Tag::TableHead | Tag::TableRow) => rendered.rows.push(Vec::new()),

@@ -83,7 +83,8 @@ fn findings(run: &Value) -> Vec<(String, String, String, u64)> {
 fn assert_finding(run: &Value, rule: &str, level: &str, file: &str, line: u64) {
     let wanted = [rule, level, file].map(str::to_owned);
     let [rule, level, file] = wanted;
-    let (wanted, found) = ((rule, level, file, line), findings(run));
+    let wanted = (rule, level, file, line);
+    let found = findings(run);
     assert!(found.contains(&wanted), "{wanted:?} not found in {found:#?}");
 }
 

@@ -72,7 +72,8 @@ impl TestCluster {
     pub(crate) fn create(&self, object: &Value, plural: &str) -> Result<Value, String> {
         let path = collection_path(object, plural);
         let name = object["metadata"]["name"].as_str().unwrap_or_default();
-        let (object_path, mut is_retry) = (format!("{path}/{name}"), false);
+        let object_path = format!("{path}/{name}");
+        let mut is_retry = false;
         retry_timeouts(|| match self.request("POST", &path, Some(object)) {
             // An earlier attempt timed out but did create the object.
             Err(error) if is_retry && error.contains("already exists") => {

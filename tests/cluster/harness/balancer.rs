@@ -138,7 +138,8 @@ impl Shared {
             drop(side.set_nodelay(true));
         }
         lock(&self.open).insert(number, client);
-        let (for_requests, for_responses) = (Arc::clone(self), Arc::clone(self));
+        let for_requests = Arc::clone(self);
+        let for_responses = Arc::clone(self);
         thread::spawn(move || for_requests.copy(number, [client_reader, upstream], false));
         thread::spawn(move || for_responses.copy(number, [upstream_reader, client_writer], true));
     }

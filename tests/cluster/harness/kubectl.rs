@@ -66,7 +66,8 @@ impl Kubectl {
 
     /// Runs the command, and retries after timeouts.
     pub(crate) fn run(mut self) -> KubectlOutput {
-        let (started, mut result) = (Instant::now(), self.execute());
+        let started = Instant::now();
+        let mut result = self.execute();
         while result.code != Some(0)
             && is_timeout(&result.stderr)
             && started.elapsed() < WAIT_TIMEOUT

@@ -135,7 +135,8 @@ impl Tally {
 
     /// Asserts that every request got the expected verdict, apart from a few timeouts.
     pub(crate) fn assert_correct(&self) {
-        let (mismatches, failed) = (&self.mismatches, &self.failed);
+        let mismatches = &self.mismatches;
+        let failed = &self.failed;
         println!("{} correct responses, {} ledger timeouts", self.correct, self.timed_out);
         assert!(
             self.timed_out * CORRECT_PER_TIMEOUT <= self.correct,

@@ -103,7 +103,8 @@ fn run_lanes<'e>(
 /// Runs one lane and returns its failures. After a failure, stops once [`FAILED_LANE_TIMEOUT`] has
 /// passed.
 fn run_lane(cluster: &TestCluster, lane: Vec<Entry<'_>>) -> Vec<String> {
-    let (started, mut failures) = (Instant::now(), Vec::new());
+    let started = Instant::now();
+    let mut failures = Vec::new();
     for entry in lane {
         if !failures.is_empty() && started.elapsed() > FAILED_LANE_TIMEOUT {
             break;
@@ -144,7 +145,8 @@ fn check_outcome(cluster: &TestCluster, (experiment, dry_run): Entry<'_>) -> Opt
 /// Creates a run of an experiment and returns its outcome.
 fn run_experiment(cluster: &TestCluster, experiment: &Value, dry_run: bool) -> String {
     let metadata = &experiment["metadata"];
-    let (namespace, name) = (text(metadata, "/namespace"), text(metadata, "/name"));
+    let namespace = text(metadata, "/namespace");
+    let name = text(metadata, "/name");
     let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
         "metadata": {"name": name, "namespace": namespace},
         "spec": {"experiment": name, "approvedBy": "test user", "dryRun": dry_run}});
@@ -172,7 +174,8 @@ fn run_job(cluster: &TestCluster, job: &Value) -> String {
         return format!("Denied: {error}");
     }
     let metadata = &job["metadata"];
-    let (namespace, name) = (text(metadata, "/namespace"), text(metadata, "/name"));
+    let namespace = text(metadata, "/namespace");
+    let name = text(metadata, "/name");
     let path = format!("/apis/batch/v1/namespaces/{namespace}/jobs/{name}");
     let resumed = cluster.request("PATCH", &path, Some(&json!({"spec": {"suspend": false}})));
     if let Err(error) = resumed {

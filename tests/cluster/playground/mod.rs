@@ -275,7 +275,8 @@ fn valid_today(mut exemption: Value) -> Value {
 
 fn describe(output: &Output) -> String {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    let (out, err) = (text(&output.stdout), text(&output.stderr));
+    let out = text(&output.stdout);
+    let err = text(&output.stderr);
     format!("{}\n{out}{err}", output.status)
 }
 

@@ -45,7 +45,8 @@ impl ConcurrentTests {
     fn spawn_all(&self, cluster: &'static TestCluster) -> BTreeMap<&'static str, JoinHandle<()>> {
         let runs = Arc::new(RunFixture::start(cluster, REPLICAS, Some(GUARDED_NAMESPACE)));
         let spawn = |(name, test): &ConcurrentTest| {
-            let (runs, test) = (Arc::clone(&runs), *test);
+            let runs = Arc::clone(&runs);
+            let test = *test;
             let thread = thread::Builder::new().name((*name).to_owned());
             (*name, thread.spawn(move || test(&runs)).expect("the test thread should spawn"))
         };

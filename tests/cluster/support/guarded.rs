@@ -116,7 +116,8 @@ impl<'a> GuardedCluster<'a> {
     /// Waits until the guard's cache is in sync: chaos on one pod is allowed, and on two is denied.
     pub(crate) fn wait_synced(&self) {
         within(SYNC_TIMEOUT, "verdicts reflect the cluster state", || {
-            let (one, two) = (self.dry_run(&chaos("dry", 1)), self.dry_run(&chaos("dry", 2)));
+            let one = self.dry_run(&chaos("dry", 1));
+            let two = self.dry_run(&chaos("dry", 2));
             let denied = two.code != Some(0) && two.stderr.contains("MinHealthyBreached");
             if one.code == Some(0) && denied {
                 Ok(())

@@ -41,7 +41,8 @@ impl Receiver {
         let handle = move |uri: Uri, headers: HeaderMap, body: String| async move {
             let is_busy =
                 body.contains(busy_for) && lock(&log).iter().all(|it| !it.body.contains(busy_for));
-            let (at, path) = (Instant::now(), uri.path().to_owned());
+            let at = Instant::now();
+            let path = uri.path().to_owned();
             lock(&log).push(Received { at, path, headers, body });
             let (status, text) = match uri.path() {
                 "/hangs" => std::future::pending().await,

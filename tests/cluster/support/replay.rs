@@ -53,7 +53,8 @@ impl<'a> Replay<'a> {
 
     fn send(&mut self, request: &Value) -> Result<(), String> {
         let text = |pointer| request.pointer(pointer).and_then(Value::as_str).unwrap_or("");
-        let (user, plural) = (text("/userInfo/username"), text("/resource/resource"));
+        let user = text("/userInfo/username");
+        let plural = text("/resource/resource");
         let is_controller = user.starts_with("system:serviceaccount:");
         // Pods here are not the recorded ones: only their deletion is replayed, as a dry run.
         if plural == "pods" && !(is_controller && text("/operation") == "DELETE") {
@@ -66,7 +67,8 @@ impl<'a> Replay<'a> {
         let collection = format!("/{root}/namespaces/{}/{plural}", text("/namespace"));
         // The deletion of a collection has no name, and one request for each object.
         let item = format!("{collection}/{}", text("/oldObject/metadata/name"));
-        let (cluster, controller) = (self.cluster, self.controller);
+        let cluster = self.cluster;
+        let controller = self.controller;
         let send = |method, path: &str, body: Option<&Value>| {
             if is_controller {
                 controller.request(method, path, body)

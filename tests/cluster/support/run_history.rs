@@ -83,8 +83,8 @@ impl RunWatcher {
             }
             *version = list.metadata.resource_version.unwrap_or_default();
         }
-        let (params, from) =
-            (WatchParams::default().timeout(WATCH_TIMEOUT_SECONDS), version.clone());
+        let params = WatchParams::default().timeout(WATCH_TIMEOUT_SECONDS);
+        let from = version.clone();
         let mut events = pin!(runs.watch(&params, &from).await?);
         while let Some(event) = events.next().await {
             let (run, deleted) = match event? {

@@ -22,7 +22,8 @@ pub(crate) fn assert_diagnosis_commands(
 ) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let pages = root.join("docs/runbook").read_dir().expect("docs/runbook should be readable");
-    let (mut count, mut failures) = (0, Vec::new());
+    let mut count = 0;
+    let mut failures = Vec::new();
     for page in pages {
         let page =
             std::fs::read_to_string(page.expect("the directory entry should be readable").path())

@@ -209,8 +209,8 @@ impl<'a> RunFixture<'a> {
             let (version, plural) =
                 kind.rsplit_once('/').expect("the path should end in a resource name");
             for it in remaining["items"].as_array().into_iter().flatten() {
-                let (namespace, name) =
-                    (text(it, "/metadata/namespace"), text(it, "/metadata/name"));
+                let namespace = text(it, "/metadata/namespace");
+                let name = text(it, "/metadata/name");
                 let path = format!("/apis/{version}/namespaces/{namespace}/{plural}/{name}");
                 drop(self.cluster().request("PATCH", &path, Some(&patch)));
             }
@@ -254,7 +254,8 @@ pub(crate) fn nudge_recovering_runs(
     cluster: &TestCluster,
     watcher: &Arc<RunWatcher>,
 ) -> BackgroundTask {
-    let (client, watcher) = (cluster.admin_client(), Arc::clone(watcher));
+    let client = cluster.admin_client();
+    let watcher = Arc::clone(watcher);
     cluster.spawn(async move {
         let mut last = BTreeMap::new();
         loop {

@@ -213,7 +213,8 @@ impl Drop for Sandbox<'_> {
             })
         };
         for object in created.iter().rev() {
-            let (kind, path) = (text(object, "/kind"), path_of(object));
+            let kind = text(object, "/kind");
+            let path = path_of(object);
             if ["Namespace", "CustomResourceDefinition"].contains(&kind) {
                 slow.push(format!("{kind}/{}", text(object, "/metadata/name")));
             } else if kind.contains("Chaos") || object["metadata"]["namespace"].is_null() {

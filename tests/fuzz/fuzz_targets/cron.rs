@@ -30,7 +30,8 @@ fuzz_target!(|data: &str| {
 
 fn check_ticks(schedule: &Schedule, dialect: Dialect, start: Timestamp) {
     assert!(schedule.is_possible() || schedule.next_after(start).is_none());
-    let (mut ticks, mut last) = (Vec::new(), start);
+    let mut ticks = Vec::new();
+    let mut last = start;
     while let Some(tick) = schedule.next_after(last).filter(|_| ticks.len() < MAX_TICKS) {
         assert!(tick > last, "{tick} is not after {last}");
         if dialect == Dialect::Ours {

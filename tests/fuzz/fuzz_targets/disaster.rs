@@ -17,7 +17,9 @@ fuzz_target!(|data: &[u8]| {
     let errors = list.findings.iter().filter(|it| it.level == FindingLevel::Error);
     let has_errors = errors.count() > 0;
     for scenario in &list.scenarios {
-        let (key, kind, name) = ("workload", "StatefulSet", "db");
+        let key = "workload";
+        let kind = "StatefulSet";
+        let name = "db";
         let object = Object::new(scenario.to_experiment("databases", key, kind, name));
         assert!(has_errors || object.is_ok(), "{object:?}");
     }

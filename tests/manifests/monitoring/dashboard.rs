@@ -147,7 +147,8 @@ fn width(panel: &Value) -> u64 {
 
 /// Lays out the rows and their panels in order.
 fn panels() -> Vec<Value> {
-    let (mut all, mut y) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut y = 0;
     for row in document(PANEL_TABLE).as_array().unwrap() {
         let id = || u64::try_from(all.len()).unwrap() + 1;
         let position = json!({"h": 1, "w": GRID_WIDTH, "x": 0, "y": y});

@@ -124,7 +124,8 @@ fn respond(mut stream: TcpStream, metrics: &Metrics) -> std::io::Result<()> {
     let accept = request.lines().find_map(|it| it.strip_prefix("accept:"));
     let format = ExpositionFormat::negotiate(accept.unwrap_or_default());
     let body = metrics.encode_as(format);
-    let (content_type, length) = (format.content_type(), body.len());
+    let content_type = format.content_type();
+    let length = body.len();
     write!(
         stream,
         "HTTP/1.1 200 OK\r\ncontent-type: {content_type}\r\ncontent-length: {length}\r\nconnection: close\r\n\r\n{body}"

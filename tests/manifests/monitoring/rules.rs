@@ -84,7 +84,8 @@ fn alerts_and_runbooks_correspond() {
 
 #[test]
 fn every_alert_is_tested_firing_and_not_firing() {
-    let (mut fires, mut silent) = (BTreeSet::new(), BTreeSet::new());
+    let mut fires = BTreeSet::new();
+    let mut silent = BTreeSet::new();
     for test in document(RULE_TESTS)["tests"].as_array().unwrap() {
         for case in test["alert_rule_test"].as_array().into_iter().flatten() {
             let expected = case["exp_alerts"].as_array();

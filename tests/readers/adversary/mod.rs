@@ -163,9 +163,13 @@ fn timed(evaluate: impl Fn() -> Verdict) -> (Verdict, Duration) {
 #[test]
 #[ignore = "needs upstream"]
 fn verdict_never_underestimates_generated_objects() {
-    let (kinds, world, policies) = (kinds(), world(), policies());
+    let kinds = kinds();
+    let world = world();
+    let policies = policies();
     assert!(!kinds.is_empty(), "no upstream CRDs found");
-    let (mut compared, mut hitting, mut slowest) = (0, 0, (Duration::ZERO, 0));
+    let mut compared = 0;
+    let mut hitting = 0;
+    let mut slowest = (Duration::ZERO, 0);
     let mut failures = BTreeMap::new();
     let cases = cases();
     for seed in seeds(cases) {

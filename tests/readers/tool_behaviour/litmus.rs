@@ -132,7 +132,8 @@ fn scheduled_engines_on_a_deployment_do_not_overlap() {
 #[test]
 fn variable_that_the_fault_never_reads_is_a_warning() {
     let hog = |fault| engine(fault, "app=web", "deployment", &[("CPU_LOAD", "50"), KILL_COMMAND]);
-    let (shop, drill) = (Shop::new(), hog("pod-cpu-hog"));
+    let shop = Shop::new();
+    let drill = hog("pod-cpu-hog");
     assert_eq!(shop.reasons(&drill), ALLOWED);
     assert!(shop.warns(&drill, "pod-cpu-hog does not read this variable"));
     assert_eq!(shop.reasons(&hog("pod-cpu-hog-exec")), ["Unreadable"]);

@@ -166,7 +166,8 @@ impl FakeCluster {
 
     async fn serve(&self, request: Request<kube::client::Body>) -> Response<Body> {
         let (parts, body) = request.into_parts();
-        let (path, query) = (parts.uri.path(), parts.uri.query().unwrap_or_default());
+        let path = parts.uri.path();
+        let query = parts.uri.query().unwrap_or_default();
         let body = body.collect().await.unwrap().to_bytes();
         let mut body: Value = serde_json::from_slice(&body).unwrap_or(Value::Null);
         self.store().mutate(&parts.method, &mut body);
@@ -195,7 +196,8 @@ impl FakeCluster {
 
     /// Makes the pods that were just recreated ready after their startup time.
     fn start_pods(&self) {
-        let (cluster, due) = (self.clone(), Instant::now() + self.store().pod_startup);
+        let cluster = self.clone();
+        let due = Instant::now() + self.store().pod_startup;
         tokio::spawn(async move {
             sleep_until(due).await;
             cluster.store().mark_due_pods_ready();

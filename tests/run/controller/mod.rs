@@ -42,7 +42,8 @@ const TIMEOUT: Duration = Duration::from_mins(10);
 
 #[tokio::test(start_paused = true)]
 async fn pod_is_deleted_once_and_recovery_is_measured() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     let passed = || {
@@ -68,7 +69,8 @@ async fn pod_removal_uses_pinned_uid_and_grace_period() {
     for how in ["Delete", "Evict"] {
         let mut spec = native();
         spec["native"]["podDelete"] = json!({"how": how, "grace": "5s"});
-        let (cluster, clock) = (FakeCluster::new(&spec), clock());
+        let cluster = FakeCluster::new(&spec);
+        let clock = clock();
         cluster.create_run(&json!({"experiment": "drill"}));
         let scheduler = cluster.scheduler(&clock);
         lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
@@ -85,7 +87,8 @@ async fn pod_removal_uses_pinned_uid_and_grace_period() {
 
 #[tokio::test(start_paused = true)]
 async fn foreign_leftover_is_reported_but_not_deleted() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     let leftover = "/apis/networking.k8s.io/v1/namespaces/db/networkpolicies/theirs";
     cluster.store().put(
         leftover,
@@ -108,9 +111,11 @@ async fn foreign_leftover_is_reported_but_not_deleted() {
 
 #[tokio::test(start_paused = true)]
 async fn concurrent_leaders_delete_only_one_pod() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
-    let (one, other) = (cluster.scheduler(&clock), cluster.scheduler(&clock));
+    let one = cluster.scheduler(&clock);
+    let other = cluster.scheduler(&clock);
     tokio::select! {
         () = other.run_leader() => {}
         () = lead(&one, TIMEOUT, || cluster.phase() == "Closed") => {}
@@ -123,7 +128,8 @@ async fn concurrent_leaders_delete_only_one_pod() {
 #[tokio::test(start_paused = true)]
 async fn failover_after_any_write_deletes_at_most_one_pod() {
     for writes in 1..25 {
-        let (cluster, clock) = (FakeCluster::new(&native()), clock());
+        let cluster = FakeCluster::new(&native());
+        let clock = clock();
         cluster.create_run(&json!({"experiment": "drill"}));
         let first = cluster.scheduler(&clock);
         lead(&first, TIMEOUT, || {
@@ -141,7 +147,8 @@ async fn failover_after_any_write_deletes_at_most_one_pod() {
 
 #[tokio::test(start_paused = true)]
 async fn run_is_skipped_during_emergency_stop() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     cluster.create_stop();
     let scheduler = cluster.scheduler(&clock);
@@ -157,7 +164,8 @@ async fn frozen_spec_that_differs_from_experiment_is_invalid() {
     let mut other = native();
     other["native"]["podDelete"] = json!({"count": 2});
     for (frozen, reason, deleted) in [(other, "Invalid", 0), (native(), "Recovered", 1)] {
-        let (cluster, clock) = (FakeCluster::new(&native()), clock());
+        let cluster = FakeCluster::new(&native());
+        let clock = clock();
         cluster.create_run(&json!({"experiment": "drill", "frozen": frozen}));
         let scheduler = cluster.scheduler(&clock);
         lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
@@ -169,7 +177,8 @@ async fn frozen_spec_that_differs_from_experiment_is_invalid() {
 
 #[tokio::test(start_paused = true)]
 async fn run_restored_from_backup_is_not_executed_again() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
@@ -192,7 +201,8 @@ async fn run_with_many_targets_advances_despite_slow_responses() {
     let mut spec = native();
     spec["native"]["podDelete"] = json!({"count": 7});
     spec["safety"] = json!({"minHealthy": 0});
-    let (cluster, clock) = (FakeCluster::new(&spec), clock());
+    let cluster = FakeCluster::new(&spec);
+    let clock = clock();
     let set = "/apis/apps/v1/namespaces/db/statefulsets/ledger";
     let mut workload = cluster.get(set).unwrap();
     workload["spec"]["replicas"] = json!(8);
@@ -210,7 +220,8 @@ async fn run_with_many_targets_advances_despite_slow_responses() {
 
 #[tokio::test(start_paused = true)]
 async fn dry_run_selects_targets_but_deletes_nothing() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill", "dryRun": true}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
@@ -223,7 +234,8 @@ async fn dry_run_selects_targets_but_deletes_nothing() {
 #[tokio::test(start_paused = true)]
 async fn follower_reverts_deleted_run_and_nothing_is_left() {
     let chaos = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || {
@@ -252,7 +264,8 @@ async fn follower_reverts_deleted_run_and_nothing_is_left() {
 async fn tick_creates_one_run_and_orphans_are_deleted() {
     let mut spec = native();
     spec["schedules"] = json!([{"schedule": "5 10 * * *"}]);
-    let (cluster, clock) = (FakeCluster::new(&spec), clock());
+    let cluster = FakeCluster::new(&spec);
+    let clock = clock();
     let orphan = "/apis/networking.k8s.io/v1/namespaces/db/networkpolicies/gone";
     cluster.store().put(
         orphan,
@@ -281,7 +294,8 @@ async fn tick_creates_one_run_and_orphans_are_deleted() {
 
 #[tokio::test(start_paused = true)]
 async fn policy_change_reverts_fault_only_if_it_denies_it() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     cluster.set_max_duration("5m");
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -301,7 +315,8 @@ async fn policy_change_reverts_fault_only_if_it_denies_it() {
 
 #[tokio::test(start_paused = true)]
 async fn unreadable_experiment_reverts_fault_and_reports_error() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     let chaos_path = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
@@ -355,7 +370,8 @@ impl FakeCluster {
 
 #[tokio::test(start_paused = true)]
 async fn cron_job_backup_precedes_fault_and_is_reused_while_fresh() {
-    let (cluster, clock) = (with_backup_cron_job(), clock());
+    let cluster = with_backup_cron_job();
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.get(BACKUP).is_some()).await;
@@ -389,7 +405,8 @@ async fn cron_job_backup_precedes_fault_and_is_reused_while_fresh() {
 
 #[tokio::test(start_paused = true)]
 async fn run_waits_while_backup_cron_job_is_still_active() {
-    let (cluster, clock) = (with_backup_cron_job(), clock());
+    let cluster = with_backup_cron_job();
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.get(BACKUP).is_some()).await;
@@ -406,7 +423,8 @@ async fn run_waits_while_backup_cron_job_is_still_active() {
 
 #[tokio::test(start_paused = true)]
 async fn failed_backup_skips_run() {
-    let (cluster, clock) = (with_backup_cron_job(), clock());
+    let cluster = with_backup_cron_job();
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.get(BACKUP).is_some()).await;
@@ -421,7 +439,8 @@ async fn failed_backup_skips_run() {
 
 #[tokio::test(start_paused = true)]
 async fn fault_covered_by_exemption_survives_policy_change() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     let exemption = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
         "metadata": {"name": "longer"},
         "spec": {"reason": "a drill", "approvedBy": "dba-lead", "policies": ["p"],
@@ -444,7 +463,8 @@ async fn fault_covered_by_exemption_survives_policy_change() {
 #[tokio::test(start_paused = true)]
 async fn permanently_rejected_backup_skips_run_without_waiting() {
     for code in [403, 422] {
-        let (cluster, clock) = (with_backup_cron_job(), clock());
+        let cluster = with_backup_cron_job();
+        let clock = clock();
         cluster.store().rejected_writes = Some(("/jobs", code));
         cluster.create_run(&json!({"experiment": "drill"}));
         let scheduler = cluster.scheduler(&clock);
@@ -480,7 +500,8 @@ fn with_drain_run(drain: &Value) -> FakeCluster {
 
 #[tokio::test(start_paused = true)]
 async fn run_label_is_removed_from_externally_uncordoned_node() {
-    let (cluster, clock) = (with_drain_run(&json!({"duration": "10m"})), clock());
+    let cluster = with_drain_run(&json!({"duration": "10m"}));
+    let clock = clock();
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Active").await;
     let mut node = cluster.get(NODE).unwrap();
@@ -499,7 +520,8 @@ async fn run_label_is_removed_from_externally_uncordoned_node() {
 
 #[tokio::test(start_paused = true)]
 async fn fault_is_reverted_while_status_writes_fail() {
-    let (cluster, clock) = (with_drain_run(&json!({"duration": "60s"})), clock());
+    let cluster = with_drain_run(&json!({"duration": "60s"}));
+    let clock = clock();
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Active").await;
     let is_cordoned = || cluster.get(NODE).unwrap()["spec"]["unschedulable"] == true;
@@ -516,7 +538,8 @@ async fn fault_is_reverted_while_status_writes_fail() {
 
 #[tokio::test(start_paused = true)]
 async fn revert_reason_survives_failed_status_writes() {
-    let (cluster, clock) = (with_drain_run(&json!({"duration": "10m"})), clock());
+    let cluster = with_drain_run(&json!({"duration": "10m"}));
+    let clock = clock();
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Active").await;
     let path = cluster.create_stop();
@@ -534,7 +557,8 @@ async fn revert_reason_survives_failed_status_writes() {
 
 #[tokio::test(start_paused = true)]
 async fn fault_is_reverted_promptly_after_clock_is_set_back() {
-    let (cluster, real_clock) = (with_drain_run(&json!({"duration": "10m"})), clock());
+    let cluster = with_drain_run(&json!({"duration": "10m"}));
+    let real_clock = clock();
     let behind = Arc::new(AtomicU64::new(0));
     let offset = Arc::clone(&behind);
     let clock: Clock =
@@ -559,7 +583,8 @@ async fn fault_is_reverted_promptly_after_clock_is_set_back() {
 #[tokio::test(start_paused = true)]
 async fn follower_with_skewed_clock_does_not_revert_fault() {
     for ahead in [100, -100] {
-        let (cluster, real_clock) = (with_drain_run(&json!({"duration": "60s"})), clock());
+        let cluster = with_drain_run(&json!({"duration": "60s"}));
+        let real_clock = clock();
         let leader = cluster.scheduler(&real_clock);
         let skewed_clock: Clock = Arc::new(move || real_clock() + SignedDuration::from_secs(ahead));
         let follower = cluster.scheduler(&skewed_clock);
@@ -575,7 +600,8 @@ async fn follower_with_skewed_clock_does_not_revert_fault() {
 
 #[tokio::test(start_paused = true)]
 async fn node_is_uncordoned_even_if_its_label_was_removed() {
-    let (cluster, clock) = (with_drain_run(&json!({"duration": "60s"})), clock());
+    let cluster = with_drain_run(&json!({"duration": "60s"}));
+    let clock = clock();
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Active").await;
     let mut node = cluster.get(NODE).unwrap();
@@ -594,7 +620,8 @@ async fn drain_that_cannot_complete_does_not_touch_node() {
     let all = json!({"count": 3, "duration": "60s"});
     let evicted = json!({"count": 1, "duration": "60s", "evict": true});
     for (drain, budget) in [(all, false), (evicted, true)] {
-        let (cluster, clock) = (with_drain_run(&drain), clock());
+        let cluster = with_drain_run(&drain);
+        let clock = clock();
         if budget {
             cluster.store().rejected_writes = Some(("/eviction", 429));
         } else {
@@ -615,7 +642,8 @@ async fn drain_that_cannot_complete_does_not_touch_node() {
 
 #[tokio::test(start_paused = true)]
 async fn passed_run_is_counted_when_write_responses_are_lost() {
-    let (cluster, clock) = (with_drain_run(&json!({"duration": "60s"})), clock());
+    let cluster = with_drain_run(&json!({"duration": "60s"}));
+    let clock = clock();
     cluster.store().drops_phase_responses = true;
     // No other test in this process has a passing NodeDrain run.
     let passed = || {
@@ -630,7 +658,8 @@ async fn passed_run_is_counted_when_write_responses_are_lost() {
 
 #[tokio::test(start_paused = true)]
 async fn rejected_run_is_counted_when_write_responses_are_lost() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     let mut other = native();
     other["native"] = json!({"drain": {"duration": "60s"}});
     cluster.create_run(&json!({"experiment": "drill", "frozen": other}));
@@ -648,7 +677,8 @@ async fn rejected_run_is_counted_when_write_responses_are_lost() {
 
 #[tokio::test(start_paused = true)]
 async fn denied_injection_is_reported_in_run_status() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || {
@@ -667,7 +697,8 @@ async fn denied_injection_is_reported_in_run_status() {
 
 #[tokio::test(start_paused = true)]
 async fn rejected_injection_is_in_the_timeline_at_once_and_only_once() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Injecting").await;
@@ -680,7 +711,8 @@ async fn rejected_injection_is_in_the_timeline_at_once_and_only_once() {
 
 #[tokio::test(start_paused = true)]
 async fn invalid_policy_blocks_injection() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Injecting").await;
@@ -695,7 +727,8 @@ async fn invalid_policy_blocks_injection() {
 
 #[tokio::test(start_paused = true)]
 async fn chaos_object_is_not_created_if_run_labels_are_stripped() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     cluster.store().strips_labels = true;
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -708,7 +741,8 @@ async fn chaos_object_is_not_created_if_run_labels_are_stripped() {
 
 #[tokio::test(start_paused = true)]
 async fn slow_event_writes_do_not_delay_revert() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     let chaos_path = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
@@ -732,7 +766,8 @@ async fn slow_event_writes_do_not_delay_revert() {
 
 #[tokio::test(start_paused = true)]
 async fn next_leader_does_not_recreate_deleted_emergency_stop() {
-    let (cluster, clock) = (FakeCluster::new(&template()), clock());
+    let cluster = FakeCluster::new(&template());
+    let clock = clock();
     let spec = template()["template"]["spec"].clone();
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "spec": spec,
         "metadata": {"name": "drill-now", "namespace": "db", "uid": "chaos", "finalizers": ["held"]}});
@@ -760,7 +795,8 @@ async fn next_leader_does_not_recreate_deleted_emergency_stop() {
 
 #[tokio::test(start_paused = true)]
 async fn run_name_too_long_for_a_label_still_creates_emergency_stop() {
-    let (cluster, clock) = (FakeCluster::new(&native()), clock());
+    let cluster = FakeCluster::new(&native());
+    let clock = clock();
     let name = format!("drill-{}", "a".repeat(60));
     let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
         "metadata": {"name": name, "namespace": "db", "creationTimestamp": "2026-10-01T10:00:00Z"},
@@ -791,7 +827,8 @@ fn with_protected_workload() -> FakeCluster {
 
 #[tokio::test(start_paused = true)]
 async fn failed_reservation_renewal_is_retried_promptly() {
-    let (cluster, clock) = (with_protected_workload(), clock());
+    let cluster = with_protected_workload();
+    let clock = clock();
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Verifying").await;
     cluster.retain_pods(3, "False");
@@ -812,7 +849,8 @@ async fn reservation_is_held_until_pods_recover_or_workload_is_gone() {
     let set = "/apis/apps/v1/namespaces/db/statefulsets/ledger";
     // The pods recover, the workload is scaled to zero, or the workload is deleted.
     for (pods, exists) in [(3, true), (0, true), (0, false)] {
-        let (cluster, clock) = (with_protected_workload(), clock());
+        let cluster = with_protected_workload();
+        let clock = clock();
         let scheduler = cluster.scheduler(&clock);
         let scenario = async {
             lead(&scheduler, TIMEOUT, || cluster.phase() == "Verifying").await;
@@ -846,7 +884,8 @@ async fn only_transient_webhook_denials_are_retried() {
         (&["MinHealthyBreached"], "Denied"),
         (&[], "Denied"),
     ] {
-        let (cluster, clock) = (FakeCluster::new(&template()), clock());
+        let cluster = FakeCluster::new(&template());
+        let clock = clock();
         cluster.create_run(&json!({"experiment": "drill", "dryRun": true}));
         cluster.store().rejected_writes = Some(("/podchaos", 403));
         cluster.store().denial_reasons = reasons;
@@ -862,7 +901,8 @@ async fn only_transient_webhook_denials_are_retried() {
 /// Makes ledger writes fail for the given duration. Returns the final status of the run and the
 /// number of deleted pods.
 async fn run_with_ledger_outage(outage: Duration) -> (Value, usize) {
-    let (cluster, clock) = (with_protected_workload(), clock());
+    let cluster = with_protected_workload();
+    let clock = clock();
     cluster.store().rejected_writes = Some(("/blastledgers", 500));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, outage, || cluster.phase() == "Closed").await;

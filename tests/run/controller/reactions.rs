@@ -88,9 +88,11 @@ fn without_stability_period(mut spec: Value) -> Value {
 async fn idle_replicas_send_no_list_or_get() {
     let mut spec = native();
     spec["schedules"] = json!([{"schedule": "0 3 * * *"}]);
-    let (cluster, clock) = (FakeCluster::new(&spec), clock());
+    let cluster = FakeCluster::new(&spec);
+    let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
-    let (leader, follower) = (cluster.scheduler(&clock), cluster.scheduler(&clock));
+    let leader = cluster.scheduler(&clock);
+    let follower = cluster.scheduler(&clock);
     lead_during(&leader, async {
         let idle = async {
             cluster.expect_phase("Closed", TIMEOUT).await;
@@ -216,7 +218,8 @@ async fn recovery_interval_is_narrow_and_true_and_needs_few_writes() {
     let ready_at = cluster.store().last_ready_at.unwrap();
     let actual = ready_at.duration_since(start).as_millis();
     let bound = |name: &str| i128::from(recovery["milliseconds"][name].as_u64().unwrap());
-    let (low, high) = (bound("low"), bound("high"));
+    let low = bound("low");
+    let high = bound("high");
     assert!((low..=high).contains(&actual), "{actual}: {recovery:#}");
     assert!(high - low < 1_000, "{recovery:#}");
     // Storing every sample would take about 30 writes.

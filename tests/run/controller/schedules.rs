@@ -70,7 +70,8 @@ async fn schedule_stopped_by_failures_reports_it_until_resumed() {
     lead_during(&cluster.scheduler(&clock()), async {
         // The first tick fails, and the second one is skipped.
         sleep(Duration::from_mins(5)).await;
-        let (status, runs) = (cluster.status(EXPERIMENT), cluster.list(RUNS));
+        let status = cluster.status(EXPERIMENT);
+        let runs = cluster.list(RUNS);
         let ready = ["type", "status", "reason"].map(|it| &status["conditions"][0][it]);
         assert_eq!(ready, ["Ready", "False", "StoppedAfterFailures"], "{status:#}");
         assert!(!has_next_tick(&status), "{status:#}");

@@ -21,7 +21,8 @@ fn cluster(spec: &Value) -> FakeCluster {
     let world = source("tests/data/without-operators.yaml").text;
     let all = objects(&world, "without-operators.yaml");
     for set in all.iter().filter(|it| it.is("apps", "StatefulSet")) {
-        let (name, set) = (&set.reference().name, set.value());
+        let name = &set.reference().name;
+        let set = set.value();
         cluster.store().put(&format!("{SETS}/{name}"), set.clone());
         for index in 0..set["spec"]["replicas"].as_u64().unwrap() {
             let path = format!("{PODS}/{name}-{index}");

@@ -80,7 +80,8 @@ pub(super) fn render(entries: &[Entry]) -> String {
     markdown += DRILLS;
     for entry in entries.iter().filter(|it| it.restore().is_some()) {
         let database = entry.object.value()["spec"]["database"]["name"].as_str();
-        let (database, hypothesis) = (database.unwrap(), entry.hypothesis());
+        let database = database.unwrap();
+        let hypothesis = entry.hypothesis();
         writeln!(markdown, "| {} | `{database}` | {hypothesis} |", link(entry)).unwrap();
     }
     markdown += COVERAGE;
@@ -110,7 +111,8 @@ fn write_row(markdown: &mut String, entry: &Entry) {
 /// Returns the fault, with the tool that injects it unless that is Chaos Mesh.
 fn fault(object: &Value) -> String {
     let spec = &object["spec"];
-    let (template, native) = (&spec["template"], &spec["native"]);
+    let template = &spec["template"];
+    let native = &spec["native"];
     if let Some(native) = native.as_object() {
         let names: Vec<&str> = native.keys().map(String::as_str).collect();
         return format!("{} (native)", names.join(", "));

@@ -228,7 +228,8 @@ fn every_experiment_is_suspended_and_has_hypothesis_and_deadline() {
 
 #[test]
 fn every_experiment_gets_its_expected_verdict() {
-    let (no_exemptions, all) = (policies(|_| false), policies(|_| true));
+    let no_exemptions = policies(|_| false);
+    let all = policies(|_| true);
     let mut mismatches = Vec::new();
     for entry in faults() {
         let inventory = world(entry.id());
@@ -251,7 +252,8 @@ fn every_experiment_gets_its_expected_verdict() {
 
 #[test]
 fn allowed_experiment_is_also_allowed_when_pinned() {
-    let (no_exemptions, all) = (policies(|_| false), policies(|_| true));
+    let no_exemptions = policies(|_| false);
+    let all = policies(|_| true);
     for entry in faults() {
         let policy_set = match entry.expects.verdict.as_str() {
             "Allow" | "AllowWithBackup" => &no_exemptions,

@@ -218,7 +218,8 @@ impl DatabaseServer {
         match self.engine {
             Engine::PostgreSQL => {
                 command.arg("-D").arg(data).args(["-p", &port]);
-                let (certificate, key) = (file("tls.crt"), file("tls.key"));
+                let certificate = file("tls.crt");
+                let key = file("tls.key");
                 for setting in [
                     &format!("listen_addresses={}", self.ip),
                     "unix_socket_directories=",

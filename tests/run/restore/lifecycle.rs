@@ -24,7 +24,8 @@ async fn passed_drill_records_its_figures_in_a_proof_that_the_database_owns() {
                 drill.closed().await;
             })
             .await;
-        let (figures, proof) = (&drill.status()["restore"], &drill.proofs()[0]);
+        let figures = &drill.status()["restore"];
+        let proof = &drill.proofs()[0];
         assert_eq!(drill.result(), "Passed Restored");
         assert!((100..115).contains(&figures["restoreSeconds"].as_u64().unwrap()), "{figures}");
         let hours = figures["dataAgeSeconds"].as_u64().map(|it| it / 3600);
@@ -69,10 +70,8 @@ async fn pod_that_does_not_come_up_ends_the_drill_with_its_cause() {
             {"name": "server", "ready": server["running"].is_object(), "state": server},
             {"name": "restore", "ready": task["running"].is_object(), "state": task}]})
     };
-    let (running, exited) = (
-        || json!({"running": {}}),
-        |code: u8| json!({"terminated": {"exitCode": code, "message": "bad dump"}}),
-    );
+    let running = || json!({"running": {}});
+    let exited = |code: u8| json!({"terminated": {"exitCode": code, "message": "bad dump"}});
     let no_image = json!({"waiting": {"reason": "ImagePullBackOff", "message": "not found"}});
     for (status, result, cause) in [
         (json!({"conditions": scheduled("False")}), "Error Unschedulable", "0/3 nodes"),
@@ -218,7 +217,8 @@ async fn schedule_starts_a_drill_outside_the_windows_for_chaos() {
 #[tokio::test(start_paused = true)]
 async fn new_leader_after_every_write_creates_each_object_once_and_records_the_proof() {
     for database in [CNPG, PXC, PLAIN] {
-        let (drill, clock) = (Drill::new(database, &json!({})), clock());
+        let drill = Drill::new(database, &json!({}));
+        let clock = clock();
         let writes = || drill.cluster.store().writes.len();
         let leaders = async {
             loop {

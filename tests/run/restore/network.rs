@@ -91,7 +91,8 @@ async fn policy_is_not_added_where_it_would_widen_another() {
 
 #[tokio::test(start_paused = true)]
 async fn policy_is_withdrawn_when_another_starts_to_isolate_the_pods() {
-    let (drill, own) = (Drill::new(CNPG, &json!({})), policy("Egress", &json!({})));
+    let drill = Drill::new(CNPG, &json!({}));
+    let own = policy("Egress", &json!({}));
     drill
         .run(async {
             drill.created().await;

@@ -105,7 +105,8 @@ pub(crate) fn apply_event(world: &mut World, action: &str) {
 /// Applies an event that shows only through SQL. Returns whether it was recognized.
 fn apply_replication_event(world: &mut World, tokens: &[&str]) -> bool {
     let problem = |name: &str, detail: &str| {
-        let (member, detail) = (name.to_owned(), detail.to_owned());
+        let member = name.to_owned();
+        let detail = detail.to_owned();
         vec![MemberProblem { member, detail }]
     };
     let mut health =

@@ -36,7 +36,9 @@ pub(crate) fn collect_samples(
     labels: &ExperimentLabels,
 ) -> Vec<Sample> {
     let mut pending = events.to_vec();
-    let (mut all, mut phase, mut entered) = (Vec::new(), world.run.status.phase, world.now);
+    let mut all = Vec::new();
+    let mut phase = world.run.status.phase;
+    let mut entered = world.now;
     for _ in 0..MAX_STEPS {
         if world.run.status.phase != phase {
             (phase, entered) = (world.run.status.phase, world.now);

@@ -37,7 +37,8 @@ fn parse_phase(phase_name: &str) -> RunPhase {
 fn parse_scenario(text: &str) -> Scenario {
     let mut fault = Fault::Kill;
     let mut backup = PreRunBackup::Never;
-    let (mut first, mut events) = (Vec::new(), Vec::new());
+    let mut first = Vec::new();
+    let mut events = Vec::new();
     for line in text.lines().filter(|line| !line.trim().is_empty()) {
         let (key, value) = line.split_once(':').unwrap_or_else(|| panic!("{line:?}"));
         let value = value.trim();
@@ -180,7 +181,8 @@ fn assert_closed_cleanly(world: &World, status: &ExperimentRunStatus, name: &str
     );
     let lasts = world.run.plan.lasts.filter(|_| !world.run.plan.ends_itself);
     if let (RunOutcome::Passed, Some(lasts)) = (outcome, lasts) {
-        let (started, ended) = (status.injected_at.unwrap(), status.revert.as_ref().unwrap());
+        let started = status.injected_at.unwrap();
+        let ended = status.revert.as_ref().unwrap();
         let lasted = ended.requested_at.0.duration_since(started.0);
         let lasted = std::time::Duration::try_from(lasted).unwrap();
         assert!(lasted >= lasts, "{name}: passed after {lasted:?}");

@@ -353,7 +353,9 @@ impl World {
     }
 
     fn step_tool(&mut self) {
-        let (tool, fault, now) = (self.tool, self.fault, self.now);
+        let tool = self.tool;
+        let fault = self.fault;
+        let now = self.now;
         let lasts = self.run.plan.lasts.or((fault == Fault::Engine).then_some(ENGINE_TIME));
         let Some(object) = &mut self.object else {
             return;
@@ -387,7 +389,8 @@ impl World {
         if (past && fault != Fault::Partition) || ending {
             object.stopped = true;
         }
-        let (over, gone) = (object.stopped, object.deleting);
+        let over = object.stopped;
+        let gone = object.deleting;
         if over {
             self.end_pod_failure();
         }

@@ -175,7 +175,8 @@ impl FakeWatchApi {
         };
         let agent = header("user-agent").join(" ");
         assert!(agent.starts_with("firebreak/"), "{agent}");
-        let (user, groups) = (header("impersonate-user"), header("impersonate-group"));
+        let user = header("impersonate-user");
+        let groups = header("impersonate-group");
         let caller = [user, groups].concat().join(" ");
         self.state().callers.insert(caller);
     }
@@ -188,7 +189,8 @@ impl FakeWatchApi {
     /// Stores an object, and serves its kind if it is not served yet.
     fn load(&self, object: &Object) {
         let reference = object.reference();
-        let (group, kind) = (&reference.group, &reference.kind);
+        let group = &reference.group;
+        let kind = &reference.kind;
         let is_same_kind = |it: &FakeKind| it.group == *group && it.kind == *kind;
         if !self.state().kinds.iter().any(is_same_kind) {
             let plural = match kind.to_lowercase() {
@@ -422,7 +424,8 @@ impl FakeWatchApi {
         };
         if let (Some(timeout), Some(watcher)) = (query.get("timeoutSeconds"), kind.watchers.last())
         {
-            let (timeout, watcher) = (timeout.parse().unwrap(), watcher.clone());
+            let timeout = timeout.parse().unwrap();
+            let watcher = watcher.clone();
             tokio::spawn(async move {
                 tokio::time::sleep(Duration::from_secs(timeout)).await;
                 watcher.close_channel();
@@ -551,7 +554,8 @@ impl FakeKind {
 /// Handles a request received over TCP.
 async fn handle_tcp(fake: Shared<FakeWatchApi>, request: axum::extract::Request) -> Response<Body> {
     fake.record_caller(request.headers());
-    let (method, uri) = (request.method().clone(), request.uri().to_string());
+    let method = request.method().clone();
+    let uri = request.uri().to_string();
     drop(request);
     fake.handle(&method, &uri).await.unwrap()
 }

@@ -145,7 +145,9 @@ impl NameSyntax {
     /// Returns the error message for a name that does not match.
     fn error(&self) -> String {
         let examples: Vec<_> = self.examples.iter().map(|name| format!("'{name}', ")).collect();
-        let (message, examples, pattern) = (self.message, examples.join(" or "), self.pattern);
+        let message = self.message;
+        let examples = examples.join(" or ");
+        let pattern = self.pattern;
         format!("{message} (e.g. {examples}regex used for validation is '{pattern}')")
     }
 }

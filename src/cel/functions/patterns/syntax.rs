@@ -225,7 +225,8 @@ impl<'t> Rewriter<'t> {
     /// Parses flags, as in `(?i)` and `(?s-m:`. Returns whether they open a group.
     fn parse_flags(&mut self) -> Result<bool, SyntaxError> {
         let mut flags = self.flags;
-        let (mut enable, mut can_close) = (true, true);
+        let mut enable = true;
+        let mut can_close = true;
         while let Some(c) = self.input.next() {
             match c {
                 ':' | ')' if can_close => {

@@ -92,7 +92,8 @@ impl Amount {
         if let Some(sum) = short_sum(self, other) {
             return Ok(sum);
         }
-        let (a, b) = (self.decimal().into_owned(), other.decimal().into_owned());
+        let a = self.decimal().into_owned();
+        let b = other.decimal().into_owned();
         a.plus(b, budget).map(Long)
     }
 

@@ -97,7 +97,8 @@ impl Decimal {
     /// Returns the sum, at the finer of the two scales.
     pub(super) fn plus(self, other: Self, budget: &mut CostBudget) -> Result<Self, EvalError> {
         let scale = self.scale.min(other.scale);
-        let (a, b) = (self.rescale(scale, budget)?, other.rescale(scale, budget)?);
+        let a = self.rescale(scale, budget)?;
+        let b = other.rescale(scale, budget)?;
         budget.charge_bytes(a.length().max(b.length()))?;
         let (digits, negative) = if a.negative == b.negative {
             (add_digits(&a.digits, &b.digits, 1), a.negative)
@@ -144,11 +145,13 @@ impl Decimal {
 /// than `b`.
 fn add_digits(a: &[i8], b: &[i8], sign: i8) -> Vec<i8> {
     let length = a.len().max(b.len()) + 1;
-    let (mut a, mut b) = (a.iter().rev(), b.iter().rev());
+    let mut a = a.iter().rev();
+    let mut b = b.iter().rev();
     let mut carry = 0;
     let mut digits: Vec<i8> = (0..length)
         .map(|_| {
-            let (x, y) = (a.next().unwrap_or(&0), b.next().unwrap_or(&0));
+            let x = a.next().unwrap_or(&0);
+            let y = b.next().unwrap_or(&0);
             let total = x + sign * y + carry;
             carry = total.div_euclid(10);
             total.rem_euclid(10)

@@ -173,8 +173,10 @@ fn addition_and_ordering_are_exact() {
 }
 
 fn assert_sum_and_order(one: &str, other: &str) {
-    let (a, b) = (amount_of(one), amount_of(other));
-    let (x, y) = (nanos(one), nanos(other));
+    let a = amount_of(one);
+    let b = amount_of(other);
+    let x = nanos(one);
+    let y = nanos(other);
     assert_eq!(a.compare(&b), x.cmp(&y), "{one} and {other}");
     assert_eq!(i128::from(a.sign()), x.signum(), "{one}");
     assert!(same(&sum(&a, &b), &amount_of(&format!("{}n", x + y))), "{one} + {other}");
@@ -190,7 +192,8 @@ fn random_quantity(random: &mut fastrand::Rng) -> String {
         let count = random.usize(0..=max);
         (0..count).map(|_| random.digit(10)).collect::<String>()
     };
-    let (integer, fraction) = (digits(10), digits(10));
+    let integer = digits(10);
+    let fraction = digits(10);
     let sign = random.choice(["", "-", "+"]).unwrap();
     let (suffix, _) = random.choice(UNITS).unwrap();
     format!("{sign}0{integer}.{fraction}{suffix}")
@@ -239,7 +242,8 @@ fn i64_min_can_be_subtracted() {
 
 #[test]
 fn huge_exponents_exceed_the_cost_limit() {
-    let (a, b) = (amount_of("1e2000000000"), amount_of("1"));
+    let a = amount_of("1e2000000000");
+    let b = amount_of("1");
     assert_eq!(a.compare(&b), Ordering::Greater);
     assert_eq!(a.plus(&b, &mut CostBudget::new(COST_LIMIT)).unwrap_err(), EvalError::Exhausted);
     let notation = Notation::parse("12345678901234567890e2000000000").unwrap();
@@ -252,7 +256,8 @@ fn equality_is_by_value_and_rejects_a_sum_on_the_right() {
     let mut budget = CostBudget::new(COST_LIMIT);
     let quantity =
         |text, budget: &mut CostBudget| super::quantity(&[Value::text(text)], budget).unwrap();
-    let (kilo, thousand) = (quantity("1k", &mut budget), quantity("1000", &mut budget));
+    let kilo = quantity("1k", &mut budget);
+    let thousand = quantity("1000", &mut budget);
     let sum = add(&[quantity("999", &mut budget), Value::Int(1)], &mut budget).unwrap();
     let equal = |a: &Value<'_>, b: &Value<'_>| {
         crate::cel::order::equal(a, b, &mut CostBudget::new(COST_LIMIT))

@@ -49,7 +49,8 @@ async fn respond(client: &kube::Client, refused: &[Value], request: &Value) -> V
         .iter()
         .find(|update| update["resource"] == request["resource"]["resource"])
         .unwrap();
-    let (user, mut spec) = (&request["userInfo"], recorded["reviews"][0]["spec"].clone());
+    let user = &request["userInfo"];
+    let mut spec = recorded["reviews"][0]["spec"].clone();
     spec["user"] = user["username"].clone();
     spec["groups"] = user["groups"].clone();
     spec["resourceAttributes"]["namespace"] = request["namespace"].clone();

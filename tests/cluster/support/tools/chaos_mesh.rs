@@ -134,7 +134,8 @@ async fn act(
         _ => ("Injected", "Not Injected", "recoveredCount", "recover"),
     };
     let behaviour = controller.behaviour(object);
-    let (instant, action) = (is_instant(object), action(object).to_owned());
+    let instant = is_instant(object);
+    let action = action(object).to_owned();
     let recovers = phase == "Stop";
     if !controller.is_due(object, step, 0)
         || recovers && (instant || behaviour == ToolBehaviour::Stuck)

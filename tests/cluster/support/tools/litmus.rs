@@ -53,7 +53,8 @@ impl Runner {
 
     /// Creates the experiment's Job, with all labels of its engine.
     async fn create_job(&self, engine: &DynamicObject) -> kube::Result<()> {
-        let (name, fault) = (job_name(engine), experiment(engine));
+        let name = job_name(engine);
+        let fault = experiment(engine);
         let mut labels = engine.labels().clone();
         labels.insert("name".to_owned(), fault.to_owned());
         labels.insert(ENGINE_UID_LABEL.to_owned(), engine.uid().unwrap_or_default());

@@ -124,7 +124,8 @@ impl FakeTools {
             default_behaviour,
         );
         let runner = litmus::Runner(client(cluster, runner));
-        let (mesh_errors, litmus_errors) = (Arc::clone(&errors), Arc::clone(&errors));
+        let mesh_errors = Arc::clone(&errors);
+        let litmus_errors = Arc::clone(&errors);
         Self {
             errors,
             _tasks: [
