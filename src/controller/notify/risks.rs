@@ -19,7 +19,7 @@ use crate::run::spec::history::{HistoryPage, ReportedRun};
 use crate::run::spec::notification::Event;
 use crate::run::spec::outbox::Notification;
 use crate::telemetry::metrics::metrics;
-use crate::telemetry::metrics::table::DATABASE_RISK;
+use crate::telemetry::metrics::table::AddedFamily;
 
 /// Interval between assessments, which only read caches.
 const ASSESS_INTERVAL: Duration = Duration::from_secs(15);
@@ -90,7 +90,7 @@ impl RiskMonitor {
         let now = (notifier.now)();
         let inventory = notifier.views.view(now).inventory;
         if inventory.unavailable().is_some() {
-            return metrics().replace_by_name(DATABASE_RISK.name, &[]);
+            return metrics().replace_by_name(AddedFamily::DatabaseRisk.name(), &[]);
         }
         let shared = Arc::clone(&inventory);
         // A large cluster takes long enough to delay admission requests on this thread.
@@ -106,7 +106,7 @@ impl RiskMonitor {
         });
         match assessed.await {
             Ok((findings, series)) => {
-                metrics().replace_by_name(DATABASE_RISK.name, &series);
+                metrics().replace_by_name(AddedFamily::DatabaseRisk.name(), &series);
                 self.remember(&findings, &inventory, now);
             }
             Err(error) => tracing::error!(%error, "failed to assess risks"),

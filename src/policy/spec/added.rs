@@ -12,13 +12,30 @@ pub(crate) const REQUIRE_RECOGNITION: &str = "/limits/requireRecognition";
 pub(crate) const WRITE_STALLS: &str = "/limits/database/writeStalls";
 pub(crate) const ONLY: &str = "/only";
 
+/// A field that a public struct lacks.
+struct AddedField {
+    kind: &'static str,
+    /// JSON pointer into the spec.
+    pointer: &'static str,
+    add_to_schema: fn(&mut Schema, &str),
+}
+
+const fn field<T: JsonSchema>(kind: &'static str, pointer: &'static str) -> AddedField {
+    AddedField { kind, pointer, add_to_schema: add::<T> }
+}
+
+/// A row here puts a field into the CRD, and keeps it out of the public struct.
+const FIELDS: &[AddedField] = &[
+    field::<TeamsSpec>(POLICY, TEAMS),
+    field::<DrainsSpec>(POLICY, DRAINS),
+    field::<RequireRecognition>(POLICY, REQUIRE_RECOGNITION),
+    field::<WriteStalls>(POLICY, WRITE_STALLS),
+    field::<ExemptionScope>(EXEMPTION, ONLY),
+];
+
 /// Returns the added fields of a kind, as JSON pointers into its spec.
-pub(crate) fn fields_of(kind: &str) -> &'static [&'static str] {
-    match kind {
-        POLICY => &[TEAMS, DRAINS, REQUIRE_RECOGNITION, WRITE_STALLS],
-        EXEMPTION => &[ONLY],
-        _ => &[],
-    }
+pub(crate) fn fields_of(kind: &str) -> impl Iterator<Item = &'static str> {
+    FIELDS.iter().filter(move |field| field.kind == kind).map(|field| field.pointer)
 }
 
 /// Rules for evictions of the members of protected databases. They need `guardDeletions`.
@@ -94,20 +111,28 @@ pub(crate) struct ExemptionScope {
 }
 
 pub(super) fn add_to_policy(schema: &mut Schema) {
-    add::<TeamsSpec>(schema, TEAMS);
-    add::<DrainsSpec>(schema, DRAINS);
+    add_children(schema, POLICY, "");
 }
 
 pub(super) fn add_to_limits(schema: &mut Schema) {
-    add::<RequireRecognition>(schema, REQUIRE_RECOGNITION);
+    add_children(schema, POLICY, "/limits");
 }
 
 pub(super) fn add_to_database_limits(schema: &mut Schema) {
-    add::<WriteStalls>(schema, WRITE_STALLS);
+    add_children(schema, POLICY, "/limits/database");
 }
 
 pub(super) fn add_to_exemption(schema: &mut Schema) {
-    add::<ExemptionScope>(schema, ONLY);
+    add_children(schema, EXEMPTION, "");
+}
+
+/// Adds the fields directly below `parent` to its schema.
+fn add_children(schema: &mut Schema, kind: &str, parent: &str) {
+    for field in FIELDS.iter().filter(|field| field.kind == kind) {
+        if field.pointer.rsplit_once('/').is_some_and(|(own_parent, _)| own_parent == parent) {
+            (field.add_to_schema)(schema, field.pointer);
+        }
+    }
 }
 
 pub(crate) fn add<T: JsonSchema>(schema: &mut Schema, pointer: &str) {
@@ -115,5 +140,22 @@ pub(crate) fn add<T: JsonSchema>(schema: &mut Schema, pointer: &str) {
     if let Some((properties, field)) = schema.get_mut("properties").zip(pointer.rsplit('/').next())
     {
         properties[field] = T::json_schema(&mut settings.into_generator()).into();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_added_field_is_in_its_crd() {
+        let crds = serde_json::to_value(crate::policy::crds()).unwrap();
+        for field in FIELDS {
+            let mut crds = crds.as_array().unwrap().iter();
+            let crd = crds.find(|crd| crd["spec"]["names"]["kind"] == field.kind).unwrap();
+            let path = format!("/spec{}", field.pointer).replace('/', "/properties/");
+            let schema = crd.pointer(&format!("/spec/versions/0/schema/openAPIV3Schema{path}"));
+            assert!(schema.is_some(), "the parent of {} does not call add_children", field.pointer);
+        }
     }
 }

@@ -109,15 +109,27 @@ pub enum NotificationEvent {
     Test,
 }
 
-/// Any type of notification. [`NotificationEvent`] cannot get more variants, because callers match it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Event {
+macro_rules! optional_events {
+    ($($event:ident,)+) => {
+        /// Any type of notification. [`NotificationEvent`] cannot get more variants, because callers match it.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+        pub(crate) enum Event {
+            $($event,)+
+            /// An event that routes send by default.
+            #[serde(untagged)]
+            Standard(NotificationEvent),
+        }
+
+        /// The events that a route sends only if it lists them.
+        const OPTIONAL_EVENTS: &[Event] = &[$(Event::$event,)+];
+    };
+}
+
+// A new event goes here, so that stored routes send no more than they did.
+optional_events! {
     ExemptionCreated,
     StopReleased,
     RiskFound,
-    /// An event that routes send by default.
-    #[serde(untagged)]
-    Standard(NotificationEvent),
 }
 
 impl From<NotificationEvent> for Event {
@@ -128,17 +140,18 @@ impl From<NotificationEvent> for Event {
 
 impl std::fmt::Display for Event {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            Self::Standard(event) => write!(f, "{event:?}"),
-            Self::ExemptionCreated | Self::StopReleased | Self::RiskFound => write!(f, "{self:?}"),
+        if let Self::Standard(event) = self {
+            write!(f, "{event:?}")
+        } else {
+            write!(f, "{self:?}")
         }
     }
 }
 
 fn add_optional_events(schema: &mut schemars::Schema) {
     if let Some(variants) = schema.get_mut("oneOf").and_then(|list| list.as_array_mut()) {
-        let events = [Event::ExemptionCreated, Event::StopReleased, Event::RiskFound];
-        variants.extend(events.map(|event| serde_json::json!({"type": "string", "const": event})));
+        let schema_of = |event| serde_json::json!({"type": "string", "const": event});
+        variants.extend(OPTIONAL_EVENTS.iter().map(schema_of));
     }
 }
 

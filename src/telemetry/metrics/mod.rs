@@ -32,7 +32,7 @@ use tokio::time::Instant;
 use exemplars::Exemplars;
 use series::FamilySeries;
 use table::MetricKind;
-pub use table::{FAMILIES, Family};
+pub use table::{FAMILIES, Family, FamilyId};
 
 /// Maximum number of series per family.
 pub const MAX_SERIES: usize = 500;
@@ -91,17 +91,17 @@ impl Default for Metrics {
 
 impl Metrics {
     /// Increments a counter.
-    pub fn count(&self, family: Family, labels: &[&str]) {
+    pub fn count(&self, family: impl Into<FamilyId>, labels: &[&str]) {
         self.with_family(family, |series| series.record(labels, 1.0));
     }
 
     /// Sets a gauge.
-    pub fn set(&self, family: Family, labels: &[&str], value: f64) {
+    pub fn set(&self, family: impl Into<FamilyId>, labels: &[&str], value: f64) {
         self.with_family(family, |series| series.record(labels, value));
     }
 
     /// Records a duration in a histogram.
-    pub fn observe(&self, family: Family, labels: &[&str], elapsed: Duration) {
+    pub fn observe(&self, family: impl Into<FamilyId>, labels: &[&str], elapsed: Duration) {
         self.with_family(family, |series| {
             series.record(labels, elapsed.as_secs_f64());
         });
@@ -193,8 +193,8 @@ impl Metrics {
         }
     }
 
-    fn with_family(&self, family: Family, action: impl FnOnce(&FamilySeries)) {
-        if let Some(series) = self.series.get(family as usize) {
+    fn with_family(&self, family: impl Into<FamilyId>, action: impl FnOnce(&FamilySeries)) {
+        if let Some(series) = self.series.get(family.into().index) {
             action(series);
         }
     }
@@ -207,6 +207,14 @@ impl Metrics {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn added_family_is_recorded_under_its_own_name() {
+        let metrics = Metrics::default();
+        let family = table::AddedFamily::DatabaseRisk;
+        metrics.set(family, &["shop", "orders", "NoBackup", "Critical", "false"], 1.0);
+        assert!(metrics.encode().contains(&format!("\n{}{{", family.name())));
+    }
 
     #[test]
     fn all_families_are_registered_in_table_order() {

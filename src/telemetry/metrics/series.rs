@@ -11,7 +11,7 @@ use prometheus::{
 };
 
 use super::MAX_SERIES;
-use super::table::{DATABASE_RISK, FamilyInfo, MetricKind};
+use super::table::{AddedFamily, FamilyInfo, MetricKind};
 
 /// Value of every label of the overflow series.
 const OTHER: &str = "other";
@@ -70,7 +70,7 @@ impl FamilySeries {
         if let Some((_, metric)) = series.get(&hash) {
             metric.record(value);
         } else if series.len() < MAX_SERIES
-            || self.info.name == DATABASE_RISK.name && series.len() < MAX_RISK_SERIES
+            || self.info.name == AddedFamily::DatabaseRisk.name() && series.len() < MAX_RISK_SERIES
         {
             let metric = vector.get_or_create(labels);
             metric.record(value);

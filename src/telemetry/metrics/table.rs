@@ -47,16 +47,32 @@ const RUN_BUCKETS: &[f64] =
 const RECOVERY_BUCKETS: &[f64] =
     &[5.0, 15.0, 30.0, 60.0, 90.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0];
 
-/// The findings of `firebreak risks`. [`Family`] cannot get more variants, because callers match it.
-pub(crate) const DATABASE_RISK: FamilyInfo = FamilyInfo {
-    name: "firebreak_database_risk",
-    kind: MetricKind::ByLeader,
-    labels: &["namespace", "database", "reason", "severity", "accepted"],
-    help: "1 for each finding of firebreak risks, up to the worst 10,000. Absent while the cluster state is unavailable.",
-};
+/// Identifies any metric family, including one that [`Family`] lacks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FamilyId {
+    /// Index into [`FAMILIES`].
+    pub(super) index: usize,
+}
+
+impl From<Family> for FamilyId {
+    fn from(family: Family) -> Self {
+        Self { index: family as usize }
+    }
+}
+
+impl From<AddedFamily> for FamilyId {
+    fn from(family: AddedFamily) -> Self {
+        Self { index: Family::ALL.len() + family as usize }
+    }
+}
 
 macro_rules! families {
-    ($($(#[$doc:meta])* $family:ident => $name:literal, $kind:expr, [$($label:literal),*], $help:literal;)+) => {
+    (
+        $($(#[$doc:meta])* $family:ident => $name:literal, $kind:expr, [$($label:literal),*], $help:literal;)+
+        @added
+        $($added:ident => $added_name:literal, $added_kind:expr, [$($added_label:literal),*], $added_help:literal;)+
+    ) => {
         /// Identifies a metric family.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub enum Family {
@@ -68,13 +84,28 @@ macro_rules! families {
             pub const ALL: &'static [Self] = &[$(Self::$family,)+];
         }
 
+        /// The families that [`Family`] lacks, because callers match it exhaustively.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub(crate) enum AddedFamily {
+            $($added,)+
+        }
+
+        impl AddedFamily {
+            pub(crate) fn name(self) -> &'static str {
+                match self { $(Self::$added => $added_name,)+ }
+            }
+        }
+
         /// Definitions of all families, in the order of [`Family::ALL`]. Those without a variant follow.
-        pub const FAMILIES: &[FamilyInfo] = &[$(FamilyInfo {
-            name: $name,
-            kind: $kind,
-            labels: &[$($label),*],
-            help: $help,
-        },)+ DATABASE_RISK];
+        pub const FAMILIES: &[FamilyInfo] = &[
+            $(FamilyInfo { name: $name, kind: $kind, labels: &[$($label),*], help: $help },)+
+            $(FamilyInfo {
+                name: $added_name,
+                kind: $added_kind,
+                labels: &[$($added_label),*],
+                help: $added_help,
+            },)+
+        ];
     };
 }
 
@@ -371,4 +402,10 @@ families! {
     /// Consecutive failed deliveries of each NotificationRoute.
     NotificationFailures => "firebreak_notification_failures", MetricKind::ByLeader, ["route"],
         "Number of consecutive failed deliveries of a NotificationRoute.";
+
+    // A new family goes here.
+    @added
+    DatabaseRisk => "firebreak_database_risk", MetricKind::ByLeader,
+        ["namespace", "database", "reason", "severity", "accepted"],
+        "1 for each finding of firebreak risks, up to the worst 10,000. Absent while the cluster state is unavailable.";
 }
