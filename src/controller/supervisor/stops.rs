@@ -12,6 +12,8 @@ use crate::controller::run::STOP_POLL_INTERVAL;
 use crate::fault;
 use crate::inventory::{ActiveStop, Inventory};
 use crate::k8s::chaos::{self, ChaosListing};
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::retry::retrying_client;
 use crate::k8s::stored_runs::{self, RUN_KIND, StoredRun, created, resource_version};
 use crate::object::Object;
 use crate::policy::spec::values::Rfc3339Time;
@@ -85,7 +87,9 @@ impl Supervisor {
 
     /// Enforces all stops once. Returns whether nothing is left to wait for.
     async fn enforce(&self, stops: &[Arc<Object>], runs: &[Arc<StoredRun>]) -> bool {
-        let listing = Box::pin(chaos::list(&self.client)).await;
+        // A stop should not wait for the next pass because the API server throttled a list.
+        let client = DynamicClient::new(retrying_client(self.client.client()));
+        let listing = Box::pin(chaos::list(&client)).await;
         let view = self.views.view((self.now)());
         let mut is_settled = true;
         for stop in stops {

@@ -13,6 +13,7 @@ use super::discover::{Discovery, GroupVersions, WantedKinds, discover};
 use super::requests::{self, WatchError};
 use super::served::ServedKind;
 use crate::inventory::PROFILE;
+use crate::k8s::retry::retrying_client;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 
@@ -41,10 +42,11 @@ pub async fn read<T: Default>(
     wanted: impl Fn(&ServedKind) -> bool,
     put: impl Fn(&mut T, Object),
 ) -> anyhow::Result<Vec<ListedKind<T>>> {
-    read_with_profiles(client, &[], wanted, put).await
+    read_with_profiles(&retrying_client(client.clone()), &[], wanted, put).await
 }
 
 /// Like [`read`], and also lists the custom resources of profiles that are not in the cluster.
+/// Throttled requests are retried only if `client` does that.
 pub(crate) async fn read_with_profiles<T: Default>(
     client: &Client,
     given: &[Object],
@@ -100,10 +102,10 @@ async fn list<T: Default>(
     }
 }
 
-/// Whether a retry may succeed.
+/// Whether a retry may succeed. A throttled request has been retried already, by [`retrying_client`].
 fn is_retryable(error: &WatchError) -> bool {
     match error {
-        WatchError::Rejected(status) => status.code == 429 || status.code >= 500,
+        WatchError::Rejected(status) => status.code >= 500,
         WatchError::Expired
         | WatchError::Transport(_)
         | WatchError::Decode(_)
