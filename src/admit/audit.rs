@@ -11,7 +11,7 @@ use crate::inventory::{Group, Inventory, is_audited, may_inject};
 use crate::judge::{self, Verdict, evaluate_experiment, partition_owned, without_status};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
-use crate::policy::{Enforcement, PolicySet, Reason, Violation};
+use crate::policy::{Enforcement, PolicySet, ReasonCode, Violation};
 use crate::request::{Request, User};
 use crate::run::native;
 use crate::run::pin::{RUN_UID_LABEL, Victim};
@@ -20,8 +20,8 @@ use crate::run::spec::native::{NativeSpec, PodDeleteSpec};
 use crate::{backup, fault};
 
 /// Violations that concern the backups of a database, regardless of the fault.
-const BACKUP_REASONS: [Reason; 3] =
-    [Reason::BackupStale, Reason::BackupUnknown, Reason::RestoreTestStale];
+const BACKUP_REASONS: [ReasonCode; 3] =
+    [ReasonCode::BackupStale, ReasonCode::BackupUnknown, ReasonCode::RestoreTestStale];
 
 /// Inputs for judging existing objects.
 #[derive(Debug, Clone, Copy)]
@@ -105,7 +105,7 @@ impl AuditContext<'_> {
         };
         if !is_experiment && user.name.is_empty() && user.groups.is_empty() {
             let mut violations = std::mem::take(&mut verdict.violations);
-            violations.retain(|violation| violation.reason != Reason::AccountDenied);
+            violations.retain(|violation| violation.code() != ReasonCode::AccountDenied);
             verdict.set_violations(violations);
         }
         // The assessment is large and no longer needed.
@@ -153,7 +153,7 @@ impl AuditContext<'_> {
         let (violations, _) =
             evaluate_experiment(&experiment, request, self.inventory, self.policies, self.now);
         let about_backups = violations.into_iter();
-        let about_backups = about_backups.filter(|it| BACKUP_REASONS.contains(&it.reason));
+        let about_backups = about_backups.filter(|it| BACKUP_REASONS.contains(&it.code()));
         about_backups
             .map(|it| Violation {
                 enforcement: it.enforcement.min(Enforcement::Warn),

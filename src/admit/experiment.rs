@@ -10,7 +10,7 @@ use crate::backup::truncate_warning;
 use crate::fault::ReferencedObjects;
 use crate::judge::{ImpactSummary, PODS_NOT_IN_FILES, Verdict, merge_violations};
 use crate::object::Object;
-use crate::policy::{Enforcement, Reason, Violation};
+use crate::policy::{Enforcement, ReasonCode, Violation};
 use crate::request::Request;
 use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
@@ -24,15 +24,15 @@ const MAX_RUNS_ON_APPLY: usize = 32;
 const RESTORE_DRILL: &str = "a restore drill, which injects no fault";
 
 /// Reasons that do not depend on the target's pods.
-const TARGET_INDEPENDENT: [Reason; 8] = [
-    Reason::ProtectedTarget,
-    Reason::AccountDenied,
-    Reason::ActionDenied,
-    Reason::EffectDenied,
-    Reason::DurationExceeded,
-    Reason::DurationMissing,
-    Reason::IntensityExceeded,
-    Reason::RuleNotKept,
+const TARGET_INDEPENDENT: [ReasonCode; 8] = [
+    ReasonCode::ProtectedTarget,
+    ReasonCode::AccountDenied,
+    ReasonCode::ActionDenied,
+    ReasonCode::EffectDenied,
+    ReasonCode::DurationExceeded,
+    ReasonCode::DurationMissing,
+    ReasonCode::IntensityExceeded,
+    ReasonCode::RuleNotKept,
 ];
 
 /// Decides on a SanctionedExperiment. Its target and the objects that its template refers to may be
@@ -119,7 +119,7 @@ fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]
         .run_without_target()
         .into_iter()
         .flat_map(|run| run.violations)
-        .filter(|violation| TARGET_INDEPENDENT.contains(&violation.reason))
+        .filter(|violation| TARGET_INDEPENDENT.contains(&violation.code()))
         .map(|violation| locate(violation, runs.sanctioned));
     Ruling {
         verdict: Verdict {
@@ -137,7 +137,8 @@ fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<Strin
     // The ServiceAccount of the runs is only assumed, and a transient failure says nothing about them.
     let denials =
         merged.iter().flat_map(|verdict| verdict.enforced(Enforcement::Deny)).filter(|denial| {
-            denial.reason != Reason::AccountDenied && !Reason::TRANSIENT.contains(&denial.reason)
+            denial.code() != ReasonCode::AccountDenied
+                && !ReasonCode::TRANSIENT.contains(&denial.code())
         });
     merge_violations(denials)
         .iter()
@@ -166,7 +167,7 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
             (worst, is_first) = (run, false);
         }
     })?;
-    violations.sort_by_key(|violation| violation.reason);
+    violations.sort_by_key(|violation| violation.code().report_order());
     worst.subject = request.target.clone();
     // It would change the pinned object, not the experiment.
     worst.suggestion = None;
@@ -179,8 +180,8 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
 
 /// Points a violation of a run at the field of the experiment that resolves it.
 fn locate(mut violation: Violation, sanctioned: &CompiledExperiment) -> Violation {
-    let is_about_role = violation.own_reason.is_none()
-        && [Reason::PrimaryAtRisk, Reason::StandbysTooFew].contains(&violation.reason);
+    let is_about_role =
+        [ReasonCode::PrimaryAtRisk, ReasonCode::StandbysTooFew].contains(&violation.code());
     if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {
         "spec.targets".clone_into(&mut violation.field);
         "set it to Replicas".clone_into(&mut violation.remedy);

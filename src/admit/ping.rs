@@ -2,7 +2,7 @@
 //! admitted request does not show that.
 
 use crate::judge::{Verdict, policy_independent};
-use crate::policy::Reason;
+use crate::policy::ReasonCode;
 use crate::request::Request;
 
 /// Annotation that makes the webhook deny a dry run.
@@ -14,7 +14,7 @@ pub(crate) fn verdict(request: &Request) -> Option<Verdict> {
     let object = request.object.as_ref().filter(|_| request.dry_run)?;
     object.annotation(ANNOTATION)?;
     let message = format!("{RESPONSE} (firebreak {})", env!("CARGO_PKG_VERSION"));
-    let violation = policy_independent(request, Reason::Unreadable, &message);
+    let violation = policy_independent(ReasonCode::Unreadable, &message);
     Some(Verdict::of(request, vec![violation]))
 }
 

@@ -10,7 +10,7 @@ use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles, pin_previe
 use crate::inventory::Inventory;
 use crate::judge::{Verdict, applied_policies, judge, judge_without_object};
 use crate::object::Object;
-use crate::policy::{PolicySet, Reason, Violation};
+use crate::policy::{PolicySet, ReasonCode, Violation};
 use crate::request::{Request, User};
 use crate::run::native;
 use crate::run::observed::TargetingError;
@@ -25,15 +25,16 @@ const NO_TEMPLATE: &str = "the experiment has no chaos object";
 
 /// Reasons that depend only on the time. They are ignored, because the schedules of an experiment
 /// determine when it runs, not the time of the preview.
-const TIME_DEPENDENT: [Reason; 3] =
-    [Reason::Blackout, Reason::IntervalTooShort, Reason::OutsideWindow];
+const TIME_DEPENDENT: [ReasonCode; 3] =
+    [ReasonCode::Blackout, ReasonCode::IntervalTooShort, ReasonCode::OutsideWindow];
 
 /// Whether a violation of a run that is judged now also holds when a run starts. One that takes its
 /// own backup is judged after that.
 pub(super) fn holds_at_run_time(violation: &Violation, sanctioned: &CompiledExperiment) -> bool {
     let takes_backup = sanctioned.spec.backup.before != PreRunBackup::Never;
-    let is_about_backup = [Reason::BackupStale, Reason::BackupUnknown].contains(&violation.reason);
-    !(TIME_DEPENDENT.contains(&violation.reason) || takes_backup && is_about_backup)
+    let is_about_backup =
+        [ReasonCode::BackupStale, ReasonCode::BackupUnknown].contains(&violation.code());
+    !(TIME_DEPENDENT.contains(&violation.code()) || takes_backup && is_about_backup)
 }
 
 /// Policy verdicts on the possible runs of an experiment.
@@ -128,7 +129,7 @@ impl PreviewContext<'_> {
         let placeholder = Victim { namespace: own.unwrap_or(namespace), name: "", node: "" };
         let (mut verdict, _) = self.judge_native_run(native, &[placeholder])?;
         // The intensity of a native fault depends on the size of the node.
-        verdict.violations.retain(|it| it.reason != Reason::IntensityExceeded);
+        verdict.violations.retain(|it| it.code() != ReasonCode::IntensityExceeded);
         Ok(verdict)
     }
 

@@ -100,7 +100,7 @@ impl Defaults {
                     problems.extend(errors.into_iter().map(|problem| DefaultsError {
                         object: object.reference().clone(),
                         problem,
-                    }))
+                    }));
                 }
             }
         }

@@ -20,7 +20,7 @@ use crate::inputs::{InputArgs, SubmitterArgs};
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::{GROUP, VERSION};
 use crate::policy::{
-    Enforcement, MAX_VALIDITY, NOT_APPROVED, Reason, Violation, exemption_targets, permit,
+    Enforcement, MAX_VALIDITY, NOT_APPROVED, ReasonCode, Violation, exemption_targets, permit,
     schema_errors,
 };
 use crate::request::Request;
@@ -161,7 +161,7 @@ impl ExemptArgs {
         text.extend(messages.iter().map(|it| comment(&format!("  {it}"))));
         let mut faults = experiment.iter().flat_map(|it| &it.faults);
         if faults.any(|it| it.lifetime == Lifetime::Forever)
-            && permits.insert(Reason::DurationMissing.name())
+            && permits.insert(ReasonCode::DurationMissing.name())
         {
             text += "#   DurationMissing: the fault never ends, so it outlasts the Exemption\n";
         }
@@ -286,7 +286,7 @@ fn verify(
         "" => describe(it),
         remedy => format!("{}\n    {remedy}", describe(it)),
     };
-    let unconditional = denial.violations.iter().filter(|it| it.reason.needs_no_policy());
+    let unconditional = denial.violations.iter().filter(|it| it.code().needs_no_policy());
     let unconditional: Vec<String> = unconditional.map(with_remedy).collect();
     if !unconditional.is_empty() {
         return Ok(unconditional);

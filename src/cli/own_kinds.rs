@@ -8,7 +8,7 @@ use crate::inventory::Inventory;
 use crate::judge::Verdict;
 use crate::object::{Object, escape_to_one_line};
 use crate::policy::spec::{GROUP, POLICY};
-use crate::policy::{PolicySet, Reason, lint};
+use crate::policy::{PolicySet, ReasonCode, lint};
 use crate::terminal::sanitize::print_diagnostic;
 
 /// The additions to each verdict that concern firebreak's own resources.
@@ -98,7 +98,7 @@ fn locate_errors(verdict: &mut Verdict, subject: &InputRequest, loaded: &LoadedI
     };
     let errors = verdict.violations.iter_mut();
     let name = &object.reference().name;
-    for error in errors.filter(|it| it.reason == Reason::PolicyInvalid && it.policy == *name) {
+    for error in errors.filter(|it| it.code() == ReasonCode::PolicyInvalid && it.policy == *name) {
         let file = escape_to_one_line(&source.file);
         let position = positions.locate(&error.field);
         error.message = format!("{file}:{position}: {}", error.message);

@@ -172,7 +172,7 @@ fn listed_namespaces(selection: &Selection) -> Option<Vec<&str>> {
     for query in &selection.queries {
         match &query.namespaces {
             Namespaces::Named(names) | Namespaces::Annotated { of: Some(names), .. } => {
-                all.extend(names.iter().map(String::as_str))
+                all.extend(names.iter().map(String::as_str));
             }
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { of: None, .. } => {
                 return None;

@@ -68,7 +68,7 @@ impl LiveChaos {
                 match (found, injected_at) {
                     (Some((active, true)), _) if !finished => self.experiments.push(active),
                     (Some((previous, _)), Some(at)) => {
-                        self.past.push(past_experiment(object, previous, at, inventory))
+                        self.past.push(past_experiment(object, previous, at, inventory));
                     }
                     (Some(_), None) | (None, _) => {}
                 }

@@ -4,7 +4,7 @@
 use super::{JudgeContext, Verdict, explain};
 use crate::fault::{Experiment, Unreadable};
 use crate::object::Object;
-use crate::policy::{self, Enforcement, PolicyError, PolicySet, Reason, Violation};
+use crate::policy::{self, Enforcement, PolicyError, PolicySet, ReasonCode, Violation};
 use crate::request::Request;
 
 /// Value of [`Unreadable::found`] for an absent field.
@@ -20,14 +20,14 @@ impl JudgeContext<'_> {
         let refusals = experiment.refusals.iter();
         refusals
             .map(|problem| {
-                unconditional_violation(Reason::Unreadable, problem, policy, enforcement)
+                unconditional_violation(ReasonCode::Unreadable, problem, policy, enforcement)
             })
             .collect()
     }
 
     /// Denies a request whose effect cannot be bounded, with the enforcement of the strictest
     /// policy.
-    pub(super) fn refuse(self, reason: Reason, problem: &Unreadable) -> Verdict {
+    pub(super) fn refuse(self, reason: ReasonCode, problem: &Unreadable) -> Verdict {
         let mut violations = invalid_policy_violations(self.policies);
         let Some((policy, enforcement)) = strictest(self.policies) else {
             let mut verdict = Verdict::of(self.request, violations);
@@ -38,7 +38,7 @@ impl JudgeContext<'_> {
             return verdict;
         };
         let mut violation = unconditional_violation(reason, problem, policy, enforcement);
-        if reason == Reason::Unreadable && problem.found != MISSING {
+        if reason == ReasonCode::Unreadable && problem.found != MISSING {
             violation.message += ", so the blast radius is unknown";
         }
         violations.push(violation);
@@ -48,7 +48,23 @@ impl JudgeContext<'_> {
 
 /// Denies a request for a cause outside the request, with the enforcement of the strictest policy.
 #[must_use]
-pub fn refuse(policies: &PolicySet, request: &Request, reason: Reason, cause: &str) -> Verdict {
+#[allow(clippy::disallowed_types, reason = "callers of the library pass the public type")]
+pub fn refuse(
+    policies: &PolicySet,
+    request: &Request,
+    reason: policy::Reason,
+    cause: &str,
+) -> Verdict {
+    deny_under_policies(policies, request, reason.code(), cause)
+}
+
+/// Like [`refuse`], for any reason.
+pub(crate) fn deny_under_policies(
+    policies: &PolicySet,
+    request: &Request,
+    reason: ReasonCode,
+    cause: &str,
+) -> Verdict {
     let mut violations = invalid_policy_violations(policies);
     let Some((policy, enforcement)) = strictest(policies) else {
         return Verdict::of(request, violations);
@@ -87,46 +103,46 @@ pub fn compilation_verdict(request: &Request, errors: Vec<PolicyError>) -> Verdi
 
 /// Denies a request regardless of the policies, even if there are none.
 #[must_use]
-pub fn forbid(request: &Request, reason: Reason, field: &str, cause: &str) -> Verdict {
-    let object = request.target.clone();
+#[allow(clippy::disallowed_types, reason = "callers of the library pass the public type")]
+pub fn forbid(request: &Request, reason: policy::Reason, field: &str, cause: &str) -> Verdict {
+    deny_always(request, reason.code(), field, cause)
+}
+
+/// Like [`forbid`], for any reason.
+pub(crate) fn deny_always(
+    request: &Request,
+    reason: ReasonCode,
+    field: &str,
+    cause: &str,
+) -> Verdict {
     let problem = Unreadable::new(field, cause, "");
-    let violation = Violation {
-        reason,
-        policy: String::new(),
-        limit: policy::EVERY_LIMIT.to_owned(),
-        ..compile_violation(PolicyError { object, problem })
-    };
-    Verdict::of(request, vec![violation])
+    Verdict::of(request, vec![problem_violation(reason, problem)])
 }
 
 /// Returns a violation that belongs to no policy and concerns no field.
-pub(crate) fn policy_independent(request: &Request, reason: Reason, message: &str) -> Violation {
-    let object = request.target.clone();
+pub(crate) fn policy_independent(reason: ReasonCode, message: &str) -> Violation {
     let problem = Unreadable::new("", message, "");
-    Violation {
-        reason,
-        policy: String::new(),
-        limit: policy::EVERY_LIMIT.to_owned(),
-        message: message.to_owned(),
-        ..compile_violation(PolicyError { object, problem })
-    }
+    Violation { message: message.to_owned(), ..problem_violation(reason, problem) }
 }
 
 /// Converts a compile error of a policy or exemption into a violation.
 fn compile_violation(error: PolicyError) -> Violation {
     Violation {
-        reason: Reason::PolicyInvalid,
-        own_reason: None,
         policy: error.object.name,
         limit: policy::COMPILATION.to_owned(),
-        enforcement: Enforcement::Deny,
-        message: error.problem.to_string(),
-        field: error.problem.field,
-        measured: error.problem.found,
-        permitted: error.problem.expected,
-        remedy: String::new(),
-        group: None,
-        exempted_by: None,
+        ..problem_violation(ReasonCode::PolicyInvalid, error.problem)
+    }
+}
+
+/// Returns a violation of every limit that belongs to no policy.
+fn problem_violation(reason: ReasonCode, problem: Unreadable) -> Violation {
+    Violation {
+        limit: policy::EVERY_LIMIT.to_owned(),
+        message: problem.to_string(),
+        field: problem.field,
+        measured: problem.found,
+        permitted: problem.expected,
+        ..Violation::new(reason)
     }
 }
 
@@ -142,14 +158,12 @@ fn strictest(policies: &PolicySet) -> Option<(&str, Enforcement)> {
 
 /// Builds a violation that applies under every policy.
 fn unconditional_violation(
-    reason: Reason,
+    reason: ReasonCode,
     problem: &Unreadable,
     policy: &str,
     enforcement: Enforcement,
 ) -> Violation {
     Violation {
-        reason,
-        own_reason: None,
         policy: policy.to_owned(),
         limit: policy::EVERY_LIMIT.to_owned(),
         measured: problem.found.clone(),
@@ -158,18 +172,17 @@ fn unconditional_violation(
         message: message(reason, problem),
         remedy: format!("expected {}", problem.expected),
         enforcement,
-        group: None,
-        exempted_by: None,
+        ..Violation::new(reason)
     }
 }
 
 /// Describes a problem as a sentence. Some problems need the field, because their `found` may be a bare
 /// value.
-fn message(reason: Reason, problem: &Unreadable) -> String {
+fn message(reason: ReasonCode, problem: &Unreadable) -> String {
     let Unreadable { field, found: violation, .. } = problem;
-    if reason == Reason::ForgedStatus {
+    if reason == ReasonCode::ForgedStatus {
         format!("{field} belongs to the chaos tool's controller, but the request has {violation}")
-    } else if reason != Reason::Unreadable || field.is_empty() {
+    } else if reason != ReasonCode::Unreadable || field.is_empty() {
         violation.clone()
     } else if violation == MISSING {
         format!("{field} is required")
@@ -191,12 +204,13 @@ mod tests {
         let job = Object::new(json!({"apiVersion": "batch/v1", "kind": "Job"})).unwrap();
         let request = Request::create(job, User::named("jane"));
         let none = PolicySet::default();
-        let verdict = refuse(&none, &request, Reason::InventoryUnavailable, "no response");
+        let verdict =
+            deny_under_policies(&none, &request, ReasonCode::InventoryUnavailable, "no response");
         assert_eq!(verdict.decision, Decision::Allow);
-        let forbidden = forbid(&request, Reason::NotOfItsRun, "metadata", "it is late");
+        let forbidden = deny_always(&request, ReasonCode::NotOfItsRun, "metadata", "it is late");
         assert_eq!(forbidden.decision, Decision::Deny);
         let violation = &forbidden.violations[0];
-        assert_eq!(violation.reason, Reason::NotOfItsRun);
+        assert_eq!(violation.code(), ReasonCode::NotOfItsRun);
         assert_eq!([violation.policy.as_str(), violation.field.as_str()], ["", "metadata"]);
     }
 }

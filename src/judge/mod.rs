@@ -17,6 +17,7 @@ mod verdict;
 
 pub(crate) use denial::policy_independent;
 pub use denial::{compilation_verdict, forbid, refuse};
+pub(crate) use denial::{deny_always, deny_under_policies};
 pub(crate) use explain::{NO_MATCHING_PODS, PODS_NOT_IN_FILES};
 pub(crate) use parse::end_with_workflow;
 pub(crate) use reevaluate::judge_without_object;
@@ -37,7 +38,7 @@ use crate::blast::{self, BlastRadius};
 use crate::fault::{self, Experiment, Fault, Recognition, Unreadable};
 use crate::inventory::Inventory;
 use crate::object::{Object, ObjectRef};
-use crate::policy::{self, Enforcement, PolicyCase, PolicySet, Reason, Violation};
+use crate::policy::{self, Enforcement, PolicyCase, PolicySet, ReasonCode, Violation};
 use crate::request::Request;
 use denial::{invalid_policy_violations, inventory_unavailable, validate_policy};
 
@@ -195,9 +196,11 @@ impl JudgeContext<'_> {
                 "it is not declared as chaos, and there is no evidence without an inventory",
             ),
             (_, Some(cause)) => {
-                self.refuse(Reason::InventoryUnavailable, &inventory_unavailable(cause))
+                self.refuse(ReasonCode::InventoryUnavailable, &inventory_unavailable(cause))
             }
-            (RequestClass::Forged(problem), None) => self.refuse(Reason::ForgedStatus, &problem),
+            (RequestClass::Forged(problem), None) => {
+                self.refuse(ReasonCode::ForgedStatus, &problem)
+            }
             (RequestClass::Change { .. } | RequestClass::Removal(_), None)
                 if controller::is_by_live_engine(request, inventory) =>
             {
@@ -284,7 +287,7 @@ impl JudgeContext<'_> {
                 let context = JudgeContext { inventory: &others, ..self };
                 context.judge_experiment(experiment, object)
             }
-            Err(problem) => self.refuse(Reason::Unreadable, &problem),
+            Err(problem) => self.refuse(ReasonCode::Unreadable, &problem),
         }
     }
 

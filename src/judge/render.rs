@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use super::{Decision, Suggestion, Verdict};
-use crate::policy::{Enforcement, Reason, Violation};
+use crate::policy::{Enforcement, ReasonCode, Violation};
 
 /// A violation, and every policy under which it is the same.
 pub(crate) struct MergedViolation<'v> {
@@ -113,11 +113,11 @@ impl Verdict {
         let denials: Vec<&Violation> = self.enforced(Enforcement::Deny).collect();
         let first = denials.first()?;
         let is_fixed =
-            |denial: &&&Violation| denial.reason.needs_no_policy() || denial.policy.is_empty();
+            |denial: &&&Violation| denial.code().needs_no_policy() || denial.policy.is_empty();
         if let Some(fixed) = denials.iter().find(is_fixed) {
             // An invalid policy needs a fix and a transient failure needs a retry, not an exception.
-            let is_obvious =
-                fixed.reason == Reason::PolicyInvalid || Reason::TRANSIENT.contains(&fixed.reason);
+            let is_obvious = fixed.code() == ReasonCode::PolicyInvalid
+                || ReasonCode::TRANSIENT.contains(&fixed.code());
             return (!is_obvious).then(|| format!("no Exemption can lift {}", fixed.reason_name()));
         }
         if self.subject.kind == "ExperimentSuite" {

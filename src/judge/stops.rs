@@ -12,7 +12,7 @@ use crate::fault::{self, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, 
 use crate::inventory::{ActiveStop, Inventory};
 use crate::object::{Object, ObjectRef, group_version};
 use crate::operators::DATABASE_OPERATORS;
-use crate::policy::{Reason, Violation};
+use crate::policy::{ReasonCode, Violation};
 
 /// The result of reading an object.
 pub(crate) type Reading = Result<Option<Experiment>, Unreadable>;
@@ -104,10 +104,8 @@ impl JudgeContext<'_> {
         } else {
             return;
         };
-        let mut violations = vec![Violation {
-            remedy,
-            ..policy_independent(self.request, Reason::EmergencyStop, &message)
-        }];
+        let mut violations =
+            vec![Violation { remedy, ..policy_independent(ReasonCode::EmergencyStop, &message) }];
         violations.append(&mut verdict.violations);
         verdict.set_violations(violations);
         (verdict.passed, verdict.suggestion) = (None, None);

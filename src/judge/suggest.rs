@@ -10,7 +10,7 @@ use crate::calendar::duration::{format_duration, parse_duration};
 use crate::fault::{Experiment, Fault, FaultTarget, Lifetime, Target, Tool};
 use crate::inventory::SelectionTime;
 use crate::object::Object;
-use crate::policy::{Enforcement, Reason, Violation};
+use crate::policy::{Enforcement, ReasonCode, Violation};
 use crate::request::Request;
 
 /// A new value for one field.
@@ -35,24 +35,65 @@ pub struct Suggestion {
     pub changes: Vec<Change>,
 }
 
-/// Reasons that targeting fewer pods may resolve.
-const COUNT_REASONS: &[Reason] = &[
-    Reason::StandbysTooFew,
-    Reason::QuorumLost,
-    Reason::MinHealthyBreached,
-    Reason::BudgetExceeded,
-    Reason::MaxShareExceeded,
-    Reason::MaxPodsExceeded,
-];
+/// A change that may resolve a violation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Fix {
+    FewerPods,
+    ShorterDuration,
+}
 
-/// Reasons that a shorter duration may resolve.
-const DURATION_REASONS: &[Reason] = &[
-    Reason::DurationExceeded,
-    Reason::DurationMissing,
-    Reason::NoTarget,
-    Reason::OutsideWindow,
-    Reason::Blackout,
-];
+impl Fix {
+    fn of(violation: &Violation) -> Option<Self> {
+        match violation.code() {
+            ReasonCode::StandbysTooFew
+            | ReasonCode::WritesCanStall
+            | ReasonCode::QuorumLost
+            | ReasonCode::MinHealthyBreached
+            | ReasonCode::BudgetExceeded
+            | ReasonCode::MaxShareExceeded
+            | ReasonCode::MaxPodsExceeded => Some(Self::FewerPods),
+            ReasonCode::DurationExceeded
+            | ReasonCode::DurationMissing
+            | ReasonCode::NoTarget
+            | ReasonCode::OutsideWindow
+            | ReasonCode::Blackout => Some(Self::ShorterDuration),
+            ReasonCode::Unreadable
+            | ReasonCode::Unresolvable
+            | ReasonCode::ForgedStatus
+            | ReasonCode::InventoryUnavailable
+            | ReasonCode::ReservationFailed
+            | ReasonCode::PolicyInvalid
+            | ReasonCode::NotOfItsRun
+            | ReasonCode::ProtectedTarget
+            | ReasonCode::OptInMissing
+            | ReasonCode::AccountDenied
+            | ReasonCode::ActionDenied
+            | ReasonCode::EffectDenied
+            | ReasonCode::PrimaryAtRisk
+            | ReasonCode::MaxUnitsExceeded
+            | ReasonCode::DatabaseUnhealthy
+            | ReasonCode::ReplicationLagExceeded
+            | ReasonCode::BackupStale
+            | ReasonCode::BackupUnknown
+            | ReasonCode::MaxNodesExceeded
+            | ReasonCode::MaxNamespacesExceeded
+            | ReasonCode::ConcurrencyExceeded
+            | ReasonCode::IntervalTooShort
+            | ReasonCode::IntensityExceeded
+            | ReasonCode::RuleNotKept
+            | ReasonCode::RuleFailed
+            | ReasonCode::SuspectedChaos
+            | ReasonCode::EmergencyStop
+            | ReasonCode::ScheduleStalled
+            | ReasonCode::RestoreTestStale
+            | ReasonCode::WorkloadUnrecognized => None,
+        }
+    }
+
+    fn may_resolve(self, violation: &Violation) -> bool {
+        Self::of(violation) == Some(self)
+    }
+}
 
 /// Maximum number of targets for which each is first reduced on its own, before all are reduced
 /// together.
@@ -70,19 +111,13 @@ pub(super) fn suggest(
     violations: &[Violation],
 ) -> Option<Suggestion> {
     let denied: Vec<&Violation> = violations.iter().filter(|it| is_denying(it)).collect();
-    let any = |reasons: &[Reason]| denied.iter().any(|it| reasons.contains(&it.reason));
-    let is_fixable = |it: &&Violation| {
-        COUNT_REASONS.contains(&it.reason) || DURATION_REASONS.contains(&it.reason)
-    };
-    if !denied.iter().all(is_fixable) {
-        return None;
-    }
+    let fixes: Vec<Fix> = denied.iter().copied().map(Fix::of).collect::<Option<_>>()?;
     let trial = Trial { context, object };
     let mut changes = Vec::new();
-    if any(DURATION_REASONS) {
+    if fixes.contains(&Fix::ShorterDuration) {
         changes = trial.shorten(experiment, &denied)?;
     }
-    if any(COUNT_REASONS) {
+    if fixes.contains(&Fix::FewerPods) {
         return trial.reduce_pods(experiment, &changes);
     }
     trial.allows(&changes).then_some(Suggestion { changes })
@@ -120,11 +155,13 @@ impl Trial<'_> {
 
     /// Returns changes that shorten durations enough to satisfy every time limit.
     fn shorten(self, experiment: &Experiment, denied: &[&Violation]) -> Option<Vec<Change>> {
-        let bounds = denied.iter().filter(|it| DURATION_REASONS.contains(&it.reason));
+        let bounds = denied.iter().filter(|violation| Fix::ShorterDuration.may_resolve(violation));
         let bound = bounds.filter_map(|it| parse_duration(&it.permitted).ok()).min();
         let is_too_long = |changes: &[Change]| {
             let remaining = self.denying_violations(changes);
-            remaining.is_none_or(|all| all.iter().any(|it| DURATION_REASONS.contains(&it.reason)))
+            remaining.is_none_or(|all| {
+                all.iter().any(|violation| Fix::ShorterDuration.may_resolve(violation))
+            })
         };
         let minutes = |count: u64| Duration::from_secs(count * 60);
         let within = bound.map(|bound| duration_changes(experiment, bound));

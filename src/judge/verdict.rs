@@ -7,7 +7,7 @@ use super::suggest::Suggestion;
 use crate::blast::BlastRadius;
 use crate::fault::Experiment;
 use crate::object::ObjectRef;
-use crate::policy::{Enforcement, Reason, Violation};
+use crate::policy::{Enforcement, ReasonCode, Violation};
 use crate::request::Request;
 
 /// Whether a request is admitted. Variants are ordered by severity.
@@ -129,7 +129,7 @@ impl Verdict {
     /// Suspicion is only an audit finding by default, even under a policy that denies.
     pub(crate) fn audited_denials(&self) -> impl Iterator<Item = &Violation> {
         let audited = self.enforced(Enforcement::Audit);
-        audited.filter(|it| it.reason != Reason::SuspectedChaos)
+        audited.filter(|it| it.code() != ReasonCode::SuspectedChaos)
     }
 
     /// Returns the names of the Exemptions that lift a violation.

@@ -15,7 +15,7 @@ use tokio::time::timeout;
 
 use super::resources::of_kind;
 use crate::object::{Object, ObjectRef};
-use crate::policy::Reason;
+use crate::policy::ReasonCode;
 use crate::policy::spec::GROUP;
 use crate::run::observed::{TargetingError, TargetingErrorReason};
 
@@ -142,7 +142,7 @@ pub(crate) async fn with_timeout<T>(
 /// Whether the webhook denied the request only because it was temporarily unable to judge it. The
 /// status code is that of any other denial, so this checks the causes.
 fn is_transient_denial(status: &Status) -> bool {
-    let is_transient = |reason: &str| Reason::TRANSIENT.iter().any(|it| it.name() == reason);
+    let is_transient = |reason: &str| ReasonCode::TRANSIENT.iter().any(|it| it.name() == reason);
     let causes = status.details.as_ref().map_or(&[][..], |it| &it.causes);
     !causes.is_empty() && causes.iter().all(|it| is_transient(&it.reason))
 }

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 
 use super::rules::{RuleEvaluator, RuleInputs};
 use super::windows::{PolicyWindows, describe_start, reason};
-use super::{Enforcement, Policy, PolicySet, Reason};
+use super::{Enforcement, Policy, PolicySet, ReasonCode};
 use crate::calendar::{ClosedReason, Windows};
 use crate::inventory::{GroupId, Inventory};
 use crate::object::{ObjectRef, Unreadable};
@@ -26,7 +26,7 @@ pub struct ClosedWindow {
     pub now: bool,
     /// True if running experiments are stopped.
     pub halts: bool,
-    reason: Reason,
+    reason: ReasonCode,
 }
 
 /// The object and user that would start chaos, as exemptions match them.
@@ -141,7 +141,7 @@ fn unknown_backup_schedule(policy: &Policy, error: &Unreadable) -> ClosedWindow 
         window: "its own backups".to_owned(),
         now: true,
         halts: false,
-        reason: Reason::Blackout,
+        reason: ReasonCode::Blackout,
         policy,
     }
 }

@@ -8,7 +8,7 @@ use super::compile::{Policy, PolicySet};
 use super::protects::ProtectedSelector;
 use super::spec::limits::Primary;
 use super::unlisted::{self, UnlistedTarget};
-use super::{PolicyCase, Reason, Violation};
+use super::{PolicyCase, ReasonCode, Violation};
 use crate::blast::{BudgetImpact, FaultReach, Impact};
 use crate::fault::{self, Experiment, Fault, FaultTarget, Lifetime, Target, Tool};
 use crate::inventory::{
@@ -354,20 +354,12 @@ impl<'a> LimitContext<'a> {
     }
 
     /// Returns a violation of this policy with empty details, for the caller to fill in.
-    pub(super) fn violation(&self, reason: Reason, limit: &str) -> Violation {
+    pub(super) fn violation(&self, reason: ReasonCode, limit: &str) -> Violation {
         Violation {
-            reason,
-            own_reason: None,
             policy: self.policy.name.clone(),
             limit: limit.to_owned(),
-            measured: String::new(),
-            permitted: String::new(),
-            field: String::new(),
-            message: String::new(),
-            remedy: String::new(),
             enforcement: self.policy.enforcement,
-            group: None,
-            exempted_by: None,
+            ..Violation::new(reason)
         }
     }
 }

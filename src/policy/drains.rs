@@ -2,27 +2,75 @@
 //! the verdict, so that every drain can finish.
 
 use super::spec::added::Strictness;
-use super::{Enforcement, Policy, PolicyCase, PolicySet, Reason, Violation, applicable_policies};
+use super::{
+    Enforcement, Policy, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
+};
 use crate::fault::is_system_account;
 use crate::inventory::{PodId, Writer};
 use crate::request::Request;
 
-/// Violations that a switchover can resolve.
-const BY_ROLE: [Reason; 4] =
-    [Reason::PrimaryAtRisk, Reason::StandbysTooFew, Reason::QuorumLost, Reason::BudgetExceeded];
+/// What can end a violation by an eviction or a pod deletion.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Resolution {
+    /// It ends by itself or with a backup, or comes from a policy's own rule. Its remedy holds.
+    OwnRemedy,
+    /// A switchover, or the recovery of other members.
+    Switchover,
+    /// At most the recovery of other members.
+    Recovery,
+}
 
-/// Violations that end by themselves or with a backup, and a policy's own rules.
-const RESOLVABLE: [Reason; 9] = [
-    Reason::Unresolvable,
-    Reason::ConcurrencyExceeded,
-    Reason::IntervalTooShort,
-    Reason::OutsideWindow,
-    Reason::Blackout,
-    Reason::BackupStale,
-    Reason::RestoreTestStale,
-    Reason::RuleNotKept,
-    Reason::RuleFailed,
-];
+impl Resolution {
+    fn of(violation: &Violation) -> Self {
+        match violation.code() {
+            ReasonCode::ReplicationLagExceeded if violation.measured != "unknown" => {
+                Self::OwnRemedy
+            }
+            ReasonCode::Unresolvable
+            | ReasonCode::ConcurrencyExceeded
+            | ReasonCode::IntervalTooShort
+            | ReasonCode::OutsideWindow
+            | ReasonCode::Blackout
+            | ReasonCode::BackupStale
+            | ReasonCode::RestoreTestStale
+            | ReasonCode::RuleNotKept
+            | ReasonCode::RuleFailed => Self::OwnRemedy,
+            ReasonCode::PrimaryAtRisk
+            | ReasonCode::StandbysTooFew
+            | ReasonCode::QuorumLost
+            | ReasonCode::BudgetExceeded => Self::Switchover,
+            ReasonCode::Unreadable
+            | ReasonCode::ForgedStatus
+            | ReasonCode::InventoryUnavailable
+            | ReasonCode::ReservationFailed
+            | ReasonCode::PolicyInvalid
+            | ReasonCode::NotOfItsRun
+            | ReasonCode::ProtectedTarget
+            | ReasonCode::OptInMissing
+            | ReasonCode::AccountDenied
+            | ReasonCode::ActionDenied
+            | ReasonCode::EffectDenied
+            | ReasonCode::MaxUnitsExceeded
+            | ReasonCode::DatabaseUnhealthy
+            | ReasonCode::ReplicationLagExceeded
+            | ReasonCode::BackupUnknown
+            | ReasonCode::MinHealthyBreached
+            | ReasonCode::MaxShareExceeded
+            | ReasonCode::MaxPodsExceeded
+            | ReasonCode::MaxNodesExceeded
+            | ReasonCode::MaxNamespacesExceeded
+            | ReasonCode::DurationExceeded
+            | ReasonCode::DurationMissing
+            | ReasonCode::IntensityExceeded
+            | ReasonCode::NoTarget
+            | ReasonCode::SuspectedChaos
+            | ReasonCode::EmergencyStop
+            | ReasonCode::ScheduleStalled
+            | ReasonCode::WritesCanStall
+            | ReasonCode::WorkloadUnrecognized => Self::Recovery,
+        }
+    }
+}
 
 impl PolicySet {
     /// Whether a ServiceAccount in `kube-system` evicts a pod, and a policy asks to judge that.
@@ -69,19 +117,15 @@ pub(super) fn resolve(
     let step = next_step(case, pod, violations);
     let is_waived = step.is_none() && is_eviction && holding.is_none();
     let remedy = step.unwrap_or_else(|| stuck_remedy(holding, is_eviction));
-    for violation in violations.iter_mut().filter(|found| can_last(found)) {
+    for violation in
+        violations.iter_mut().filter(|found| Resolution::of(found) != Resolution::OwnRemedy)
+    {
         violation.field.clear();
         violation.remedy.clone_from(&remedy);
         if is_waived {
             violation.enforcement = violation.enforcement.min(Enforcement::Warn);
         }
     }
-}
-
-fn can_last(violation: &Violation) -> bool {
-    let is_lagging =
-        violation.reason == Reason::ReplicationLagExceeded && violation.measured != "unknown";
-    !RESOLVABLE.contains(&violation.reason) && !is_lagging
 }
 
 /// Remedy of a violation that became a warning.
@@ -130,7 +174,7 @@ fn next_step(case: &PolicyCase<'_>, id: PodId, violations: &[Violation]) -> Opti
     let can_take_over = |other: &PodId| !primaries.contains(other) && inventory.pod(*other).healthy;
     let helps = primaries.contains(&id)
         && database.standbys.iter().any(can_take_over)
-        && violations.iter().any(|found| BY_ROLE.contains(&found.reason));
+        && violations.iter().any(|found| Resolution::of(found) == Resolution::Switchover);
     let name = &pod.name;
     helps.then(|| format!("switch over from {name} to another member first, then retry"))
 }

@@ -11,7 +11,7 @@ use super::read::read_added;
 use super::spec::GROUP;
 use super::spec::added::{ExemptionScope, ONLY};
 use super::spec::exemption::ExemptionSpec;
-use super::{PolicyCase, Reason, Requester, Violation, permit};
+use super::{PolicyCase, ReasonCode, Requester, Violation, permit};
 use crate::blast::BlastRadius;
 use crate::fault::{Experiment, Lifetime};
 use crate::identity::{self, APPROVER, AUTHOR};
@@ -137,11 +137,12 @@ impl Exemption {
     pub(super) fn opens_window(
         &self,
         policy: &str,
-        reason: Reason,
+        reason: ReasonCode,
         requester: Requester<'_>,
         now: Timestamp,
     ) -> bool {
-        let limit = if reason == Reason::Blackout { "windows.blackouts" } else { "windows.allow" };
+        let limit =
+            if reason == ReasonCode::Blackout { "windows.blackouts" } else { "windows.allow" };
         self.covers(policy, reason.name(), limit, now)
             && self.matches_object(requester.object)
             && self.matches_user(requester.user)
@@ -168,7 +169,7 @@ impl Exemption {
             return Some(KEEPS_INJECTING);
         }
         let mut permits = self.spec.permits.iter();
-        if permits.any(|it| it.0 == Reason::DurationMissing.name()) {
+        if permits.any(|it| it.0 == ReasonCode::DurationMissing.name()) {
             return None;
         }
         let mut faults = experiment.faults.iter();

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::Reason;
+use super::ReasonCode;
 use super::spec::limits::BackupRule;
 use super::spec::values::DurationString;
 use crate::calendar::format_duration;
@@ -38,7 +38,7 @@ fn format_seconds(age: Duration) -> String {
 /// A requirement that the backups of a database do not meet, or are not known to meet.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct BackupProblem {
-    pub(crate) reason: Reason,
+    pub(crate) reason: ReasonCode,
     pub(crate) limit: &'static str,
     pub(crate) measured: String,
     pub(crate) permitted: String,
@@ -49,7 +49,7 @@ pub(crate) struct BackupProblem {
 impl BackupProblem {
     fn unknown(message: String) -> Self {
         Self {
-            reason: Reason::BackupUnknown,
+            reason: ReasonCode::BackupUnknown,
             limit: "database.backup.onUnknown",
             measured: "unknown".to_owned(),
             permitted: "a known backup".to_owned(),
@@ -125,7 +125,7 @@ impl<'a> Freshness<'a> {
             }
         };
         Some(BackupProblem {
-            reason: Reason::BackupStale,
+            reason: ReasonCode::BackupStale,
             limit: "database.backup.maxAge",
             measured,
             permitted,
@@ -155,7 +155,7 @@ impl<'a> Freshness<'a> {
             ))
         };
         let impossible = |detail: &str, remedy| BackupProblem {
-            reason: Reason::BackupStale,
+            reason: ReasonCode::BackupStale,
             limit: POINT_IN_TIME,
             measured: "false".to_owned(),
             permitted: "true".to_owned(),
@@ -222,7 +222,7 @@ impl<'a> Freshness<'a> {
             }
         };
         Some(BackupProblem {
-            reason: Reason::RestoreTestStale,
+            reason: ReasonCode::RestoreTestStale,
             limit: "database.backup.maxRestoreTestAge",
             measured,
             permitted,

@@ -20,6 +20,7 @@ mod context;
 mod freshness;
 mod limits;
 pub mod rules;
+mod reason;
 mod violation;
 mod remedy;
 mod tool_remedy;
@@ -47,12 +48,15 @@ pub use protects::ProtectedSelector;
 pub(crate) use protects::WORKLOAD_KINDS;
 pub use read::read;
 pub(crate) use read::{compile_spec, schema_errors};
+#[allow(clippy::disallowed_types, reason = "callers of the library use it")]
+pub use reason::Reason;
+pub(crate) use reason::ReasonCode;
 pub use spec::crds::{crds, tidied};
 pub(crate) use spelling::{did_you_mean, nearest};
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub(crate) use unlisted::has_unlisted_targets;
-pub(crate) use violation::{ADDED_REASONS, COMPILATION};
-pub use violation::{EVERY_LIMIT, Enforcement, Reason, Violation};
+pub(crate) use violation::COMPILATION;
+pub use violation::{EVERY_LIMIT, Enforcement, Violation};
 
 use jiff::Timestamp;
 
@@ -157,8 +161,8 @@ fn evaluate_policy(
 }
 
 fn sort_key(violation: &Violation) -> impl Ord + '_ {
-    let Violation { reason, policy, group, limit, field, message, .. } = violation;
-    (*reason, policy, *group, limit, field, message)
+    let Violation { policy, group, limit, field, message, .. } = violation;
+    (violation.code().report_order(), policy, *group, limit, field, message)
 }
 
 #[cfg(test)]
@@ -186,13 +190,13 @@ mod tests {
             evaluate(&PolicySet::compile(objects).unwrap(), &fixture.case())
         };
         let first = violations_of(&objects);
-        let summary = first.iter().map(|it| (it.policy.as_str(), it.reason, it.enforcement));
+        let summary = first.iter().map(|it| (it.policy.as_str(), it.code(), it.enforcement));
         assert_eq!(
             summary.collect::<Vec<_>>(),
             [
-                ("b", Reason::MinHealthyBreached, Enforcement::Deny),
-                ("a", Reason::MaxShareExceeded, Enforcement::Warn),
-                ("b", Reason::MaxShareExceeded, Enforcement::Deny),
+                ("b", ReasonCode::MinHealthyBreached, Enforcement::Deny),
+                ("a", ReasonCode::MaxShareExceeded, Enforcement::Warn),
+                ("b", ReasonCode::MaxShareExceeded, Enforcement::Deny),
             ]
         );
         objects.reverse();

@@ -1,7 +1,7 @@
 //! The names that an Exemption can list in `permits`: reasons, and limits as denials print them.
 
 use super::rules::is_reason;
-use super::{ADDED_REASONS, Reason, Violation};
+use super::{ReasonCode, Violation};
 use crate::fault::Action;
 
 /// Prefix of the name of a rule, as in `rule owner`.
@@ -57,8 +57,8 @@ const LIMITS: &[&str] = &[
 
 /// Returns the built-in reasons and limits that can be permitted.
 pub(super) fn built_in() -> impl Iterator<Item = &'static str> {
-    let reasons = Reason::ALL.iter().filter(|it| !it.needs_no_policy());
-    reasons.map(|it| it.name()).chain(ADDED_REASONS).chain(LIMITS.iter().copied())
+    let reasons = ReasonCode::ALL.iter().filter(|it| !it.needs_no_policy());
+    reasons.map(|it| it.name()).chain(LIMITS.iter().copied())
 }
 
 /// Returns true if `name` does not depend on the rules of a policy.
@@ -69,7 +69,7 @@ pub(super) fn is_built_in(name: &str) -> bool {
 
 /// Returns true if `name` is built in, or could be a rule or the custom reason of one.
 pub(super) fn is_valid(name: &str) -> bool {
-    let is_custom = is_reason(name) && Reason::ALL.iter().all(|it| it.name() != name);
+    let is_custom = is_reason(name) && !ReasonCode::is_reserved(name);
     let is_name = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
     let rule = name.strip_prefix(RULE);
     let is_rule = rule.is_some_and(|it| !it.is_empty() && it.chars().all(is_name));
@@ -85,13 +85,14 @@ pub(super) fn covers(permit: &str, reason: &str, limit: &str) -> bool {
 
 /// Returns true if `permit` allows hitting the primary of a database.
 pub(crate) fn risks_primary(permit: &str) -> bool {
-    covers(permit, Reason::PrimaryAtRisk.name(), PRIMARY_LIMIT)
+    covers(permit, ReasonCode::PrimaryAtRisk.name(), PRIMARY_LIMIT)
 }
 
 /// Returns the permit that lifts this violation and the fewest others.
 pub(crate) fn narrowest(violation: &Violation) -> &str {
-    let has_several_limits = [Reason::BackupStale, Reason::IntensityExceeded, Reason::RuleNotKept];
-    if has_several_limits.contains(&violation.reason) && is_valid(&violation.limit) {
+    let has_several_limits =
+        [ReasonCode::BackupStale, ReasonCode::IntensityExceeded, ReasonCode::RuleNotKept];
+    if has_several_limits.contains(&violation.code()) && is_valid(&violation.limit) {
         &violation.limit
     } else {
         violation.reason_name()

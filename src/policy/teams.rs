@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::context::{LimitContext, ReachedGroup};
 use super::read::read_added;
 use super::spec::added::{Approvable, TEAMS, TeamsSpec};
-use super::{Enforcement, Policy, PolicySet, Reason, Violation};
+use super::{Enforcement, Policy, PolicySet, ReasonCode, Violation};
 use crate::fault::ApiAccess;
 use crate::inventory::{Group, Inventory, TRUSTED_NAMESPACES};
 use crate::object::{Object, Unreadable};
@@ -120,7 +120,7 @@ pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation>
             remedy: format!("bind a role to it in namespace {target}, or annotate that namespace with {TRUSTED_NAMESPACES}={source}"),
             measured: access.account().to_owned(),
             group: Some(reached.impact.group),
-            ..context.violation(Reason::AccountDenied, "teams.isolate")
+            ..context.violation(ReasonCode::AccountDenied, "teams.isolate")
         })
     };
     context.reached.iter().filter_map(violation).collect()

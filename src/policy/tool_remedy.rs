@@ -4,7 +4,7 @@
 use super::context::LimitContext;
 use super::remedy::{LargestFault, Remedy};
 use super::violation::quantity;
-use super::{Reason, Violation};
+use super::{ReasonCode, Violation};
 use crate::calendar::format_duration;
 use crate::fault::{
     self, Action, Fault, FaultTarget, Mode, Overlap, Spillover, Target, Tool, honors_blade_timeout,
@@ -33,18 +33,16 @@ const CORRUPTION: &str = "NETWORK_PACKET_CORRUPTION_PERCENTAGE";
 /// Replaces the field and the remedy of a violation if its tool needs others.
 pub(super) fn adapt(context: &LimitContext<'_>, violation: Violation) -> Violation {
     let remedy = limit_memory(context, &violation).or_else(|| {
-        let is = |reasons: &[Reason]| {
-            violation.own_reason.is_none() && reasons.contains(&violation.reason)
-        };
-        if is(&[Reason::PrimaryAtRisk, Reason::StandbysTooFew]) {
+        let is = |reasons: &[ReasonCode]| reasons.contains(&violation.code());
+        if is(&[ReasonCode::PrimaryAtRisk, ReasonCode::StandbysTooFew]) {
             spare_primary(context, &violation)
-        } else if is(&[Reason::DurationMissing, Reason::DurationExceeded]) {
+        } else if is(&[ReasonCode::DurationMissing, ReasonCode::DurationExceeded]) {
             shorten(context, &violation)
-        } else if is(&[Reason::IntensityExceeded]) {
+        } else if is(&[ReasonCode::IntensityExceeded]) {
             weaken(context, &violation)
         } else {
             let object = &context.case.experiment.object;
-            let is_own = is(&[Reason::Unresolvable]) && !violation.field.is_empty();
+            let is_own = is(&[ReasonCode::Unresolvable]) && !violation.field.is_empty();
             (is_own && fault::is_unsupported(object)).then(|| at("spec", UNSUPPORTED_REMEDY))
         }
     });
@@ -233,7 +231,7 @@ fn shorten(context: &LimitContext<'_>, violation: &Violation) -> Option<Remedy> 
     let experiment = context.case.experiment;
     let mut faults = experiment.faults.iter();
     let fault = faults.find(|it| it.duration_field == violation.field)?;
-    let is_endless = violation.reason == Reason::DurationMissing;
+    let is_endless = violation.code() == ReasonCode::DurationMissing;
     let permitted = &violation.permitted;
     let no_timer = "the tool never ends this fault by itself; use another fault, or create an \
         Exemption that permits DurationMissing";

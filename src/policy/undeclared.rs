@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Policy, PolicyCase, PolicySet, Reason, Violation, evaluate, exemption};
+use super::{Policy, PolicyCase, PolicySet, ReasonCode, Violation, evaluate, exemption};
 use crate::inventory::GroupId;
 
 /// Returns the violations that the evidence in an object causes for protected databases.
@@ -57,8 +57,6 @@ fn summarize(
     let victim =
         group.map_or_else(|| "any database".to_owned(), |it| case.inventory.group_name(it));
     Some(Violation {
-        reason: Reason::SuspectedChaos,
-        own_reason: None,
         policy: policy.name.clone(),
         limit: "suspectedChaos".to_owned(),
         message: format!(
@@ -72,6 +70,6 @@ fn summarize(
                 .to_owned(),
         enforcement: policy.enforcement.min(policy.suspected_chaos),
         group,
-        exempted_by: None,
+        ..Violation::new(ReasonCode::SuspectedChaos)
     })
 }

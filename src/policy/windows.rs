@@ -6,7 +6,7 @@ use std::time::Duration;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 
-use super::Reason;
+use super::ReasonCode;
 use super::spec::windows::{BlackoutSpec, Day, Hours, WindowsSpec};
 use crate::calendar::{
     AllowedHours, Blackout, BlackoutPeriod, ClosedReason, Dialect, Schedule, WindowError, Windows,
@@ -136,10 +136,10 @@ impl PolicyWindows {
 }
 
 /// Returns the reason under which a closure is reported and can be exempted.
-pub(super) fn reason(by: &ClosedReason) -> Reason {
+pub(super) fn reason(by: &ClosedReason) -> ReasonCode {
     match by {
-        ClosedReason::OutsideHours => Reason::OutsideWindow,
-        ClosedReason::Blackout(_) => Reason::Blackout,
+        ClosedReason::OutsideHours => ReasonCode::OutsideWindow,
+        ClosedReason::Blackout(_) => ReasonCode::Blackout,
     }
 }
 

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::recorded_review::{RecordedAccounts, RecordedReview, UnlistedKind};
 use crate::ledger::{Ledger, Reservation};
 use crate::object::Object;
-use crate::policy::{ADDED_REASONS, Reason};
+use crate::policy::ReasonCode;
 use crate::pseudonymize::Pseudonymizer;
 
 /// Reason why a pseudonymized recording does not reproduce its verdict.
@@ -96,9 +96,7 @@ fn without_names(response: &Value) -> Value {
     let causes = response.pointer("/status/details/causes");
     let causes = causes.and_then(Value::as_array).into_iter().flatten();
     let reasons = causes.filter_map(|it| it["reason"].as_str());
-    let is_builtin = |reason: &&str| {
-        Reason::ALL.iter().any(|it| it.name() == *reason) || ADDED_REASONS.contains(reason)
-    };
+    let is_builtin = |reason: &&str| ReasonCode::named(reason).is_some();
     let mut reasons: Vec<&str> = reasons.filter(is_builtin).collect();
     reasons.sort_unstable();
     let causes: Vec<Value> = reasons.iter().map(|it| json!({"reason": it})).collect();

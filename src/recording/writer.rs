@@ -12,7 +12,7 @@ use crate::config::RecordingConfig;
 use crate::inventory::TrimmedObjects;
 use crate::k8s::review;
 use crate::ledger::Ledger;
-use crate::policy::Reason;
+use crate::policy::ReasonCode;
 use crate::telemetry::metrics::{Family, metrics};
 
 /// Reasons why a recording does not reproduce its verdict.
@@ -108,7 +108,7 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
     recording.whole = true;
     if !recording.is_reproducible()? {
         let mut violations = queued.verdict.violations.iter();
-        let ledger = violations.any(|it| it.reason == Reason::ReservationFailed);
+        let ledger = violations.any(|it| it.code() == ReasonCode::ReservationFailed);
         recording.beyond = Some(if ledger { LEDGER_FAILED } else { RESPONSE_DIFFERS }.to_owned());
     }
     Ok(recording)

@@ -23,7 +23,7 @@ use serde_json::Value;
 
 use crate::judge::{Decision, Verdict};
 use crate::object::ObjectRef;
-use crate::policy::{Enforcement, Reason, Violation};
+use crate::policy::{Enforcement, ReasonCode, Violation};
 use crate::report::backups::UnprotectedDatabase;
 use crate::terminal::sanitize::escape_ci_commands_in_json;
 
@@ -213,7 +213,7 @@ impl Summary {
         }
         self.would_be_denied += usize::from(verdict.would_be_denied());
         let mut denials = verdict.enforced(Enforcement::Deny);
-        self.unreadable += usize::from(denials.any(|it| it.reason == Reason::Unreadable));
+        self.unreadable += usize::from(denials.any(|it| it.code() == ReasonCode::Unreadable));
     }
 }
 

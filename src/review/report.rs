@@ -12,7 +12,7 @@ use super::version::PolicyVersion;
 use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inputs::manifest::Manifest;
 use crate::judge::Verdict;
-use crate::policy::{Enforcement, Reason};
+use crate::policy::{Enforcement, ReasonCode};
 use crate::report::{self, NotJudged, ReportedObject, ReportedViolation, VERSION};
 
 pub use crate::compat::cli_paths::cli_review_report::*;
@@ -203,7 +203,7 @@ impl ReviewSummary {
         *counted += 1;
         let unreadable = |verdict: &Verdict| {
             let mut denials = verdict.enforced(Enforcement::Deny);
-            denials.any(|it| it.reason == Reason::Unreadable)
+            denials.any(|it| it.code() == ReasonCode::Unreadable)
         };
         self.unreadable += usize::from(unreadable(&pair.before) || unreadable(&pair.after));
     }

@@ -77,7 +77,7 @@ fn check_age(
         };
         findings.add(Reason::NoBackup, evidence).proof(Proof::Restore).fix(repair);
     } else if let Some(problem) = freshness.check_age(rule) {
-        if problem.reason == policy::Reason::BackupUnknown {
+        if problem.reason == policy::ReasonCode::BackupUnknown {
             let fix = format!(
                 "read a live cluster with the permission to list its backups; if it has none, {configure}"
             );

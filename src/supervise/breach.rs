@@ -16,34 +16,73 @@ use crate::inventory::{ActiveExperiment, GroupId, Inventory, PodId, Writer};
 use crate::judge::{end_with_workflow, policy_independent};
 use crate::object::ObjectRef;
 use crate::policy::spec::BreachAction;
-use crate::policy::{self, PolicyCase, PolicySet, Reason, Requester, Violation};
+use crate::policy::{self, PolicyCase, PolicySet, ReasonCode, Requester, Violation};
 use crate::request::{Request, User};
 use crate::run::pin::RUN_UID_LABEL;
 
-/// Violations that are breaches whenever they occur. Limits on who may start chaos and when are not
-/// among them, and neither are CEL rules, which may depend on the request.
-const ALWAYS: [Reason; 12] = [
-    Reason::ProtectedTarget,
-    Reason::OptInMissing,
-    Reason::ActionDenied,
-    Reason::EffectDenied,
-    Reason::PrimaryAtRisk,
-    Reason::MaxUnitsExceeded,
-    Reason::MaxPodsExceeded,
-    Reason::MaxNodesExceeded,
-    Reason::MaxNamespacesExceeded,
-    Reason::DurationExceeded,
-    Reason::DurationMissing,
-    Reason::IntensityExceeded,
-];
-/// Violations that count healthy pods. A victim that is gone cannot be treated as healthy.
-const BY_COUNT: [Reason; 3] =
-    [Reason::QuorumLost, Reason::MinHealthyBreached, Reason::MaxShareExceeded];
-/// Violations that depend on a reported status, which also reflects the fault itself.
-const BY_STATUS: [Reason; 3] =
-    [Reason::DatabaseUnhealthy, Reason::StandbysTooFew, Reason::BudgetExceeded];
 /// Actions that remove pods.
 const REMOVING_ACTIONS: [Action; 3] = [Action::PodKill, Action::Scale, Action::NodeDrain];
+
+/// When a violation by live chaos is a breach. `docs/live-chaos.md` has the same table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum BreachWhen {
+    Always,
+    /// It counts healthy pods, and a victim that is gone cannot be treated as healthy.
+    VictimsExistOrAnotherIsDown,
+    /// It depends on a reported status, which also reflects the fault itself.
+    AnotherIsDown,
+    Never,
+}
+
+impl BreachWhen {
+    fn of(code: ReasonCode) -> Self {
+        match code {
+            ReasonCode::ProtectedTarget
+            | ReasonCode::OptInMissing
+            | ReasonCode::WorkloadUnrecognized
+            | ReasonCode::ActionDenied
+            | ReasonCode::EffectDenied
+            | ReasonCode::PrimaryAtRisk
+            | ReasonCode::MaxUnitsExceeded
+            | ReasonCode::MaxPodsExceeded
+            | ReasonCode::MaxNodesExceeded
+            | ReasonCode::MaxNamespacesExceeded
+            | ReasonCode::DurationExceeded
+            | ReasonCode::DurationMissing
+            | ReasonCode::IntensityExceeded => Self::Always,
+            ReasonCode::QuorumLost
+            | ReasonCode::MinHealthyBreached
+            | ReasonCode::MaxShareExceeded => Self::VictimsExistOrAnotherIsDown,
+            ReasonCode::DatabaseUnhealthy
+            | ReasonCode::StandbysTooFew
+            | ReasonCode::WritesCanStall
+            | ReasonCode::BudgetExceeded => Self::AnotherIsDown,
+            // These limit who may start chaos and when, or may depend on the request, as CEL rules do.
+            ReasonCode::Unreadable
+            | ReasonCode::Unresolvable
+            | ReasonCode::ForgedStatus
+            | ReasonCode::InventoryUnavailable
+            | ReasonCode::ReservationFailed
+            | ReasonCode::PolicyInvalid
+            | ReasonCode::NotOfItsRun
+            | ReasonCode::AccountDenied
+            | ReasonCode::ReplicationLagExceeded
+            | ReasonCode::BackupStale
+            | ReasonCode::BackupUnknown
+            | ReasonCode::ConcurrencyExceeded
+            | ReasonCode::IntervalTooShort
+            | ReasonCode::NoTarget
+            | ReasonCode::OutsideWindow
+            | ReasonCode::Blackout
+            | ReasonCode::RuleNotKept
+            | ReasonCode::RuleFailed
+            | ReasonCode::SuspectedChaos
+            | ReasonCode::EmergencyStop
+            | ReasonCode::ScheduleStalled
+            | ReasonCode::RestoreTestStale => Self::Never,
+        }
+    }
+}
 
 /// A policy violation by chaos that is live.
 #[derive(Debug, Clone, PartialEq)]
@@ -93,7 +132,7 @@ pub(crate) fn breaches(
         };
         let mut violations = baseline.violations(&policies, case, active.started);
         if is_being_ended(it, chaos) {
-            violations.retain(|violation| violation.reason != Reason::DurationMissing);
+            violations.retain(|violation| violation.code() != ReasonCode::DurationMissing);
         }
         violations.extend(blackouts(&policies, case, &chaos.lineage(it).collect::<Vec<_>>()));
         found.extend(violations.into_iter().map(|violation| Breach {
@@ -174,12 +213,18 @@ impl Baseline {
         group.size.saturating_sub(removed).saturating_sub(healthy)
     }
 
-    /// Whether a violation counts standbys while there is no known primary to tell them from. A fault
-    /// on the primary causes that.
-    fn lacks_standby_data(&self, violation: &Violation) -> bool {
+    /// Whether a violation rests on a primary that is not known. A fault on the primary causes that.
+    fn lacks_primary(&self, violation: &Violation) -> bool {
         let database = violation.group.and_then(|id| self.inventory.group(id).database.as_deref());
-        violation.reason == Reason::StandbysTooFew
-            && database.is_some_and(|it| !matches!(it.writer, Writer::Known(_)))
+        let code = violation.code();
+        database.is_some_and(|database| match database.writer {
+            Writer::Known(_) => false,
+            // Where every member writes, there are no standbys, and commits can still stall.
+            Writer::Any { .. } => code == ReasonCode::StandbysTooFew,
+            Writer::Untold { .. } => {
+                [ReasonCode::StandbysTooFew, ReasonCode::WritesCanStall].contains(&code)
+            }
+        })
     }
 
     fn violations(
@@ -188,20 +233,26 @@ impl Baseline {
         case: PolicyCase<'_>,
         started: Option<Timestamp>,
     ) -> Vec<Violation> {
-        let is_breach = |it: &Violation| {
-            let reached = case.blast.impacts.iter().map(|it| it.group);
-            let mut groups = reached.filter(|group| it.group.is_none_or(|own| own == *group));
-            it.exempted_by.is_none()
-                && (ALWAYS.contains(&it.reason)
-                    || BY_COUNT.contains(&it.reason)
-                        && !groups.clone().any(|it| self.removed.contains_key(&it))
-                    || [BY_COUNT, BY_STATUS].concat().contains(&it.reason)
-                        && groups.any(|it| self.other_failures(it) > 0))
+        let is_breach = |violation: &Violation| {
+            let reached = case.blast.impacts.iter().map(|impact| impact.group);
+            let groups = reached.filter(|group| violation.group.is_none_or(|own| own == *group));
+            let victims_exist = || !groups.clone().any(|group| self.removed.contains_key(&group));
+            let another_is_down = || groups.clone().any(|group| self.other_failures(group) > 0);
+            match BreachWhen::of(violation.code()) {
+                BreachWhen::Always => true,
+                BreachWhen::VictimsExistOrAnotherIsDown => victims_exist() || another_is_down(),
+                BreachWhen::AnotherIsDown => another_is_down(),
+                BreachWhen::Never => false,
+            }
         };
         // An Exemption has to cover the whole duration of a fault, which counts from its start.
         let now = started.unwrap_or(case.now);
         let mut violations = policy::evaluate(policies, &PolicyCase { now, ..case });
-        violations.retain(|it| is_breach(it) && !self.lacks_standby_data(it));
+        violations.retain(|violation| {
+            violation.exempted_by.is_none()
+                && is_breach(violation)
+                && !self.lacks_primary(violation)
+        });
         // The remedies are for an object that has not been created yet.
         let without_remedy = |it| Violation { field: String::new(), remedy: String::new(), ..it };
         violations.into_iter().map(without_remedy).collect()
@@ -271,7 +322,7 @@ fn blackouts(
     let violation = |window: policy::ClosedWindow| Violation {
         policy: window.policy,
         limit: "windows".to_owned(),
-        ..policy_independent(case.request, Reason::Blackout, &window.why)
+        ..policy_independent(ReasonCode::Blackout, &window.why)
     };
     closed.into_iter().map(violation).collect()
 }

@@ -14,8 +14,7 @@ use crate::calendar::{Dialect, Schedule};
 use crate::fault::Lifetime;
 use crate::judge::policy_independent;
 use crate::object::{Object, ObjectRef};
-use crate::policy::{Enforcement, Reason, Violation};
-use crate::request::{Request, User};
+use crate::policy::{Enforcement, ReasonCode, Violation};
 
 /// Time that Chaos Mesh is given to act on a tick.
 const GRACE: Duration = Duration::from_secs(10);
@@ -104,10 +103,9 @@ fn violation(schedule: &Object, tick: Timestamp) -> Violation {
          one run at once; after 100 missed ticks, also set spec.startingDeadlineSeconds",
         kubectl_name(schedule.reference())
     );
-    let request = Request::create(schedule.clone(), User::default());
     Violation {
         enforcement: Enforcement::Warn,
         remedy,
-        ..policy_independent(&request, Reason::ScheduleStalled, &message)
+        ..policy_independent(ReasonCode::ScheduleStalled, &message)
     }
 }

@@ -29,7 +29,7 @@ pub fn init(log: LogConfig) -> anyhow::Result<()> {
     let registry = tracing_subscriber::registry().with(targets);
     match log.format {
         LogFormat::Json => {
-            registry.with(layer.json().flatten_event(true).with_current_span(false)).try_init()?
+            registry.with(layer.json().flatten_event(true).with_current_span(false)).try_init()?;
         }
         LogFormat::Text => registry.with(layer).try_init()?,
     }

@@ -24,13 +24,13 @@ use crate::admit::access::requirements;
 use crate::admit::identities::{APPROVAL_FIELD, identities, is_from_suite};
 use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
-use crate::judge::{Decision, Verdict, forbid};
+use crate::judge::{Decision, Verdict, deny_always};
 use crate::k8s::Clock;
 use crate::k8s::backup::Injector;
 use crate::k8s::review;
 use crate::k8s::review::ReviewError;
 use crate::k8s::view::ViewSource;
-use crate::policy::Reason;
+use crate::policy::ReasonCode;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
@@ -270,7 +270,7 @@ async fn record_users(
     let view = webhook.outlook.view(jiff::Timestamp::now());
     let identities = identities(request, &view, &lookups.account)?;
     let denial = match &identities.denial {
-        Some(cause) => Some(forbid(request, Reason::AccountDenied, APPROVAL_FIELD, cause)),
+        Some(cause) => Some(deny_always(request, ReasonCode::AccountDenied, APPROVAL_FIELD, cause)),
         None => {
             access_denial(request, &identities.requirements, &lookups.controllers.authorizer).await
         }

@@ -21,12 +21,12 @@ use crate::admit::view::warn_of_reservations;
 use crate::calendar::format_measured;
 use crate::fault;
 use crate::inventory::Inventory;
-use crate::judge::{Decision, Verdict, refuse};
+use crate::judge::{Decision, Verdict, deny_under_policies};
 use crate::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
 use crate::ledger::{
     Reservation, build_reservation, ledgers_for_verdict, pod_health, with_reservations,
 };
-use crate::policy::{Reason, Violation};
+use crate::policy::{ReasonCode, Violation};
 use crate::request::Request;
 use crate::telemetry::metrics::{Family, metrics};
 
@@ -311,8 +311,8 @@ impl JudgedRequest<'_> {
             verdict.warnings.push(warning);
             return verdict;
         }
-        let reason = Reason::ReservationFailed;
-        refuse(&self.view.policies, self.request, reason, message)
+        let reason = ReasonCode::ReservationFailed;
+        deny_under_policies(&self.view.policies, self.request, reason, message)
     }
 }
 

@@ -61,7 +61,9 @@ fn sources(path: &Path) -> Vec<String> {
 
 #[test]
 fn every_example_declares_its_verdict_and_source() {
-    let known: BTreeSet<&str> = crate::docs::reasons::reason_names().collect();
+    // A unit test checks that this page has a section for each reason.
+    let page = crate::support::source::source("docs/checks.md").text;
+    let known: BTreeSet<&str> = page.lines().filter_map(|line| line.strip_prefix("## ")).collect();
     for path in files() {
         let file = path.display();
         let text = fs::read_to_string(&path).unwrap();

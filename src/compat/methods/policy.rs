@@ -1,5 +1,7 @@
 //! Old methods of the types in `policy`.
 
+#![allow(clippy::disallowed_types, reason = "`Reason` has a deprecated method")]
+
 use crate::blast::BlastRadius;
 use crate::fault::Experiment;
 use crate::inventory::Inventory;

@@ -20,7 +20,7 @@ use crate::k8s::stored_runs::{self, StoredRun, created};
 use crate::object::Object;
 use crate::policy::spec::limits::BackupRule;
 use crate::policy::spec::values::{DurationString, Rfc3339Time};
-use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness, Reason};
+use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness, ReasonCode};
 use crate::run::sanctioned::approval_command;
 use crate::run::spec::notification::{Event, NotificationEvent, NotificationRouteSpec};
 use crate::run::spec::outbox::Notification;
@@ -167,7 +167,7 @@ impl Sources {
         let inventory = &self.view.inventory;
         inventory.groups().filter_map(move |(_, group)| {
             let it = Freshness::of(inventory, group, self.now).filter(|it| !it.database.paused)?;
-            let problem = it.check_age(rule).filter(|it| it.reason == Reason::BackupStale)?;
+            let problem = it.check_age(rule).filter(|it| it.reason == ReasonCode::BackupStale)?;
             let last = it.last_backup().map_or(0, |(at, _)| at.as_second());
             let new = Notification::new(
                 NotificationEvent::BackupStale,

@@ -10,22 +10,22 @@ use crate::admit::view::View;
 use crate::judge::judge_again;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::Object;
-use crate::policy::{Enforcement, PolicySet, Reason};
+use crate::policy::{Enforcement, PolicySet, ReasonCode};
 use crate::request::{Request, User};
 use crate::run::spec::status::RunPhase;
 
 /// Violations that the fault itself, or the passing of time, can cause. Each window specifies
 /// separately whether it ends running faults.
-const TRANSIENT_REASONS: [Reason; 9] = [
-    Reason::DatabaseUnhealthy,
-    Reason::ReplicationLagExceeded,
-    Reason::BackupStale,
-    Reason::BackupUnknown,
-    Reason::RestoreTestStale,
-    Reason::IntervalTooShort,
-    Reason::NoTarget,
-    Reason::OutsideWindow,
-    Reason::Blackout,
+const TRANSIENT_REASONS: [ReasonCode; 9] = [
+    ReasonCode::DatabaseUnhealthy,
+    ReasonCode::ReplicationLagExceeded,
+    ReasonCode::BackupStale,
+    ReasonCode::BackupUnknown,
+    ReasonCode::RestoreTestStale,
+    ReasonCode::IntervalTooShort,
+    ReasonCode::NoTarget,
+    ReasonCode::OutsideWindow,
+    ReasonCode::Blackout,
 ];
 
 /// Returns the hash that identifies a policy set in the status of a run.
@@ -64,7 +64,7 @@ pub(super) fn current_denial(
         }
         let mut denying = verdict.enforced(Enforcement::Deny);
         let violation = denying
-            .find(|it| !it.reason.needs_no_policy() && !TRANSIENT_REASONS.contains(&it.reason))?;
+            .find(|it| !it.code().needs_no_policy() && !TRANSIENT_REASONS.contains(&it.code()))?;
         let policy = &violation.policy;
         let reason = violation.reason_name();
         Some(format!("policy {policy} now denies the fault: {reason}, {}", violation.message))

@@ -22,7 +22,7 @@ use crate::ledger::{
     Reservation, State, TENTATIVE_TIMEOUT, ledgers_for_groups, ledgers_for_verdict,
 };
 use crate::object::{Object, ObjectRef};
-use crate::policy::{Enforcement, Reason};
+use crate::policy::{Enforcement, ReasonCode};
 use crate::request::{Request, User};
 use crate::run::observed::RunReservation;
 use crate::run::spec::status::RunPhase;
@@ -136,7 +136,7 @@ impl RunReservations {
         let messages = verdict.violations.iter().map(|it| it.message.clone());
         let messages: Vec<String> = messages.chain(verdict.warnings.iter().cloned()).collect();
         let mut denying = verdict.enforced(Enforcement::Deny);
-        if denying.all(|it| Reason::TRANSIENT.contains(&it.reason)) {
+        if denying.all(|it| ReasonCode::TRANSIENT.contains(&it.code())) {
             return Err(StoreError::Failed(messages.join("; ")));
         }
         self.denials.record(&loaded.run.uid, messages.join("; "));

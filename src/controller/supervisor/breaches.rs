@@ -97,7 +97,7 @@ impl Supervisor {
         memory.retry_at.retain(|_, at| *at > Instant::now());
         for breach in &pass.breaches {
             if let Some(it) = existing.get(&breach.object) {
-                let reason = breach.violation.built_in_reason();
+                let reason = breach.violation.code().name();
                 self.announce(breach, existing.root(it).object, view, reason, describe(breach));
             }
         }
@@ -189,7 +189,7 @@ impl Supervisor {
                 continue;
             };
             let policy = violation.policy.as_str();
-            let reason = violation.built_in_reason();
+            let reason = violation.code().name();
             let labels = [&it.namespace, &it.kind, &it.name, policy, reason];
             if let Some(emitting) =
                 self.events.emit(found.object, "PolicyBreached", labels, &describe(breach))
@@ -207,12 +207,7 @@ impl Supervisor {
         for Stall { schedule, violation } in stalls {
             if let Some(found) = existing.get(schedule) {
                 let message = format!("{}; {}", violation.message, violation.remedy);
-                drop(self.events.emit(
-                    found.object,
-                    violation.built_in_reason(),
-                    &message,
-                    &message,
-                ));
+                drop(self.events.emit(found.object, violation.code().name(), &message, &message));
             }
             samples.push(sample(Family::StalledSchedules, &[&schedule.namespace, &schedule.name]));
             findings.entry(schedule.clone()).or_default().push(violation.clone());
@@ -268,7 +263,7 @@ fn examine(view: &View, objects: &[Arc<Object>], now: jiff::Timestamp) -> Pass {
 
 fn describe(breach: &Breach) -> String {
     let it = &breach.violation;
-    format!("{} (policy {}): {}", it.built_in_reason(), it.policy, it.message)
+    format!("{} (policy {}): {}", it.code().name(), it.policy, it.message)
 }
 
 fn sample(family: Family, labels: &[&str]) -> Sample {

@@ -44,9 +44,9 @@ pub struct ChaosRow {
     /// Kind and name of the schedule, workflow or run that created it.
     parent: Option<String>,
     /// Pods, as `namespace/name`.
-    targets: Vec<String>,
+    pub(crate) targets: Vec<String>,
     /// Whether the tool has recorded the targets. Otherwise they are the pods that it may hit.
-    targets_recorded: bool,
+    pub(crate) targets_recorded: bool,
     created: Option<Timestamp>,
     expected_end: Option<Timestamp>,
     /// Time by which its tool should also have finished its checks and cleanup.
@@ -79,7 +79,7 @@ impl From<&Violation> for BreachRow {
         let parts = [it.message.as_str(), &it.remedy];
         Self {
             policy: it.policy.clone(),
-            reason: it.built_in_reason(),
+            reason: it.code().name(),
             message: parts.join("; ").trim_end_matches("; ").to_owned(),
         }
     }
@@ -154,13 +154,26 @@ pub(crate) fn rows<'a>(
 }
 
 impl ChaosRow {
+    /// Whether it only starts runs on a schedule.
+    pub(crate) fn is_scheduled(&self) -> bool {
+        self.state == ChaosState::Scheduled
+    }
+
+    /// Whether it is the row of this object.
+    pub(crate) fn describes(&self, object: &ObjectRef) -> bool {
+        self.name == object.name
+            && self.namespace == object.namespace
+            && self.kind == object.kind
+            && self.api_version == object.api_version()
+    }
+
     pub(crate) fn has_breaches(&self) -> bool {
         self.breaches.iter().any(|it| !it.is_empty())
     }
 }
 
 pub(crate) async fn read_cluster(client: &Client) -> Result<(Inventory, PolicySet), String> {
-    let kinds = watch::read(client, |_| true, ClusterCache::put).await;
+    let kinds = watch::read_with_profiles(client, &[], |_| true, ClusterCache::put).await;
     let mut cluster = ClusterCache::default();
     for watch::ListedKind { served, objects } in kinds.map_err(|error| error.to_string())? {
         match objects {

@@ -5,7 +5,7 @@ use crate::inventory::DisruptionBudget;
 use crate::policy::context::{LimitContext, ReachedGroup};
 use crate::policy::remedy::{LargestFault, Remedy};
 use crate::policy::violation::quantity;
-use crate::policy::{Reason, Violation};
+use crate::policy::{ReasonCode, Violation};
 
 /// Adds the remedy of hitting fewer pods to a violation.
 fn with_fewer_pods_remedy(
@@ -59,7 +59,7 @@ fn min_healthy_violation(
         permitted: minimum.to_string(),
         message,
         group: Some(impact.group),
-        ..context.violation(Reason::MinHealthyBreached, "minHealthy")
+        ..context.violation(ReasonCode::MinHealthyBreached, "minHealthy")
     };
     let spare = healthy.saturating_sub(minimum);
     if healthy < minimum {
@@ -110,7 +110,7 @@ pub(super) fn max_share(context: &LimitContext<'_>) -> Vec<Violation> {
             permitted: limit.to_string(),
             message,
             group: Some(impact.group),
-            ..context.violation(Reason::MaxShareExceeded, "maxSharePercent")
+            ..context.violation(ReasonCode::MaxShareExceeded, "maxSharePercent")
         };
         with_fewer_pods_remedy(context, &impact.faults, permitted, impact.size, violation)
     };
@@ -130,7 +130,7 @@ fn check_count(
     measured: u32,
     limit: Option<u32>,
     noun: &str,
-    reason: Reason,
+    reason: ReasonCode,
     name: &str,
 ) -> Option<Violation> {
     let limit = limit.filter(|limit| measured > *limit)?;
@@ -159,7 +159,7 @@ pub(super) fn max_pods(context: &LimitContext<'_>) -> Vec<Violation> {
         context.case.blast.pods,
         limit,
         "pod",
-        Reason::MaxPodsExceeded,
+        ReasonCode::MaxPodsExceeded,
         "maxPods",
     );
     if let (Some(violation), Some(limit)) = (&mut exceeded, limit) {
@@ -180,7 +180,7 @@ pub(super) fn max_nodes(context: &LimitContext<'_>) -> Vec<Violation> {
         context.case.blast.nodes,
         limit,
         "node",
-        Reason::MaxNodesExceeded,
+        ReasonCode::MaxNodesExceeded,
         "maxNodes",
     );
     violation.into_iter().collect()
@@ -194,7 +194,7 @@ pub(super) fn max_namespaces(context: &LimitContext<'_>) -> Vec<Violation> {
         reached,
         limit,
         "namespace",
-        Reason::MaxNamespacesExceeded,
+        ReasonCode::MaxNamespacesExceeded,
         "maxNamespaces",
     );
     violation.into_iter().collect()
@@ -234,7 +234,7 @@ fn unlistable_budgets_violation(context: &LimitContext<'_>, cause: &str) -> Opti
         ),
         remedy: "retry when PodDisruptionBudgets can be listed".to_owned(),
         group: Some(reached.impact.group),
-        ..context.violation(Reason::BudgetExceeded, "respectBudgets")
+        ..context.violation(ReasonCode::BudgetExceeded, "respectBudgets")
     })
 }
 
@@ -255,7 +255,7 @@ fn budget_violation(
             quantity(lost, "pod"),
             budget.namespace
         ),
-        ..context.violation(Reason::BudgetExceeded, "respectBudgets")
+        ..context.violation(ReasonCode::BudgetExceeded, "respectBudgets")
     };
     let groups = budget.pods.iter().map(|pod| context.inventory().pod(*pod).group);
     let mut reached = context.reached.iter();

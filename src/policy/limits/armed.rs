@@ -8,7 +8,7 @@ use crate::inventory::{Group, GroupId, Labels};
 use crate::policy::context::{ApplicableFault, LimitContext};
 use crate::policy::remedy::LargestFault;
 use crate::policy::spec::limits::{OptIn, OptInScope, Primary};
-use crate::policy::{Reason, Violation};
+use crate::policy::{ReasonCode, Violation};
 
 /// An experiment that matches nothing now stays armed until it ends. One that repeats on its own
 /// will also hit groups that have no pods now.
@@ -103,7 +103,7 @@ fn no_target_violation(context: &LimitContext<'_>) -> Violation {
     Violation {
         measured: "no pod now".to_owned(),
         permitted: "at least one pod".to_owned(),
-        ..context.violation(Reason::NoTarget, "protects")
+        ..context.violation(ReasonCode::NoTarget, "protects")
     }
 }
 
@@ -160,7 +160,10 @@ mod tests {
             json!({"optIn": {"label": "a", "value": "b"}}),
         ] {
             let violation = armed(minute, &[GroupId(0)]).single_violation(&strict);
-            assert_eq!((violation.reason, violation.group), (Reason::NoTarget, Some(GroupId(0))));
+            assert_eq!(
+                (violation.code(), violation.group),
+                (ReasonCode::NoTarget, Some(GroupId(0)))
+            );
         }
         armed(minute, &[GroupId(0)]).single_violation(&json!({"maxDuration": "59s"}));
         let violation = armed(Lifetime::Forever, &[]).single_violation(&json!({}));
@@ -178,7 +181,7 @@ mod tests {
         fixture.blast.faults[0].armed = false;
         fixture.assert_satisfies(&json!({}));
         let violation = fixture.single_violation(&json!({"protected": true}));
-        assert_eq!((violation.reason, violation.group), (Reason::NoTarget, Some(GroupId(0))));
+        assert_eq!((violation.code(), violation.group), (ReasonCode::NoTarget, Some(GroupId(0))));
         assert!(violation.message.contains("keeps running"), "{}", violation.message);
     }
 }

@@ -3,7 +3,7 @@
 use super::database::{DatabaseContext, check_each_database};
 use crate::policy::context::LimitContext;
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
-use crate::policy::{BackupProblem, Enforcement, Freshness, Reason, Violation};
+use crate::policy::{BackupProblem, Enforcement, Freshness, ReasonCode, Violation};
 
 pub(super) fn backup(context: &LimitContext<'_>) -> Vec<Violation> {
     let checks: [fn(DatabaseContext<'_>) -> Option<Violation>; 3] = [
@@ -32,8 +32,10 @@ fn violation<'a>(
     let problem = check(freshness, rule)?;
     let violation = db.violation(problem.reason, problem.limit);
     let enforcement = match (problem.reason, rule.on_unknown) {
-        (Reason::BackupUnknown, OnUnknown::Allow) => return None,
-        (Reason::BackupUnknown, OnUnknown::Warn) => violation.enforcement.min(Enforcement::Warn),
+        (ReasonCode::BackupUnknown, OnUnknown::Allow) => return None,
+        (ReasonCode::BackupUnknown, OnUnknown::Warn) => {
+            violation.enforcement.min(Enforcement::Warn)
+        }
         _ => violation.enforcement,
     };
     Some(Violation {
@@ -63,7 +65,7 @@ mod tests {
             "StatefulSet shop/ledger has no backup"
         );
         fixture.database_mut().backup = LastBackup::At("2026-11-20T07:59:59Z".parse().unwrap());
-        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupStale);
+        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupStale);
         let message_has = |fixture: &Fixture, text: &str| {
             fixture.single_violation(&limits).message.contains(text)
         };
@@ -75,16 +77,16 @@ mod tests {
         fixture.database_mut().backup = LastBackup::At("2026-11-21T10:05:00Z".parse().unwrap());
         fixture.assert_satisfies(&limits);
         fixture.database_mut().backup = LastBackup::At("2026-11-21T10:05:01Z".parse().unwrap());
-        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
+        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupUnknown);
     }
 
     #[test]
     fn point_in_time_recovery_can_be_required() {
         let limits = json!({"database": {"backup": {"requirePointInTime": true}}});
         let mut fixture = Fixture::database(3, 1);
-        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
+        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupUnknown);
         fixture.database_mut().recovery.log = LogArchive::Off;
-        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupStale);
+        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupStale);
         fixture.database_mut().recovery.log = LogArchive::Working;
         fixture.assert_satisfies(&limits);
         let until = |time: &str| LogArchive::Until(time.parse().unwrap());
@@ -95,7 +97,7 @@ mod tests {
         let idle = json!({"requirePointInTime": true, "maxArchiveLag": "2h"});
         fixture.assert_satisfies(&json!({"database": {"backup": idle}}));
         fixture.database_mut().recovery.log = until("2026-11-21T11:00:00Z");
-        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
+        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupUnknown);
     }
 
     #[test]

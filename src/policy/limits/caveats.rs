@@ -6,8 +6,7 @@ use super::stalls::write_stalls;
 use crate::inventory::Group;
 use crate::policy::context::LimitContext;
 use crate::policy::spec::added::Strictness;
-use crate::policy::violation::{WORKLOAD_UNRECOGNIZED, WRITES_CAN_STALL};
-use crate::policy::{PolicyCase, Reason, Violation};
+use crate::policy::{PolicyCase, ReasonCode, Violation};
 
 pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
     if context.policy.write_stalls == Strictness::Warn {
@@ -23,14 +22,13 @@ pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
     stalls
         .into_iter()
         .map(|stall| Violation {
-            own_reason: Some(WRITES_CAN_STALL.to_owned()),
             measured: "writes can stall".to_owned(),
             permitted: "no stall".to_owned(),
             message: stall.message,
             remedy: stall.remedy,
             field: stall.field,
             group: Some(stall.group),
-            ..context.violation(Reason::StandbysTooFew, "database.writeStalls")
+            ..context.violation(ReasonCode::WritesCanStall, "database.writeStalls")
         })
         .collect()
 }
@@ -44,13 +42,12 @@ pub(super) fn recognition(context: &LimitContext<'_>) -> Vec<Violation> {
         .iter()
         .filter(|reached| context.inventory().is_unrecognized(reached.impact.group))
         .map(|reached| Violation {
-            own_reason: Some(WORKLOAD_UNRECOGNIZED.to_owned()),
             measured: "not recognized".to_owned(),
             permitted: "recognized".to_owned(),
             message: unrecognized_message(reached.group),
             remedy: unrecognized_remedy(reached.group),
             group: Some(reached.impact.group),
-            ..context.violation(Reason::OptInMissing, "requireRecognition")
+            ..context.violation(ReasonCode::WorkloadUnrecognized, "requireRecognition")
         })
         .collect()
 }
@@ -69,14 +66,12 @@ fn unrecognized_remedy(group: &Group) -> String {
 /// Returns warnings about what an allowed verdict does not rule out, unless one of its violations
 /// already reports it.
 pub(crate) fn caveats(case: &PolicyCase<'_>, violations: &[Violation]) -> Vec<String> {
-    let is_reported = |reason: &str, group| {
-        violations
-            .iter()
-            .any(|found| found.built_in_reason() == reason && found.group == Some(group))
+    let is_reported = |code: ReasonCode, group| {
+        violations.iter().any(|found| found.code() == code && found.group == Some(group))
     };
     let mut warnings: Vec<String> = write_stalls(case)
         .into_iter()
-        .filter(|stall| !is_reported(WRITES_CAN_STALL, stall.group))
+        .filter(|stall| !is_reported(ReasonCode::WritesCanStall, stall.group))
         .map(|stall| stall.message)
         .collect();
     for id in case.blast.impacts.iter().map(|impact| impact.group) {
@@ -90,7 +85,7 @@ pub(crate) fn caveats(case: &PolicyCase<'_>, violations: &[Violation]) -> Vec<St
             );
         } else if case.experiment.declared
             && case.inventory.is_unrecognized(id)
-            && !is_reported(WORKLOAD_UNRECOGNIZED, id)
+            && !is_reported(ReasonCode::WorkloadUnrecognized, id)
         {
             warnings.push([unrecognized_message(group), unrecognized_remedy(group)].join("; "));
         }

@@ -7,7 +7,7 @@ use crate::calendar::format_duration;
 use crate::fault::{Action, Fault, Intensity};
 use crate::policy::context::LimitContext;
 use crate::policy::spec::limits::IntensityLimits;
-use crate::policy::{Reason, Violation};
+use crate::policy::{ReasonCode, Violation};
 
 /// An intensity value. Only values of the same variant are compared.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
@@ -109,7 +109,7 @@ fn check_dimension(
         remedy: format!("set the intensity to {permitted} or less"),
         permitted: permitted.to_string(),
         field: fault.field.clone(),
-        ..context.violation(Reason::IntensityExceeded, dimension.limit)
+        ..context.violation(ReasonCode::IntensityExceeded, dimension.limit)
     })
 }
 

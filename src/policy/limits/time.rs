@@ -8,7 +8,7 @@ use crate::fault::{Action, Lifetime};
 use crate::inventory::{ActiveExperiment, PastExperiment};
 use crate::policy::context::{ApplicableFault, LimitContext, ReachedGroup, starts_later};
 use crate::policy::spec::values::{ActionName, DurationString};
-use crate::policy::{Policy, Reason, Violation};
+use crate::policy::{Policy, ReasonCode, Violation};
 
 pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
     let Some(limit) = context.policy.limits.max_concurrent else {
@@ -34,7 +34,7 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
             ),
             remedy: "retry after the other experiments have ended".to_owned(),
             group: Some(reached.impact.group),
-            ..context.violation(Reason::ConcurrencyExceeded, "maxConcurrent")
+            ..context.violation(ReasonCode::ConcurrencyExceeded, "maxConcurrent")
         })
     });
     violations.collect()
@@ -91,7 +91,7 @@ fn interval_violation(context: &LimitContext<'_>, measured: &str, limit: Duratio
     Violation {
         measured: measured.to_owned(),
         permitted: format_duration(limit),
-        ..context.violation(Reason::IntervalTooShort, "minInterval")
+        ..context.violation(ReasonCode::IntervalTooShort, "minInterval")
     }
 }
 
@@ -237,8 +237,8 @@ fn check_duration(
     let (reason, measured) = match applicable.fault.lifetime {
         Lifetime::Instant | Lifetime::Never => return None,
         Lifetime::For(lasts) if lasts <= bound => return None,
-        Lifetime::For(lasts) => (Reason::DurationExceeded, Some(format_duration(lasts))),
-        Lifetime::Forever => (Reason::DurationMissing, None),
+        Lifetime::For(lasts) => (ReasonCode::DurationExceeded, Some(format_duration(lasts))),
+        Lifetime::Forever => (ReasonCode::DurationMissing, None),
     };
     let permitted = format_duration(bound);
     // A fault without a duration field has its own path there.
@@ -309,7 +309,7 @@ mod tests {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().lifetime = Lifetime::Forever;
         let violation = fixture.single_violation(&json!({"maxDuration": "24h"}));
-        assert_eq!(violation.reason, Reason::DurationMissing);
+        assert_eq!(violation.code(), ReasonCode::DurationMissing);
         for lifetime in [Lifetime::Instant, Lifetime::Never] {
             fixture.fault().lifetime = lifetime;
             fixture.assert_satisfies(&json!({"maxDuration": "1s"}));
@@ -321,7 +321,7 @@ mod tests {
         let fixture = Fixture::new(3, 1).with_live_experiment(None);
         fixture.assert_satisfies(&json!({"maxConcurrent": 2}));
         let violation = fixture.single_violation(&json!({"maxConcurrent": 1}));
-        assert_eq!(violation.reason, Reason::ConcurrencyExceeded);
+        assert_eq!(violation.code(), ReasonCode::ConcurrencyExceeded);
         assert!(
             violation.message.contains("PodChaos chaos-testing/other"),
             "{}",

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::inventory::Quorum;
 use crate::policy::context::{LimitContext, ReachedGroup};
 use crate::policy::remedy::LargestFault;
-use crate::policy::{Reason, Violation};
+use crate::policy::{ReasonCode, Violation};
 
 pub(super) fn max_units(context: &LimitContext<'_>) -> Vec<Violation> {
     let limits = context.policy.limits.database.as_ref();
@@ -57,7 +57,7 @@ fn violation(context: &LimitContext<'_>, units: &[ReachedGroup<'_>], limit: u32)
         field: largest.map(|it| it.selector_field()).unwrap_or_default(),
         remedy: format!("select members of at most {limit} of these units"),
         group: units.first().map(|reached| reached.impact.group),
-        ..context.violation(Reason::MaxUnitsExceeded, "database.maxUnits")
+        ..context.violation(ReasonCode::MaxUnitsExceeded, "database.maxUnits")
     }
 }
 
@@ -66,7 +66,7 @@ mod tests {
     use serde_json::json;
 
     use crate::inventory::Quorum;
-    use crate::policy::Reason;
+    use crate::policy::ReasonCode;
     use crate::policy::fixture::Fixture;
 
     #[test]
@@ -85,7 +85,7 @@ mod tests {
         fixture.group.unit = "shard-0".into();
         let second = fixture.impact().clone();
         fixture.blast.impacts.push(second);
-        assert_eq!(fixture.single_violation(&limits).reason, Reason::MaxUnitsExceeded);
+        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::MaxUnitsExceeded);
         fixture.impact().hits = 0;
         fixture.assert_satisfies(&limits);
     }

@@ -5,7 +5,7 @@ use crate::fault::{Effect, Mode, Tool};
 use crate::policy::context::LimitContext;
 use crate::policy::remedy::amount_field;
 use crate::policy::unlisted::UnlistedTarget;
-use crate::policy::{Reason, Violation};
+use crate::policy::{ReasonCode, Violation};
 
 pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
     let violation = |target: &UnlistedTarget<'_>| Violation {
@@ -22,7 +22,7 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
             }
             None => "limit the target to namespaces that are not protected".to_owned(),
         },
-        ..context.violation(Reason::ProtectedTarget, "protected")
+        ..context.violation(ReasonCode::ProtectedTarget, "protected")
     };
     context.unlisted.iter().map(violation).collect()
 }
@@ -34,7 +34,7 @@ pub(super) fn max_share(context: &LimitContext<'_>, limit: u32) -> Vec<Violation
             measured: percent.to_string(),
             permitted: limit.to_string(),
             message: format!("{percent}% of {} exceeds the limit of {limit}%", target.describe()),
-            ..context.violation(Reason::MaxShareExceeded, "maxSharePercent")
+            ..context.violation(ReasonCode::MaxShareExceeded, "maxSharePercent")
         };
         with_smaller_share(context, target, limit, violation)
     };
@@ -53,7 +53,7 @@ pub(super) fn min_healthy(context: &LimitContext<'_>, minimum: u32) -> Vec<Viola
                 "none of {} would remain, below the minimum of {minimum}",
                 target.describe()
             ),
-            ..context.violation(Reason::MinHealthyBreached, "minHealthy")
+            ..context.violation(ReasonCode::MinHealthyBreached, "minHealthy")
         })?;
         let limit = context.policy.limits.max_share_percent.unwrap_or(50);
         with_smaller_share(context, target, limit.min(99), violation)

@@ -1,6 +1,6 @@
 //! Validation of the names and reasons in a policy.
 
-use crate::policy::Reason;
+use crate::policy::ReasonCode;
 
 /// Required format of a name or a reason.
 pub(super) struct NameFormat {
@@ -23,7 +23,7 @@ pub(super) const NAME: NameFormat = NameFormat {
 
 /// Format of a custom reason.
 pub(super) const REASON: NameFormat = NameFormat {
-    is_valid: |text| is_reason(text) && Reason::ALL.iter().all(|reason| reason.name() != text),
+    is_valid: |text| is_reason(text) && !ReasonCode::is_reserved(text),
     expected: "a PascalCase identifier that is not one of firebreak's built-in reasons, such as \"OwnerMissing\"",
 };
 

@@ -232,7 +232,7 @@ impl Finding {
         }
         Self {
             reason: violation.reason_name().to_owned(),
-            explained: violation.built_in_reason(),
+            explained: violation.code().name(),
             weight: match violation.enforcement {
                 Enforcement::Audit => Severity::Note,
                 Enforcement::Warn => Severity::Warning,

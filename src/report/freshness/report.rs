@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::inventory::{LastBackup, LogArchive};
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
-use crate::policy::{BackupProblem, Freshness, Reason};
+use crate::policy::{BackupProblem, Freshness, ReasonCode};
 
 #[derive(Serialize)]
 pub(super) struct BackupsReport {
@@ -160,7 +160,7 @@ fn recovery_window(freshness: Freshness<'_>) -> RecoveryWindow {
 }
 
 fn problems(freshness: Freshness<'_>, rule: BackupRule) -> Vec<Problem> {
-    let is_unknown = |it: &BackupProblem| it.reason == Reason::BackupUnknown;
+    let is_unknown = |it: &BackupProblem| it.reason == ReasonCode::BackupUnknown;
     let database = freshness.database;
     let is_in_use =
         database.recovery.log != LogArchive::Off && database.backup != LastBackup::Never;

@@ -59,7 +59,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         }
         (_, Some((name, detail))) if late => transition.skip(&name, &detail),
         (_, None) if late => {
-            transition.skip("Unstable", "the target did not stay healthy for preflight.stableFor")
+            transition.skip("Unstable", "the target did not stay healthy for preflight.stableFor");
         }
         _ => transition.wait(poll_interval(transition.plan.stable_before)),
     }

@@ -141,7 +141,7 @@ impl ScenarioList {
             let path = format!("{field}.{name}");
             match map.get(*name) {
                 None => {
-                    self.add(FindingLevel::Error, &path, "required field is missing".to_owned())
+                    self.add(FindingLevel::Error, &path, "required field is missing".to_owned());
                 }
                 Some(value) => {
                     if let Some(error) = field_type.validate(value) {

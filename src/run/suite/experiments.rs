@@ -161,7 +161,7 @@ fn substitute(value: &mut Value, name: &str, namespace: &str) {
         }
         Value::Array(items) => items.iter_mut().for_each(|item| substitute(item, name, namespace)),
         Value::Object(fields) => {
-            fields.values_mut().for_each(|field| substitute(field, name, namespace))
+            fields.values_mut().for_each(|field| substitute(field, name, namespace));
         }
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
     }

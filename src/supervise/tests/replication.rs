@@ -4,6 +4,7 @@ use serde_json::json;
 
 use super::breach::{NONE, degraded_cnpg, find, limits, live_failure, reasons, strict};
 use super::{Cluster, database, labelled, network_policy, with_status};
+use crate::policy::ReasonCode;
 
 #[test]
 fn old_timeline_during_a_fault_is_no_breach() {
@@ -22,5 +23,20 @@ fn write_stall_is_a_breach_only_after_another_member_fails() {
         let found = find(&Cluster::new(&objects, &[labelled(&network_policy("cut"))]), &rules);
         let reason = found.first().map(|breach| breach.violation.reason_name());
         assert_eq!(reason, expected, "{states}");
+    }
+}
+
+#[test]
+fn write_stall_is_a_breach_where_every_member_writes() {
+    let rules = [limits(&json!({"database": {"writeStalls": "Deny", "state": "Any"}}))];
+    for (states, is_breach) in [("RrRRR", false), ("RrrRR", true)] {
+        let mut objects = database(states);
+        objects[5]["metadata"]["annotations"] =
+            json!({"firebreak.dev/database": "etcd", "firebreak.dev/synchronous": "all"});
+        let cluster = Cluster::new(&objects, &[labelled(&network_policy("cut"))]);
+        let found = find(&cluster, &rules);
+        let stalls =
+            found.iter().any(|breach| breach.violation.code() == ReasonCode::WritesCanStall);
+        assert_eq!(stalls, is_breach, "{states}: {found:?}");
     }
 }

@@ -8,7 +8,7 @@ use super::{
     paused, recorded, schedule, with_spec, with_status, workflow,
 };
 use crate::judge::{Decision, judge};
-use crate::policy::{PolicySet, Reason};
+use crate::policy::{PolicySet, ReasonCode, Violation};
 use crate::request::{Operation, Request, User};
 use crate::run::spec::stop::{StopState, StoppedObject};
 use crate::run::state::STOP_REASON;
@@ -93,7 +93,7 @@ fn cases() -> Vec<Case> {
 
 /// Judges an update during a stop, under a policy that denies all chaos. Returns the reasons of a
 /// denial.
-fn denial(old: &Value, new: &Value) -> Vec<Reason> {
+fn denial(old: &Value, new: &Value) -> Vec<ReasonCode> {
     let cluster = Cluster::with(&[old.clone(), emergency_stop(&json!({}))]);
     let policy = object(&json!({"apiVersion": super::FIREBREAK, "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": {"protected": true}}}));
@@ -105,7 +105,7 @@ fn denial(old: &Value, new: &Value) -> Vec<Reason> {
     let policies = PolicySet::compile([&policy]).unwrap();
     let verdict = judge(&cluster.inventory, &policies, &request, now());
     let violations = verdict.violations.iter().filter(|_| verdict.decision == Decision::Deny);
-    violations.map(|it| it.reason).collect()
+    violations.map(Violation::code).collect()
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn resume_patch_undoes_the_stop_and_is_denied_while_the_stop_exists() {
         };
         assert!(!method(&chaos).is_requested(&object(&after)), "{after}");
         assert_eq!(after["metadata"]["annotations"], json!({}));
-        assert!(denial(&before, &after).contains(&Reason::EmergencyStop), "{after}");
+        assert!(denial(&before, &after).contains(&ReasonCode::EmergencyStop), "{after}");
     }
 }
 

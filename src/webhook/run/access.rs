@@ -7,7 +7,7 @@ use tokio::time::Instant;
 use crate::admit::access::Requirement;
 use crate::fault::Permission;
 use crate::judge::{self, Verdict};
-use crate::policy::Reason;
+use crate::policy::ReasonCode;
 use crate::request::Request;
 use crate::webhook::recognition::Authorizer;
 
@@ -31,5 +31,5 @@ pub(crate) async fn access_denial(
         Some(error) => format!("failed to check whether you may {needed}: {error}"),
         None => format!("{}, so you must be allowed to {needed}", unmet.cause),
     };
-    Some(judge::forbid(request, Reason::AccountDenied, unmet.field, &cause))
+    Some(judge::deny_always(request, ReasonCode::AccountDenied, unmet.field, &cause))
 }

@@ -9,7 +9,7 @@ use crate::judge::{self, Verdict};
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{RUN_KIND, StoredRun, chaos_object_ref, firebreak_ref};
 use crate::object::Object;
-use crate::policy::Reason;
+use crate::policy::ReasonCode;
 use crate::request::{Operation, Request};
 use crate::run::pin;
 use crate::run::pin::{FENCE_ANNOTATION, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
@@ -74,7 +74,7 @@ impl Fence {
                 Some(Verdict::passed(request, "it is a part of a run, which was judged"))
             }
             FenceResult::Denied(reason) => {
-                Some(judge::forbid(request, Reason::NotOfItsRun, LABELS_FIELD, &reason))
+                Some(judge::deny_always(request, ReasonCode::NotOfItsRun, LABELS_FIELD, &reason))
             }
         }
     }
