@@ -56,20 +56,15 @@ pub(super) fn stop_target(object: &ObjectRef) -> String {
     format!("{}/{}/{}", kind.trim_end_matches('.'), object.namespace, object.name)
 }
 
-/// Adds the creator and the way to stop it to a serialized [`ChaosRow`].
+/// Describes live chaos, with its creator and the way to stop it.
 pub(super) fn describe(
-    mut row: Value,
+    live: &ChaosRow,
     existing: &ExistingChaos<'_>,
     snapshot: &Snapshot,
     source: &Source,
 ) -> Value {
-    let Some(chaos) = existing.iter().find(|chaos| {
-        let object = chaos.reference();
-        row["name"] == object.name
-            && row["namespace"] == object.namespace
-            && row["kind"] == object.kind
-            && row["apiVersion"] == object.api_version()
-    }) else {
+    let mut row = json!(live);
+    let Some(chaos) = existing.iter().find(|chaos| live.describes(chaos.reference())) else {
         return row;
     };
     let root = existing.root(chaos);
@@ -110,21 +105,20 @@ pub(super) struct DatabaseChaos<'s> {
     pub(super) pods: BTreeMap<&'s str, bool>,
 }
 
-/// Assigns serialized [`ChaosRow`]s, and the runs that have injected, to the databases of their pods.
+/// Assigns live chaos, and the runs that have injected, to the databases of their pods.
 pub(super) fn by_database<'s>(
-    rows: &'s [Value],
+    rows: &'s [ChaosRow],
     snapshot: &'s Snapshot,
 ) -> BTreeMap<GroupId, DatabaseChaos<'s>> {
     let inventory = &*snapshot.view.inventory;
     let mut found = BTreeMap::<_, DatabaseChaos<'_>>::new();
-    for (index, row) in rows.iter().enumerate().filter(|(_, row)| row["state"] != "Scheduled") {
-        let targets = row["targets"].as_array().into_iter().flatten();
-        for (namespace, pod) in targets.filter_map(|target| target.as_str()?.split_once('/')) {
+    for (index, row) in rows.iter().enumerate().filter(|(_, row)| !row.is_scheduled()) {
+        for (namespace, pod) in row.targets.iter().filter_map(|target| target.split_once('/')) {
             let Some(id) = database_of(namespace, pod, inventory) else {
                 continue;
             };
             let chaos = found.entry(id).or_default();
-            *chaos.pods.entry(pod).or_default() |= row["targetsRecorded"] == true;
+            *chaos.pods.entry(pod).or_default() |= row.targets_recorded;
             chaos.rows.push(index);
             chaos.rows.dedup();
         }

@@ -170,7 +170,6 @@ pub(super) fn table(snapshot: &Snapshot, params: &Params) -> Value {
     let coverage = Coverage::new(history.iter().map(|(run, _)| *run), inventory);
     let live =
         chaos_rows(snapshot.objects.iter().map(AsRef::as_ref), inventory, None, snapshot.now);
-    let live: Vec<_> = live.iter().map(|row| json!(row)).collect();
     let under_chaos = chaos::by_database(&live, snapshot);
     let found = all(inventory).filter(|(_, group)| {
         let engine = group.database.as_ref().map_or("", |database| &database.engine);
@@ -213,7 +212,7 @@ pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Opt
     let (id, _) = find(inventory, params.get("name"))?;
     let history = snapshot.records.history();
     let coverage = Coverage::new(history.iter().map(|(run, _)| *run), inventory);
-    let live: Vec<_> = chaos::rows(snapshot).iter().map(|row| json!(row)).collect();
+    let live = chaos::rows(snapshot);
     let own = chaos::by_database(&live, snapshot).remove(&id);
     let row = Row::new(id, snapshot, &coverage, own.is_some());
     let DatabaseChaos { rows, runs, pods } = own.unwrap_or_default();
@@ -225,6 +224,6 @@ pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Opt
     Some(json!({
         "database": row.describe(snapshot), "hit": pods, "recent": recent.collect::<Vec<_>>(),
         "open": runs.into_iter().map(chaos::describe_run).collect::<Vec<_>>(),
-        "chaos": params.page(&rows, PAGE_SIZE, |index| chaos::describe(live[*index].clone(), &existing, snapshot, source)),
+        "chaos": params.page(&rows, PAGE_SIZE, |index| chaos::describe(&live[*index], &existing, snapshot, source)),
     }))
 }

@@ -13,13 +13,28 @@ use super::{chaos, databases};
 use crate::admit::suite::grid;
 use crate::inventory::Inventory;
 use crate::report::databases::fleet::replicas;
-use crate::report::risks::report_of;
+use crate::report::risks::RisksReport;
+use crate::risk::Level;
+use crate::run::spec::suite::{ExperimentSuiteStatus, ProofState};
 
 const PAGE_SIZE: usize = 50;
-/// Worst first.
-const SEVERITIES: [&str; 5] = ["Critical", "High", "Medium", "Low", "Unknown"];
+
 /// The states of a database in a suite, worst first.
-const STATES: [&str; 6] = ["Failing", "CannotRun", "Running", "Due", "Waiting", "Proven"];
+const STATES: [ProofState; 6] = [
+    ProofState::Failing,
+    ProofState::CannotRun,
+    ProofState::Running,
+    ProofState::Due,
+    ProofState::Waiting,
+    ProofState::Proven,
+];
+
+/// A suite of one cluster.
+struct SuiteView {
+    name: String,
+    /// The error if the suite is invalid.
+    status: Result<ExperimentSuiteStatus, String>,
+}
 
 /// The data of one cluster at the time of a request.
 struct ClusterView<'a> {
@@ -69,7 +84,7 @@ impl ClusterView<'_> {
         Some(&self.snapshot.as_ref()?.view.inventory)
     }
 
-    fn risks(&self, all: &[Self]) -> Option<Value> {
+    fn risks(&self, all: &[Self]) -> Option<RisksReport<'_>> {
         let snapshot = self.snapshot.as_ref()?;
         let unread = Inventory::new_unavailable("a cluster was not read");
         let others: Vec<&Inventory> = all
@@ -78,7 +93,7 @@ impl ClusterView<'_> {
             .map(|other| other.inventory().unwrap_or(&unread))
             .collect();
         let namespace = snapshot.team.as_deref().unwrap_or_default();
-        Some(report_of(
+        Some(RisksReport::of(
             &snapshot.view.inventory,
             &snapshot.records,
             namespace,
@@ -87,21 +102,28 @@ impl ClusterView<'_> {
         ))
     }
 
-    /// Returns the status of each suite with its name, or the reason why they are unknown.
-    fn suites(&self) -> Result<Vec<Value>, String> {
+    /// Returns the suites, or the reason why they are unknown.
+    fn suites(&self) -> Result<Vec<SuiteView>, String> {
         let (source, snapshot) =
             self.cluster.source.get().zip(self.snapshot.as_ref()).ok_or_else(|| self.outage())?;
-        let suites = source.suites()?.into_iter().map(|suite| {
-            let mut status =
-                match grid(&suite, &snapshot.view.inventory, &snapshot.view.policies, snapshot.now)
-                {
-                    Ok(status) => json!(status),
-                    Err(error) => json!({"error": error}),
-                };
-            status["name"] = json!(suite.reference().name);
-            self.label(status)
+        let suites = source.suites()?.into_iter().map(|suite| SuiteView {
+            name: suite.reference().name.clone(),
+            status: grid(&suite, &snapshot.view.inventory, &snapshot.view.policies, snapshot.now),
         });
         Ok(suites.collect())
+    }
+
+    fn describe_suite(&self, suite: &SuiteView) -> Value {
+        let mut record = match &suite.status {
+            Ok(status) => json!(status),
+            Err(error) => json!({"error": error}),
+        };
+        record["name"] = json!(suite.name);
+        self.label(record)
+    }
+
+    fn describe_gap(&self, message: &str) -> Value {
+        self.label(json!({"message": message}))
     }
 
     fn outage(&self) -> String {
@@ -118,28 +140,21 @@ impl ClusterView<'_> {
     }
 }
 
-fn text<'v>(record: &'v Value, key: &str) -> &'v str {
-    record[key].as_str().unwrap_or_default()
-}
-
-fn take_list(record: &mut Value, key: &str) -> Vec<Value> {
-    record[key].as_array_mut().map(std::mem::take).unwrap_or_default()
-}
-
 fn overview(views: &[ClusterView<'_>], _: &Params) -> Value {
     let rows = views.iter().filter(|view| view.is_shown).map(|view| {
         let source = view.cluster.source.get();
         let counts = view.snapshot.as_ref().map(|snapshot| {
             let inventory = &snapshot.view.inventory;
             let live = chaos::rows(snapshot);
+            let suites: Option<Vec<Value>> = view.suites().ok().map(|suites| suites.iter().map(|suite| view.describe_suite(suite)).collect());
             json!({
                 "databases": databases::all(inventory).count(),
                 "degraded": databases::all(inventory).filter(|(_, group)| databases::is_degraded(group, inventory)).count(),
                 "chaos": live.len(), "breached": live.iter().filter(|row| row.has_breaches()).count(),
                 "runs": chaos::open_runs(snapshot).count(),
                 "stops": snapshot.stops.len(), "team": snapshot.team,
-                "risks": view.risks(views).map(|mut report| report["summary"].take()),
-                "suites": view.suites().ok(),
+                "risks": view.risks(views).map(|report| report.summary),
+                "suites": suites,
             })
         });
         view.label(json!({"problems": view.problems, "counts": counts, "hasPages": source.is_some(),
@@ -153,41 +168,31 @@ fn overview(views: &[ClusterView<'_>], _: &Params) -> Value {
 }
 
 fn risks(views: &[ClusterView<'_>], params: &Params) -> Value {
-    fn level(finding: &Value) -> &str {
-        if finding["accepted"].is_null() { text(finding, "severity") } else { "Accepted" }
-    }
-    let mut findings = Vec::new();
+    let mut rows = Vec::new();
     let mut gaps = Vec::new();
     for view in views.iter().filter(|view| view.is_shown) {
-        let mut report = view.risks(views).unwrap_or_else(|| json!({"gaps": [view.outage()]}));
-        findings.extend(
-            take_list(&mut report, "findings").into_iter().map(|finding| view.label(finding)),
-        );
-        gaps.extend(
-            take_list(&mut report, "gaps").iter().map(|gap| view.label(json!({"message": gap}))),
-        );
+        let Some(report) = view.risks(views) else {
+            gaps.push(view.describe_gap(&view.outage()));
+            continue;
+        };
+        gaps.extend(report.gaps.iter().map(|gap| view.describe_gap(gap)));
+        rows.extend(report.findings.into_iter().map(|row| (view, row)));
     }
     let mut counts = BTreeMap::<&str, usize>::new();
     let mut reasons = BTreeSet::new();
-    let mut shown = Vec::new();
-    for finding in &findings {
-        *counts.entry(level(finding)).or_default() += 1;
-        reasons.insert(text(finding, "reason"));
-        if params.finds(&["cluster", "namespace", "name"].map(|key| text(finding, key)))
-            && params.allows("severity", level(finding))
-            && params.allows("reason", text(finding, "reason"))
-        {
-            shown.push(finding);
-        }
+    for (_, row) in &rows {
+        *counts.entry(row.finding.level().name()).or_default() += 1;
+        reasons.insert(row.finding.reason.name());
     }
-    shown.sort_by_cached_key(|finding| {
-        SEVERITIES
-            .iter()
-            .position(|severity| *severity == level(finding))
-            .unwrap_or(SEVERITIES.len())
+    rows.retain(|(view, row)| {
+        params.finds(&[&view.cluster.name, &row.group.namespace, &row.group.name])
+            && params.allows("severity", row.finding.level().name())
+            && params.allows("reason", row.finding.reason.name())
     });
-    json!({"counts": counts, "reasons": reasons, "gaps": gaps,
-        "list": params.page(&shown, PAGE_SIZE, |finding| json!(finding))})
+    rows.sort_by_key(|(_, row)| row.finding.level());
+    let levels: Vec<&str> = Level::all().map(Level::name).collect();
+    json!({"levels": levels, "counts": counts, "reasons": reasons, "gaps": gaps,
+        "list": params.page(&rows, PAGE_SIZE, |(view, row)| view.label(json!(row)))})
 }
 
 fn coverage(views: &[ClusterView<'_>], params: &Params) -> Value {
@@ -195,21 +200,19 @@ fn coverage(views: &[ClusterView<'_>], params: &Params) -> Value {
     let mut rows = Vec::new();
     let mut gaps = Vec::new();
     for view in views.iter().filter(|view| view.is_shown) {
-        match view.suites() {
-            Ok(own) => suites.extend(own),
-            Err(message) => gaps.push(view.label(json!({"message": message}))),
+        let own = view.suites().inspect_err(|message| gaps.push(view.describe_gap(message)));
+        for mut suite in own.unwrap_or_default() {
+            let databases =
+                suite.status.as_mut().map(|status| std::mem::take(&mut status.databases));
+            let shown = databases.unwrap_or_default().into_iter().filter(|database| {
+                params.finds(&[&view.cluster.name, &database.namespace, &database.name])
+                    && params.allows("state", &format!("{:?}", database.state))
+            });
+            rows.extend(shown.map(|database| (suites.len(), database)));
+            suites.push(view.describe_suite(&suite));
         }
     }
-    for (index, suite) in suites.iter_mut().enumerate() {
-        rows.extend(take_list(suite, "databases").into_iter().map(|row| (index, row)));
-    }
-    rows.retain(|(index, row)| {
-        params.finds(&[text(&suites[*index], "cluster"), text(row, "namespace"), text(row, "name")])
-            && params.allows("state", text(row, "state"))
-    });
-    rows.sort_by_cached_key(|(_, row)| {
-        STATES.iter().position(|state| *state == text(row, "state"))
-    });
+    rows.sort_by_key(|(_, database)| STATES.iter().position(|state| *state == database.state));
     json!({"suites": suites, "gaps": gaps,
         "list": params.page(&rows, PAGE_SIZE, |(index, row)| json!({"suite": index, "database": row}))})
 }

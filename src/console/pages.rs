@@ -41,7 +41,7 @@ pub(super) fn now(snapshot: &Snapshot, source: &Source, params: &Params) -> Valu
     let filter = DenialFilter { since: now.checked_sub(WEEK).ok(), ..DenialFilter::default() };
     let all = || databases::all(&view.inventory);
     json!({
-        "chaos": params.page(&rows, PAGE_SIZE, |row| chaos::describe(json!(row), &existing, snapshot, source)),
+        "chaos": params.page(&rows, PAGE_SIZE, |row| chaos::describe(row, &existing, snapshot, source)),
         "breached": rows.iter().filter(|it| it.has_breaches()).count(),
         "open": open, "waiting": waiting,
         "blocked": blocked.map(|it| experiment(it)).collect::<Vec<_>>(),

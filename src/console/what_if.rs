@@ -24,6 +24,7 @@ use crate::report::{CheckResult, NotJudged, build_check_result};
 use crate::request::{Request, User};
 use crate::review::compare::{VerdictChange, VerdictPair, judge_both};
 use crate::review::objects::{ReviewInputs, is_chaos};
+use crate::run::spec::sanctioned::TargetRole;
 use crate::terminal::yaml_text::to_yaml;
 
 const MAX_OBJECTS: usize = 10;
@@ -227,14 +228,17 @@ fn probes(inventory: &Inventory) -> impl Iterator<Item = (String, Object)> {
         let is_primary = |id: &&PodId| databases::leaders(group).contains(id);
         let primary = group.members.iter().find(is_primary);
         let other = group.members.iter().find(|it| !is_primary(it));
-        let kills = [
-            ("the primary", primary),
-            (if primary.is_some() { "a replica" } else { "a member" }, other),
-        ];
+        let other_role = if primary.is_some() { TargetRole::Replicas } else { TargetRole::Any };
+        let kills = [(TargetRole::Primary, primary), (other_role, other)];
         kills.into_iter().filter_map(move |(role, id)| {
+            let victim = match role {
+                TargetRole::Primary => "the primary",
+                TargetRole::Replicas => "a replica",
+                TargetRole::Any => "a member",
+            };
             let object =
                 read(&KILL_ANY.manifest(group, inventory, &[*id?])).ok()?.manifests.pop()?.object;
-            Some((format!("Killing {role} of {}/{}", group.namespace, group.name), object))
+            Some((format!("Killing {victim} of {}/{}", group.namespace, group.name), object))
         })
     })
 }

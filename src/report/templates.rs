@@ -11,6 +11,7 @@ use minijinja::{AutoEscape, Environment, Error, HtmlEscape, Output, State, Value
 use super::formats::{junit, markdown};
 use crate::calendar::{format_age, format_measured};
 use crate::object::escape_invisible;
+use crate::risk::Severity;
 
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/src/report/assets");
 
@@ -29,6 +30,7 @@ static ENVIRONMENT: LazyLock<Environment<'static>> = LazyLock::new(|| {
     environment.add_filter("time", time);
     environment.add_filter("relative", relative);
     environment.add_filter("duration", duration);
+    environment.add_filter("severity_tone", severity_tone);
     environment
 });
 
@@ -55,6 +57,15 @@ fn escape(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value) -> Result<
             out.write_str(&HtmlEscape(&escape_invisible(&text)).to_string().replace("##", "#&#35;"))
         }
     }?)
+}
+
+/// Returns the CSS class of the badge for a severity.
+fn severity_tone(name: &str) -> &'static str {
+    match Severity::named(name).unwrap_or(Severity::Unknown) {
+        Severity::Critical | Severity::High => "bad",
+        Severity::Medium | Severity::Unknown => "warn",
+        Severity::Low => "info",
+    }
 }
 
 /// Formats a time in UTC.

@@ -8,20 +8,66 @@ use crate::run::spec::history::ReportedRun;
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::target;
 
-pub(super) const FAILOVER: &str = "Failover";
-pub(super) const MEMBER_LOSS: &str = "Member loss";
-const OTHER: &str = "Other";
+/// A kind of fault, by what it shows about a database.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FaultKind {
+    Failover,
+    MemberLoss,
+    Network,
+    Resources,
+    Disk,
+    Node,
+    Restore,
+    Other,
+}
 
-/// Kinds of fault, each with the starts of the names of its actions. The first match counts.
-const KINDS: [(&str, &[&str]); 7] = [
-    (FAILOVER, &[]),
-    (MEMBER_LOSS, &["Pod", "Container", "Scale"]),
-    ("Network", &["Network", "Dns"]),
-    ("Resources", &["Cpu", "Memory", "NodeStress"]),
-    ("Disk", &["Io", "Disk", "Block", "Volume"]),
-    ("Node", &["Node", "Machine"]),
-    (RESTORE, &[RESTORE]),
-];
+impl FaultKind {
+    const ALL: [Self; 8] = [
+        Self::Failover,
+        Self::MemberLoss,
+        Self::Network,
+        Self::Resources,
+        Self::Disk,
+        Self::Node,
+        Self::Restore,
+        Self::Other,
+    ];
+
+    /// Returns the kind of a run. Runs store their action as a string, and may be from any release.
+    fn of(run: &ReportedRun) -> Self {
+        let matches =
+            |kind: &Self| kind.action_prefixes().iter().any(|prefix| run.fault.starts_with(prefix));
+        let kind = Self::ALL.into_iter().find(matches).unwrap_or(Self::Other);
+        if kind == Self::MemberLoss && run.primary { Self::Failover } else { kind }
+    }
+
+    /// Returns the starts of the names of its actions. The first kind that matches counts.
+    fn action_prefixes(self) -> &'static [&'static str] {
+        match self {
+            Self::MemberLoss => &["Pod", "Container", "Scale"],
+            Self::Network => &["Network", "Dns"],
+            Self::Resources => &["Cpu", "Memory", "NodeStress"],
+            Self::Disk => &["Io", "Disk", "Block", "Volume"],
+            Self::Node => &["Node", "Machine"],
+            Self::Restore => &[RESTORE],
+            Self::Failover | Self::Other => &[],
+        }
+    }
+
+    /// Returns the name in reports, which is a stable API.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Failover => "Failover",
+            Self::MemberLoss => "Member loss",
+            Self::Network => "Network",
+            Self::Resources => "Resources",
+            Self::Disk => "Disk",
+            Self::Node => "Node",
+            Self::Restore => "Restore",
+            Self::Other => "Other",
+        }
+    }
+}
 
 /// The conclusive runs on each database or workload, newest first.
 pub(crate) struct Coverage<'r>(BTreeMap<GroupId, Vec<&'r ReportedRun>>);
@@ -57,26 +103,18 @@ impl<'r> Coverage<'r> {
         &self,
         group: GroupId,
         inventory: &Inventory,
-    ) -> Vec<(&'static str, Option<&'r ReportedRun>)> {
+    ) -> Vec<(FaultKind, Option<&'r ReportedRun>)> {
         let database = inventory.group(group).database.as_ref();
         let has_no_leader =
             database.is_some_and(|database| matches!(database.writer, Writer::Any { .. }));
-        KINDS
-            .iter()
-            .map(|(kind, _)| *kind)
-            .chain([OTHER])
-            .map(|kind| (kind, self.runs(group).iter().copied().find(|run| kind_of(run) == kind)))
-            .filter(|(kind, run)| {
-                run.is_some() || *kind != OTHER && !(*kind == FAILOVER && has_no_leader)
-            })
+        let last_run =
+            |kind| self.runs(group).iter().copied().find(|run| FaultKind::of(run) == kind);
+        let is_expected =
+            |kind| kind != FaultKind::Other && !(kind == FaultKind::Failover && has_no_leader);
+        FaultKind::ALL
+            .into_iter()
+            .map(|kind| (kind, last_run(kind)))
+            .filter(|(kind, run)| run.is_some() || is_expected(*kind))
             .collect()
-    }
-}
-
-fn kind_of(run: &ReportedRun) -> &'static str {
-    let found = KINDS.iter().find(|it| it.1.iter().any(|start| run.fault.starts_with(start)));
-    match found.map_or(OTHER, |it| it.0) {
-        MEMBER_LOSS if run.primary => FAILOVER,
-        kind => kind,
     }
 }

@@ -1,10 +1,10 @@
 //! Checks which kinds of fault a database has passed, and when.
 
-use super::coverage::{Coverage, FAILOVER, MEMBER_LOSS};
+use super::coverage::{Coverage, FaultKind};
 use super::finding::{Findings, Proof};
 use super::{Limits, Reason, Subject};
 use crate::policy::age_of;
-use crate::run::history::RESTORE;
+use crate::run::spec::sanctioned::TargetRole;
 use crate::run::spec::status::RunOutcome;
 
 const SCHEDULE: &str = "schedule these faults; `firebreak init suite` prints a suite to start with";
@@ -24,17 +24,20 @@ pub(super) fn check(
         }
     };
     // A finding proposes the experiment for its first kind, which should be the mildest.
-    results.sort_by_key(|(kind, _)| *kind != MEMBER_LOSS);
-    let targets =
-        if subject.group.size > 1 && !subject.primaries().is_empty() { "Replicas" } else { "Any" };
+    results.sort_by_key(|(kind, _)| *kind != FaultKind::MemberLoss);
+    let targets = if subject.group.size > 1 && !subject.primaries().is_empty() {
+        TargetRole::Replicas
+    } else {
+        TargetRole::Any
+    };
     for (kind, run) in results {
         let proof = match kind {
-            FAILOVER => Proof::Delete("Primary"),
-            MEMBER_LOSS => Proof::Delete(targets),
-            "Network" => Proof::Partition(targets, 1),
-            "Node" => Proof::Drain(1),
-            RESTORE => Proof::Restore,
-            _ => Proof::Library,
+            FaultKind::Failover => Proof::Delete(TargetRole::Primary),
+            FaultKind::MemberLoss => Proof::Delete(targets),
+            FaultKind::Network => Proof::Partition(targets, 1),
+            FaultKind::Node => Proof::Drain(1),
+            FaultKind::Restore => Proof::Restore,
+            FaultKind::Resources | FaultKind::Disk | FaultKind::Other => Proof::Library,
         };
         let (reason, evidence, fix) = match run {
             Some(run) if run.outcome != Some(RunOutcome::Passed) => (
@@ -46,7 +49,11 @@ pub(super) fn check(
                 ),
             ),
             // The findings about backups cover restores.
-            _ if kind == RESTORE || kind == FAILOVER && subject.group.size < 2 => continue,
+            _ if kind == FaultKind::Restore
+                || kind == FaultKind::Failover && subject.group.size < 2 =>
+            {
+                continue;
+            }
             Some(run)
                 if age_of(run.time.0, limits.now).is_some_and(|age| age <= limits.test_age) =>
             {
@@ -59,6 +66,7 @@ pub(super) fn check(
             ),
             None => (Reason::FaultNeverPassed, "no conclusive run".to_owned(), SCHEDULE.to_owned()),
         };
-        findings.add(reason, format!("{kind}: {evidence}")).about(kind).proof(proof).fix(fix);
+        let name = kind.name();
+        findings.add(reason, format!("{name}: {evidence}")).about(name).proof(proof).fix(fix);
     }
 }

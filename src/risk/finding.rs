@@ -12,6 +12,7 @@ use crate::inventory::{ACCEPT_RISK, Group, GroupId};
 use crate::policy::spec::{GROUP, VERSION};
 use crate::policy::{did_you_mean, nearest};
 use crate::run::sanctioned::{KIND, MAX_NAME_LEN};
+use crate::run::spec::sanctioned::TargetRole;
 
 /// One weakness of one database.
 pub(crate) struct Finding {
@@ -35,8 +36,8 @@ pub(crate) struct Acceptance {
 #[derive(Clone, Copy)]
 pub(crate) enum Proof {
     /// Cuts off this many of these `targets`, which is how a lost node looks to the others.
-    Partition(&'static str, u32),
-    Delete(&'static str),
+    Partition(TargetRole, u32),
+    Delete(TargetRole),
     Drain(u32),
     Restore,
     /// A fault that needs a chaos tool or an image.
@@ -46,9 +47,9 @@ pub(crate) enum Proof {
 impl Proof {
     pub(crate) fn describe(self, group: &Group) -> String {
         match self {
-            Self::Partition("Primary", _) => "cut off the primary".to_owned(),
+            Self::Partition(TargetRole::Primary, _) => "cut off the primary".to_owned(),
             Self::Partition(_, count) => format!("cut off {count} of its members"),
-            Self::Delete("Primary") => "delete the primary".to_owned(),
+            Self::Delete(TargetRole::Primary) => "delete the primary".to_owned(),
             Self::Delete(_) => "delete one member".to_owned(),
             Self::Drain(count) => format!("drain {count} of its members from their nodes"),
             Self::Restore => format!(
@@ -69,12 +70,13 @@ impl Proof {
             }
             Self::Delete(targets) => (targets, "podDelete", json!({"count": 1})),
             Self::Drain(count) => {
-                ("Any", "drain", json!({"count": count, "duration": "2m", "evict": true}))
+                (TargetRole::Any, "drain", json!({"count": count, "duration": "2m", "evict": true}))
             }
             Self::Restore | Self::Library => return None,
         };
-        let name = format!("{fault}-{}-{targets}-{}-{}", settings["count"], group.name, group.unit)
-            .to_lowercase();
+        let name =
+            format!("{fault}-{}-{targets:?}-{}-{}", settings["count"], group.name, group.unit)
+                .to_lowercase();
         let name = name[..name.floor_char_boundary(MAX_NAME_LEN)].trim_end_matches(['-', '.']);
         let mut manifest = json!({
             "apiVersion": format!("{GROUP}/{VERSION}"), "kind": KIND,
@@ -89,7 +91,31 @@ impl Proof {
     }
 }
 
+/// The severity of a finding, unless it is accepted. Worst first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Level {
+    Open(Severity),
+    Accepted,
+}
+
+impl Level {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
+        Severity::ALL.into_iter().map(Self::Open).chain([Self::Accepted])
+    }
+
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Open(severity) => severity.name(),
+            Self::Accepted => "Accepted",
+        }
+    }
+}
+
 impl Finding {
+    pub(crate) fn level(&self) -> Level {
+        if self.accepted.is_some() { Level::Accepted } else { Level::Open(self.reason.severity()) }
+    }
+
     /// Returns the key by which findings are sorted.
     pub(crate) fn rank(&self) -> (bool, Severity) {
         (self.accepted.is_some(), self.reason.severity())

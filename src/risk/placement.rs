@@ -10,6 +10,7 @@ use super::{Reason, Subject, healthy};
 use crate::fault::Mode;
 use crate::inventory::{CommitWait, GroupId, Inventory, Pod, PodId, SYNCHRONOUS};
 use crate::operators::{cnpg, values_at};
+use crate::run::spec::sanctioned::TargetRole;
 
 /// The replica clusters and sources that the databases of one cluster are linked with.
 #[derive(Default, Clone)]
@@ -104,7 +105,7 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
                 Reason::ReplicationUnknown,
                 "writes may stall, because its replication may be synchronous",
             )
-            .proof(Proof::Partition("Replicas", 1))
+            .proof(Proof::Partition(TargetRole::Replicas, 1))
             .fix(format!("declare the mode with the annotation `{SYNCHRONOUS}`"));
     }
 }
@@ -207,9 +208,9 @@ fn add_loss(
         format!("{}; this needs a {} for each member", spread_fix(subject, domain), domain.name())
     };
     let targets = match (subject.primaries(), loss.impact.primary) {
-        ([_, ..], true) if lost == 1 => "Primary",
-        ([_, ..], false) => "Replicas",
-        _ => "Any",
+        ([_, ..], true) if lost == 1 => TargetRole::Primary,
+        ([_, ..], false) => TargetRole::Replicas,
+        _ => TargetRole::Any,
     };
     findings
         .add(harm.reason(domain), format!("{place}: {}", subject.describe(loss)))

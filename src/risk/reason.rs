@@ -18,6 +18,11 @@ impl Severity {
     pub(crate) fn name(self) -> &'static str {
         ["Critical", "High", "Medium", "Low", "Unknown"][self as usize]
     }
+
+    /// Returns the severity of this name, in any case.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|severity| severity.name().eq_ignore_ascii_case(name))
+    }
 }
 
 macro_rules! reasons {

@@ -89,10 +89,7 @@ pub(crate) enum RisksFormat {
 }
 
 fn parse_severity(text: &str) -> Result<Severity, &'static str> {
-    Severity::ALL
-        .into_iter()
-        .find(|severity| severity.name().eq_ignore_ascii_case(text.trim()))
-        .ok_or("expected critical, high, medium, low or unknown")
+    Severity::named(text.trim()).ok_or("expected critical, high, medium, low or unknown")
 }
 
 fn parse_domain(text: &str) -> Result<(Domain, String), &'static str> {

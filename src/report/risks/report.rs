@@ -17,7 +17,7 @@ use crate::object::escape_to_one_line;
 use crate::report::VERSION;
 use crate::report::formats::location::RepoRoot;
 use crate::report::formats::{self, EntryStatus, Findings, ReportEntry};
-use crate::risk::{Copies, Finding, Limits, Severity, assess, linked_copies};
+use crate::risk::{Copies, Finding, Level, Limits, Severity, assess, linked_copies};
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
 use crate::run::spec::history::ReportedRun;
@@ -31,15 +31,15 @@ pub(super) type Selected<'i> = BTreeMap<GroupId, Option<&'i SourceLocation>>;
 pub(crate) struct RisksReport<'i> {
     version: &'static str,
     now: Timestamp,
-    pub(super) gaps: Vec<String>,
-    summary: Summary,
-    findings: Vec<Row<'i>>,
+    pub(crate) gaps: Vec<String>,
+    pub(crate) summary: Summary,
+    pub(crate) findings: Vec<Row<'i>>,
     #[serde(skip)]
     limits: Limits,
 }
 
 #[derive(Default, Serialize)]
-struct Summary {
+pub(crate) struct Summary {
     databases: usize,
     critical: usize,
     high: usize,
@@ -49,13 +49,13 @@ struct Summary {
     accepted: usize,
 }
 
-struct Row<'i> {
+pub(crate) struct Row<'i> {
     cluster: &'i str,
-    group: &'i Group,
+    pub(crate) group: &'i Group,
     source: Option<&'i SourceLocation>,
     /// Whether the database exists only as a manifest, so that its file identifies it.
     is_manifest: bool,
-    finding: Finding,
+    pub(crate) finding: Finding,
 }
 
 /// Returns the runs on record, or the reason why some may be missing. Without the CRDs there are none.
@@ -134,13 +134,13 @@ impl<'i> RisksReport<'i> {
             let Some(&source) = selected.get(&finding.group) else {
                 continue;
             };
-            *match finding.rank() {
-                (true, _) => &mut summary.accepted,
-                (_, Severity::Critical) => &mut summary.critical,
-                (_, Severity::High) => &mut summary.high,
-                (_, Severity::Medium) => &mut summary.medium,
-                (_, Severity::Low) => &mut summary.low,
-                (_, Severity::Unknown) => &mut summary.unknown,
+            *match finding.level() {
+                Level::Accepted => &mut summary.accepted,
+                Level::Open(Severity::Critical) => &mut summary.critical,
+                Level::Open(Severity::High) => &mut summary.high,
+                Level::Open(Severity::Medium) => &mut summary.medium,
+                Level::Open(Severity::Low) => &mut summary.low,
+                Level::Open(Severity::Unknown) => &mut summary.unknown,
             } += 1;
             let group = inventory.group(finding.group);
             let is_manifest = inventory.is_from_manifests();
@@ -154,7 +154,7 @@ impl<'i> RisksReport<'i> {
         if threshold == Severity::Unknown {
             return self.summary.unknown > 0 || !self.gaps.is_empty();
         }
-        self.findings.iter().any(|row| row.finding.rank() <= (false, threshold))
+        self.findings.iter().any(|row| row.finding.level() <= Level::Open(threshold))
     }
 
     pub(crate) fn write_table(&self, out: &mut dyn Write) -> io::Result<()> {
@@ -262,15 +262,12 @@ impl<'i> RisksReport<'i> {
 impl Row<'_> {
     fn cells(&self) -> [String; 6] {
         let Self { group, finding, .. } = self;
-        let severity = finding.reason.severity().name();
-        let (severity, detail) = match &finding.accepted {
-            Some(accepted) => {
-                ("Accepted", format!("until {}: {}", accepted.until, accepted.reason))
-            }
+        let detail = match &finding.accepted {
+            Some(accepted) => format!("until {}: {}", accepted.until, accepted.reason),
             None if finding.subjects.is_empty() => {
-                (severity, finding.evidence.first().cloned().unwrap_or_default())
+                finding.evidence.first().cloned().unwrap_or_default()
             }
-            None => (severity, finding.subjects.join(", ")),
+            None => finding.subjects.join(", "),
         };
         let origin = match self.source {
             Some(source) if self.is_manifest => source.to_string(),
@@ -280,7 +277,7 @@ impl Row<'_> {
             format!("{}/{} {}", group.namespace, group.name, group.unit).trim_end().to_owned();
         [
             origin,
-            severity.to_owned(),
+            finding.level().name().to_owned(),
             database,
             finding.reason.name().to_owned(),
             detail,

@@ -22,7 +22,7 @@ impl<'r> Coverage<'r> {
     ) -> Vec<LastResult<'r>> {
         self.last_runs(group, inventory)
             .into_iter()
-            .map(|(kind, run)| LastResult { kind, run })
+            .map(|(kind, run)| LastResult { kind: kind.name(), run })
             .collect()
     }
 }
