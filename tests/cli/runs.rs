@@ -14,6 +14,7 @@ use http::{Method, StatusCode, Uri};
 use serde_json::{Value, json};
 
 use crate::docs::report::{PAGE, assert_documented};
+use crate::support::api_server::{failure, serve};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::shop::assert_output;
 
@@ -91,12 +92,6 @@ fn discovery(path: &str) -> Option<Value> {
         .map(|(_, kind, name)| json!({"name": name, "kind": kind, "verbs": ["list", "watch"]}))
         .collect();
     (!resources.is_empty()).then(|| json!({"resources": resources}))
-}
-
-fn failure(status: StatusCode, reason: &str) -> (StatusCode, Value) {
-    let body = json!({"kind": "Status", "status": "Failure", "message": "no", "reason": reason,
-        "code": status.as_u16()});
-    (status, body)
 }
 
 fn denial(message: &str) -> (StatusCode, Value) {
@@ -194,10 +189,8 @@ impl TestCluster {
     /// `team`.
     async fn start() -> Self {
         let store = Arc::new(Mutex::new(Store::default()));
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let server = format!("http://{}", listener.local_addr().unwrap());
         let routes = Router::new().fallback(handle_request).with_state(Arc::clone(&store));
-        tokio::spawn(async { axum::serve(listener, routes).await });
+        let server = serve(routes).await;
         let dir = TempDir::with(&[("kubeconfig", &kubeconfig(&server))]);
         let cluster = Self { store, dir };
         let experiment = json!({"spec": {"hypothesis": "it holds", "native": {"podDelete": {}},

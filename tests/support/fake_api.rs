@@ -2,14 +2,13 @@
 //! path, each with a `resourceVersion`.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::convert::Infallible;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use axum::body::Body;
-use axum::http::{Method, Request, Response, StatusCode};
-use http_body_util::BodyExt as _;
+use http::{Method, StatusCode};
 use kube::Client;
 use serde_json::{Value, json};
+
+use super::api_server::{failure, in_process_client, is_in_collection, json_response};
 
 /// An in-memory API server.
 #[derive(Clone, Default)]
@@ -36,26 +35,19 @@ impl FakeApi {
     /// Returns a client for this server.
     pub(crate) fn client(&self) -> Client {
         let api = self.clone();
-        let service = tower::service_fn(move |request: Request<kube::client::Body>| {
+        in_process_client(move |request, body| {
             let api = api.clone();
             async move {
-                let (parts, body) = request.into_parts();
-                let body = body.collect().await.unwrap().to_bytes();
-                let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
                 if api.state().unresponsive {
                     std::future::pending::<()>().await;
                 }
                 // Yield so that other clients can run between a read and the write that depends on
                 // it.
                 tokio::task::yield_now().await;
-                let (status, response_body) = api.handle(&parts.method, parts.uri.path(), body);
-                let response_body = Body::from(response_body.to_string());
-                let mut response = Response::new(response_body);
-                *response.status_mut() = status;
-                Ok::<_, Infallible>(response)
+                let (status, body) = api.handle(&request.method, request.uri.path(), body);
+                json_response(status, &body)
             }
-        });
-        Client::new(service, "default")
+        })
     }
 
     /// Sets whether requests hang without a response.
@@ -129,11 +121,12 @@ impl FakeApi {
                 if !version.is_null() && *version != old["metadata"]["resourceVersion"] {
                     return failure(StatusCode::CONFLICT, "Conflict");
                 }
-                merge(&mut old, &body);
+                json_patch::merge(&mut old, &body);
                 old
             }
             (&Method::PATCH, Some(mut old)) => {
-                if !apply(&mut old, &body) {
+                let patch: json_patch::Patch = serde_json::from_value(body.clone()).unwrap();
+                if json_patch::patch(&mut old, &patch).is_err() {
                     return failure(StatusCode::UNPROCESSABLE_ENTITY, "Invalid");
                 }
                 old
@@ -169,61 +162,4 @@ impl State {
         self.objects.insert(path.to_owned(), object.clone());
         object
     }
-}
-
-/// Whether an object belongs to a collection, which may span all namespaces.
-fn is_in_collection(object: &str, list: &str) -> bool {
-    let Some((collection, _)) = object.rsplit_once('/') else {
-        return false;
-    };
-    let across_namespaces = || {
-        let (prefix, plural) = list.rsplit_once('/')?;
-        let namespaced = collection.strip_prefix(prefix)?.strip_prefix("/namespaces/")?;
-        namespaced.split_once('/').map(|(_, it)| it == plural)
-    };
-    collection == list || across_namespaces() == Some(true)
-}
-
-/// Applies a merge patch.
-fn merge(object: &mut Value, patch: &Value) {
-    let Some(fields) = patch.as_object() else {
-        *object = patch.clone();
-        return;
-    };
-    for (name, field) in fields {
-        merge(&mut object[name], field);
-    }
-}
-
-/// Applies a JSON Patch of `test` and `add` operations atomically.
-fn apply(object: &mut Value, patch: &Value) -> bool {
-    let mut patched = object.clone();
-    for operation in patch.as_array().unwrap() {
-        let path = operation["path"].as_str().unwrap();
-        if operation["op"] == "test" {
-            if patched.pointer(path) != Some(&operation["value"]) {
-                return false;
-            }
-            continue;
-        }
-        let (parent, name) = path.rsplit_once('/').unwrap();
-        let Some(parent) = patched.pointer_mut(parent) else {
-            return false;
-        };
-        parent[name] = operation["value"].clone();
-    }
-    *object = patched;
-    true
-}
-
-fn failure(status: StatusCode, reason: &str) -> (StatusCode, Value) {
-    let body = json!({
-        "apiVersion": "v1",
-        "kind": "Status",
-        "status": "Failure",
-        "message": reason,
-        "reason": reason,
-        "code": status.as_u16(),
-    });
-    (status, body)
 }

@@ -1,6 +1,7 @@
 //! Helpers that several groups of tests share.
 
 pub(crate) mod tls_client;
+pub(crate) mod api_server;
 pub(crate) mod command;
 pub(crate) mod fake_api;
 pub(crate) mod ports;

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use axum::body::Body;
-use axum::http::{Method, Request, Response, StatusCode};
+use axum::http::{Method, Response, StatusCode};
 use firebreak::controller::run::Scheduler;
 use firebreak::inventory::{Inventory, Origin};
 use firebreak::k8s::Clock;
@@ -16,12 +16,15 @@ use firebreak::k8s::ledger_store::KubeLedgerStore;
 use firebreak::k8s::view::{View, ViewSource};
 use firebreak::object::Object;
 use firebreak::policy::PolicySet;
-use http_body_util::BodyExt as _;
+use http::request::Parts;
 use jiff::Timestamp;
+use json_patch::merge;
 use kube::Client;
 use serde_json::{Value, json};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
+
+use crate::support::api_server::{self, in_process_client, is_in_collection, json_response};
 
 pub(crate) const GROUP: &str = "/apis/firebreak.dev/v1alpha1";
 pub(crate) const RUN: &str = "/apis/firebreak.dev/v1alpha1/namespaces/db/experimentruns/drill-now";
@@ -157,25 +160,18 @@ impl FakeCluster {
 
     pub(crate) fn client(&self) -> Client {
         let cluster = self.clone();
-        let service = tower::service_fn(move |request| {
-            let cluster = cluster.clone();
-            async move { Ok::<_, Infallible>(cluster.serve(request).await) }
-        });
-        Client::new(service, "default")
+        in_process_client(move |parts, body| cluster.clone().serve(parts, body))
     }
 
-    async fn serve(&self, request: Request<kube::client::Body>) -> Response<Body> {
-        let (parts, body) = request.into_parts();
+    async fn serve(self, parts: Parts, mut body: Value) -> Response<Body> {
         let path = parts.uri.path();
         let query = parts.uri.query().unwrap_or_default();
-        let body = body.collect().await.unwrap().to_bytes();
-        let mut body: Value = serde_json::from_slice(&body).unwrap_or(Value::Null);
         self.store().mutate(&parts.method, &mut body);
         // Yield to other tasks, and simulate request latency.
         let slow = self.store().slow_path.is_some_and(|it| path.contains(it));
         sleep(Duration::from_millis(if slow { 3_000 } else { 5 })).await;
         if parameter(query, "watch") == Some("true") {
-            return Response::new(Watch::open(self, path, query).into_body());
+            return Response::new(Watch::open(&self, path, query).into_body());
         }
         if let Some(log) = self.store().logs.get(path) {
             return Response::new(Body::from(log.clone()));
@@ -189,9 +185,7 @@ impl FakeCluster {
         if is_dropped {
             std::future::pending::<()>().await;
         }
-        let mut response = Response::new(Body::from(body.to_string()));
-        *response.status_mut() = status;
-        response
+        json_response(status, &body)
     }
 
     /// Makes the pods that were just recreated ready after their startup time.
@@ -396,13 +390,6 @@ impl Watch {
 fn parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
     let mut pairs = query.split('&').filter_map(|it| it.split_once('='));
     pairs.find(|it| it.0 == name).map(|it| it.1)
-}
-
-/// Whether an object belongs to a collection, which covers one namespace or all.
-fn is_in_collection(path: &str, collection: &str) -> bool {
-    let (group, plural) = collection.rsplit_once('/').unwrap();
-    let mut parts = path.rsplitn(3, '/').skip(1);
-    parts.next() == Some(plural) && parts.next().is_some_and(|it| it.starts_with(group))
 }
 
 fn is_in_view(path: &str) -> bool {
@@ -634,28 +621,9 @@ fn has_overlong_label(object: &Value) -> bool {
     values.any(|it| it.as_str().is_some_and(|it| it.len() > 63))
 }
 
-fn merge(object: &mut Value, patch: &Value) {
-    let Some(fields) = patch.as_object() else {
-        *object = patch.clone();
-        return;
-    };
-    if !object.is_object() {
-        *object = json!({});
-    }
-    for (name, field) in fields {
-        if field.is_null() {
-            object.as_object_mut().unwrap().remove(name);
-        } else {
-            merge(&mut object[name], field);
-        }
-    }
-}
-
 fn failure(code: u16) -> (StatusCode, Value) {
     let reason = if code == 404 { "NotFound" } else { "Conflict" };
-    let body = json!({"apiVersion": "v1", "kind": "Status", "status": "Failure", "message": "no",
-        "reason": reason, "code": code});
-    (StatusCode::from_u16(code).unwrap(), body)
+    api_server::failure(StatusCode::from_u16(code).unwrap(), reason)
 }
 
 fn denial(code: u16, reasons: &[&str]) -> (StatusCode, Value) {

@@ -13,9 +13,11 @@ use firebreak::k8s::watch::{Watch, WatchSettings};
 use firebreak::object::Object;
 use futures::FutureExt as _;
 use futures::channel::mpsc::{UnboundedSender, unbounded};
-use http::{HeaderMap, Method, Request, Response, StatusCode};
+use http::{HeaderMap, Method, Response, StatusCode};
 use kube::Client;
 use serde_json::{Value, json};
+
+use crate::support::api_server;
 
 type Line = Result<Bytes, std::io::Error>;
 
@@ -124,11 +126,13 @@ impl FakeWatchApi {
     /// Returns an in-process client that uses no socket.
     pub(crate) fn client(&self) -> Client {
         let fake = self.clone();
-        let service = tower::service_fn(move |request: Request<kube::client::Body>| {
+        api_server::in_process_client(move |request, _| {
             let fake = fake.clone();
-            async move { fake.handle(request.method(), &request.uri().to_string()).await }
-        });
-        Client::new(service, "default")
+            async move {
+                let Ok(response) = fake.handle(&request.method, &request.uri.to_string()).await;
+                response
+            }
+        })
     }
 
     /// Starts a `Watch` on this server, and sends a bookmark every minute.
@@ -153,10 +157,8 @@ impl FakeWatchApi {
     /// Also serves on a TCP socket. Returns a kubeconfig whose context `here` points to it, and
     /// whose context `away` is unreachable.
     pub(crate) async fn listen(&self) -> String {
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let server = format!("http://{}", listener.local_addr().unwrap());
         let routes = Router::new().fallback(handle_tcp).with_state(self.clone());
-        tokio::spawn(async { axum::serve(listener, routes).await });
+        let server = api_server::serve(routes).await;
         let cluster =
             |name: &str, server: &str| json!({"name": name, "cluster": {"server": server}});
         let context =
@@ -375,7 +377,6 @@ impl FakeWatchApi {
     }
 
     /// Handles a request.
-    #[expect(clippy::too_many_lines, reason = "one branch for each simulated failure")]
     pub(crate) async fn handle(
         &self,
         method: &Method,
@@ -574,7 +575,5 @@ fn status_response(code: u16, message: &str) -> Response<Body> {
 }
 
 fn json_response(code: u16, body: &Value) -> Response<Body> {
-    let mut response = Response::new(Body::from(format!("{body}\n")));
-    *response.status_mut() = StatusCode::from_u16(code).unwrap();
-    response
+    api_server::json_response(StatusCode::from_u16(code).unwrap(), body)
 }
