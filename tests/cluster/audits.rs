@@ -94,7 +94,6 @@ fn patch_policy(cluster: &TestCluster, namespace: &str, healthy: usize) {
     until("the policy is patched", || cluster.request("PATCH", path, Some(&patch)));
 }
 
-#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 fn check_report_lifecycle(cluster: &TestCluster, dialect: &ReportApi) {
     let scopes = ["Namespaced", "Cluster"];
     let kinds = dialect.kinds.into_iter().zip(scopes);

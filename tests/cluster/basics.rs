@@ -1,10 +1,12 @@
 //! Tests of the test cluster itself.
 
 use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use crate::harness::crds::{FAMILIES, upstream_crd_dirs};
 use crate::harness::{TestCluster, until};
 use crate::playground::example_world;
+use crate::support::pool::Pool;
 use crate::upstream;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use serde_json::Value;
@@ -109,4 +111,26 @@ pub(crate) fn stub_crds_match_the_upstream_crds(_: &TestCluster) {
             assert_eq!(status.is_object(), family.status, "{name}");
         }
     }
+}
+
+pub(crate) fn failed_test_leaves_nothing_for_the_next(cluster: &TestCluster) {
+    let pool = Pool::new(cluster.control_plane().binaries().clone(), 1);
+    let has_leftover = |cluster: &TestCluster| {
+        cluster.kubectl(&["get", "namespaces", "--output=name"]).succeeds().contains("leftover")
+    };
+    pool.run(|cluster| cluster.ensure_namespace("leftover"));
+    let mut logs = None;
+    let failed = catch_unwind(AssertUnwindSafe(|| {
+        pool.run(|cluster| {
+            logs = has_leftover(cluster).then(|| cluster.dir().to_owned());
+            resume_unwind(Box::new("a deliberate failure"));
+        });
+    }));
+    let mut is_left = true;
+    pool.run(|cluster| is_left = has_leftover(cluster));
+    pool.shutdown(false);
+    assert!(failed.is_err(), "the failure should reach the test harness");
+    assert!(!is_left);
+    let logs = logs.expect("a test that passes should hand its cluster on");
+    std::fs::remove_dir_all(logs).expect("the logs of the failed test should be kept");
 }

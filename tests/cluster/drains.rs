@@ -68,7 +68,6 @@ const TRUSTED_USERS: [&str; 7] = [
     "system:serviceaccount:chaos-mesh:chaos-controller-manager",
 ];
 
-#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster: &TestCluster) {
     cluster.ensure_nodes();
     cluster.create_stateful_set(OTHER_NAMESPACE, TERMINATING_SET, 1);

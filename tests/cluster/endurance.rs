@@ -293,7 +293,8 @@ async fn run_client(shared: Arc<Shared>, client: Client, namespace: String) {
         let response =
             response.unwrap_or_else(|_| Err(format!("no response within {REQUEST_TIMEOUT:?}")));
         let latency = started.elapsed();
-        let is_steady = outages % 2 == 0 && shared.outages.load(Ordering::SeqCst) == outages;
+        let is_steady =
+            outages.is_multiple_of(2) && shared.outages.load(Ordering::SeqCst) == outages;
         lock(&shared.tally).record(Outcome::classify(response, *denied), latency, is_steady);
         if *stored && denied.is_none() {
             let object_path = format!("{path}/{mode}-{duration}");

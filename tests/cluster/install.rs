@@ -50,7 +50,6 @@ pub(crate) fn single_manifest_installs_and_uninstalls_everything(cluster: &TestC
     assert!(error.contains("NotFound"), "{error}");
 }
 
-#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 pub(crate) fn cluster_works_and_restarts_while_webhook_is_down(cluster: &TestCluster) {
     cluster.ensure_nodes();
     cluster.ensure_namespace("install");
@@ -161,7 +160,6 @@ pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
     remove(cluster);
 }
 
-#[expect(clippy::too_many_lines, reason = "two tables of permissions")]
 pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
     cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
     let own_namespace = "--namespace=firebreak";

@@ -63,6 +63,7 @@ mod install;
 mod kill_loop;
 mod latency;
 mod support;
+mod tiers;
 mod tool_authorization;
 mod tool_failures;
 mod native_faults;
@@ -104,6 +105,8 @@ use std::time::{Duration, Instant};
 use harness::{Binaries, TestCluster, lock};
 use libtest_mimic::{Arguments, Trial};
 use support::concurrent::{ConcurrentTest, ConcurrentTests};
+use support::pool::Pool;
+use tiers::Tier;
 
 /// A named test or command that needs a cluster.
 type Test = (&'static str, fn(&TestCluster));
@@ -119,7 +122,7 @@ macro_rules! tests {
 const TESTS: &[Test] = tests! {
     basics: credentials_authenticate_as_the_right_user, stateful_set_recreates_a_deleted_pod,
         objects_survive_etcd_and_api_server_restarts, stub_crds_match_the_upstream_crds,
-        loaded_snapshot_is_not_changed_by_controllers;
+        loaded_snapshot_is_not_changed_by_controllers, failed_test_leaves_nothing_for_the_next;
     agreement: api_server_and_cli_agree_on_every_example;
     peers: both_check_the_spec_but_only_firebreak_checks_the_impact,
         validating_admission_policies_deny_what_they_can_express;
@@ -189,7 +192,7 @@ const TESTS: &[Test] = tests! {
     playground: library_runs_and_example_database_recovers_from_pod_deletion;
 };
 
-/// Tests that run concurrently on one cluster, after all others.
+/// Tests that run concurrently on a cluster of their own.
 const CONCURRENT_TESTS: &[ConcurrentTest] = tests! {
     scheduling: deleted_pod_recovers_and_recovery_is_measured,
         chaos_with_forged_run_labels_is_denied, deleted_run_is_aborted_and_cleaned_up,
@@ -217,46 +220,6 @@ const UPSTREAM_TESTS: &[Test] = tests! {
     restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
 };
 
-/// Name prefixes of the tests that `FIREBREAK_TIER=short` leaves to `FIREBREAK_TIER=long`. None
-/// is named among the invariants in `docs/dev/architecture.md`.
-const LONG_TESTS: &[&str] = &[
-    "backup_lifecycle::",
-    "backup_objects::",
-    "backups::",
-    "basics::",
-    "client_auth::",
-    "controllers::experiment_is_not",
-    "controllers::failed_authorization",
-    "controllers::only_declared",
-    "controllers::operators_delete",
-    "controllers::repeated_denials",
-    "controllers::tenant_with",
-    "doctor::",
-    "end_to_end::admitted_chaos",
-    "gitops::",
-    "install::chart_matches",
-    "install::overlays",
-    "install::service_account",
-    "install::single_manifest",
-    "install::webhooks_are",
-    "native_faults::stress_pod",
-    "peers::",
-    "playground::",
-    "policy_forms::",
-    "profiles::",
-    "quick_start::",
-    "reservations::concurrent_creations",
-    "reservations::dry_runs",
-    "reservations::orphaned",
-    "roles::",
-    "scheduling::emergency_stop",
-    "storage::",
-    "suites::",
-    "fleet::",
-    "risks::",
-    "version::",
-];
-
 /// Commands that use a cluster but are not tests.
 const COMMANDS: &[Test] = &[
     ("playground", playground::run),
@@ -279,7 +242,11 @@ fn main() -> ExitCode {
         return run_command(*command);
     }
     let mut arguments = Arguments::from_args();
-    arguments.skip.extend(other_tier().map(str::to_owned));
+    if let Some(tier) = Tier::selected() {
+        let exclusive = TESTS.iter().map(|(name, _)| *name);
+        let names = exclusive.chain(CONCURRENT_TESTS.iter().map(|(name, _)| *name));
+        arguments.skip.extend(names.filter(|name| !tier.has(name)).map(str::to_owned));
+    }
     let selected_concurrent =
         CONCURRENT_TESTS.iter().filter(|(name, _)| is_selected(&arguments, name));
     let concurrent = ConcurrentTests::new(selected_concurrent.copied().collect());
@@ -290,41 +257,25 @@ fn main() -> ExitCode {
     } else {
         Binaries::find()
     };
-    let missing = binaries.as_ref().err().cloned();
-    if let (Some(missing), true) = (&missing, selected > 0 && !arguments.list) {
-        println!("NO TEST CLUSTER AVAILABLE: {missing}");
-    }
-    if let Ok(binaries) = binaries {
-        support::pool::start(&binaries, support::pool::size(selected));
-    }
-    // Each test has exclusive use of a cluster.
-    arguments.test_threads = Some(support::pool::size(selected));
+    let size = support::pool::size(selected);
+    let pool = Arc::new(binaries.map(|binaries| Pool::new(binaries, size)));
+    arguments.test_threads = Some(size);
     let concurrent = Arc::new(concurrent);
-    let shared = CONCURRENT_TESTS.iter().map(|(name, _)| {
+    let mut shared = CONCURRENT_TESTS.iter().map(|(name, _)| {
         let concurrent = Arc::clone(&concurrent);
-        trial(name, missing.clone(), move |cluster| {
-            concurrent.wait(name, cluster);
-        })
+        trial(name, &arguments, &pool, move |pool| concurrent.wait(name, pool))
     });
-    let trials = TESTS.iter().map(|(name, test)| trial(name, missing.clone(), *test));
-    let conclusion = libtest_mimic::run(&arguments, trials.chain(shared).collect());
-    support::pool::shutdown(conclusion.has_failed());
+    let exclusive =
+        TESTS.iter().map(|(name, test)| trial(name, &arguments, &pool, |pool| pool.run(*test)));
+    // Waiting for one concurrent test starts them all, so the others have ended when their turn comes.
+    let first = shared.next();
+    let trials = first.into_iter().chain(exclusive).chain(shared);
+    let conclusion = libtest_mimic::run(&arguments, trials.collect());
+    if let Ok(pool) = &*pool {
+        pool.shutdown(conclusion.has_failed());
+    }
     print_durations();
     conclusion.exit_code()
-}
-
-/// Returns the tests that `FIREBREAK_TIER` leaves out.
-fn other_tier() -> impl Iterator<Item = &'static str> {
-    let skips_long = match std::env::var("FIREBREAK_TIER").as_deref() {
-        Err(_) => None,
-        Ok("short") => Some(true),
-        Ok("long") => Some(false),
-        Ok(other) => panic!("FIREBREAK_TIER is {other:?}, expected short or long"),
-    };
-    let exclusive = TESTS.iter().map(|(name, _)| *name);
-    exclusive.chain(CONCURRENT_TESTS.iter().map(|(name, _)| *name)).filter(move |name| {
-        skips_long == Some(LONG_TESTS.iter().any(|prefix| name.starts_with(prefix)))
-    })
 }
 
 fn print_durations() {
@@ -338,7 +289,7 @@ fn print_durations() {
 fn run_command(command: fn(&TestCluster)) -> ExitCode {
     match Binaries::find() {
         Ok(binaries) => {
-            let cluster = TestCluster::start(binaries, 0);
+            let cluster = TestCluster::start(binaries);
             command(&cluster);
             cluster.shutdown(false);
             ExitCode::SUCCESS
@@ -352,24 +303,33 @@ fn run_command(command: fn(&TestCluster)) -> ExitCode {
 
 fn trial(
     name: &'static str,
-    missing: Option<String>,
-    test: impl FnOnce(&'static TestCluster) + Send + 'static,
+    arguments: &Arguments,
+    pool: &Arc<Result<Pool, String>>,
+    test: impl FnOnce(&Pool) + Send + 'static,
 ) -> Trial {
-    let required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-    let lacks_browser = name.starts_with("console::") && !console::has_browser();
-    let ignored =
-        (missing.is_some() && !required) || lacks_browser || is_ignored_for_upstream(name);
-    let run = move || match missing {
-        None => {
-            let cluster = support::pool::take();
-            let started = Instant::now();
-            test(*cluster);
-            lock(&DURATIONS).push((started.elapsed(), name));
-            Ok(())
-        }
-        Some(missing) => Err(missing.into()),
+    let skipped = skip_reason(name, pool.as_ref().as_ref().err());
+    if let Some(reason) = skipped.filter(|_| !arguments.list && is_selected(arguments, name)) {
+        // `tests/runner` reads this line.
+        println!("skipped {name}: {reason}");
+    }
+    let pool = Arc::clone(pool);
+    let run = move || {
+        let started = Instant::now();
+        test(pool.as_ref().as_ref()?);
+        lock(&DURATIONS).push((started.elapsed(), name));
+        Ok(())
     };
-    Trial::test(name, run).with_ignored_flag(ignored)
+    Trial::test(name, run).with_ignored_flag(skipped.is_some())
+}
+
+/// Returns why a test does not run. `missing` is the reason why there is no control plane.
+fn skip_reason<'a>(name: &str, missing: Option<&'a String>) -> Option<&'a str> {
+    let is_required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
+    match missing {
+        Some(missing) if !is_required => Some(missing),
+        _ if name.starts_with("console::") && !console::has_browser() => Some("needs chromium"),
+        _ => is_ignored_for_upstream(name).then_some("needs upstream"),
+    }
 }
 
 /// Whether a test needs upstream data that is missing, and that `FIREBREAK_UPSTREAM` does not

@@ -13,6 +13,7 @@ use crate::harness::replicas::ReplicaSettings;
 use crate::harness::webhook::HOST;
 use crate::harness::{TestCluster, until, within};
 use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT, review_cases};
+use crate::tiers::Tier;
 
 const SECRET: &str = "firebreak-tls";
 const NAMESPACE_FLAG: &str = "--namespace=firebreak";
@@ -28,7 +29,8 @@ fn settings(server_ca: Option<&TestCa>) -> ReplicaSettings<'_> {
 fn min_reviews() -> usize {
     let configured = env::var("FIREBREAK_REVIEWS").ok();
     let configured = configured.map(|text| text.parse().expect("FIREBREAK_REVIEWS is a number"));
-    configured.unwrap_or(20_000) / 2
+    let default = if Tier::selected() == Some(Tier::Short) { 2_000 } else { 20_000 };
+    configured.unwrap_or(default) / 2
 }
 
 /// Upper bound on a replica's memory use for a small cluster, in KiB.

@@ -100,7 +100,7 @@ fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
 }
 
 pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
-    for release in ["6695b20", "f56bf154"] {
+    for release in ["61910003", "f56bf154", "6695b20"] {
         upgrade_from(cluster, &format!("tests/data/released/{release}/install.yaml"));
     }
 }

@@ -66,7 +66,7 @@ impl ControlPlane {
         }
     }
 
-    pub(super) fn binaries(&self) -> &Binaries {
+    pub(crate) fn binaries(&self) -> &Binaries {
         &self.binaries
     }
 

@@ -43,8 +43,8 @@ pub(crate) use kubectl::{Kubectl, KubectlOutput};
 pub(crate) use process::Process;
 pub(crate) use until::{WAIT_TIMEOUT, assert_stays, is_timeout, retry_timeouts, until, within};
 
-/// Number of the next temporary cluster. Pooled clusters have lower numbers.
-static NEXT_TEMPORARY: AtomicUsize = AtomicUsize::new(99);
+/// Number of the next cluster of this test run.
+static NEXT_NUMBER: AtomicUsize = AtomicUsize::new(0);
 
 /// A running control plane, with helpers for tests.
 pub(crate) struct TestCluster {
@@ -63,11 +63,10 @@ pub(crate) struct TestCluster {
 }
 
 impl TestCluster {
-    /// Starts a cluster and waits until it is ready. `number` distinguishes the clusters of one
-    /// test run.
-    pub(crate) fn start(binaries: Binaries, number: usize) -> Self {
+    /// Starts a cluster and waits until it is ready.
+    pub(crate) fn start(binaries: Binaries) -> Self {
         let started = Instant::now();
-        let dir = create_cluster_dir(number);
+        let dir = create_cluster_dir(NEXT_NUMBER.fetch_add(1, Ordering::Relaxed));
         let control_plane = ControlPlane::start(&dir, binaries);
         let admin = control_plane.cert_kubeconfig("admin", Some("system:masters"));
         let cluster = Self {
@@ -95,8 +94,7 @@ impl TestCluster {
     /// Runs `test` on a new cluster, which is then discarded with everything in it. Starting a
     /// cluster is faster than cleaning up a full one.
     pub(crate) fn with_temporary_cluster(&self, test: impl FnOnce(&Self)) {
-        let number = NEXT_TEMPORARY.fetch_add(1, Ordering::Relaxed);
-        let temporary = Self::start(self.control_plane.binaries().clone(), number);
+        let temporary = Self::start(self.control_plane.binaries().clone());
         let result = catch_unwind(AssertUnwindSafe(|| test(&temporary)));
         temporary.shutdown(result.is_err());
         if let Err(failure) = result {

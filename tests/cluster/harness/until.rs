@@ -7,6 +7,13 @@ use std::time::{Duration, Instant};
 /// Default timeout of a wait. It is long because a busy host sometimes stalls.
 pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_mins(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
+const MAX_POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// Sleeps after a poll that began at `started`. A poll that starts kubectl would otherwise keep a
+/// core busy, and slow down what it waits for.
+fn pause_after_poll(started: Instant) {
+    thread::sleep((started.elapsed() * 3).clamp(POLL_INTERVAL, MAX_POLL_INTERVAL));
+}
 
 /// Polls until `poll` returns `Ok`. Panics with the last error after [`WAIT_TIMEOUT`].
 pub(crate) fn until<T, E: Display>(condition: &str, poll: impl FnMut() -> Result<T, E>) -> T {
@@ -21,12 +28,13 @@ pub(crate) fn within<T, E: Display>(
 ) -> T {
     let started = Instant::now();
     loop {
+        let polled = Instant::now();
         match poll() {
             Ok(value) => return value,
             Err(error) if started.elapsed() > timeout => {
                 panic!("timed out after {timeout:?} waiting for: {condition}; last result: {error}")
             }
-            Err(_) => thread::sleep(POLL_INTERVAL),
+            Err(_) => pause_after_poll(polled),
         }
     }
 }

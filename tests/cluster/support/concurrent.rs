@@ -8,6 +8,7 @@ use std::thread::{self, JoinHandle};
 
 use crate::harness::{TestCluster, lock};
 use crate::support::guarded::GUARDED_NAMESPACE;
+use crate::support::pool::Pool;
 use crate::support::runs::RunFixture;
 
 /// Name and function of a concurrent test.
@@ -33,10 +34,11 @@ impl ConcurrentTests {
 
     /// Waits for one test and propagates its panic. The first call starts all tests. Their shared
     /// fixture is dropped when the last one ends.
-    pub(crate) fn wait(&self, name: &str, cluster: &'static TestCluster) {
-        let mut threads = lock(&self.threads);
-        let threads = threads.get_or_insert_with(|| self.spawn_all(cluster));
-        let test = threads.remove(name).expect("the test should have been started");
+    pub(crate) fn wait(&self, name: &str, pool: &Pool) {
+        let test = lock(&self.threads)
+            .get_or_insert_with(|| self.spawn_all(pool.take()))
+            .remove(name)
+            .expect("the test should have been started");
         if let Err(failure) = test.join() {
             resume_unwind(failure);
         }

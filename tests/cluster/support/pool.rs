@@ -1,69 +1,98 @@
 //! Pool of control planes. While tests wait on one cluster, tests on another can use the CPU.
 
-use std::ops::Deref;
-use std::sync::{Condvar, Mutex, OnceLock};
-use std::thread;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
 use crate::harness::{Binaries, TestCluster, lock};
 
-/// Pool size unless `FIREBREAK_CLUSTERS` is set. More control planes would saturate a host with two
-/// CPUs.
-const DEFAULT_SIZE: usize = 2;
-
-static CLUSTERS: OnceLock<Vec<TestCluster>> = OnceLock::new();
-
-/// Clusters that no test is using.
-static FREE: Mutex<Vec<&'static TestCluster>> = Mutex::new(Vec::new());
-static RELEASED: Condvar = Condvar::new();
-
-/// Exclusive use of a cluster, which returns to the pool on drop.
-pub(crate) struct PooledCluster(&'static TestCluster);
+/// Largest pool unless `FIREBREAK_CLUSTERS` is set. The tests mostly wait, but each control plane
+/// takes a CPU minute to start with the upstream CRDs.
+const MAX_DEFAULT_SIZE: usize = 4;
+const MIN_DEFAULT_SIZE: usize = 2;
+/// Memory for a control plane, the temporary one that a test may start, and their share of the rest.
+const GIB_PER_CLUSTER: usize = 5;
 
 /// Returns the pool size for a number of tests.
 pub(crate) fn size(tests: usize) -> usize {
-    let limit = std::env::var("FIREBREAK_CLUSTERS").ok();
-    let limit =
-        limit.map_or(DEFAULT_SIZE, |it| it.parse().expect("FIREBREAK_CLUSTERS should be a number"));
+    let limit = match std::env::var("FIREBREAK_CLUSTERS") {
+        Ok(limit) => limit.parse().expect("FIREBREAK_CLUSTERS should be a number"),
+        Err(_) => {
+            (memory_gib().unwrap_or(0) / GIB_PER_CLUSTER).clamp(MIN_DEFAULT_SIZE, MAX_DEFAULT_SIZE)
+        }
+    };
     tests.min(limit).max(1)
 }
 
-/// Starts `count` clusters. They shut down if the test run is interrupted.
-pub(crate) fn start(binaries: &Binaries, count: usize) {
-    let start = |number| {
-        let binaries = binaries.clone();
-        move || TestCluster::start(binaries, number)
-    };
-    let starting: Vec<_> = (0..count).map(|it| thread::spawn(start(it))).collect();
-    let clusters = starting.into_iter().map(|it| it.join().expect("the cluster should start"));
-    let clusters = CLUSTERS.get_or_init(|| clusters.collect());
-    lock(&FREE).extend(clusters);
-    clusters[0].on_interrupt(|| clusters.iter().for_each(|it| it.shutdown(false)));
+/// Returns the memory of this machine, on Linux.
+fn memory_gib() -> Option<usize> {
+    let text = std::fs::read_to_string("/proc/meminfo").ok()?;
+    let kib: usize = text.strip_prefix("MemTotal:")?.split_whitespace().next()?.parse().ok()?;
+    Some(kib >> 20)
 }
 
-/// Takes a free cluster, and blocks until there is one.
-pub(crate) fn take() -> PooledCluster {
-    let free = RELEASED.wait_while(lock(&FREE), |free| free.is_empty());
-    let mut free = free.unwrap_or_else(std::sync::PoisonError::into_inner);
-    PooledCluster(free.remove(0))
+/// Control planes that tests use one after another. Each starts when it is first needed.
+pub(crate) struct Pool {
+    binaries: Binaries,
+    /// An entry for each test that may start now. `None` stands for a cluster that has to start.
+    free: Mutex<Vec<Option<&'static TestCluster>>>,
+    released: Condvar,
+    running: Arc<Mutex<Vec<&'static TestCluster>>>,
 }
 
-/// Shuts down all clusters.
-pub(crate) fn shutdown(failed: bool) {
-    let clusters = CLUSTERS.get().into_iter().flatten();
-    clusters.for_each(|it| it.shutdown(failed));
-}
-
-impl Deref for PooledCluster {
-    type Target = &'static TestCluster;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
+impl Pool {
+    pub(crate) fn new(binaries: Binaries, size: usize) -> Self {
+        Self {
+            binaries,
+            free: Mutex::new(vec![None; size]),
+            released: Condvar::new(),
+            running: Arc::default(),
+        }
     }
-}
 
-impl Drop for PooledCluster {
-    fn drop(&mut self) {
-        lock(&FREE).push(self.0);
-        RELEASED.notify_one();
+    /// Runs a test that has a cluster to itself. A test that fails has not cleaned up, so its
+    /// cluster is shut down, and the next test gets a new one.
+    pub(crate) fn run(&self, test: impl FnOnce(&'static TestCluster)) {
+        let slot = self.take_slot();
+        let mut used = None;
+        let result = catch_unwind(AssertUnwindSafe(|| {
+            test(used.insert(slot.unwrap_or_else(|| self.start())));
+        }));
+        if let Some(cluster) = used.take_if(|_| result.is_err()) {
+            lock(&self.running).retain(|other| !std::ptr::eq(*other, cluster));
+            cluster.shutdown(true);
+        }
+        lock(&self.free).push(used);
+        self.released.notify_one();
+        if let Err(failure) = result {
+            resume_unwind(failure);
+        }
+    }
+
+    /// Takes a cluster out of the pool for good, for tests that share it.
+    pub(crate) fn take(&self) -> &'static TestCluster {
+        let slot = self.take_slot();
+        lock(&self.free).insert(0, None);
+        self.released.notify_one();
+        slot.unwrap_or_else(|| self.start())
+    }
+
+    /// Shuts down all clusters.
+    pub(crate) fn shutdown(&self, keep_logs: bool) {
+        for cluster in lock(&self.running).drain(..) {
+            cluster.shutdown(keep_logs);
+        }
+    }
+
+    fn take_slot(&self) -> Option<&'static TestCluster> {
+        let free = self.released.wait_while(lock(&self.free), |free| free.is_empty());
+        free.unwrap_or_else(PoisonError::into_inner).pop().flatten()
+    }
+
+    fn start(&self) -> &'static TestCluster {
+        let cluster: &TestCluster = Box::leak(Box::new(TestCluster::start(self.binaries.clone())));
+        lock(&self.running).push(cluster);
+        let running = Arc::clone(&self.running);
+        cluster.on_interrupt(move || lock(&running).iter().for_each(|other| other.shutdown(false)));
+        cluster
     }
 }

@@ -1,0 +1,69 @@
+//! Assigns the cluster tests to the tiers that `FIREBREAK_TIER` selects.
+
+/// Name prefixes of the tests that `FIREBREAK_TIER=short` leaves to `FIREBREAK_TIER=long`. None
+/// is named among the invariants in `docs/dev/architecture.md`.
+const LONG_TESTS: &[&str] = &[
+    "backup_lifecycle::",
+    "backup_objects::",
+    "backups::ambiguous",
+    "backups::dry_run",
+    "backups::mutating_webhook",
+    "basics::",
+    "client_auth::",
+    "controllers::experiment_is_not",
+    "controllers::failed_authorization",
+    "controllers::only_declared",
+    "controllers::operators_delete",
+    "controllers::repeated_denials",
+    "controllers::tenant_with",
+    "doctor::",
+    "end_to_end::admitted_chaos",
+    "gitops::",
+    "install::chart_matches",
+    "install::overlays",
+    "install::service_account",
+    "install::single_manifest",
+    "install::webhooks_are",
+    "native_faults::stress_pod",
+    "peers::",
+    "playground::",
+    "policy_forms::",
+    "profiles::",
+    "quick_start::",
+    "reservations::dry_runs",
+    "reservations::orphaned",
+    "roles::",
+    "scheduling::emergency_stop",
+    "storage::",
+    "suites::failures_stop",
+    "suites::thirty_databases",
+    "fleet::",
+    "risks::server_exports",
+    "version::",
+];
+
+/// Name prefixes of the tests that are in both tiers, with less load in the short one.
+const SCALED_TESTS: &[&str] = &["restarts::"];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tier {
+    Short,
+    Long,
+}
+
+impl Tier {
+    /// Returns the tier that is selected, or `None` for all tests at their full load.
+    pub(crate) fn selected() -> Option<Self> {
+        match std::env::var("FIREBREAK_TIER").as_deref() {
+            Err(_) => None,
+            Ok("short") => Some(Self::Short),
+            Ok("long") => Some(Self::Long),
+            Ok(other) => panic!("FIREBREAK_TIER is {other:?}, expected short or long"),
+        }
+    }
+
+    pub(crate) fn has(self, test: &str) -> bool {
+        let is_in = |prefixes: &[&str]| prefixes.iter().any(|prefix| test.starts_with(prefix));
+        is_in(SCALED_TESTS) || is_in(LONG_TESTS) == (self == Self::Long)
+    }
+}
