@@ -96,12 +96,12 @@ def of_kubeconfig(kubeconfig: Path, audit_log: Path) -> Cluster:
     return Cluster(["env", f"KUBECONFIG={kubeconfig}"], AuditLog(audit_log))
 
 
-def of_node(node: Node, tools: Path) -> Cluster:
-    """Installs firebreak, and each tool that has a directory in `tools`."""
+def of_node(node: Node, tools: Path, only: set[str] | None) -> Cluster:
+    """Installs firebreak, and each tool that has a directory in `tools`, unless `only` leaves it out."""
     for database in ("postgres", "mariadb"):
         node.load(images.database(database))
     for tool in [*CONTROLLERS, S3]:
-        if (tools / tool).is_dir():
+        if (tools / tool).is_dir() and (only is None or tool in only):
             install(node, tools / tool)
     installation = Firebreak(node)
     installation.configure(*CHART_SETTINGS)

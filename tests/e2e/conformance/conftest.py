@@ -1,5 +1,6 @@
 """Selects the cluster, and runs the scenarios that can share it side by side."""
 
+import hashlib
 import os
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -10,9 +11,27 @@ import pytest
 from conformance.cluster import Cluster, of_kubeconfig, of_node
 from conformance.sandbox import CANCELLED
 from conformance.scenario import Isolation, Outcome, Scenario
-from harness.system import REPOSITORY
+from conformance.selection import Selection, tools_of
+from harness import programs
+from harness.system import E2E, REPOSITORY
 
 JOBS = int(os.environ.get("CONFORMANCE_JOBS", "3"))
+TOOLS = set(os.environ.get("TOOL", "").replace(",", " ").split())
+
+
+def fingerprint() -> str:
+    """Returns a digest of the binary, of what installs it, and of the tests."""
+    files = [programs.current(), *(REPOSITORY / "manifests").rglob("*"), *(REPOSITORY / "policies").rglob("*")]
+    digest = hashlib.sha256()
+    for file in sorted([*files, *E2E.rglob("*")]):
+        if file.is_file():
+            digest.update(hashlib.sha256(file.read_bytes()).digest())
+    return digest.hexdigest()
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    record = programs.TARGET / "conformance-passed.json"
+    config.pluginmanager.register(Selection(TOOLS, os.environ.get("RESUME") == "1", record, fingerprint))
 
 
 def path_from(variable: str) -> Path | None:
@@ -30,7 +49,8 @@ def cluster(request: pytest.FixtureRequest) -> Cluster:
             pytest.exit("CONFORMANCE_KUBECONFIG needs CONFORMANCE_AUDIT_LOG", returncode=pytest.ExitCode.USAGE_ERROR)
         return of_kubeconfig(kubeconfig, audit_log)
     if tools := path_from("CONFORMANCE_TOOLS"):
-        return of_node(request.getfixturevalue("node"), tools)
+        needed = {tool for item in request.session.items for tool in tools_of(item)}
+        return of_node(request.getfixturevalue("node"), tools, needed if TOOLS else None)
     pytest.skip("needs CONFORMANCE_TOOLS or CONFORMANCE_KUBECONFIG; see docs/dev/conformance.md")
 
 

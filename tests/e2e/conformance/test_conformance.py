@@ -16,9 +16,10 @@ LEFT_OUT = [
     )
     for reason, keys in library.CANNOT_RUN.items()
 ]
+RUNNABLE = [pytest.param(scenario, id=scenario.name, marks=pytest.mark.tools(*scenario.tools)) for scenario in ALL]
 
 
-@pytest.mark.parametrize("scenario", [*(pytest.param(it, id=it.name) for it in ALL), *LEFT_OUT])
+@pytest.mark.parametrize("scenario", [*RUNNABLE, *LEFT_OUT])
 def test_scenario(scenario: Scenario, runner: Runner, results: Results) -> None:
     if obstacle := runner.obstacle(scenario):
         pytest.skip(obstacle)

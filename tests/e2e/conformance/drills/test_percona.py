@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import pytest
 import yaml
 
-from conformance.cluster import PERCONA, Cluster
+from conformance.cluster import PERCONA, S3, Cluster
 from conformance.drills import storage
 from conformance.drills.drill import Drill, Namespace
 from harness.results import Results
@@ -54,6 +54,7 @@ def start_cluster(drill: Drill) -> None:
     namespace.patch(f"{CLUSTERS}/{name}", {"status": {"state": "ready"}}, "--subresource=status")
 
 
+@pytest.mark.tools(PERCONA, S3)
 @pytest.mark.parametrize("expected", ["Aborted (UserAbort)", "Failed (RestoreFailed)"], ids=["stopped", "failed"])
 def test_percona_drill_closes(expected: str, namespace: Namespace, results: Results) -> None:
     drill = namespace.start({})

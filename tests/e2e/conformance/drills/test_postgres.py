@@ -6,7 +6,7 @@ from contextlib import nullcontext
 
 import pytest
 
-from conformance.cluster import Cluster
+from conformance.cluster import S3, Cluster
 from conformance.drills import steps
 from conformance.drills.source import OPERATORS, Operator, Source
 from harness import enforcer
@@ -65,7 +65,12 @@ def sources(request: pytest.FixtureRequest, with_storage: Cluster, node: Node) -
     sources.delete()
 
 
-@pytest.mark.parametrize(("step", "operator"), CASES, ids=[f"{step.__name__}-{each.name}" for step, each in CASES])
+def case(step: Step, operator: Operator) -> object:
+    marks = [pytest.mark.tools(operator.tool, S3), pytest.mark.unit(operator.name)]
+    return pytest.param(step, operator, id=f"{step.__name__}-{operator.name}", marks=marks)
+
+
+@pytest.mark.parametrize(("step", "operator"), [case(step, operator) for step, operator in CASES])
 def test_drill(step: Step, operator: Operator, sources: Sources, results: Results) -> None:
     if operator.tool not in sources.versions:
         pytest.skip(f"not installed: {operator.tool}")
