@@ -14,7 +14,7 @@ RUN apt-get update \
 # Use the base image's toolchain instead of the current `stable`.
 ENV RUSTUP_TOOLCHAIN=1.95.0
 WORKDIR /src
-COPY Makefile Cargo.toml Cargo.lock ./
+COPY Makefile Cargo.toml Cargo.lock build.rs ./
 COPY src ./src
 COPY examples ./examples
 COPY policies ./policies

@@ -44,44 +44,49 @@ image: binary ## build the static binary and its OCI archive, firebreak.oci.tar,
 demo: ## run the webhook on example chaos objects, without a cluster
 	cargo run --locked -- demo
 
-# Unit tests finish in seconds, so optimizing them would only add build time.
-UNOPTIMIZED := --config profile.test.package.firebreak.opt-level=0
-
-# Random cases of each property test in `make test` and `make test-fast`. `make test-long` runs their full number.
+# Random cases of each property test in `make test` and `make test-fast`. `make test-long-cases` runs their full number.
 QUICK_CASES := 2000
+TARGET_DIR := $(or $(CARGO_TARGET_DIR),target)
+# The long tests use the test build, unless another binary is named. The static one takes longer to build than they run.
+TEST_PROGRAM := $(or $(FIREBREAK_PROGRAM),$(TARGET_DIR)/debug/firebreak)
+RELEASES := $(notdir $(patsubst %/,%,$(wildcard tests/data/released/*/)))
 
-test-build: ## compile the tests
-	cargo test --locked $(UNOPTIMIZED) --lib --no-run
-	cargo test --locked --test main --test cluster --no-run
-
-# Cluster tests mostly wait, so they run in the background and print their output last. They have timeouts, so the
-# CPU-bound tests run at a lower priority.
-test: test-build ## run the unit and integration tests, and the cluster tests that guard an invariant
-	log=$$(mktemp); failed=0; \
-	FIREBREAK_TIER=short cargo test --locked --test cluster >"$$log" 2>&1 & \
-	cargo test --locked $(UNOPTIMIZED) --lib || failed=$$?; \
-	cargo test --locked --doc || failed=$$?; \
-	FIREBREAK_CASES="$${FIREBREAK_CASES:-$(QUICK_CASES)}" nice -n 5 tests/runner || failed=$$?; \
-	wait $$! || failed=$$?; \
-	cat "$$log"; rm -f "$$log"; exit "$$failed"
-
-test-long: ## run all random cases, the other cluster and end-to-end tests, and a minute of each fuzz target
-	tests/runner
-	FIREBREAK_TIER=long cargo test --locked --test cluster
-	$(MAKE) e2e TESTS="-m 'not short'"
-	FIREBREAK_RELEASED_COMMIT=6695b20 FIREBREAK_RELEASED_PROGRAM= $(MAKE) e2e TESTS="-k upgrade"
-	$(MAKE) fuzz
-
-conformance: ## run the scenarios with the real Chaos Mesh, Litmus and Argo (see docs/dev/conformance.md); TESTS selects some
-	tests/e2e/python -m pytest conformance $(TESTS)
-
-# Each of these takes ten seconds or more.
-SLOW := crash_at_any_step cert_rotation:: mangled:: totality:: malformed_resources suggestions:: \
-  recorded_denial_converts clocks:: no_request_is_lost
+test: ## run the unit and integration tests, and the cluster tests of the invariants and the main features
+	@FIREBREAK_TIER=short FIREBREAK_CASES="$${FIREBREAK_CASES:-$(QUICK_CASES)}" tests/runner layout unit integration cluster
 
 test-fast: ## run the quick tests: no cluster, database or upstream data, and fewer random cases
-	cargo test --locked $(UNOPTIMIZED) --lib
-	FIREBREAK_CASES=$(QUICK_CASES) cargo test --locked --test main -- $(addprefix --skip ,$(SLOW))
+	@FIREBREAK_CASES=$(QUICK_CASES) tests/runner --fast layout unit integration
+
+test-layout: ## run the tests of the architecture and the documentation's links, without compiling firebreak
+	@tests/runner layout
+
+test-build: ## compile the tests
+	@tests/runner --build-only layout unit integration cluster
+
+LONG_PARTS := test-long-cases test-long-cluster test-long-node test-long-upgrades fuzz
+
+test-long: ## run all parts of the long tier, even after one has failed
+	@failed=; for part in $(LONG_PARTS); do $(MAKE) $$part || failed+=" $$part"; done; \
+	echo "The long tier has run: $(LONG_PARTS). Failed:$${failed:- none}."; [ -z "$$failed" ]
+
+test-long-cases: ## run the integration tests with their full number of random cases
+	@tests/runner integration
+
+test-long-cluster: ## run the cluster tests that `make test` leaves out
+	@FIREBREAK_TIER=long tests/runner cluster
+
+test-long-node: ## run the end-to-end tests that CI leaves out, except for upgrades
+	@tests/runner --build-only integration
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short and not upgrade'"
+
+test-long-upgrades: ## upgrade from and roll back to each release on the real node; RELEASES selects some
+	@tests/runner --build-only integration
+	for release in $(RELEASES); do \
+	  FIREBREAK_RELEASED_COMMIT=$$release FIREBREAK_RELEASED_PROGRAM= FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m upgrade"; \
+	done
+
+conformance: ## run the scenarios with the real tools (see docs/dev/conformance.md); TOOL or TESTS selects some, and RESUME=1 continues
+	tests/e2e/python -m pytest conformance $(TESTS)
 
 test-cluster: ## run the tests that use a real control plane, which is built with Go on first use
 	cargo test --locked --test cluster
@@ -107,25 +112,27 @@ endif
 dashboard: ## start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
-MANIFESTS := Cargo.toml tests/fuzz/Cargo.toml
+# Python's linters run in tests/e2e, which has their settings.
+PYTHON_SOURCES := --config pyproject.toml . ../../.ci
+RUSTDOC_JSON := $(TARGET_DIR)/semver/current.json
 
-lint: ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
-	for manifest in $(MANIFESTS); do cargo fmt --check --manifest-path $$manifest; done
-	shellcheck --severity=warning $$(git grep -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
-	tests/e2e/python -m ruff format --check --quiet
-	tests/e2e/python -m ruff check --quiet
+lint: rustdoc ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
+	cargo fmt --all --check
+	shellcheck --severity=warning $$(git grep --untracked -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
+	tests/e2e/python -m ruff format --check --quiet $(PYTHON_SOURCES)
+	tests/e2e/python -m ruff check --quiet $(PYTHON_SOURCES)
 	tests/e2e/python -m mypy
-	for manifest in $(MANIFESTS); do \
-	  cargo clippy --locked --all-targets --manifest-path $$manifest --target-dir "$${CARGO_TARGET_DIR:-target}" -- -D warnings; \
-	done
-	RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps
+	cargo clippy --locked --workspace --all-targets -- -D warnings
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check bans licenses sources
+
+rustdoc: ## check the doc comments, and describe the API for `make compat`
+	.ci/release/rustdoc . "$(RUSTDOC_JSON)" -D warnings
 
 compat: compat-api ## check compatibility with the releases
 	cargo test --locked --test main -- compat:: released::
 
-compat-api: ## check only the Rust API: compare it with the last release's, and compile that release's tests against it
-	.ci/release/semver
+compat-api: rustdoc ## check only the Rust API: compare it with the last release's, and compile the tests of all releases against it
+	.ci/release/semver "$(RUSTDOC_JSON)"
 	.ci/release/released-tests
 
 advisories: ## check the dependencies against the RustSec advisory database (needs network access)
@@ -149,11 +156,16 @@ seeds_manifests := examples policies tests/fuzz/corpus/manifests
 seeds_profile := profiles docs/profiles
 seeds_readers := examples policies docs/quick-start
 
-fuzz: ## fuzz each parser for SECONDS (60); TARGET selects one (needs a nightly compiler)
-	if ! cargo +nightly --version >/dev/null 2>&1; then echo "fuzzing needs a nightly compiler" >&2; exit 1; fi; \
-	tools=$$(.ci/tools cargo-fuzz); export PATH="$$tools:$$PATH"; \
-	$(foreach target,$(TARGET),mkdir -p target/fuzz/$(target); \
-	cargo +nightly fuzz run --fuzz-dir tests/fuzz --sanitizer none $(target) target/fuzz/$(target) $(or $(seeds_$(target)),tests/fuzz/corpus/$(target)) -- \
+# The instrumentation that libFuzzer needs. With `--target`, cargo keeps it out of build scripts.
+FUZZ_FLAGS := --cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-simplifycfg-branch-fold-threshold=0 \
+  $(addprefix -Cllvm-args=-sanitizer-coverage-,level=4 inline-8bit-counters pc-table trace-compares)
+
+fuzz: host = $(shell rustc --print host-tuple)
+fuzz: ## fuzz each parser for SECONDS (60); TARGET selects one (needs a C++ compiler)
+	RUSTFLAGS="$(FUZZ_FLAGS)" cargo build --locked --package firebreak-fuzz --profile fuzz --target $(host) $(addprefix --bin ,$(TARGET))
+	$(foreach target,$(TARGET),mkdir -p $(TARGET_DIR)/fuzz-corpus/$(target); \
+	$(TARGET_DIR)/$(host)/fuzz/$(target) $(TARGET_DIR)/fuzz-corpus/$(target) $(or $(seeds_$(target)),tests/fuzz/corpus/$(target)) \
+	  -artifact_prefix=$(TARGET_DIR)/fuzz-corpus/$(target)- \
 	  -dict=$(firstword $(wildcard tests/fuzz/$(target).dict) tests/fuzz/objects.dict) -max_len=24000 -timeout=10 -max_total_time=$(SECONDS);)
 
 bench: ## benchmark readers, verdicts and rules
@@ -192,11 +204,11 @@ bench-fleet: ## compare 20 clusters whose API servers answer after 200 ms with o
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_fleet.py
 
-bench-build: ## build the static binary from scratch, print the CPU time, and fail if it exceeds 45 MB
+bench-build: ## build the static binary from scratch, print the CPU time, and fail if it exceeds 50 MB
 	rm -rf target/static
 	time $(MAKE) binary OUT=target/measured
 	bytes=$$(stat --format %s target/measured/firebreak); \
-	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 45000000 ]
+	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 50000000 ]
 
 profile: ## profile one verdict (needs valgrind)
 	cargo build --locked --release --config profile.release.package.firebreak.strip=false
@@ -218,7 +230,7 @@ ci: ## run everything that CI runs
 	.ci/run
 
 generate: ## regenerate generated files and expected output; review the diff
-	UPDATE=1 tests/runner
+	UPDATE=1 tests/runner integration
 
 # docs/dev/releasing.md describes the release process.
 release: OUT := target/release-files

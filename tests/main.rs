@@ -7,6 +7,11 @@
     reason = "tests panic on the first unexpected result"
 )]
 #![allow(clippy::disallowed_methods, reason = "tests read files and run the binary")]
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_fields,
+    reason = "tests use the public reasons, as callers of the library do"
+)]
 
 mod support;
 mod calendar;

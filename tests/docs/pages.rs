@@ -10,10 +10,9 @@ use regex::Regex;
 use serde_json::Value;
 
 use crate::docs::readme::words;
-use crate::docs::site::pages;
 use crate::manifests::webhook_config::{as_string, string_list};
 use crate::support::command::{CommandOutput, firebreak_command};
-use crate::support::source::{root, rust_sources, source};
+use crate::support::source::{pages, root, rust_sources, source};
 
 const TROUBLESHOOTING_PAGE: &str = "docs/troubleshooting.md";
 const SECURITY_PAGE: &str = "docs/security.md";

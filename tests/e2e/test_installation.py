@@ -6,6 +6,8 @@ import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from harness import programs
 from harness.client import Client
 from harness.firebreak import Firebreak
@@ -13,7 +15,10 @@ from harness.node import Node
 from harness.postgres import Postgres
 from harness.results import Results
 from harness.runs import outcome, target
+from harness.system import REPOSITORY
 
+# The releases that lack `spec.teams`, and do not report their version.
+BEFORE_TEAMS = ("0.1.0", "0.2.0")
 POLICY_WITH_A_NEW_FIELD = """
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
@@ -42,12 +47,15 @@ def test_doctor_accepts_a_good_installation_and_not_one_without_policies(
     results.add("`firebreak doctor`", reported, f"its report names the real primary, {primary}")
 
 
+@pytest.mark.upgrade
 def test_runs_survive_an_upgrade_and_a_rollback(
     node: Node, uninstalled: Firebreak, postgres: Postgres, client: Client, results: Results
 ) -> None:
     firebreak = uninstalled
     firebreak.install_released()
-    assert "Server Version: older than 0.3.0" in firebreak.command("version").stdout
+    release = programs.released_version()
+    reported = "older than 0.3.0" if release in BEFORE_TEAMS else release
+    assert f"Server Version: {reported}" in firebreak.command("version").stdout
 
     def roll_out(scenario: str, change: Callable[[], None], image: str) -> None:
         postgres.wait_healthy()
@@ -78,11 +86,14 @@ def test_runs_survive_an_upgrade_and_a_rollback(
     roll_out("Upgrade from a release during a partition", firebreak.upgrade, "firebreak")
 
     def rollback_check() -> subprocess.CompletedProcess[str]:
-        return firebreak.command("doctor", f"--rollback-to={programs.released_version()}")
+        return firebreak.command("doctor", f"--rollback-to={release}")
 
-    node.kubectl("apply", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
-    blocked = rollback_check()
-    assert (blocked.returncode, "isolates-teams" in blocked.stdout) == (1, True), blocked
-    node.kubectl("delete", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
-    assert (free := rollback_check()).returncode == 0, free
+    # Until the version is raised, `doctor` takes the last release for its own.
+    if release != programs.version_of(REPOSITORY):
+        node.kubectl("apply", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
+        checked = rollback_check()
+        expected = (1, True) if release in BEFORE_TEAMS else (0, False)
+        assert (checked.returncode, "isolates-teams" in checked.stdout) == expected, checked
+        node.kubectl("delete", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
+        assert (free := rollback_check()).returncode == 0, free
     roll_out("Rollback during a partition", firebreak.roll_back, "firebreak-released")

@@ -44,7 +44,7 @@ pub(super) fn released(file: &str, now: impl FnOnce() -> String) -> Vec<ProjectF
         .map(|release| release.file_name().into_string().unwrap())
         .map(|release| source(&format!("{BASELINES}/{release}/{file}")))
         .collect();
-    assert!(files.len() >= 2, "a baseline is missing");
+    assert!(files.len() >= 3, "a baseline is missing");
     files
 }
 
@@ -278,4 +278,24 @@ fn stored_snapshot_and_recordings_give_the_same_verdicts() {
     let project = format!("--project={BASELINES}/f56bf154/stored/project.yaml");
     let checked = run(&["check", &project, "--format=json", "--now=2026-12-26T12:00:00Z"]);
     assert_eq!(verdicts(&checked.json()), recorded);
+}
+
+/// `read.json` has what the released binary reported for the same files.
+#[test]
+fn stored_suite_identities_and_accepted_risks_are_read_as_before() {
+    let directory = format!("{BASELINES}/61910003/stored");
+    let world = format!("--world={directory}/world.yaml");
+    let report = |command: &[&str]| {
+        run(&[command, &[&world, "--now=2026-12-29T12:00:00Z", "--format=json"]].concat()).json()
+    };
+    let risks = report(&["risks"]);
+    let findings = risks["findings"].as_array().unwrap().iter();
+    let accepted: Vec<&Value> =
+        findings.filter(|finding| finding["accepted"].is_object()).collect();
+    let now = serde_json::json!({
+        "accepted": accepted,
+        "suite": report(&["check", &format!("{directory}/suite.yaml")])["results"][0],
+        "exemptions": report(&["report", "--since=30d"])["exemptions"],
+    });
+    assert_eq!(lost(&parse(&source(&format!("{directory}/read.json")).text), &now), [""; 0]);
 }

@@ -255,7 +255,7 @@ fn every_keyword_in_the_crds_is_compared() {
             );
             match keyword.as_str() {
                 "properties" => {
-                    value.as_object().into_iter().flatten().for_each(|(_, it)| check_keywords(it))
+                    value.as_object().into_iter().flatten().for_each(|(_, it)| check_keywords(it));
                 }
                 "items" | "additionalProperties" => check_keywords(value),
                 _ => {}

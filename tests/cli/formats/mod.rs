@@ -419,7 +419,6 @@ const HOSTILE_NAME: &str = "a\"b'c\nd %0A e%::error::f,g=<b> ]]> h|i `j` ```k \u
      [l](m) </code></details> ##[error]n {0} &amp; *o* \\";
 
 #[test]
-#[expect(clippy::too_many_lines, reason = "one check for each format")]
 fn hostile_names_are_escaped_in_every_format() {
     let escaped = escape_to_one_line(HOSTILE_NAME);
     let file = "chaos/it's 50%, a:b|`é`\n<x>&.json";

@@ -2,6 +2,7 @@
 
 import os
 import platform
+import tomllib
 from functools import cache
 from pathlib import Path
 
@@ -37,20 +38,29 @@ def released_source() -> Path:
     return cached(f"source-{commit[:12]}", extract)
 
 
+def version_of(source: Path) -> str:
+    return str(tomllib.loads((source / "Cargo.toml").read_text())["package"]["version"])
+
+
 def released_version() -> str:
-    """Returns the version of the release to upgrade from. Both call themselves 0.1.0."""
-    return "0.1.0" if released_source().name.startswith("source-6695b20") else "0.2.0"
+    """Returns the version of the release to upgrade from. The second one still calls itself 0.1.0."""
+    source = released_source()
+    return "0.2.0" if source.name.startswith("source-f56bf154") else version_of(source)
 
 
 def released() -> Path:
-    """Returns the firebreak binary of the last release."""
+    """Returns the firebreak binary of the release to upgrade from. It is not optimized, which would take far longer."""
     if given := os.environ.get("FIREBREAK_RELEASED_PROGRAM"):
         return REPOSITORY / given
     source = released_source()
 
     def build(directory: Path) -> None:
-        run("make", "--directory", source, "image", f"OUT={directory}", timeout=BUILD_TIMEOUT)
-        run("rm", "-rf", source / "target")
+        # The releases share their compiled dependencies. cargo cannot tell their own builds apart.
+        target = directory.parent / "released-target"
+        options = ["--locked", f"--manifest-path={source}/Cargo.toml", f"--target-dir={target}"]
+        run("cargo", "clean", "--package=firebreak", *options)
+        run("env", "CARGO_INCREMENTAL=0", "cargo", "build", *options, timeout=BUILD_TIMEOUT)
+        run("strip", "-o", directory / "firebreak", target / "debug/firebreak")
 
     return cached(source.name.replace("source", "binary"), build) / "firebreak"
 

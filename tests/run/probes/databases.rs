@@ -118,7 +118,6 @@ fn put_credentials(api: &FakeApi, password: &str, ca: &str) {
 
 /// Runs a write probe through these failures, in order: responses are dropped, the server crashes
 /// and restarts, another client duplicates a row, and an old snapshot is restored.
-#[expect(clippy::too_many_lines, reason = "one scenario, whose steps depend on each other")]
 async fn check_write_anomalies(engine: Engine, name: &str) {
     let mut server = DatabaseServer::start(engine, name);
     let relay = Relay::start(server.port).await;

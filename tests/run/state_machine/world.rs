@@ -502,7 +502,6 @@ impl World {
     }
 
     /// Returns what the controller would observe.
-    #[expect(clippy::too_many_lines, reason = "one entry for each observed field")]
     pub(crate) fn observe(&self) -> Observed {
         let failure = |resource: &str| Err::<(), _>(format!("{resource} is unreachable"));
         let access = |ok: bool, resource: &str| if ok { Ok(()) } else { failure(resource) };

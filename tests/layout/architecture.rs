@@ -6,7 +6,8 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::support::source::{CodePath, ProjectFile, paths, root, rust_sources, source, sources};
+use crate::code_paths::{CodePath, paths};
+use crate::source::{ProjectFile, root, rust_sources, source, sources};
 
 /// Paths that may read files, open connections and start processes.
 const IO_LAYER: &[&str] = &[

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use crate::support::source::{rust_sources, source, sources};
+use crate::source::{rust_sources, source, sources};
 
 /// Maximum number of bytes that a fuzzer reads from a seed (`-max_len` in the Makefile).
 const MAX_SEED_LEN: usize = 24_000;

@@ -2,11 +2,10 @@
 //! exist. These tests do not build the site. Its links are checked again when it is built.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-use crate::support::source::{ProjectFile, source, sources};
+use crate::source::{ProjectFile, SUMMARY, pages, source};
 
 /// A link, with its text, its target file relative to the repository root, and its fragment.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,19 +14,6 @@ struct Link {
     file: String,
     heading: String,
 }
-
-/// Returns all Markdown documentation pages in the repository.
-pub(crate) fn pages() -> Vec<ProjectFile> {
-    let top_level = ["README.md", "CHANGELOG.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md"];
-    let mut pages: Vec<ProjectFile> =
-        ["docs", "policies", "examples"].into_iter().flat_map(sources).collect();
-    pages.retain(|page| Path::new(&page.path).extension() == Some("md".as_ref()));
-    pages.retain(|page| page.path != SUMMARY);
-    pages.extend(top_level.map(source));
-    pages
-}
-
-const SUMMARY: &str = "docs/SUMMARY.md";
 
 fn events(markdown: &str) -> Parser<'_> {
     Parser::new_ext(markdown, Options::ENABLE_TABLES)

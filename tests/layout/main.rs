@@ -1,0 +1,18 @@
+//! Tests that only read the project's files. They are a package of their own, so that they do not
+//! wait for the library to compile.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    reason = "tests panic on the first unexpected result"
+)]
+#![allow(clippy::disallowed_methods, reason = "tests read files")]
+
+mod architecture;
+mod code_paths;
+mod embedded;
+mod fuzz_targets;
+mod site;
+#[path = "../support/source.rs"]
+mod source;
