@@ -192,7 +192,8 @@ const TESTS: &[Test] = tests! {
     playground: library_runs_and_example_database_recovers_from_pod_deletion;
 };
 
-/// Tests that run concurrently on a cluster of their own.
+/// Tests that run concurrently on one cluster. They come last, because their runs miss deadlines while
+/// other clusters are starting.
 const CONCURRENT_TESTS: &[ConcurrentTest] = tests! {
     scheduling: deleted_pod_recovers_and_recovery_is_measured,
         chaos_with_forged_run_labels_is_denied, deleted_run_is_aborted_and_cleaned_up,
@@ -261,16 +262,13 @@ fn main() -> ExitCode {
     let pool = Arc::new(binaries.map(|binaries| Pool::new(binaries, size)));
     arguments.test_threads = Some(size);
     let concurrent = Arc::new(concurrent);
-    let mut shared = CONCURRENT_TESTS.iter().map(|(name, _)| {
+    let shared = CONCURRENT_TESTS.iter().map(|(name, _)| {
         let concurrent = Arc::clone(&concurrent);
         trial(name, &arguments, &pool, move |pool| concurrent.wait(name, pool))
     });
     let exclusive =
         TESTS.iter().map(|(name, test)| trial(name, &arguments, &pool, |pool| pool.run(*test)));
-    // Waiting for one concurrent test starts them all, so the others have ended when their turn comes.
-    let first = shared.next();
-    let trials = first.into_iter().chain(exclusive).chain(shared);
-    let conclusion = libtest_mimic::run(&arguments, trials.collect());
+    let conclusion = libtest_mimic::run(&arguments, exclusive.chain(shared).collect());
     if let Ok(pool) = &*pool {
         pool.shutdown(conclusion.has_failed());
     }

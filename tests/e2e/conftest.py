@@ -96,6 +96,15 @@ def results() -> Results:
     return RESULTS
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
+    """Fails a run in which every test was skipped."""
+    reporter = session.config.pluginmanager.get_plugin("terminalreporter")
+    if exitstatus == pytest.ExitCode.OK and reporter and "skipped" in reporter.stats and "passed" not in reporter.stats:
+        reporter.write_line("\nNo test ran. The reasons follow.", red=True)
+        session.exitstatus = pytest.ExitCode.NO_TESTS_COLLECTED
+
+
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int, config: pytest.Config) -> None:
     if RESULTS.rows:
         file = programs.TARGET / "e2e-results.md"

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from conformance.selection import Selection
+from harness.system import attempt
 
 pytestmark = pytest.mark.short
 
@@ -70,3 +71,16 @@ def test_later_failure_cancels_a_pass(pytester: pytest.Pytester) -> None:
 def test_pass_of_another_binary_does_not_count(pytester: pytest.Pytester) -> None:
     started(pytester)
     assert len(started(pytester, resume=True, binary="two")) == 5
+
+
+def test_unreadable_record_resumes_nothing(pytester: pytest.Pytester) -> None:
+    Path("passed.json").write_text("{")
+    assert len(started(pytester, resume=True)) == 5
+
+
+def test_conformance_fails_if_no_test_ran() -> None:
+    unset = ["-u", "CONFORMANCE_TOOLS", "-u", "CONFORMANCE_KUBECONFIG"]
+    result = attempt("env", *unset, "make", "conformance", "TOOL=litmus", "TESTS=", "RESUME=0")
+    assert result.returncode != 0
+    assert "No test ran" in result.stdout
+    assert "needs CONFORMANCE_TOOLS" in result.stdout

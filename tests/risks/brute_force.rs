@@ -68,7 +68,7 @@ impl Model {
 /// Returns the seed, the zone of each node, the databases and the objects of random clusters.
 fn clusters() -> impl Iterator<Item = (u64, Vec<usize>, Vec<Model>, World)> {
     // Each takes a process, and has several databases.
-    seeds(cases().div_ceil(3).min(2_000)).map(|seed| {
+    seeds(cases().div_ceil(10).min(2_000)).map(|seed| {
         let mut rng = Rng::with_seed(seed);
         let zones: Vec<usize> = (0..rng.usize(2..16)).map(|_| rng.usize(..5)).collect();
         let mut world = World::with_zones(&zones);

@@ -218,3 +218,17 @@ pub(crate) const TEST_ANNOTATION: &str = "firebreak.dev/test";
 pub(crate) fn is_secret_key(key: &str) -> bool {
     key.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn description_of_events_names_each_optional_one() {
+        let schema = schemars::schema_for!(NotificationRouteSpec);
+        let description = schema.pointer("/properties/events/description").unwrap().to_string();
+        for event in OPTIONAL_EVENTS {
+            assert!(description.contains(&format!("`{event}`")), "{event}: {description}");
+        }
+    }
+}

@@ -5,29 +5,16 @@ use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
 use crate::harness::{Binaries, TestCluster, lock};
 
-/// Largest pool unless `FIREBREAK_CLUSTERS` is set. The tests mostly wait, but each control plane
-/// takes a CPU minute to start with the upstream CRDs.
-const MAX_DEFAULT_SIZE: usize = 4;
-const MIN_DEFAULT_SIZE: usize = 2;
-/// Memory for a control plane, the temporary one that a test may start, and their share of the rest.
-const GIB_PER_CLUSTER: usize = 5;
+/// Pool size unless `FIREBREAK_CLUSTERS` is set. More control planes would saturate a host with two
+/// CPUs.
+const DEFAULT_SIZE: usize = 2;
 
 /// Returns the pool size for a number of tests.
 pub(crate) fn size(tests: usize) -> usize {
-    let limit = match std::env::var("FIREBREAK_CLUSTERS") {
-        Ok(limit) => limit.parse().expect("FIREBREAK_CLUSTERS should be a number"),
-        Err(_) => {
-            (memory_gib().unwrap_or(0) / GIB_PER_CLUSTER).clamp(MIN_DEFAULT_SIZE, MAX_DEFAULT_SIZE)
-        }
-    };
+    let limit = std::env::var("FIREBREAK_CLUSTERS").map_or(DEFAULT_SIZE, |limit| {
+        limit.parse().expect("FIREBREAK_CLUSTERS should be a number")
+    });
     tests.min(limit).max(1)
-}
-
-/// Returns the memory of this machine, on Linux.
-fn memory_gib() -> Option<usize> {
-    let text = std::fs::read_to_string("/proc/meminfo").ok()?;
-    let kib: usize = text.strip_prefix("MemTotal:")?.split_whitespace().next()?.parse().ok()?;
-    Some(kib >> 20)
 }
 
 /// Control planes that tests use one after another. Each starts when it is first needed.

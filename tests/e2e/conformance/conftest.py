@@ -23,15 +23,17 @@ def fingerprint() -> str:
     """Returns a digest of the binary, of what installs it, and of the tests."""
     files = [programs.current(), *(REPOSITORY / "manifests").rglob("*"), *(REPOSITORY / "policies").rglob("*")]
     digest = hashlib.sha256()
-    for file in sorted([*files, *E2E.rglob("*")]):
+    for file in sorted([*files, REPOSITORY / "docs/roles.md", *E2E.rglob("*")]):
         if file.is_file():
             digest.update(hashlib.sha256(file.read_bytes()).digest())
     return digest.hexdigest()
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    if (resume := os.environ.get("RESUME", "")) not in ("", "0", "1"):
+        raise pytest.UsageError(f"RESUME is {resume!r}, expected 1 or 0")
     record = programs.TARGET / "conformance-passed.json"
-    config.pluginmanager.register(Selection(TOOLS, os.environ.get("RESUME") == "1", record, fingerprint))
+    config.pluginmanager.register(Selection(TOOLS, resume == "1", record, fingerprint))
 
 
 def path_from(variable: str) -> Path | None:

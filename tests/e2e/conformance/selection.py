@@ -40,17 +40,21 @@ class Selection:
 
     @cached_property
     def _passed(self) -> set[str]:
-        stored = json.loads(self._record.read_text()) if self._record.exists() else {}
+        try:
+            stored = json.loads(self._record.read_text())
+        except (FileNotFoundError, ValueError):
+            # Without a readable record, everything runs again.
+            return set()
         return set(stored.get(self._fingerprint, []))
 
-    @pytest.hookimpl(trylast=True)
+    @pytest.hookimpl(tryfirst=True)
     def pytest_collection_modifyitems(self, config: pytest.Config, items: list[pytest.Item]) -> None:
         ours = [item for item in items if item.get_closest_marker("tools")]
         self._ours = {item.nodeid for item in ours}
         known = {tool for item in ours for tool in tools_of(item)}
         if unknown := self._tools - known:
             raise pytest.UsageError(f"no test uses {', '.join(sorted(unknown))}; expected {', '.join(sorted(known))}")
-        left_out = [item for item in ours if self._tools and not self._tools & tools_of(item)]
+        left_out = [item for item in items if self._tools and not (item in ours and self._tools & tools_of(item))]
         if self._resume:
             selected = [item for item in ours if item not in left_out]
             unfinished = {unit_of(item) for item in selected if item.nodeid not in self._passed}
@@ -78,6 +82,6 @@ class Selection:
         if self._resume:
             terminalreporter.write_line(f"{self._resumed} tests had passed with the same binary, charts and tests")
 
-    def pytest_sessionfinish(self, session: pytest.Session, exitstatus: int) -> None:
-        if self._resumed and exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+    def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        if self._resumed and session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
             session.exitstatus = pytest.ExitCode.OK
