@@ -57,8 +57,8 @@ const LIMITS: &[&str] = &[
 
 /// Returns the built-in reasons and limits that can be permitted.
 pub(super) fn built_in() -> impl Iterator<Item = &'static str> {
-    let reasons = ReasonCode::ALL.iter().filter(|it| !it.needs_no_policy());
-    reasons.map(|it| it.name()).chain(LIMITS.iter().copied())
+    let liftable = ReasonCode::ALL.iter().copied().filter(|code| !code.needs_no_policy());
+    liftable.map(ReasonCode::name).chain(LIMITS.iter().copied())
 }
 
 /// Returns true if `name` does not depend on the rules of a policy.
