@@ -9,3 +9,4 @@ if __name__ == "__main__" and not unsupported():
     images.database("postgres")
     programs.go_binaries("node")
     programs.go_binaries("umoci")
+    programs.go_binaries("network-policies")
