@@ -17,6 +17,7 @@ use serde_json::Value;
 
 use crate::harness::webhook::with_max_timeouts;
 use crate::harness::{TestCluster, firebreak};
+use crate::tiers::by_tier;
 
 /// Examples that the API server rejects before calling any webhook if the real CRDs are installed,
 /// each with its error.
@@ -78,6 +79,7 @@ pub(crate) fn api_server_and_cli_agree_on_every_example(cluster: &TestCluster) {
     assert!(verdicts.len() > 60, "only {} examples", verdicts.len());
     let mismatches: Vec<String> = verdicts
         .iter()
+        .step_by(by_tier(4, 1))
         .filter_map(|(file, (decision, messages))| mismatch(cluster, file, decision, messages))
         .collect();
     assert!(mismatches.is_empty(), "{}:\n{}", mismatches.len(), mismatches.join("\n"));

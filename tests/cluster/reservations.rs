@@ -26,6 +26,7 @@ use crate::harness;
 use crate::harness::TestCluster;
 use crate::harness::balancer::{Backend, Balancer};
 use crate::harness::webhook::{InProcessGuard, WebhookRegistration, webhook_configurations};
+use crate::tiers::by_tier;
 
 /// Number of pods in the StatefulSet, of which `MIN_HEALTHY` must stay healthy.
 const PODS: usize = 6;
@@ -34,9 +35,6 @@ const MIN_HEALTHY: usize = 2;
 const LIMIT: usize = PODS - MIN_HEALTHY;
 
 const NAMESPACE: &str = "reservations";
-
-/// Number of rounds of 200 concurrent creations.
-const ROUNDS: usize = 50;
 
 /// Substrings of timeout errors: of the API server calling the webhook, of the webhook updating the
 /// ledger, and of etcd.
@@ -225,7 +223,7 @@ impl Drop for Replicas<'_> {
 
 pub(crate) fn concurrent_creations_are_admitted_exactly_up_to_the_limit(cluster: &TestCluster) {
     let replicas = Replicas::start(cluster, |store| store);
-    for round in 0..ROUNDS {
+    for round in 0..by_tier(3, 50) {
         let names: Vec<Option<String>> =
             (0..200).map(|it| Some(format!("r{round}-{it}"))).collect();
         let (admitted, denied) = replicas.create_all(&names, MAX_RETRIES);

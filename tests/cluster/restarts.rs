@@ -13,7 +13,7 @@ use crate::harness::replicas::ReplicaSettings;
 use crate::harness::webhook::HOST;
 use crate::harness::{TestCluster, until, within};
 use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT, review_cases};
-use crate::tiers::Tier;
+use crate::tiers::by_tier;
 
 const SECRET: &str = "firebreak-tls";
 const NAMESPACE_FLAG: &str = "--namespace=firebreak";
@@ -29,7 +29,7 @@ fn settings(server_ca: Option<&TestCa>) -> ReplicaSettings<'_> {
 fn min_reviews() -> usize {
     let configured = env::var("FIREBREAK_REVIEWS").ok();
     let configured = configured.map(|text| text.parse().expect("FIREBREAK_REVIEWS is a number"));
-    let default = if Tier::selected() == Some(Tier::Short) { 2_000 } else { 20_000 };
+    let default = by_tier(2_000, 20_000);
     configured.unwrap_or(default) / 2
 }
 

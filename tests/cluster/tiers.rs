@@ -42,8 +42,22 @@ const LONG_TESTS: &[&str] = &[
     "version::",
 ];
 
-/// Name prefixes of the tests that are in both tiers, with less load in the short one.
-const SCALED_TESTS: &[&str] = &["restarts::"];
+/// Name prefixes of the tests that are in both tiers, with less load in the short one. Each
+/// either calls [`by_tier`], or uses a temporary cluster, which has stub CRDs in the short tier.
+const SCALED_TESTS: &[&str] = &[
+    "agreement::",
+    "confinement::",
+    "rbac::only_the_lease",
+    "reservations::concurrent_creations",
+    "restarts::",
+    "suites::suite_acts_for",
+    "upgrade::",
+];
+
+/// Returns `short` in the short tier, and otherwise `full`.
+pub(crate) fn by_tier<T>(short: T, full: T) -> T {
+    if Tier::selected() == Some(Tier::Short) { short } else { full }
+}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tier {

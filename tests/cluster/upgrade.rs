@@ -9,6 +9,10 @@ use crate::support::guarded::{GUARDED_NAMESPACE, PODS, chaos};
 use crate::support::installation::{INSTALL, path, remove, wait_crds_listable};
 use crate::support::runbook::run_shell;
 use crate::support::runs::{RunFixture, recovery};
+use crate::tiers::by_tier;
+
+/// The commits of the releases, the last one first.
+const RELEASES: [&str; 3] = ["61910003", "f56bf154", "6695b20"];
 
 /// Returns a policy, an exemption from it and an experiment, all with the same name.
 fn user_objects() -> Vec<Value> {
@@ -100,7 +104,7 @@ fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
 }
 
 pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
-    for release in ["61910003", "f56bf154", "6695b20"] {
+    for release in RELEASES.iter().take(by_tier(1, RELEASES.len())) {
         upgrade_from(cluster, &format!("tests/data/released/{release}/install.yaml"));
     }
 }

@@ -160,7 +160,7 @@ impl TestCluster {
     }
 
     fn install_third_party_crds(&self) {
-        let dirs = upstream_crd_dirs();
+        let dirs = if self.prefers_stub_crds { Vec::new() } else { upstream_crd_dirs() };
         let stubbed = if dirs.is_empty() { FAMILIES } else { &[] };
         self.apply_all(stubbed.iter().chain(STUB_ONLY).flat_map(KindFamily::stub_crds));
         let mut apply = vec!["apply", "--server-side", "--force-conflicts", "--validate=false"];

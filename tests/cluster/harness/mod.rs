@@ -29,7 +29,6 @@ use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, Once, OnceLock};
-use std::time::Instant;
 
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use serde_json::Value;
@@ -53,6 +52,8 @@ pub(crate) struct TestCluster {
     admin_kubeconfig: PathBuf,
     /// Guards the installation of third-party CRDs, which is slow enough to do only once.
     third_party_crds: Once,
+    /// Whether the third-party CRDs are stubs even if the upstream ones are available.
+    prefers_stub_crds: bool,
     /// Revisions of firebreak's own CRDs after they were last applied.
     own_crds: Mutex<Vec<String>>,
     /// The part of the API server's audit log that has been read.
@@ -65,7 +66,6 @@ pub(crate) struct TestCluster {
 impl TestCluster {
     /// Starts a cluster and waits until it is ready.
     pub(crate) fn start(binaries: Binaries) -> Self {
-        let started = Instant::now();
         let dir = create_cluster_dir(NEXT_NUMBER.fetch_add(1, Ordering::Relaxed));
         let control_plane = ControlPlane::start(&dir, binaries);
         let admin = control_plane.cert_kubeconfig("admin", Some("system:masters"));
@@ -74,6 +74,7 @@ impl TestCluster {
             dir,
             control_plane,
             third_party_crds: Once::new(),
+            prefers_stub_crds: false,
             own_crds: Mutex::default(),
             audit_log: Mutex::default(),
             api: OnceLock::new(),
@@ -86,15 +87,15 @@ impl TestCluster {
             let account = ["get", "serviceaccount", "default", "--namespace=default"];
             cluster.kubectl_output(&account)
         });
-        let version = cluster.version();
-        println!("control plane {version} ready in {:.1?}", started.elapsed());
         cluster
     }
 
     /// Runs `test` on a new cluster, which is then discarded with everything in it. Starting a
-    /// cluster is faster than cleaning up a full one.
+    /// cluster is faster than cleaning up a full one. The upstream CRDs cost the API server half a
+    /// minute of CPU time, so the short tier uses stubs here.
     pub(crate) fn with_temporary_cluster(&self, test: impl FnOnce(&Self)) {
-        let temporary = Self::start(self.control_plane.binaries().clone());
+        let mut temporary = Self::start(self.control_plane.binaries().clone());
+        temporary.prefers_stub_crds = crate::tiers::by_tier(true, false);
         let result = catch_unwind(AssertUnwindSafe(|| test(&temporary)));
         temporary.shutdown(result.is_err());
         if let Err(failure) = result {
@@ -122,12 +123,6 @@ impl TestCluster {
             Some(0) => Ok(result.stdout),
             _ => Err(result.describe()),
         }
-    }
-
-    fn version(&self) -> String {
-        let version = self.kubectl(&["version"]).json();
-        let text = version["serverVersion"]["gitVersion"].as_str();
-        text.unwrap_or_default().to_owned()
     }
 
     /// Directory that holds the cluster's files, including logs.
