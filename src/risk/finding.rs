@@ -117,8 +117,8 @@ impl Finding {
     }
 
     /// Returns the key by which findings are sorted.
-    pub(crate) fn rank(&self) -> (bool, Severity) {
-        (self.accepted.is_some(), self.reason.severity())
+    pub(crate) fn rank(&self) -> (Level, Severity) {
+        (self.level(), self.reason.severity())
     }
 
     pub(super) fn about(&mut self, subject: impl Into<String>) -> &mut Self {

@@ -14,7 +14,7 @@ use super::Notifier;
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::{ApiError, with_timeout};
 use crate::policy::spec::values::Rfc3339Time;
-use crate::risk::{Finding, Limits, Reason, Severity, assess, linked_copies};
+use crate::risk::{Finding, Level, Limits, Reason, Severity, assess, linked_copies};
 use crate::run::spec::history::{HistoryPage, ReportedRun};
 use crate::run::spec::notification::Event;
 use crate::run::spec::outbox::Notification;
@@ -120,7 +120,8 @@ impl RiskMonitor {
             .map(|finding| finding.group)
             .collect();
         let mut current = BTreeMap::<_, Vec<Notification>>::new();
-        for finding in findings.iter().filter(|finding| finding.rank() <= (false, Severity::Medium))
+        for finding in
+            findings.iter().filter(|finding| finding.level() <= Level::Open(Severity::Medium))
         {
             let group = inventory.group(finding.group);
             let reason = finding.reason;
