@@ -553,8 +553,8 @@ spec:
                 properties:
                   judgeAutoscalers:
                     description: |-
-                      If true, evictions by ServiceAccounts in `kube-system` are judged too, such as those of
-                      Karpenter, cluster-autoscaler and the descheduler.
+                      If true, evictions by autoscalers and node managers in any namespace are judged too, such as
+                      those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`.
                     type: boolean
                   whenStuck:
                     default: Warn
@@ -1699,6 +1699,13 @@ spec:
                       maxLength: 63
                       minLength: 1
                       type: string
+                    plural:
+                      description: |-
+                        Plural name of the CRD, by which the permissions of its operator are looked up. By default,
+                        it is taken from the cluster's roles.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                   required:
                   - group
                   - kind
@@ -1781,6 +1788,13 @@ spec:
                       Whether a pod is a member only if a resource of this kind owns it or its
                       workload.
                     type: boolean
+                  plural:
+                    description: |-
+                      Plural name of the CRD, by which the permissions of its operator are looked up. By default,
+                      it is taken from the cluster's roles.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
                 required:
                 - group
                 - kind

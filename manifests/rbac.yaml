@@ -26,6 +26,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -306,7 +307,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - list
   - watch
@@ -1110,6 +1111,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -1390,7 +1392,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -1641,6 +1643,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -1921,7 +1924,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - list
   - watch
@@ -2490,7 +2493,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -3051,7 +3054,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -3628,7 +3631,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -3877,6 +3880,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -4157,7 +4161,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - list
   - watch

@@ -13,7 +13,7 @@ spec:
     - {owner: StatefulSet, matchExpressions: [{key: clickhouse.altinity.com/shard, operator: Exists}]}
   groupBy: [clickhouse.altinity.com/chi]
   shardBy: [clickhouse.altinity.com/cluster, clickhouse.altinity.com/shard]
-  resource: {group: clickhouse.altinity.com, kind: ClickHouseInstallation}
+  resource: {group: clickhouse.altinity.com, kind: ClickHouseInstallation, plural: clickhouseinstallations}
   quorum: [{atLeast: 1}]
   busy: resource != null && resource.?status.?status.orValue('') == 'InProgress'
   assumptions:
@@ -28,7 +28,7 @@ spec:
     matchExpressions: [{key: clickhouse-keeper.altinity.com/chk, operator: Exists}]
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [clickhouse-keeper.altinity.com/chk]
-  resource: {group: clickhouse-keeper.altinity.com, kind: ClickHouseKeeperInstallation}
+  resource: {group: clickhouse-keeper.altinity.com, kind: ClickHouseKeeperInstallation, plural: clickhousekeeperinstallations}
   size: "resource == null ? null : resource.?status.?hosts.orValue(null)"
   quorum: [{majority: true}]
   busy: resource != null && resource.?status.?status.orValue('') == 'InProgress'

@@ -8,7 +8,7 @@ spec:
   engine: etcd
   members:
     matchExpressions: [{key: controller, operator: Exists}]
-  resource: {group: operator.etcd.io, kind: EtcdCluster, ownsMembers: true}
+  resource: {group: operator.etcd.io, kind: EtcdCluster, plural: etcdclusters, ownsMembers: true}
   quorum: [{majority: true}]
 ---
 apiVersion: firebreak.dev/v1alpha1
@@ -20,7 +20,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: etcd, app.kubernetes.io/managed-by: etcd-operator}
   requireOneOf: [{owner: StatefulSet}, {owner: EtcdMember}]
   groupBy: [app.kubernetes.io/instance]
-  related: [{group: etcd-operator.cozystack.io, kind: EtcdCluster}]
+  related: [{group: etcd-operator.cozystack.io, kind: EtcdCluster, plural: etcdclusters}]
   size: related.filter(cluster, cluster.metadata.name == database)[?0].?spec.?replicas.orValue(null)
   quorum:
     - majority: true

@@ -11,7 +11,7 @@ spec:
       - {key: foundationdb.org/fdb-process-class, operator: Exists}
   requireOneOf: [{owner: FoundationDBCluster}, {volume: true}]
   groupBy: [foundationdb.org/fdb-cluster-name]
-  resource: {group: apps.foundationdb.org, kind: FoundationDBCluster}
+  resource: {group: apps.foundationdb.org, kind: FoundationDBCluster, plural: foundationdbclusters}
   size: >-
     resource != null && resource.?status.?processGroups.hasValue()
     ? dyn(size(resource.status.processGroups.filter(group, !has(group.exclusionTimestamp)))) : null

@@ -17,7 +17,7 @@ spec:
     - matchExpressions: [{key: kubeblocks.io/role, operator: Exists}]
   groupBy: [app.kubernetes.io/instance]
   shardBy: [apps.kubeblocks.io/component-name]
-  resource: {group: workloads.kubeblocks.io, kind: InstanceSet}
+  resource: {group: workloads.kubeblocks.io, kind: InstanceSet, plural: instancesets}
   size: "resource == null ? null : resource.?spec.?replicas.orValue(null)"
   # Some components have no leader. In one that has followers, any member may lead while none is labelled.
   leader:

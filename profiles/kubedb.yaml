@@ -10,8 +10,8 @@ spec:
     matchLabels: {app.kubernetes.io/name: postgreses.kubedb.com}
   requireOneOf: [{owner: PetSet}, {owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: apps.k8s.appscode.com, kind: PetSet}
-  related: [{group: kubedb.com, kind: Postgres}]
+  resource: {group: apps.k8s.appscode.com, kind: PetSet, plural: petsets}
+  related: [{group: kubedb.com, kind: Postgres, plural: postgreses}]
   size: "resource == null ? null : resource.?spec.?replicas.orValue(null)"
   leader:
     matchLabels: {kubedb.com/role: primary}
@@ -43,7 +43,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: mssqlservers.kubedb.com}
   requireOneOf: [{owner: PetSet}, {owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: apps.k8s.appscode.com, kind: PetSet}
+  resource: {group: apps.k8s.appscode.com, kind: PetSet, plural: petsets}
   size: "resource == null ? null : resource.?spec.?replicas.orValue(null)"
   leader:
     matchLabels: {kubedb.com/role: primary}
@@ -63,7 +63,7 @@ spec:
     matchExpressions: [{key: mysql.kubedb.com/component, operator: NotIn, values: [router]}]
   requireOneOf: [{owner: PetSet}, {owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: apps.k8s.appscode.com, kind: PetSet}
+  resource: {group: apps.k8s.appscode.com, kind: PetSet, plural: petsets}
   size: "resource == null ? null : resource.?spec.?replicas.orValue(null)"
   leader:
     matchLabels: {kubedb.com/role: primary}
@@ -80,7 +80,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: mariadbs.kubedb.com}
   requireOneOf: [{owner: PetSet}, {owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: apps.k8s.appscode.com, kind: PetSet}
+  resource: {group: apps.k8s.appscode.com, kind: PetSet, plural: petsets}
   size: "resource == null ? null : resource.?spec.?replicas.orValue(null)"
   # Galera has no leader: `Primary` means that a member is in the primary component.
   leader:
@@ -104,7 +104,7 @@ spec:
     matchExpressions: [{key: mongodb.kubedb.com/node.mongos, operator: DoesNotExist}]
   requireOneOf: [{owner: PetSet}, {owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: apps.k8s.appscode.com, kind: PetSet}
+  resource: {group: apps.k8s.appscode.com, kind: PetSet, plural: petsets}
   size: "resource == null ? null : resource.?spec.?replicas.orValue(null)"
   shardBy: [mongodb.kubedb.com/node.shard, mongodb.kubedb.com/node.config]
   leader:
@@ -128,7 +128,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: redises.kubedb.com}
   requireOneOf: [{owner: PetSet}, {owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: apps.k8s.appscode.com, kind: PetSet}
+  resource: {group: apps.k8s.appscode.com, kind: PetSet, plural: petsets}
   size: "resource == null ? null : resource.?spec.?replicas.orValue(null)"
   shardBy: [redis.kubedb.com/shard]
   leader:

@@ -12,7 +12,7 @@ spec:
     - {owner: StatefulSet, matchExpressions: [{key: v1.min.io/pool, operator: Exists}]}
   groupBy: [v1.min.io/tenant]
   shardBy: [v1.min.io/pool]
-  resource: {group: minio.min.io, kind: Tenant}
+  resource: {group: minio.min.io, kind: Tenant, plural: tenants}
   quorum:
     - majority: true
     - when: resource == null || resource.?status.?writeQuorum.orValue(0) == 0

@@ -10,7 +10,7 @@ spec:
     matchExpressions: [{key: app.kubernetes.io/name, operator: NotIn, values: [mysql-backup]}]
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: moco.cybozu.com, kind: MySQLCluster}
+  resource: {group: moco.cybozu.com, kind: MySQLCluster, plural: mysqlclusters}
   leader:
     matchLabels: {moco.cybozu.com/role: primary}
   standbys:

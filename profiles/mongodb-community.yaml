@@ -9,7 +9,7 @@ spec:
   members:
     matchExpressions: [{key: app, operator: Exists}]
   groupBy: [app]
-  resource: {group: mongodbcommunity.mongodb.com, kind: MongoDBCommunity, ownsMembers: true}
+  resource: {group: mongodbcommunity.mongodb.com, kind: MongoDBCommunity, plural: mongodbcommunity, ownsMembers: true}
   standbys: &electable
     expression: >-
       !pod.workload.endsWith('-arb') && pod.ordinal < 7 - size(members.filter(m, m.workload.endsWith('-arb')))

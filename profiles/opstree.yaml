@@ -25,7 +25,7 @@ spec:
     matchLabels: {redis_setup_type: sentinel}
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [app]
-  related: [{group: redis.redis.opstreelabs.in, kind: RedisSentinel}]
+  related: [{group: redis.redis.opstreelabs.in, kind: RedisSentinel, plural: redissentinels}]
   quorum:
     - majority: true
     - expression: >-

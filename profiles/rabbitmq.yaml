@@ -12,7 +12,7 @@ spec:
     - owner: RabbitmqCluster
     - {owner: StatefulSet, matchLabels: {app.kubernetes.io/part-of: rabbitmq}}
   groupBy: [app.kubernetes.io/name]
-  resource: {group: rabbitmq.com, kind: RabbitmqCluster}
+  resource: {group: rabbitmq.com, kind: RabbitmqCluster, plural: rabbitmqclusters}
   quorum: [{allBut: 1}, {majority: true}]
   healthy: resource == null || !resource.?status.?quorumStatus.orValue('').startsWith('quorum-critical')
   # No `dataVolume`: the log and segments of quorum queues may be on further volumes of any name.

@@ -10,7 +10,7 @@ spec:
   requireOneOf: [{owner: StatefulSet}]
   chart: redpanda
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: cluster.redpanda.com, kind: Redpanda}
+  resource: {group: cluster.redpanda.com, kind: Redpanda, plural: redpandas}
   quorum:
     - allBut: 1
     - majority: true

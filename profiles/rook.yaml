@@ -10,7 +10,7 @@ spec:
     matchExpressions: [{key: mon_canary, operator: DoesNotExist}]
   # A namespace has one Ceph cluster.
   groupBy: [app]
-  resource: {group: ceph.rook.io, kind: CephCluster}
+  resource: {group: ceph.rook.io, kind: CephCluster, plural: cephclusters}
   size: "resource == null ? null : resource.?spec.?mon.?count.orValue(null)"
   quorum: [{majority: true}]
   peerPorts: [3300, 6789]

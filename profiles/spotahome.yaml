@@ -10,7 +10,7 @@ spec:
     matchExpressions: [{key: app.kubernetes.io/component, operator: NotIn, values: [sentinel]}]
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [app.kubernetes.io/name]
-  related: [{group: databases.spotahome.com, kind: RedisFailover}]
+  related: [{group: databases.spotahome.com, kind: RedisFailover, plural: redisfailovers}]
   leader:
     matchLabels: {redisfailovers-role: master}
   quorum:
@@ -26,7 +26,7 @@ spec:
   engine: redis-sentinel
   members:
     matchLabels: {app.kubernetes.io/part-of: redis-failover, app.kubernetes.io/component: sentinel}
-  related: [{group: databases.spotahome.com, kind: RedisFailover}]
+  related: [{group: databases.spotahome.com, kind: RedisFailover, plural: redisfailovers}]
   quorum:
     - majority: true
     - expression: >-

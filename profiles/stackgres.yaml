@@ -9,7 +9,7 @@ spec:
     matchExpressions: [{key: stackgres.io/cluster-name, operator: Exists}]
   requireOneOf: [{matchLabels: {stackgres.io/cluster: "true"}}, {owner: StatefulSet}]
   groupBy: [stackgres.io/cluster-name]
-  resource: {group: stackgres.io, kind: SGCluster}
+  resource: {group: stackgres.io, kind: SGCluster, plural: sgclusters}
   size: "resource == null ? null : resource.?spec.?instances.orValue(null)"
   leader:
     matchExpressions: [{key: role, operator: In, values: [master, primary, promoted, standby_leader]}]

@@ -15,11 +15,11 @@ spec:
     - owner: StrimziPodSet
     - {owner: StatefulSet, matchLabels: {strimzi.io/kind: Kafka}}
   groupBy: [strimzi.io/cluster]
-  resource: {group: core.strimzi.io, kind: StrimziPodSet}
+  resource: {group: core.strimzi.io, kind: StrimziPodSet, plural: strimzipodsets}
   related:
-    - {group: kafka.strimzi.io, kind: Kafka}
-    - {group: core.strimzi.io, kind: StrimziPodSet}
-    - {group: kafka.strimzi.io, kind: KafkaTopic}
+    - {group: kafka.strimzi.io, kind: Kafka, plural: kafkas}
+    - {group: core.strimzi.io, kind: StrimziPodSet, plural: strimzipodsets}
+    - {group: kafka.strimzi.io, kind: KafkaTopic, plural: kafkatopics}
   # A node pool counts even if it has lost all of its pods.
   size: >-
     optional.ofNonZeroValue(dyn(related.filter(pool, pool.kind == 'StrimziPodSet'
@@ -62,6 +62,6 @@ spec:
   engine: zookeeper
   members:
     matchLabels: {strimzi.io/kind: Kafka, app.kubernetes.io/name: zookeeper}
-  resource: {group: core.strimzi.io, kind: StrimziPodSet, ownsMembers: true}
+  resource: {group: core.strimzi.io, kind: StrimziPodSet, plural: strimzipodsets, ownsMembers: true}
   size: "resource != null && resource.?spec.?pods.hasValue() ? dyn(size(resource.spec.pods)) : null"
   quorum: [{majority: true}]

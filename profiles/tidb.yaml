@@ -10,7 +10,7 @@ spec:
     matchExpressions: [{key: pingcap.com/component, operator: DoesNotExist}]
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: pingcap.com, kind: TidbCluster}
+  resource: {group: pingcap.com, kind: TidbCluster, plural: tidbclusters}
   partOf: >-
     resource != null && resource.?spec.?cluster.?namespace.orValue('') in ['', string(resource.metadata.?namespace.orValue(''))]
     ? resource.?spec.?cluster.?name.orValue('') : ''
@@ -40,7 +40,7 @@ spec:
     matchExpressions: [{key: pingcap.com/component, operator: DoesNotExist}]
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [app.kubernetes.io/instance]
-  resource: {group: pingcap.com, kind: TidbCluster}
+  resource: {group: pingcap.com, kind: TidbCluster, plural: tidbclusters}
   partOf: >-
     resource != null && resource.?spec.?cluster.?namespace.orValue('') in ['', string(resource.metadata.?namespace.orValue(''))]
     ? resource.?spec.?cluster.?name.orValue('') : ''
@@ -74,8 +74,8 @@ spec:
     matchLabels: {pingcap.com/component: pd}
   requireOneOf: [{owner: PD}]
   groupBy: [pingcap.com/cluster]
-  resource: {group: core.pingcap.com, kind: PD}
-  related: [{group: core.pingcap.com, kind: PDGroup}]
+  resource: {group: core.pingcap.com, kind: PD, plural: pds}
+  related: [{group: core.pingcap.com, kind: PDGroup, plural: pdgroups}]
   size: >-
     optional.ofNonZeroValue(dyn(related.filter(group, group.kind == 'PDGroup' && (group.?spec.?cluster.?name.orValue('') == database
       || members.exists(m, m.labels[?'pingcap.com/group'].orValue('') == group.metadata.name)))
@@ -100,8 +100,9 @@ spec:
   resource:
     group: core.pingcap.com
     kind: TiKVGroup
+    plural: tikvgroups
     name: pod.labels[?'pingcap.com/group'].orValue(pod.name)
-  related: [{group: core.pingcap.com, kind: TiKVGroup}, {group: core.pingcap.com, kind: PDGroup}]
+  related: [{group: core.pingcap.com, kind: TiKVGroup, plural: tikvgroups}, {group: core.pingcap.com, kind: PDGroup, plural: pdgroups}]
   size: >-
     optional.ofNonZeroValue(dyn(related.filter(group, group.kind == 'TiKVGroup' && (group.?spec.?cluster.?name.orValue('') == database
       || members.exists(m, m.labels[?'pingcap.com/group'].orValue('') == group.metadata.name)))

@@ -12,8 +12,8 @@ spec:
   requireOneOf: [{owner: VitessShard}, {matchLabels: {planetscale.com/component: vttablet}}]
   groupBy: [planetscale.com/keyspace, planetscale.com/cluster]
   shardBy: [planetscale.com/shard]
-  resource: {group: planetscale.com, kind: VitessShard}
-  related: [{group: planetscale.com, kind: VitessKeyspace}]
+  resource: {group: planetscale.com, kind: VitessShard, plural: vitessshards}
+  related: [{group: planetscale.com, kind: VitessKeyspace, plural: vitesskeyspaces}]
   size: "resource != null && resource.?spec.?tabletPools.hasValue() ? dyn(resource.spec.tabletPools.map(pool, int(pool.replicas)).sum()) : null"
   # The alias is the cell, a hyphen and the uid, which may be padded with zeros.
   leader:

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::object::{Object, ObjectRef};
 
@@ -148,6 +148,14 @@ impl Request {
             grace: None,
             wording: RequestDetails::default(),
         }
+    }
+
+    /// Returns the request with which a drain would evict a pod, without a user.
+    pub(crate) fn eviction(namespace: &str, name: &str) -> Option<Self> {
+        let metadata = json!({"namespace": namespace, "name": name});
+        let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": metadata});
+        let request = Self::create(Object::new(eviction).ok()?, User::default());
+        Some(Self { subresource: "eviction".to_owned(), ..request })
     }
 }
 

@@ -355,6 +355,13 @@ spec:
                       maxLength: 63
                       minLength: 1
                       type: string
+                    plural:
+                      description: |-
+                        Plural name of the CRD, by which the permissions of its operator are looked up. By default,
+                        it is taken from the cluster's roles.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
                   required:
                   - group
                   - kind
@@ -437,6 +444,13 @@ spec:
                       Whether a pod is a member only if a resource of this kind owns it or its
                       workload.
                     type: boolean
+                  plural:
+                    description: |-
+                      Plural name of the CRD, by which the permissions of its operator are looked up. By default,
+                      it is taken from the cluster's roles.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
                 required:
                 - group
                 - kind

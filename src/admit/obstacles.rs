@@ -122,7 +122,7 @@ fn unknown_primary(group: &Group, inventory: &Inventory) -> Option<String> {
         ),
         (true, true) => return None,
         (true, false) => format!(
-            "{unknown}; use an operator version that reports it, or set spec.targets to Any"
+            "{unknown}; use an operator version that reports it, because with spec.targets: Any a run can hit the primary"
         ),
         (false, true) => format!(
             "the files do not show the primary of {group}; in the cluster, its pod needs the label \
@@ -158,7 +158,7 @@ fn targeting(
     if remaining < minimum {
         let message = format!(
             "{remaining} members of {group} would remain ready, below the minimum of {minimum}; \
-             hit fewer pods, add replicas, or lower spec.safety.minHealthy"
+             hit fewer pods, or add members that replicate; a lower spec.safety.minHealthy lets the run take it down"
         );
         let reason = TargetingErrorReason::WouldBreachMinimum;
         return Some(TargetingError { reason, message }.into());

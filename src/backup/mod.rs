@@ -155,6 +155,9 @@ pub fn inject(request: &Request, defaults: &Defaults, context: &InjectionContext
         .or_else(|| preserve::maintain_injected(request, object, dialect, defaults, context));
     let mut injection =
         maintained.unwrap_or_else(|| add_defaults(request, object, dialect, defaults, context));
+    if let Some(warning) = dialect.missing_prerequisite(object, context.around) {
+        injection.warn(warning);
+    }
     preserve::warn_of_lost_backups(request, dialect, context, &mut injection);
     preserve::warn_of_new_archive(request, &mut injection);
     injection

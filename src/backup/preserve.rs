@@ -127,6 +127,10 @@ impl Update<'_> {
         if let Some(skip) = opt_out_reason(self.ownership.sent) {
             return Some(skip);
         }
+        // Backups that work are not given up for ones that cannot.
+        if self.dialect.missing_prerequisite(self.ownership.sent, self.context.around).is_some() {
+            return None;
+        }
         let stored = self.ownership.stored;
         let unchanged = Ownership { sent: stored, ..self.ownership };
         // Settings may have been injected to complete the backups that the owner had all along.
@@ -216,7 +220,7 @@ impl Update<'_> {
         let restored = dropped.missing_from(sent.value());
         let mut warnings: Vec<String> = restored.map(|(pointer, _)| {
             let path = dotted_path(&pointer);
-            format!("{path}: restored the previously injected value; to remove it, set the annotation {OPT_OUT}: ignore")
+            format!("{path}: restored the previously injected value; the annotation {OPT_OUT}: ignore removes ALL injected backup settings and schedules")
         }).collect();
         match image.map(|old| (old, self.current_image(defaults))) {
             Some((old, Some(new))) if new != old => {

@@ -12,7 +12,7 @@ use super::hash_names::{PseudonymizeArgs, print_warnings, pseudonymize};
 use crate::fault::ReferencedObjects;
 use crate::inputs::files;
 use crate::inputs::live::LiveClusterArgs;
-use crate::inventory::{RESTORE_TEST, trim_for_recording};
+use crate::inventory::{PERSISTENT_VOLUME, RESTORE_TEST, trim_for_recording};
 use crate::k8s::watch::{ListedKind, ServedKind};
 use crate::object::Object;
 use crate::pseudonymize::Pseudonymizer;
@@ -105,6 +105,9 @@ fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<
             // Without them, verdicts can only be stricter.
             Err(error) if served.kind == RESTORE_TEST => {
                 print_diagnostic(&format!("{error}; the snapshot has no restore tests"));
+            }
+            Err(error) if served.kind == PERSISTENT_VOLUME => {
+                print_diagnostic(&format!("{error}; the snapshot has no volumes"));
             }
             Err(error) => missing.push(error),
             Ok(documents) => parts.push(kind_snapshot(&served, documents)?),

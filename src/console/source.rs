@@ -362,7 +362,9 @@ fn live_problems(
         None => mirror.lacks_crd().then(|| (ProblemKind::NotInstalled, not_installed(kind))),
     };
     let mut problems: Vec<_> = mirrors.iter().zip(MIRRORED).filter_map(of_mirror).collect();
-    problems.extend(view.inventory.list_errors().values().cloned().map(failure));
+    let list_errors = view.inventory.list_errors().iter();
+    let needed = list_errors.filter(|((_, kind), _)| kind != crate::inventory::PERSISTENT_VOLUME);
+    problems.extend(needed.map(|(_, error)| failure(error.clone())));
     problems.extend(watch.not_ready_reason().map(|reason| {
         if watch.is_synced() { failure(reason) } else { (ProblemKind::Loading, reason) }
     }));

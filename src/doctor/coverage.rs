@@ -59,7 +59,7 @@ fn teams(set: &PolicySet) -> Finding {
         "teams are not isolated: objects in one namespace can affect databases in another";
     Check::Teams
         .finding(Status::Note, message)
-        .fix("set `spec.teams.isolate: true` in a policy; see docs/teams.md")
+        .fix("set `spec.teams.isolate: true` in a policy with `enforcement: Deny`, after trusting the namespaces of backup CronJobs; see docs/teams.md")
 }
 
 fn denies(policy: &Policy) -> bool {
@@ -136,9 +136,17 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         fixes.push(fix.to_owned());
     } else if matches!(database.writer, Writer::Untold { .. }) && !database.paused {
         finding.details.push("every member is protected as if it were the primary".to_owned());
-        fixes.push(format!(
-            "if no failover is in progress, name its role label in {ROLE_LABEL} (docs/databases.md)"
-        ));
+        let action = if families().any(|family| group.api_group == family.group) {
+            format!(
+                "see why its operator reports no primary: `firebreak databases {}/{}`",
+                group.namespace, group.name
+            )
+        } else {
+            format!(
+                "annotate its workload with {ROLE_LABEL}=KEY=VALUE, a label that only the primary has"
+            )
+        };
+        fixes.push(format!("if no failover is in progress, {action}"));
     }
     if let Some(reason) = database.unhealthy.as_ref().filter(|_| !database.paused) {
         finding.details.push(format!("it is unhealthy: {reason}"));

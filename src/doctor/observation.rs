@@ -70,7 +70,9 @@ impl Observation {
 
     /// Returns the errors of the kinds that could not be listed.
     pub(super) fn list_errors(&self) -> impl Iterator<Item = &str> {
-        self.served.iter().filter_map(|it| self.cluster.list_error(&it.group, &it.kind))
+        let needed =
+            self.served.iter().filter(|served| served.kind != crate::inventory::PERSISTENT_VOLUME);
+        needed.filter_map(|served| self.cluster.list_error(&served.group, &served.kind))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Checks that firebreak's ServiceAccount may watch the cluster, stop chaos and run experiments.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{Access, Purpose};
 use super::coverage::VIEWER;
@@ -10,9 +10,11 @@ use super::webhook::REINSTALL;
 use crate::fault::{self, Permission, PortNumber, Rule};
 use crate::inventory::Inventory;
 use crate::manifests::NAME;
+use crate::manifests::rbac::{AGGREGATE_LABEL, WATCH_VERBS};
 use crate::policy::spec::{GROUP, POLICY};
 use crate::request::User;
 use crate::run::sanctioned::is_restore_drill;
+use crate::supervise::stop::shell_quote;
 
 const ENABLE_RUNS: &str =
     "set the chart value runs.enabled=true, or `kubectl apply --filename manifests/runs.yaml`";
@@ -60,7 +62,31 @@ fn core(granted: &Granted) -> Finding {
     }
     let lacking = Check::Permissions
         .finding(Status::Problem, "firebreak lacks permissions that it always needs");
-    lacking.details(missing).fix(REINSTALL)
+    let denied =
+        granted.iter().filter(|(access, allowed)| access.purpose == Purpose::Core && !**allowed);
+    let (reads, others): (Vec<&Access>, Vec<&Access>) = denied
+        .map(|(access, _)| access)
+        .partition(|access| WATCH_VERBS.contains(&access.verb.as_str()));
+    lacking.details(missing).fix(if others.is_empty() {
+        grant_watches(&reads)
+    } else {
+        REINSTALL.to_owned()
+    })
+}
+
+/// Returns the commands that let firebreak watch more kinds. No reinstallation would do that for the
+/// kinds of a user's own profile.
+fn grant_watches(missing: &[&Access]) -> String {
+    let resource = |access: &&Access| {
+        format!("{}.{}", access.resource, access.group).trim_end_matches('.').to_owned()
+    };
+    let resources = Vec::from_iter(missing.iter().map(resource).collect::<BTreeSet<_>>());
+    let role =
+        shell_quote(&format!("firebreak-watch-{}", resources.first().map_or("", String::as_str)));
+    format!(
+        "run `kubectl create clusterrole {role} --verb list,watch --resource {} && kubectl label clusterrole {role} {AGGREGATE_LABEL}=true`",
+        resources.iter().map(|resource| shell_quote(resource)).collect::<Vec<_>>().join(",")
+    )
 }
 
 /// Leaving out the role is supported, so it is a problem only if a policy relies on it.
@@ -69,7 +95,7 @@ fn stops(observed: &Observation, granted: &Granted) -> Finding {
     if missing.is_empty() {
         return super::stops::check_dry_runs(observed);
     }
-    let fix = "set the chart value rbac.stopChaos=true, or `kubectl apply --filename manifests/rbac.yaml`";
+    let fix = "set the chart value rbac.stopChaos=true, or copy the ClusterRole and ClusterRoleBinding firebreak-stops from manifests/rbac.yaml into your own manifests";
     let message = "an EmergencyStop denies new chaos, but firebreak cannot end all live chaos";
     let mut policies = observed.cluster.all(GROUP, POLICY);
     let finding = match policies.find(|it| it.value()["spec"]["onBreach"] == "Abort") {
@@ -190,8 +216,11 @@ fn egress(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
     policies.iter().find(|it| it.name == NAME && it.egress.is_some())?;
     let mut rules = policies.iter().flat_map(|it| it.egress.iter().flatten());
     let message = "the NetworkPolicy firebreak blocks probes of databases, and the confirmation of partitions";
-    (!rules.any(opens_sql_port))
-        .then(|| Check::Probes.finding(Status::Warning, message).fix(ENABLE_RUNS))
+    (!rules.any(opens_sql_port)).then(|| {
+        Check::Probes.finding(Status::Warning, message).fix(format!(
+            "{ENABLE_RUNS}; if you have narrowed runs.egress, add the ports of the databases to it"
+        ))
+    })
 }
 
 fn opens_sql_port(rule: &Rule) -> bool {

@@ -12,8 +12,7 @@ use crate::manifests::webhooks::DOMAIN;
 
 /// A CA that expires sooner than this gets a warning.
 const MIN_CA_VALIDITY: SignedDuration = SignedDuration::from_hours(30 * 24);
-pub(super) const REINSTALL: &str =
-    "run `helm upgrade`, or `kubectl apply --filename manifests/install.yaml`";
+pub(super) const REINSTALL: &str = "apply your installation again the way you made it: `helm upgrade RELEASE CHART --reuse-values` in its namespace, your own manifests, or a GitOps sync";
 const GET_CONFIGURATIONS: &str = "get validatingwebhookconfigurations";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
@@ -171,7 +170,7 @@ pub(super) fn check_deletions(observed: &Observation) -> Finding {
         (_, Err(error)) => check.not_verified(unknown, error, GET_CONFIGURATIONS),
         (_, Ok(webhooks)) if webhooks.is_empty() => check
             .finding(Status::Note, "deletions and evictions of pods are not judged")
-            .fix("set the chart value webhooks.guardDeletions=true, or `kubectl apply -k overlays/guard-deletions`"),
+            .fix("read docs/webhook-scope.md first; then set the chart value webhooks.guardDeletions=true, or add overlays/guard-deletions/deletions.yaml to your own manifests"),
         (DryRun::NotSent(error), Ok(_)) => check.not_verified(unknown, error, "create pods/eviction"),
         (_, Ok(_)) if observed.policy_dry_run == DryRun::DeniedWithoutPing => check
             .finding(Status::NotVerified, "firebreak-deletions exists, but the server is too old to confirm that it is called")

@@ -3,7 +3,7 @@
 //! In a cluster, a controller is recognized by its permissions. The names here are a fallback for
 //! when nothing is known about RBAC, as in `check` against files without RoleBindings.
 
-use super::{CHAOS_MESH, CHAOSBLADE, LITMUS, TOOL_GROUPS, argo};
+use super::{CHAOS_MESH, CHAOSBLADE, LITMUS, ReferencedObjects, TOOL_GROUPS, argo};
 use crate::operators::{DATABASE_OPERATORS, OPERATORS};
 use crate::request::{User, matches_glob};
 
@@ -199,13 +199,41 @@ impl Accounts {
     }
 }
 
-/// Whether the user is a system component: a controller, a scheduler or a node. Autoscalers and
-/// cloud node controllers also run in `kube-system`.
+/// Whether the user is a system component: a controller, a scheduler or a node.
 #[must_use]
 pub fn is_system_account(user: &User) -> bool {
     let name = user.name.as_str();
     let controller = name.starts_with("system:serviceaccount:kube-system:");
     controller || name.starts_with("system:kube-") || name.starts_with("system:node:")
+}
+
+/// Parts of the names of the ServiceAccounts that evict pods to remove, rebalance or update nodes.
+/// A chart puts the name of its release in front.
+const AUTOSCALERS: [&str; 9] = [
+    "karpenter",
+    "cluster-autoscaler",
+    "descheduler",
+    "vpa-updater",
+    "vertical-pod-autoscaler-updater",
+    "aws-node-termination-handler",
+    // OpenShift
+    "machine-api-controllers",
+    "machine-config-controller",
+    "machine-config-daemon",
+];
+/// The user with which EKS updates managed node groups.
+const EKS_NODE_MANAGER: &str = "eks:node-manager";
+
+/// Whether the user is an autoscaler or a node manager, in any namespace. Anyone can give a
+/// ServiceAccount such a name, so it must not be known to lack the permission to evict everywhere.
+pub(crate) fn is_autoscaler(user: &User, referenced: &ReferencedObjects) -> bool {
+    let Some((namespace, name)) = user.as_service_account() else {
+        return user.name == EKS_NODE_MANAGER;
+    };
+    let evict = || Permission::new("create", "", "pods/eviction", None);
+    namespace == "kube-system"
+        || AUTOSCALERS.iter().any(|part| name.contains(part))
+            && super::is_granted(user, &evict(), referenced) != Some(false)
 }
 
 #[cfg(test)]

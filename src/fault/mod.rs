@@ -34,6 +34,7 @@ mod bookkeeping;
 mod accounts;
 
 pub use crate::operators::OPERATORS;
+pub(crate) use accounts::is_autoscaler;
 pub use accounts::{Accounts, Recognition, TOOLS, is_system_account};
 pub(crate) use accounts::{ControllerTrust, Permission, has_operator_name, has_tool_name};
 pub(crate) use bookkeeping::{
@@ -55,8 +56,11 @@ pub(crate) use litmus::{
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
 pub use parent::{child_creator_account, parent_of};
 pub use raw::read_opened;
-pub(crate) use raw::{ApiAccess, is_granted, is_granted_on, is_marked as is_labelled_as_chaos};
+pub(crate) use raw::{
+    ApiAccess, granted_resources, is_granted, is_granted_on, is_marked as is_labelled_as_chaos,
+};
 pub use referenced::ReferencedObjects;
+pub(crate) use removal::force_note;
 pub use removal::read_removal;
 pub use spillover::Spillover;
 pub use target::{

@@ -28,15 +28,19 @@ pub fn read_removal(object: &Object, grace: Option<i64>) -> Result<Option<Experi
     if reference.name.is_empty() {
         return Err(Unreadable::new(NAME_FIELD, "missing", "the name of the pod"));
     }
-    let note = (grace == Some(0)).then(|| Note {
-        field: "gracePeriodSeconds".to_owned(),
-        message: FORCE_DELETE_NOTE.to_owned(),
-    });
     Ok(Some(Experiment {
-        notes: note.into_iter().collect(),
+        notes: force_note(grace).into_iter().collect(),
         declared: false,
         ..experiment(object, Tool::Kubernetes, vec![kill_fault(reference, grace)])
     }))
+}
+
+/// Returns the warning for a removal with this grace period, if it is forced.
+pub(crate) fn force_note(grace: Option<i64>) -> Option<Note> {
+    (grace == Some(0)).then(|| Note {
+        field: "gracePeriodSeconds".to_owned(),
+        message: FORCE_DELETE_NOTE.to_owned(),
+    })
 }
 
 fn kill_fault(pod: &ObjectRef, grace: Option<i64>) -> Fault {

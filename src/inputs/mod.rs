@@ -7,6 +7,7 @@ pub mod cluster;
 pub mod databases;
 pub mod files;
 pub mod live;
+pub(crate) mod kubectl;
 pub mod manifest;
 pub mod policies;
 pub(crate) mod policy_files;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::lenient::count;
+use super::lenient::{count, list};
 use super::select::label_selection;
 use super::world::World;
 use super::{GroupId, Inventory, Owner, PodId, SelectionTime, Writer, to_u32, workload};
@@ -38,13 +38,25 @@ impl DisruptionBudget {
 
 /// The fields of a PodDisruptionBudget that verdicts need.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct PdbSpec {
+pub(crate) struct PdbSpec {
     /// Pod selector. A missing selector matches no pods; an invalid one matches all.
     selector: Option<LabelSelector>,
     min_available: Option<IntOrPercent>,
     max_unavailable: Option<IntOrPercent>,
     /// `status.disruptionsAllowed`, as last computed by the disruption controller.
     disruptions_allowed: Option<u32>,
+    /// Whether a pod that is not ready can always be evicted.
+    pub(crate) releases_unready_pods: bool,
+    /// Whether it has an owner, which would undo a change.
+    pub(crate) is_owned: bool,
+}
+
+impl Inventory {
+    pub(crate) fn budget_spec(&self, budget: &DisruptionBudget) -> Option<&PdbSpec> {
+        let key = (&budget.namespace, &budget.name);
+        let index = self.budgets().binary_search_by_key(&key, |own| (&own.namespace, &own.name));
+        self.resources.budget_specs.get(index.ok()?)
+    }
 }
 
 /// Value of `minAvailable` or `maxUnavailable`.
@@ -67,11 +79,14 @@ impl PdbSpec {
             max_unavailable: amount("maxUnavailable"),
             disruptions_allowed: count(object.value(), "/status/disruptionsAllowed"),
             selector: selector.is_set().then(read),
+            releases_unready_pods: object.value()["spec"]["unhealthyPodEvictionPolicy"]
+                == "AlwaysAllow",
+            is_owned: !list(object.value(), "/metadata/ownerReferences").is_empty(),
         }
     }
 
     /// Returns how many of `expected` pods must be healthy: all of them if the value is invalid.
-    fn desired_healthy(&self, expected: u32) -> u32 {
+    pub(crate) fn desired_healthy(&self, expected: u32) -> u32 {
         match (self.min_available, self.max_unavailable) {
             (Some(amount), _) => amount.resolve(expected).unwrap_or(expected),
             (None, Some(amount)) => expected.saturating_sub(amount.resolve(expected).unwrap_or(0)),
@@ -103,15 +118,20 @@ impl IntOrPercent {
 
 /// Resolves all PodDisruptionBudgets against an inventory that already has its pods and their
 /// health.
-pub(super) fn budgets(world: &World<'_>, inventory: &Inventory) -> Vec<DisruptionBudget> {
+pub(super) fn budgets(
+    world: &World<'_>,
+    inventory: &Inventory,
+) -> (Vec<DisruptionBudget>, Vec<PdbSpec>) {
     let by_namespace = world.store.budgets.iter();
     let specs = by_namespace.flat_map(|(namespace, names)| {
         let named = names.iter();
         named.map(move |(name, spec)| (namespace.as_str(), name.as_str(), spec))
     });
     specs
-        .filter_map(|(namespace, name, spec)| budget(world, inventory, namespace, name, spec))
-        .collect()
+        .filter_map(|(namespace, name, spec)| {
+            Some((budget(world, inventory, namespace, name, spec)?, spec.clone()))
+        })
+        .unzip()
 }
 
 fn budget(

@@ -36,6 +36,7 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
             .full_objects()
             .map(|object| object.reference())
             .find_map(|object| super::traffic::other_policy_api(&object.group, &object.kind)),
+        scheduling: super::scheduling::Scheduling::of(&world.store.scheduling),
         nodes,
         groups,
         network_policies: network_policies(world),
@@ -58,9 +59,11 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
         ..Inventory::default()
     };
     let services = services(world, &inventory);
-    let budgets = budget::budgets(world, &inventory);
+    let (budgets, budget_specs) = budget::budgets(world, &inventory);
     let resources = Arc::make_mut(&mut inventory.resources);
-    (resources.services, resources.budgets) = (services, budgets);
+    resources.services = services;
+    resources.budgets = budgets;
+    resources.budget_specs = budget_specs;
     inventory
 }
 

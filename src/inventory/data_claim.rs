@@ -1,6 +1,6 @@
 //! Distinguishes the PVCs that hold a member's data from archives, dumps and other shared files.
 
-use super::{Inventory, Pod};
+use super::{GroupId, Inventory, Pod};
 
 /// Parts of a PVC name that mark it as something other than data.
 const AUXILIARY: &[&str] =
@@ -40,6 +40,18 @@ impl Inventory {
         let least = if pod.assumed { Likelihood::Exclusive } else { Likelihood::SharedByMembers };
         let all = pod.claims.iter().map(|it| self.likelihood(pod, it));
         self.likelihood(pod, claim) >= all.fold(least, Ord::max)
+    }
+
+    /// Returns the PVC in which several members of a database keep their data, if there is one.
+    pub(crate) fn shared_data_claim(&self, id: GroupId) -> Option<&str> {
+        let group = self.group(id);
+        if group.size < 2 || self.has_claim_templates(id) {
+            return None;
+        }
+        group.members.iter().map(|member| self.pod(*member)).find_map(|pod| {
+            let claim = pod.claims.iter().max_by_key(|claim| self.likelihood(pod, claim))?;
+            (self.likelihood(pod, claim) == Likelihood::SharedByMembers).then_some(claim.as_str())
+        })
     }
 
     fn likelihood(&self, pod: &Pod, claim: &str) -> Likelihood {

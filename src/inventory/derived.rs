@@ -2,6 +2,7 @@
 //! shared.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::active::{ActiveIndex, History};
@@ -151,6 +152,36 @@ impl Inventory {
         if let Some(database) = group.and_then(|group| group.database.as_mut()) {
             database.replication.current_timeline = None;
         }
+    }
+
+    /// Returns the inventory as it would be after each of these primaries had changed roles with its
+    /// standby. Budgets that select by role follow.
+    pub(crate) fn after_switchovers(&self, pairs: &[(PodId, PodId)]) -> Self {
+        let mut inventory = self.clone();
+        let resources = Arc::make_mut(&mut inventory.resources);
+        let other: BTreeMap<PodId, PodId> =
+            pairs.iter().flat_map(|&(from, to)| [(from, to), (to, from)]).collect();
+        let swap = |pods: &mut Vec<PodId>| {
+            for pod in pods.iter_mut() {
+                *pod = other.get(pod).copied().unwrap_or(*pod);
+            }
+            pods.sort_unstable();
+        };
+        for database in resources.groups.iter_mut().filter_map(|group| group.database.as_mut()) {
+            swap(&mut database.standbys);
+            if let super::Writer::Known(primaries) = &mut database.writer {
+                swap(primaries);
+            }
+        }
+        for budget in &mut resources.budgets {
+            swap(&mut budget.pods);
+        }
+        inventory
+    }
+
+    /// Returns the inventory as far as it could be read, even if no fault can be bounded in it.
+    pub(crate) fn as_far_as_read(&self) -> Self {
+        Self { unavailable: None, ..self.clone() }
     }
 
     fn set_health(&mut self, pods: &[PodId], healthy: impl Fn(&Pod) -> bool) {

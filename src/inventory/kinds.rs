@@ -87,6 +87,7 @@ macro_rules! kinds {
 kinds! {
     NAMESPACE = ("", "Namespace"), Unbounded, "its labels determine which policies protect its contents";
     NODE = ("", "Node"), Unbounded, "node faults affect the pods on the node";
+    VOLUME = ("", "PersistentVolume"), Nothing, "shows where a member could run";
     POD = ("", "Pod"), Unbounded, "faults target pods";
     REPLICATION_CONTROLLER = ("", "ReplicationController"), Unbounded, "groups pods by workload";
     SERVICE = ("", "Service"), Unbounded, "resolves addresses to pods";

@@ -18,6 +18,7 @@ mod lenient;
 mod template;
 mod toleration;
 mod spread;
+mod scheduling;
 mod pod;
 mod node;
 mod namespace;
@@ -63,6 +64,7 @@ mod trimmed_objects;
 pub use active::{ActiveExperiment, PastExperiment, PausedRun};
 pub(crate) use audited::is_audited;
 pub use budget::DisruptionBudget;
+pub(crate) use budget::PdbSpec;
 pub use cluster::ClusterCache;
 pub(crate) use database::{CommitWait, Replication, SYNCHRONOUS};
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
@@ -81,14 +83,13 @@ pub use node::Node;
 pub use object_version::ObjectVersion;
 pub use pod::{Owner, Pod, PodFacts, is_dropped_annotation};
 pub use profile::ProfileFacts;
-pub(crate) use profile::{
-    PROFILE, Profile, conventional_plural, is_profile, profile_resources, shipped_profiles,
-};
+pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
 pub(crate) use recovery::{LogArchive, Recovery};
 pub use restore_test::DatabaseIdentity;
 pub(crate) use restore_test::{
     PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, UNCHECKED_ANNOTATION,
 };
+pub(crate) use scheduling::Amounts;
 pub use select::{Candidates, SelectionTime};
 pub(crate) use stops::{ActiveStop, StopTarget};
 pub use template::{ContainerPort, SharedPodSpec};
@@ -113,6 +114,9 @@ use unlistable::UnlistableKinds;
 use world::World;
 
 pub use crate::compat::core_paths::inventory::*;
+
+/// Kind of the volumes. No verdict depends on them, so a command does not need the permission to list them.
+pub(crate) const PERSISTENT_VOLUME: &str = kinds::VOLUME.name();
 
 /// Index of a pod in an inventory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
@@ -164,7 +168,10 @@ struct Resources {
     empty: Vec<EmptyWorkload>,
     paused: Vec<(GroupId, EmptyWorkload)>,
     budgets: Vec<DisruptionBudget>,
+    /// The spec of each of the `budgets`.
+    budget_specs: Vec<PdbSpec>,
     budgets_unavailable: Option<String>,
+    scheduling: scheduling::Scheduling,
     services: Vec<Service>,
     network_policies: BTreeMap<String, Vec<NetworkPolicy>>,
     /// NetworkPolicies that are applied together with the object being judged, by namespace.

@@ -6,8 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::database::workload_role::is_auxiliary;
 use super::profile::is_custom_group;
 use super::world::World;
-use super::{Group, GroupId, Inventory, Owner, Pod, SharedStr};
+use super::{Group, GroupId, Inventory, Owner, Pod, PodId, SharedStr};
 use crate::operators::DatabaseOperator;
+use crate::selector::{LabelSelector, Requirement};
 
 /// Maximum length of a chain of owners. Owner references can form a cycle.
 const MAX_DEPTH: usize = 4;
@@ -19,6 +20,8 @@ pub(super) struct OwnerFacts {
     /// API group and kind of the custom resources above the members of each database.
     controllers: BTreeMap<GroupId, BTreeSet<(SharedStr, SharedStr)>>,
     unrecognized: BTreeSet<GroupId>,
+    /// The databases whose workloads give each pod its own PVC.
+    with_claim_templates: BTreeSet<GroupId>,
 }
 
 impl OwnerFacts {
@@ -27,6 +30,13 @@ impl OwnerFacts {
         for (id, group) in (0..).map(GroupId).zip(groups) {
             let mut members = group.members.iter().filter_map(|pod| pods.get(pod.0 as usize));
             if group.database.is_some() {
+                let has_templates = |pod: &Pod| {
+                    let workload = world.workload(&pod.namespace, &pod.workload());
+                    workload.is_some_and(|workload| !workload.claims.is_empty())
+                };
+                if members.clone().any(has_templates) {
+                    facts.with_claim_templates.insert(id);
+                }
                 let kinds = members
                     .flat_map(|pod| owners(world, pod))
                     .filter(|owner| is_custom_group(&owner.api_group))
@@ -80,6 +90,32 @@ impl Inventory {
             .flatten()
             .map(|(group, kind)| (group.as_str(), kind.as_str()))
             .chain(read.map(|resource| (resource.group.as_str(), resource.kind.as_str())))
+    }
+
+    /// Whether a custom resource owns the members of a database, so that its operator would undo a
+    /// change to their workload.
+    pub(crate) fn is_operated(&self, id: GroupId) -> bool {
+        self.resources.owners.controllers.get(&id).is_some_and(|kinds| !kinds.is_empty())
+    }
+
+    pub(super) fn has_claim_templates(&self, id: GroupId) -> bool {
+        self.resources.owners.with_claim_templates.contains(&id)
+    }
+
+    /// Returns the pods of a database's proxies.
+    pub(crate) fn proxies_of(&self, id: GroupId) -> Vec<PodId> {
+        let group = self.group(id);
+        let labels =
+            DatabaseOperator::of(&group.api_group).and_then(|operator| operator.proxies.as_ref());
+        let Some((labels, member)) = labels.zip(group.members.first()) else {
+            return Vec::new();
+        };
+        let member = self.pod(*member);
+        let requirements =
+            vec![Requirement::equals(labels.database, member.label(labels.database))];
+        let mut pods = self.pods_matching(&group.namespace, &LabelSelector { requirements });
+        pods.retain(|pod| self.pod(*pod).is_proxy_of(member));
+        pods
     }
 
     /// Whether a group is a StatefulSet with volumes that is not known to be a database or to be none.

@@ -3,15 +3,17 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
+use jiff::Timestamp;
 use serde_json::Value;
 
 use super::intern::{Interner, Labels, SharedStr};
-use super::lenient::{condition, is_set, list, string_map, text};
+use super::lenient::{condition, is_set, list, string_map, text, timestamp};
 use super::template::SharedPodSpec;
 use super::workload::{controller, infer_owner};
 use super::world::namespace;
 use super::{GroupId, NodeId};
 use crate::object::{LAST_APPLIED, Object};
+use crate::operators::DATABASE_OPERATORS;
 
 /// A pod's own fields, which do not depend on other objects. Data shared by the pods of one
 /// template is stored once.
@@ -41,6 +43,7 @@ pub struct PodFacts {
     pub claims: Arc<[SharedStr]>,
     /// Whether it is assumed from a controller's template instead of observed.
     pub assumed: bool,
+    pub(crate) created: Option<Timestamp>,
     /// Controller from its `ownerReferences`.
     pub(super) controller: Option<Arc<Owner>>,
     /// Owner of its controller, as inferred from its labels.
@@ -156,6 +159,7 @@ impl PodFacts {
             nominated_node: interner.string(text(value, "/status/nominatedNodeName")),
             controller: controller.map(|it| interner.owner(it)),
             controller_owner: controller_owner.map(|it| interner.owner(it)),
+            created: timestamp(value, "/metadata/creationTimestamp"),
             serves: serves(value),
             terminating: object.is_terminating(),
             ..from_spec
@@ -288,6 +292,20 @@ impl Pod {
     /// Whether it is Ready and not terminating, whatever chaos tools report.
     pub(crate) fn is_ready(&self) -> bool {
         self.facts.serves
+    }
+
+    pub(crate) fn is_terminating(&self) -> bool {
+        self.facts.terminating
+    }
+
+    /// Whether it is a proxy of the database that has this member.
+    pub(crate) fn is_proxy_of(&self, member: &Self) -> bool {
+        DATABASE_OPERATORS.iter().flat_map(|operator| &operator.proxies).any(|labels| {
+            let database = self.label(labels.database);
+            !database.is_empty()
+                && database == member.label(labels.database)
+                && labels.roles.contains(&self.label(labels.role))
+        })
     }
 
     /// Whether it has completed and is no longer a member. Selectors still match it. A server that

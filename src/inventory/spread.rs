@@ -15,7 +15,7 @@ const REQUIRED_TERMS: &str =
 pub(crate) struct SpreadRule {
     pub(crate) topology_key: String,
     pub(crate) is_anti_affinity: bool,
-    selector: LabelSelector,
+    pub(crate) selector: LabelSelector,
     /// Empty for the pod's own namespace.
     namespaces: Vec<String>,
 }

@@ -13,6 +13,7 @@ use super::kinds;
 use super::lenient::list;
 use super::pod::{PodFacts, is_dropped_annotation};
 use super::profile::{StoredProfile, is_custom_group, stored_profile};
+use super::scheduling::{NodeOffer, StoredScheduling, Volume};
 use super::service::ServiceFacts;
 use super::workload::Workload;
 use super::world::namespace;
@@ -35,6 +36,7 @@ pub(super) struct Store {
     pub(super) services: ByNamespace<ServiceFacts>,
     pub(super) budgets: ByNamespace<PdbSpec>,
     pub(super) nodes: BTreeMap<SharedStr, Node>,
+    pub(super) scheduling: StoredScheduling,
     pub(super) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
     pub(super) profiles: BTreeMap<SharedStr, StoredProfile>,
     /// Objects of all other kinds, and objects of the kinds above that may be chaos.
@@ -69,7 +71,10 @@ impl Store {
             let spec = PdbSpec::from_object(object);
             self.budgets.entry(ns).or_default().insert(name, spec);
         } else if kind == kinds::NODE {
+            self.scheduling.nodes.insert(name.clone(), Arc::new(NodeOffer::from_object(object)));
             self.nodes.insert(name, Node::from_object(object, interner));
+        } else if kind == kinds::VOLUME {
+            self.scheduling.volumes.insert(name, Arc::new(Volume::from_object(object)));
         } else if kind == kinds::NAMESPACE {
             let namespace = Arc::new(Namespace::from_object(object));
             self.namespaces.insert(name, namespace);
@@ -129,6 +134,9 @@ impl Store {
             remove_entry(&mut self.budgets, ns, name);
         } else if kind == kinds::NODE {
             self.nodes.remove(name);
+            self.scheduling.nodes.remove(name);
+        } else if kind == kinds::VOLUME {
+            self.scheduling.volumes.remove(name);
         } else if kind == kinds::NAMESPACE {
             self.namespaces.remove(name);
         } else if kind == kinds::PROFILE {
@@ -159,6 +167,9 @@ impl Store {
             self.budgets = list.budgets;
         } else if (group, kind) == kinds::NODE {
             self.nodes = list.nodes;
+            self.scheduling.nodes = list.scheduling.nodes;
+        } else if (group, kind) == kinds::VOLUME {
+            self.scheduling.volumes = list.scheduling.volumes;
         } else if (group, kind) == kinds::NAMESPACE {
             self.namespaces = list.namespaces;
         } else if (group, kind) == kinds::PROFILE {
@@ -180,6 +191,8 @@ impl Store {
             size(&self.budgets)
         } else if (group, kind) == kinds::NODE {
             self.nodes.len()
+        } else if (group, kind) == kinds::VOLUME {
+            self.scheduling.volumes.len()
         } else if (group, kind) == kinds::NAMESPACE {
             self.namespaces.len()
         } else {
@@ -218,6 +231,7 @@ const FACT_KINDS: &[kinds::Kind] = &[
     kinds::SERVICE,
     kinds::BUDGET,
     kinds::NODE,
+    kinds::VOLUME,
     kinds::NAMESPACE,
     kinds::REPLICATION_CONTROLLER,
     kinds::DAEMON_SET,

@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::database::ContainerSummary;
 use super::intern::{Interner, SharedStr};
 use super::lenient::{count, is_true, list, text};
+use super::scheduling::PodNeeds;
 use super::spread::SpreadRule;
 use super::toleration::Toleration;
 
@@ -26,6 +27,7 @@ pub struct SharedPodSpec {
     /// Name of the first container whose memory neither its own limit nor the pod's bounds.
     pub(crate) unlimited_memory: Option<SharedStr>,
     pub(crate) spread: Vec<SpreadRule>,
+    pub(crate) needs: PodNeeds,
     /// The program that each container runs, used to recognize databases.
     pub(super) programs: Vec<ContainerSummary>,
 }
@@ -64,6 +66,7 @@ impl SharedPodSpec {
             host_network: is_true(value, "/spec/hostNetwork"),
             tolerations: Toleration::from_pod(value),
             spread: SpreadRule::from_pod(value),
+            needs: PodNeeds::read(value),
             programs: containers.iter().map(|it| ContainerSummary::read(it, interner)).collect(),
             containers: names,
             unlimited_memory,

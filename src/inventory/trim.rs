@@ -25,6 +25,7 @@ const FIELDS_BY_KIND: &[(Kind, Paths)] = &[
     (kinds::SERVICE, SERVICE),
     (kinds::BUDGET, BUDGET),
     (kinds::NODE, NODE),
+    (kinds::VOLUME, VOLUME),
     (kinds::NAMESPACE, &[]),
     (kinds::POD, POD),
 ];
@@ -40,12 +41,29 @@ const SERVICE: Paths = &[
     "status/loadBalancer/ingress/*/ip",
 ];
 
-const BUDGET: Paths =
-    &["spec/selector", "spec/minAvailable", "spec/maxUnavailable", "status/disruptionsAllowed"];
+const BUDGET: Paths = &[
+    "metadata/ownerReferences/*/kind",
+    "spec/selector",
+    "spec/minAvailable",
+    "spec/maxUnavailable",
+    "spec/unhealthyPodEvictionPolicy",
+    "status/disruptionsAllowed",
+];
+
+const VOLUME: Paths = &[
+    "metadata/labels",
+    "spec/claimRef/namespace",
+    "spec/claimRef/name",
+    "spec/nodeAffinity",
+    "status/phase",
+];
 
 const NODE: Paths = &[
     "metadata/labels",
     "spec/providerID",
+    "spec/taints",
+    "spec/unschedulable",
+    "status/allocatable/pods",
     "status/allocatable/cpu",
     "status/allocatable/memory",
     "status/conditions/*/type",
@@ -53,6 +71,7 @@ const NODE: Paths = &[
 ];
 
 const POD: Paths = &[
+    "metadata/creationTimestamp",
     "metadata/ownerReferences",
     "status/phase",
     "status/podIP",
@@ -94,10 +113,16 @@ const TEMPLATE: Paths = &[
     "spec/restartPolicy",
     "spec/hostNetwork",
     "spec/tolerations",
+    "spec/nodeSelector",
+    "spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution",
+    "spec/affinity/podAffinity/requiredDuringSchedulingIgnoredDuringExecution/*/topologyKey",
     "spec/affinity/podAntiAffinity",
     "spec/topologySpreadConstraints",
     "spec/resources/limits/memory",
+    "spec/resources/requests",
     "spec/containers",
+    "spec/initContainers/*/restartPolicy",
+    "spec/initContainers/*/resources/requests",
 ];
 
 /// Trims an object to the fields that an inventory uses. Returns `None` if it uses none.

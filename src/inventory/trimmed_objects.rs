@@ -97,7 +97,8 @@ impl TrimmedObjects {
     }
 
     pub(super) fn put(&mut self, object: &Object) {
-        let Some(trimmed) = trim_for_recording(object) else {
+        let affects_verdicts = !object.is("", super::PERSISTENT_VOLUME);
+        let Some(trimmed) = trim_for_recording(object).filter(|_| affects_verdicts) else {
             self.remove(object.reference());
             return;
         };

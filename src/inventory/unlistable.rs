@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use super::kinds::{self, Kind, UnlistableEffect};
-use super::{Database, LastBackup, LogArchive};
+use super::{Database, GroupId, Inventory, LastBackup, LogArchive};
 
 /// Served kinds that cannot be listed, with the reasons.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -55,6 +55,27 @@ impl UnlistableKinds {
             .map(|((group, kind), reason)| list_error_message(group, kind, reason));
         let first = messages.next()?;
         Some(messages.fold(first, |all, it| format!("{all}; {it}")))
+    }
+}
+
+impl Inventory {
+    /// Returns the reason if a kind that the state of a database depends on cannot be listed.
+    pub(crate) fn list_error_of(&self, id: GroupId) -> Option<&str> {
+        let database = self.group(id).database.as_ref()?;
+        let kinds = || database.profile.iter().flat_map(|facts| facts.profile.kinds());
+        let mut errors = self.list_errors().iter();
+        let error =
+            errors.find(|((group, kind), reason)| match kinds::unlistable_effect(group, kind) {
+                UnlistableEffect::Unbounded | UnlistableEffect::Budgets => true,
+                UnlistableEffect::Records => {
+                    database.backup_schedules.iter().any(|(text, _)| text.contains(*reason))
+                }
+                UnlistableEffect::Rights => false,
+                UnlistableEffect::Nothing => {
+                    kinds().any(|own| own.group == *group && own.kind == *kind)
+                }
+            });
+        error.map(|(_, reason)| reason.as_str())
     }
 }
 

@@ -3,7 +3,7 @@
 //! [`checks`] lists the permissions that would identify the sender of one request as a controller. The webhook resolves
 //! them with SubjectAccessReviews; without a cluster, the RBAC objects in the inventory decide.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::undeclared::is_member;
 use crate::blast;
@@ -11,7 +11,7 @@ use crate::fault::{
     self, Experiment, FaultTarget, Namespaces, Permission, Recognition, ReferencedObjects,
     STOP_LABEL,
 };
-use crate::inventory::{GroupId, Inventory, Pod, conventional_plural};
+use crate::inventory::{GroupId, Inventory, Pod};
 use crate::object::{Object, ObjectRef, group_version};
 use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
 use crate::request::{Operation, Request, User};
@@ -245,33 +245,64 @@ fn owner_checks(
     user: &User,
     inventory: &Inventory,
 ) -> Vec<Check> {
-    let kinds: BTreeSet<(&str, &str)> = databases
-        .into_iter()
-        .flat_map(|id| inventory.controlling_kinds(id))
-        .filter(|(group, _)| DatabaseOperator::of(group).is_none())
-        .collect();
+    let mut kinds = BTreeMap::<(&str, &str), Option<&str>>::new();
+    for id in databases {
+        let profile = inventory.group(id).profile();
+        for (group, kind) in inventory.controlling_kinds(id) {
+            let mut read = profile.iter().flat_map(|facts| facts.profile.kinds());
+            let own = read.find(|resource| resource.group == group && resource.kind == kind);
+            let plural = kinds.entry((group, kind)).or_default();
+            *plural = plural.or(own.and_then(|resource| resource.plural.as_deref()));
+        }
+    }
+    kinds.retain(|(group, _), _| DatabaseOperator::of(group).is_none());
     let mut checks = Vec::new();
-    for (group, kind) in kinds {
-        // Some CRDs use a kind such as Redis as its own plural.
-        let unchanged = kind.ends_with('s').then(|| kind.to_lowercase());
-        for plural in unchanged.into_iter().chain([conventional_plural(kind)]) {
-            let check = |(verb, subresource): (&'static str, &str), scope: Option<&str>| Check {
-                role: Recognition::Operator,
-                required: vec![Permission::new(
-                    verb,
-                    group,
-                    &format!("{plural}/{subresource}"),
-                    scope,
-                )],
-                wildcard: scope.map(wildcard),
-            };
-            checks.extend(OPERATOR_WRITES.map(|write| check(write, Some(namespace))));
+    for ((group, kind), plural) in kinds {
+        let check = |verb, resource: &str, scope: Option<&str>| Check {
+            role: Recognition::Operator,
+            required: vec![Permission::new(verb, group, resource, scope)],
+            wildcard: scope.map(wildcard),
+        };
+        let plurals = match plural {
+            Some(plural) => vec![plural.to_owned()],
+            None => plurals_in_roles(
+                kind,
+                fault::granted_resources(user, group, namespace, inventory.referenced_objects()),
+            ),
+        };
+        for plural in plurals {
+            for (verb, subresource) in OPERATOR_WRITES {
+                checks.push(check(verb, &format!("{plural}/{subresource}"), Some(namespace)));
+            }
             if is_named_after(user, group) {
-                checks.push(check(OPERATOR_WRITES[0], None));
+                checks.push(check("patch", &format!("{plural}/status"), None));
+            }
+            // Without a status subresource, an operator needs no more than its users have.
+            if is_controller_name_for(user, kind) {
+                checks.push(check("update", &plural, Some(namespace)));
             }
         }
     }
     checks
+}
+
+/// Returns those of the resources in a user's roles that can be the plural of a kind, or else the
+/// wildcard, which stands for any.
+fn plurals_in_roles(kind: &str, resources: BTreeSet<String>) -> Vec<String> {
+    let kind = kind.to_lowercase();
+    let stem = kind.strip_suffix('y').unwrap_or(&kind);
+    let plurals: Vec<String> =
+        resources.into_iter().filter(|resource| resource.starts_with(stem)).collect();
+    if plurals.is_empty() { vec!["*".to_owned()] } else { plurals }
+}
+
+/// Whether a ServiceAccount is named as the controller of a kind, as `tidb-controller-manager` is of
+/// TidbCluster.
+fn is_controller_name_for(user: &User, kind: &str) -> bool {
+    let name = user.as_service_account().map_or("", |(_, name)| name);
+    let kind = kind.to_lowercase();
+    name.split('-').any(|word| word.len() > 2 && kind.starts_with(word))
+        && name.split('-').any(|word| ["controller", "operator"].contains(&word))
 }
 
 /// Whether the name of a ServiceAccount has the product's name from an API group, as
@@ -319,6 +350,11 @@ pub(super) fn stopped_engine<'i>(
     }
     let first = engines.first()?;
     engines.iter().all(|engine| engine.dormant).then_some(&first.object)
+}
+
+/// Whether the token of a user belongs to one pod.
+pub(super) fn has_bound_token(user: &User) -> bool {
+    user.extra.contains_key(POD_NAME_EXTRA)
 }
 
 /// Returns the pod whose token authenticated a request, if the API server reports it.

@@ -236,7 +236,7 @@ fn host_network_warning(assessment: &Assessment, inventory: &Inventory) -> Optio
     ))
 }
 
-/// Warns that killing a primary without a grace period does not test failover.
+/// Warns that a primary which is killed without a grace period can outlive its pod object.
 fn grace_period_warnings(assessment: &Assessment, inventory: &Inventory) -> Vec<String> {
     let Assessment { experiment, blast } = assessment;
     let is_force_kill = |index: &usize| {
@@ -254,9 +254,8 @@ fn grace_period_warnings(assessment: &Assessment, inventory: &Inventory) -> Vec<
     affected
         .map(|group| {
             format!(
-                "the primary of {group} would be killed without a grace period, so its operator \
-                 would not notice that it is gone; use a grace period of at least 1 second to \
-                 test a real failover"
+                "the primary of {group} would be killed without a grace period, so its pod object \
+                 goes before its process does, and the old primary may still run for a moment"
             )
         })
         .collect()

@@ -8,6 +8,7 @@ mod network_policy;
 mod parse;
 mod records;
 mod denial;
+mod removal;
 mod reevaluate;
 mod render;
 mod stops;
@@ -54,7 +55,8 @@ pub fn judge(
 ) -> Verdict {
     let inventory = &*policies.isolate(inventory);
     let is_unchecked = policies.trust().recognition == Recognition::Unchecked
-        && (!fault::is_system_account(&request.user) || policies.judges_autoscaler(request));
+        && (!fault::is_system_account(&request.user)
+            || policies.judges_autoscaler(request, inventory));
     let recognition = is_unchecked.then(|| controller::recognize_by_rbac(request, inventory));
     let recognized = recognition.flatten().map(|it| policies.with_recognition(it));
     let context =
@@ -173,15 +175,9 @@ impl JudgeContext<'_> {
     fn verdict(self) -> Verdict {
         let request = self.request;
         let inventory = self.inventory;
-        let trust = self.policies.trust();
-        let class = match &request.object {
-            Some(eviction) if self.policies.judges_autoscaler(request) => {
-                request_class::classify_judged_removal(&request.user, eviction, trust)
-            }
-            _ => request_class::classify(request, trust),
-        };
-        let is_looping = trust.recognition == Recognition::Looping;
-        match (class, inventory.unavailable()) {
+        let is_looping = self.policies.trust().recognition == Recognition::Looping;
+        match (self.classify(), inventory.unavailable()) {
+            (RequestClass::Pass(removal::ALREADY_DOWN), _) => self.pass_repair(),
             (RequestClass::Pass(cause), _) => Verdict::passed(request, cause),
             // A policy is validated without the inventory, so it can be fixed at any time.
             (RequestClass::Rule(object), _) => validate_policy(request, object),
@@ -195,16 +191,19 @@ impl JudgeContext<'_> {
                 request,
                 "it is not declared as chaos, and there is no evidence without an inventory",
             ),
+            (RequestClass::Change { .. } | RequestClass::Removal(_), None)
+                if controller::is_by_live_engine(request, inventory) =>
+            {
+                Verdict::passed(request, "it is the fault of a ChaosEngine, which was judged")
+            }
+            (RequestClass::Removal(object), _) if object.is("policy", "Eviction") => {
+                self.judge_eviction(object)
+            }
             (_, Some(cause)) => {
                 self.refuse(ReasonCode::InventoryUnavailable, &inventory_unavailable(cause))
             }
             (RequestClass::Forged(problem), None) => {
                 self.refuse(ReasonCode::ForgedStatus, &problem)
-            }
-            (RequestClass::Change { .. } | RequestClass::Removal(_), None)
-                if controller::is_by_live_engine(request, inventory) =>
-            {
-                Verdict::passed(request, "it is the fault of a ChaosEngine, which was judged")
             }
             (RequestClass::Change { old, new }, None) => {
                 self.judge_parsed(fault::read_change(old, new), new)
@@ -354,11 +353,24 @@ impl JudgeContext<'_> {
         } else {
             policy::evaluate_evidence(self.policies, &case)
         });
+        self.waive_unreadable(&mut violations);
         (blast, violations)
     }
 }
 
 impl<'a> JudgeContext<'a> {
+    fn classify(self) -> RequestClass<'a> {
+        let Self { request, inventory, policies, .. } = self;
+        let class = match &request.object {
+            Some(eviction) if policies.judges_autoscaler(request, inventory) => {
+                request_class::classify_judged_removal(&request.user, eviction, policies.trust())
+            }
+            _ => request_class::classify(request, policies.trust()),
+        };
+        let is_removal = matches!(class, RequestClass::Removal(_));
+        is_removal.then(|| self.unjudged_removal()).flatten().map_or(class, RequestClass::Pass)
+    }
+
     fn case(self, experiment: &'a Experiment, blast: &'a BlastRadius) -> PolicyCase<'a> {
         PolicyCase {
             request: self.request,

@@ -264,12 +264,14 @@ pub fn resources() -> impl Iterator<Item = Resource> {
 /// The custom resources that shipped profiles read.
 static PROFILE_RESOURCES: LazyLock<Vec<Resource>> = LazyLock::new(|| {
     let kinds = shipped_profiles().iter().flat_map(|profile| profile.kinds());
-    let rows = kinds.map(|it| Resource {
-        group: &it.group,
-        kind: &it.kind,
-        plural: it.plural().leak(),
-        scope: Namespaced,
-        guard: AdmissionClass::Unguarded,
+    let rows = kinds.filter_map(|resource| {
+        Some(Resource {
+            group: &resource.group,
+            kind: &resource.kind,
+            plural: resource.plural.as_deref()?,
+            scope: Namespaced,
+            guard: AdmissionClass::Unguarded,
+        })
     });
     let mut rows: Vec<Resource> = rows.collect();
     rows.sort_by_key(|it| (it.group, it.kind));

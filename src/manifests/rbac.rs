@@ -30,7 +30,7 @@ pub const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
 const HISTORY: &str = "firebreak-history";
 const NOTIFICATIONS: &str = "firebreak-notifications";
 
-pub(super) const WATCH_VERBS: &[&str] = &["list", "watch"];
+pub(crate) const WATCH_VERBS: &[&str] = &["list", "watch"];
 
 /// Returns the roles and bindings, in apply order.
 #[must_use]

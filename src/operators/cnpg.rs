@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::settings::{Settings, has_hard_rule};
+use super::settings::{BudgetSetting, Settings, SpreadSetting, has_hard_rule};
 use super::{
     BackupResource, Completion, DatabaseOperator, DefaultLogin, FactSources, ProxyLabels,
     SqlDefaults,
@@ -74,12 +74,13 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     }),
     short_names: &[],
     settings: Settings {
-        size: "spec.instances",
-        spread: "set `spec.affinity.enablePodAntiAffinity: true`, `spec.affinity.podAntiAffinityType: required` and `spec.affinity.topologyKey: {key}`",
-        budget: "set `spec.enablePDB: true`, and remove any other PodDisruptionBudget",
-        backups: "name an ObjectStore in `spec.plugins[].parameters.barmanObjectName`, and create a ScheduledBackup",
+        size: Some("spec.instances"),
+        spread: SpreadSetting::AntiAffinityType,
+        budget: BudgetSetting::Flag("spec.enablePDB"),
+        backups: "first install the Barman Cloud plugin, because the operator stops reconciling a Cluster that names a missing one, failovers included; create an ObjectStore with its bucket and Secret; then add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member; when they are back, create a ScheduledBackup with `method: plugin`",
         synchronous: "`spec.postgresql.synchronous`",
         switchover: "kubectl cnpg promote --namespace {namespace} {name} {pod}",
+        leaves_cordoned_node: true,
         members: "spec",
         separates: |spec| {
             let affinity = &spec["affinity"];

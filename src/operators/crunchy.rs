@@ -1,6 +1,6 @@
 //! Crunchy's PGO.
 
-use super::settings::Settings;
+use super::settings::{BudgetSetting, Settings, SpreadSetting};
 use super::{DatabaseOperator, DefaultLogin, FactSources, ProxyLabels, SqlDefaults};
 
 pub(super) const PGBOUNCER: Option<ProxyLabels> = Some(ProxyLabels {
@@ -20,10 +20,10 @@ pub(super) const SQL: SqlDefaults = SqlDefaults {
 };
 
 pub(super) const SETTINGS: Settings = Settings {
-    size: "spec.instances[].replicas",
-    spread: "add a required term with `topologyKey: {key}` to `spec.instances[].affinity.podAntiAffinity`",
-    budget: "set `spec.instances[].minAvailable` to one less than the number of replicas",
-    backups: "set `spec.backups.pgbackrest.repos[].schedules.full` on a repository in object storage",
+    size: Some("spec.instances[].replicas"),
+    spread: SpreadSetting::Affinity("spec.instances[].affinity"),
+    budget: BudgetSetting::MinAvailable("spec.instances[].minAvailable"),
+    backups: "first create a bucket, and a Secret with its credentials; then add a repository in it to `spec.backups.pgbackrest.repos[]`, with `schedules.full`; this may restart the members",
     synchronous: "`spec.patroni.dynamicConfiguration`",
     switchover: "kubectl exec --namespace {namespace} {pod} -- patronictl switchover --candidate {pod} --force",
     members: "spec.instances.*",

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::settings::{Settings, has_hard_rule};
+use super::settings::{BudgetSetting, Settings, SpreadSetting, has_hard_rule};
 use super::{BackupResource, Completion, DatabaseOperator, FactSources};
 use crate::object::Object;
 
@@ -17,9 +17,10 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     app_names: &["mariadb-operator"],
     chart: Some("mariadb-operator"),
     settings: Settings {
-        spread: "add a required term with `topologyKey: {key}` to `spec.affinity.podAntiAffinity`",
-        budget: "set `spec.podDisruptionBudget.maxUnavailable: 1`",
-        backups: "create a PhysicalBackup with a `schedule` and `storage.s3`",
+        size: Some("spec.replicas"),
+        spread: SpreadSetting::Affinity("spec.affinity"),
+        budget: BudgetSetting::InitialSpec("spec.podDisruptionBudget"),
+        backups: "first create a bucket, and a Secret with its credentials; then create a PhysicalBackup with a `schedule` and `storage.s3`",
         synchronous: "`spec.replication.semiSyncAckTimeout`",
         switchover: "set `spec.replication.primary.podIndex` to the ordinal of {pod}",
         separates: |spec| {

@@ -14,7 +14,7 @@ mod zalando;
 use serde_json::Value;
 
 use crate::object::Object;
-pub(crate) use settings::{Settings, values_at};
+pub(crate) use settings::{BudgetSetting, Settings, SpreadSetting, values_at};
 
 /// A database operator, and the custom resource with which it describes a database.
 #[derive(Debug)]
@@ -34,7 +34,7 @@ pub(crate) struct DatabaseOperator {
     pub(crate) sources: FactSources,
     /// Whether the members elect their primary through the API server.
     pub(crate) needs_api_server: bool,
-    /// Whether the operator does not notice that a force-killed primary is gone.
+    /// Whether the operator promotes a standby as soon as the primary's pod object is gone.
     pub(crate) needs_grace_period: bool,
     pub(crate) proxies: Option<ProxyLabels>,
     /// Label with a different value on each member, if they are not those of a StatefulSet.

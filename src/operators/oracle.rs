@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::settings::Settings;
+use super::settings::{Settings, SpreadSetting};
 use super::{BackupResource, Completion, DatabaseOperator, FactSources, ProxyLabels};
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
@@ -12,9 +12,11 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     short_names: &["ic", "ics"],
     app_names: &["mysql-operator"],
     settings: Settings {
-        size: "spec.instances",
-        spread: "add a required term with `topologyKey: {key}` to `spec.podSpec.affinity.podAntiAffinity`",
-        backups: "add `spec.backupProfiles` and `spec.backupSchedules`",
+        size: Some("spec.instances"),
+        spread: SpreadSetting::Instruction(
+            "add a required term with `topologyKey: {key}` to `spec.podSpec.affinity.podAntiAffinity`, and check that it reaches the StatefulSet",
+        ),
+        backups: "first create a bucket, and a Secret with its credentials; then add `spec.backupProfiles` and `spec.backupSchedules`",
         switchover: "call setPrimaryInstance() for {pod} in MySQL Shell",
         members: "spec.podSpec",
         stores: &[

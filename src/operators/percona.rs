@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::settings::{Settings, has_hard_rule};
+use super::settings::{BudgetSetting, Settings, SpreadSetting, has_hard_rule};
 use super::{
     BackupResource, Completion, DatabaseOperator, DefaultLogin, FactSources, ProxyLabels,
     SqlDefaults, crunchy,
@@ -16,7 +16,7 @@ const PROXIES: Option<ProxyLabels> = Some(ProxyLabels {
 });
 
 const SETTINGS: Settings = Settings {
-    backups: "add `spec.backup.storages` and `spec.backup.schedule`",
+    backups: "first create a bucket, and a Secret with its credentials; then add `spec.backup.image`, `spec.backup.storages` and `spec.backup.schedule`; this may restart the members",
     // The topology key defaults to the host name, and `advanced` replaces it.
     separates: |members| {
         let affinity = &members["affinity"];
@@ -92,9 +92,9 @@ pub(super) const MYSQL: DatabaseOperator = DatabaseOperator {
     app_names: &["percona-server-mysql-operator", "ps-operator"],
     chart: Some("ps-operator"),
     settings: Settings {
-        size: "spec.mysql.size",
-        spread: "set `spec.mysql.affinity.antiAffinityTopologyKey: {key}`",
-        budget: "set `spec.mysql.podDisruptionBudget.maxUnavailable: 1`",
+        size: Some("spec.mysql.size"),
+        spread: SpreadSetting::TopologyKey("spec.mysql.affinity"),
+        budget: BudgetSetting::Spec("spec.mysql.podDisruptionBudget"),
         members: "spec.mysql",
         ..SETTINGS
     },
@@ -144,11 +144,11 @@ pub(super) const MONGODB: DatabaseOperator = DatabaseOperator {
     app_names: &["percona-server-mongodb-operator", "psmdb-operator"],
     chart: Some("psmdb-operator"),
     settings: Settings {
-        size: "spec.replsets[].size",
-        spread: "set `spec.replsets[].affinity.antiAffinityTopologyKey: {key}`",
-        budget: "set `spec.replsets[].podDisruptionBudget.maxUnavailable: 1`",
+        size: Some("spec.replsets[].size"),
+        spread: SpreadSetting::TopologyKey("spec.replsets[].affinity"),
+        budget: BudgetSetting::Spec("spec.replsets[].podDisruptionBudget"),
         members: "spec.replsets.*",
-        backups: "set `spec.backup.enabled: true`, and add `spec.backup.storages` and `spec.backup.tasks`",
+        backups: "first create a bucket, and a Secret with its credentials; then set `spec.backup.enabled: true`, and add `spec.backup.image`, `spec.backup.storages` and `spec.backup.tasks`, which restarts every member",
         switchover: "run rs.freeze() on the secondaries other than {pod}, and rs.stepDown() on the primary",
         ..SETTINGS
     },
@@ -192,9 +192,9 @@ pub(super) const XTRADB: DatabaseOperator = DatabaseOperator {
     app_names: &["percona-xtradb-cluster-operator", "pxc-operator"],
     chart: Some("pxc-operator"),
     settings: Settings {
-        size: "spec.pxc.size",
-        spread: "set `spec.pxc.affinity.antiAffinityTopologyKey: {key}`",
-        budget: "set `spec.pxc.podDisruptionBudget.maxUnavailable: 1`",
+        size: Some("spec.pxc.size"),
+        spread: SpreadSetting::TopologyKey("spec.pxc.affinity"),
+        budget: BudgetSetting::Spec("spec.pxc.podDisruptionBudget"),
         members: "spec.pxc",
         ..SETTINGS
     },

@@ -1,22 +1,24 @@
 //! The fields with which an operator's user makes a database resilient.
+//!
+//! In a path, `[]` stands for the entry of a list that holds the members.
 
 use serde_json::Value;
 
-/// Instructions in an operator's own fields, and the paths at which to read them.
+/// An operator's own fields, and instructions for what has no single field.
 #[derive(Debug)]
 pub(crate) struct Settings {
-    /// Field with the number of members.
-    pub(crate) size: &'static str,
-    /// Instruction to keep members apart. `{key}` is a topology key.
-    pub(crate) spread: &'static str,
-    /// Instruction to allow one eviction at a time.
-    pub(crate) budget: &'static str,
-    /// Instruction to take backups.
+    /// Path of the number of members. `None` if more pods would not join the database by themselves.
+    pub(crate) size: Option<&'static str>,
+    pub(crate) spread: SpreadSetting,
+    pub(crate) budget: BudgetSetting,
+    /// Instruction to take backups, with its prerequisites first.
     pub(crate) backups: &'static str,
     /// Setting that decides which standbys a commit waits for.
     pub(crate) synchronous: &'static str,
     /// Instruction to promote `{pod}` of the database `{namespace}/{name}`.
     pub(crate) switchover: &'static str,
+    /// Whether the operator switches over by itself when the primary's node is cordoned.
+    pub(crate) leaves_cordoned_node: bool,
     /// Path, for [`values_at`], of the members' part of the resource.
     pub(crate) members: &'static str,
     /// Whether that part keeps members on different nodes. `None` if it does not decide that.
@@ -25,15 +27,46 @@ pub(crate) struct Settings {
     pub(crate) stores: &'static [&'static str],
 }
 
+/// The way to make the scheduler keep members apart.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum SpreadSetting {
+    /// The pod template of the workload.
+    Template,
+    /// Path of a pod's `affinity`.
+    Affinity(&'static str),
+    /// Path of Percona's `affinity`, which takes a topology key unless it has `advanced` rules.
+    TopologyKey(&'static str),
+    /// CloudNativePG's `spec.affinity`.
+    AntiAffinityType,
+    /// An instruction that no patch of the resource can follow. `{key}` is a topology key.
+    Instruction(&'static str),
+}
+
+/// The way to allow one eviction at a time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BudgetSetting {
+    /// The user writes the PodDisruptionBudget.
+    Own,
+    /// Path of the flag for the operator's two budgets, of the primary and of the standbys.
+    Flag(&'static str),
+    /// Path of a spec that the operator keeps its budget equal to.
+    Spec(&'static str),
+    /// Path of a spec from which the operator creates its budget once.
+    InitialSpec(&'static str),
+    /// Path of the number of members that must stay available.
+    MinAvailable(&'static str),
+}
+
 impl Settings {
     /// The settings of a database without a built-in operator.
     pub(crate) const WORKLOAD: Self = Self {
-        size: "spec.replicas",
-        spread: "add a required term with `topologyKey: {key}` to `spec.template.spec.affinity.podAntiAffinity`, through the chart or operator if there is one",
-        budget: "select all members with one PodDisruptionBudget that has `maxUnavailable: 1`",
-        backups: "take backups with a CronJob that has the annotation `firebreak.dev/backs-up: NAMESPACE/NAME`",
+        size: None,
+        spread: SpreadSetting::Template,
+        budget: BudgetSetting::Own,
+        backups: "take backups to storage outside the cluster; if a CronJob takes them, give it the annotation `firebreak.dev/backs-up: NAMESPACE/NAME`",
         synchronous: "the database's replication settings",
         switchover: "promote {pod} with the database's own tools",
+        leaves_cordoned_node: false,
         members: "spec",
         separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),
         stores: &[],

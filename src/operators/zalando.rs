@@ -1,6 +1,6 @@
 //! Zalando's postgres-operator.
 
-use super::settings::Settings;
+use super::settings::{Settings, SpreadSetting};
 use super::{DatabaseOperator, FactSources};
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
@@ -21,10 +21,11 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     },
     needs_api_server: true,
     settings: Settings {
-        size: "spec.numberOfInstances",
-        spread: "set `enable_pod_antiaffinity: true` and `pod_antiaffinity_topology_key: {key}` under `configuration.kubernetes` of the OperatorConfiguration",
-        budget: "add a PodDisruptionBudget with `maxUnavailable: 1` for the pods with `spilo-role: replica`",
-        backups: "set `spec.enableLogicalBackup: true`, or configure WAL-G in `spec.env`",
+        size: Some("spec.numberOfInstances"),
+        spread: SpreadSetting::Instruction(
+            "have the operator require an anti-affinity with the topology key `{key}`; that is a setting of its own configuration, so first check that every one of its databases can follow it",
+        ),
+        backups: "first give the operator a bucket and its credentials; then set `spec.enableLogicalBackup: true`, or configure WAL-G in `spec.env`, which restarts every member",
         synchronous: "`spec.patroni.synchronous_node_count`",
         switchover: super::crunchy::SETTINGS.switchover,
         separates: |_| None,

@@ -5,8 +5,8 @@ use super::spec::added::Strictness;
 use super::{
     Enforcement, Policy, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
 };
-use crate::fault::is_system_account;
-use crate::inventory::{PodId, Writer};
+use crate::fault::is_autoscaler;
+use crate::inventory::{Inventory, PodId, Writer};
 use crate::request::Request;
 
 /// What can end a violation by an eviction or a pod deletion.
@@ -73,12 +73,12 @@ impl Resolution {
 }
 
 impl PolicySet {
-    /// Whether a ServiceAccount in `kube-system` evicts a pod, and a policy asks to judge that.
-    /// Kubernetes' own controllers delete pods and never evict them.
-    pub(crate) fn judges_autoscaler(&self, request: &Request) -> bool {
+    /// Whether an autoscaler evicts a pod, and a policy asks to judge that. Kubernetes' own
+    /// controllers delete pods and never evict them.
+    pub(crate) fn judges_autoscaler(&self, request: &Request, inventory: &Inventory) -> bool {
         request.subresource == "eviction"
-            && matches!(request.user.as_service_account(), Some(("kube-system", _)))
             && self.policies().iter().any(|policy| policy.drains.judge_autoscalers)
+            && is_autoscaler(&request.user, inventory.referenced_objects())
     }
 }
 
@@ -102,7 +102,7 @@ pub(super) fn resolve(
     let names = applicable_policies(policies, case);
     let applicable =
         || policies.policies().iter().filter(|policy| names.contains(&policy.name.as_str()));
-    if is_system_account(&request.user) {
+    if is_autoscaler(&request.user, case.inventory.referenced_objects()) {
         let judging = applicable().filter(|policy| policy.drains.judge_autoscalers);
         let Some(strictest) = judging.map(|policy| policy.enforcement).max() else {
             return violations.clear();
@@ -114,11 +114,16 @@ pub(super) fn resolve(
     let holding = applicable().find(|policy| {
         policy.drains.when_stuck == Strictness::Deny && policy.enforcement == Enforcement::Deny
     });
-    let step = next_step(case, pod, violations);
+    // What cannot be read would hold an eviction for good. The state of the pods still counts.
+    let is_unread =
+        is_eviction && case.inventory.list_error_of(case.inventory.pod(pod).group).is_some();
+    let holding = holding.filter(|_| !is_unread);
+    let step = next_step(case, pod, violations, is_unread);
     let is_waived = step.is_none() && is_eviction && holding.is_none();
     let remedy = step.unwrap_or_else(|| stuck_remedy(holding, is_eviction));
-    for violation in
-        violations.iter_mut().filter(|found| Resolution::of(found) != Resolution::OwnRemedy)
+    for violation in violations
+        .iter_mut()
+        .filter(|found| is_unread || Resolution::of(found) != Resolution::OwnRemedy)
     {
         violation.field.clear();
         violation.remedy.clone_from(&remedy);
@@ -143,7 +148,12 @@ fn stuck_remedy(holding: Option<&Policy>, is_eviction: bool) -> String {
 }
 
 /// Returns what would make the removal of a member less harmful, if anything can.
-fn next_step(case: &PolicyCase<'_>, id: PodId, violations: &[Violation]) -> Option<String> {
+fn next_step(
+    case: &PolicyCase<'_>,
+    id: PodId,
+    violations: &[Violation],
+    is_unread: bool,
+) -> Option<String> {
     let inventory = case.inventory;
     let pod = inventory.pod(id);
     let group = inventory.group(pod.group);
@@ -153,19 +163,20 @@ fn next_step(case: &PolicyCase<'_>, id: PodId, violations: &[Violation]) -> Opti
         let object = &inventory.active().get(other.active)?.experiment.object;
         return Some(format!("retry after {object} has ended"));
     }
-    // Members that are down on the same node may need this very drain in order to recover.
-    let can_recover = |other: &PodId| {
-        let other = inventory.pod(*other);
-        !other.healthy && (pod.healthy || other.node_name != pod.node_name)
-    };
-    if group.members.len() < group.size as usize || group.members.iter().any(can_recover) {
+    let is_down = |other: &PodId| !inventory.pod(*other).healthy;
+    if group.members.len() < group.size as usize || group.members.iter().any(is_down) {
         return Some("retry when the other members are healthy".to_owned());
     }
     if database.paused {
         return Some("resume the database first, then retry".to_owned());
     }
-    let is_busy = database.busy.is_some() && (pod.healthy || !database.mending);
-    if is_busy || database.unhealthy.is_some() && pod.healthy && group.size > 1 {
+    // A proxy without a node may be waiting for this very drain to end.
+    let lacks_proxy = || {
+        let proxies = inventory.proxies_of(pod.group);
+        proxies.iter().any(|proxy| inventory.pod(*proxy).node_name.is_empty())
+    };
+    let is_unhealthy = || database.unhealthy.is_some() && group.size > 1 && !lacks_proxy();
+    if !is_unread && (database.busy.is_some() || is_unhealthy()) {
         return Some("retry when the database is healthy and idle".to_owned());
     }
     let Writer::Known(primaries) = &database.writer else {

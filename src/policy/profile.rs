@@ -74,7 +74,10 @@ fn list_error(profile: &Profile, inventory: &Inventory) -> Option<String> {
     let suffix = format!(".{}", resource.group);
     let mut tokens = reason.split([' ', ':', ',']);
     let plural = tokens.find_map(|it| it.strip_suffix(&suffix));
-    let plural = plural.map_or_else(|| resource.plural(), str::to_owned);
+    let Some(plural) = resource.plural.as_deref().or(plural.filter(|name| *name != resource.kind))
+    else {
+        return Some(reason.to_owned());
+    };
     Some(format!(
         "{reason}; firebreak needs the RBAC rule {{apiGroups: [{}], resources: [{plural}], verbs: [list, watch]}}",
         resource.group

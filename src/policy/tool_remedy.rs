@@ -220,7 +220,7 @@ fn limit_memory(context: &LimitContext<'_>, violation: &Violation) -> Option<Rem
     };
     let advice = format!(
         "container {container} of {} has no memory limit, so the stress can exhaust its node; \
-         set a memory limit on every container of the selected pods{more}",
+         set a memory limit on every container of the selected pods, which restarts them{more}",
         pod.name
     );
     Some(at(&target.selector_field, advice))

@@ -171,6 +171,7 @@ impl<T> Responses<T> {
 
 impl FleetCommand for RisksArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        anyhow::ensure!(self.wait.is_none(), "--wait takes one cluster, expected --context");
         let responses = fleet.read(self, Self::read);
         let missing: Vec<_> = responses
             .failures()

@@ -64,7 +64,7 @@ fn check_age(
     } else {
         "take a backup, and find out why its schedule has produced no recent one"
     };
-    let is_unconfigured = subject.is_assumed()
+    let is_unconfigured = subject.is_assumed
         && !subject.settings().stores.is_empty()
         && !has_store
         && database.backup_schedules.is_empty()
@@ -202,5 +202,5 @@ fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut
     let field = path.split(".*").next().unwrap_or(path);
     finding
         .proof(Proof::Restore)
-        .fix(format!("use object storage outside the cluster in `{field}` of the {owner}"));
+        .fix(format!("first create a bucket outside the cluster, and a Secret with its credentials; then name it in `{field}` of the {owner} and take a backup, and keep the old store until that has been restored"));
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::finding::{Findings, Proof};
+use super::fix::Need;
 use super::loss::Harm;
 use super::{Reason, Subject, healthy};
 use crate::fault::Mode;
@@ -28,7 +29,6 @@ pub(super) fn allowed(budget: &DisruptionBudget, inventory: &Inventory) -> usize
 
 pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findings: &mut Findings) {
     let inventory = subject.inventory;
-    let settings = subject.settings();
     if let Some(cause) = inventory.budgets_unavailable() {
         return findings
             .add(Reason::BudgetUnknown, cause)
@@ -40,13 +40,8 @@ pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findin
             .add(Reason::BudgetUnknown, "budgets are not assessed while members are down")
             .fix("repair the members");
     }
-    let fix = if subject.group.size < 3 {
-        format!("raise `{}` to 3, and {}", settings.size, settings.budget)
-    } else {
-        settings.budget.to_owned()
-    };
-    let draws = check_evictions(subject, budgets, &fix, findings);
-    if subject.is_assumed() && subject.operator.is_some() {
+    let draws = check_evictions(subject, budgets, findings);
+    if subject.is_assumed && subject.operator.is_some() {
         let evidence = "manifests lack the budgets that the operator creates";
         return findings
             .add(Reason::BudgetUnknown, evidence)
@@ -66,7 +61,7 @@ pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findin
         );
         finding.evidence.push(subject.describe(&loss));
         finding.subjects.extend(budgets.iter().map(|budget| format!("pdb/{}", budget.name)));
-        finding.proof(Proof::Drain(loss.impact.lost)).fix(fix);
+        finding.proof(Proof::Drain(loss.impact.lost)).need(Need::OneEviction);
     }
 }
 
@@ -74,7 +69,6 @@ pub(super) fn check(subject: &Subject<'_>, budgets: &[&DisruptionBudget], findin
 fn check_evictions(
     subject: &Subject<'_>,
     budgets: &[&DisruptionBudget],
-    fix: &str,
     findings: &mut Findings,
 ) -> Vec<(Vec<PodId>, Mode)> {
     let inventory = subject.inventory;
@@ -109,7 +103,7 @@ fn check_evictions(
             )
             .about(format!("pdb/{}", budget.name))
             .proof(Proof::Drain(1))
-            .fix(fix);
+            .need(Need::OneEviction);
     }
     draws.retain(|(pods, _)| !pods.is_empty());
     draws

@@ -7,12 +7,16 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde_json::{Value, json};
 
-use super::{Reason, Severity};
+use super::fix::{Need, Remedy};
+use super::{Reason, Severity, Subject};
 use crate::inventory::{ACCEPT_RISK, Group, GroupId};
 use crate::policy::spec::{GROUP, VERSION};
 use crate::policy::{did_you_mean, nearest};
 use crate::run::sanctioned::{KIND, MAX_NAME_LEN};
 use crate::run::spec::sanctioned::TargetRole;
+
+/// The experiment for a real weakness causes the outage that the finding warns of.
+const SAFELY: &str = "in staging first";
 
 /// One weakness of one database.
 pub(crate) struct Finding {
@@ -22,6 +26,9 @@ pub(crate) struct Finding {
     pub(crate) subjects: Vec<String>,
     pub(crate) evidence: Vec<String>,
     pub(crate) fix: String,
+    pub(crate) remedy: Remedy,
+    /// What the fix has to achieve, until it is found.
+    pub(super) need: Option<Need>,
     pub(crate) proof: Option<Proof>,
     pub(crate) accepted: Option<Acceptance>,
 }
@@ -47,11 +54,13 @@ pub(crate) enum Proof {
 impl Proof {
     pub(crate) fn describe(self, group: &Group) -> String {
         match self {
-            Self::Partition(TargetRole::Primary, _) => "cut off the primary".to_owned(),
-            Self::Partition(_, count) => format!("cut off {count} of its members"),
-            Self::Delete(TargetRole::Primary) => "delete the primary".to_owned(),
-            Self::Delete(_) => "delete one member".to_owned(),
-            Self::Drain(count) => format!("drain {count} of its members from their nodes"),
+            Self::Partition(TargetRole::Primary, _) => format!("cut off the primary, {SAFELY}"),
+            Self::Partition(_, count) => format!("cut off {count} of its members, {SAFELY}"),
+            Self::Delete(TargetRole::Primary) => format!("delete the primary, {SAFELY}"),
+            Self::Delete(_) => format!("delete one member, {SAFELY}"),
+            Self::Drain(count) => {
+                format!("drain {count} of its members from their nodes, {SAFELY}")
+            }
             Self::Restore => format!(
                 "run the drill that `firebreak init drill {}/{}` prints",
                 group.namespace, group.name
@@ -134,8 +143,15 @@ impl Finding {
 
     /// Sets the fix, unless earlier evidence came with one.
     pub(super) fn fix(&mut self, fix: impl Into<String>) {
-        if self.fix.is_empty() {
+        if self.fix.is_empty() && self.need.is_none() {
             self.fix = fix.into();
+        }
+    }
+
+    /// Leaves the fix to be found, unless earlier evidence came with one.
+    pub(super) fn need(&mut self, need: Need) {
+        if self.fix.is_empty() {
+            self.need.get_or_insert(need);
         }
     }
 }
@@ -147,6 +163,10 @@ pub(super) struct Findings {
 }
 
 impl Findings {
+    pub(super) fn new(group: GroupId) -> Self {
+        Self { group, by_reason: BTreeMap::new() }
+    }
+
     /// Adds evidence to the finding with this reason.
     pub(super) fn add(&mut self, reason: Reason, evidence: impl Into<String>) -> &mut Finding {
         let finding = self.by_reason.entry(reason).or_insert_with(|| Finding {
@@ -155,6 +175,8 @@ impl Findings {
             subjects: Vec::new(),
             evidence: Vec::new(),
             fix: String::new(),
+            remedy: Remedy::default(),
+            need: None,
             proof: None,
             accepted: None,
         });
@@ -180,6 +202,15 @@ impl Findings {
             }
         }
     }
+}
+
+/// Whether a database has an annotation that accepts a risk at this time.
+pub(super) fn is_accepted(subject: &Subject<'_>, reason: Reason, now: Timestamp) -> bool {
+    let definition = subject.inventory.definition(subject.id);
+    let value = definition.and_then(|definition| definition.accepted_risks.get(reason.name()));
+    value.is_some_and(|value| {
+        Acceptance::parse(reason.name(), value).is_ok_and(|(_, acceptance)| now < acceptance.until)
+    })
 }
 
 impl Acceptance {

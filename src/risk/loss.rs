@@ -7,8 +7,8 @@ use crate::blast::{Impact, StallCause, measure_outage};
 use crate::fault::Mode;
 use crate::inventory::{Inventory, Node, PodId, Writer};
 
-/// A kind of failure domain.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// A kind of failure domain, the smallest first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Domain {
     Node,
     Zone,
@@ -48,18 +48,26 @@ impl Domain {
     pub(super) fn of_pod(self, pod: PodId, inventory: &Inventory) -> Option<&str> {
         self.of_node(inventory.node(inventory.pod(pod).node?))
     }
+}
 
-    /// Groups pods by their domain, which is `None` if it is unknown.
-    pub(super) fn split<'i>(
-        self,
-        pods: &[PodId],
-        inventory: &'i Inventory,
-    ) -> BTreeMap<Option<&'i str>, Vec<PodId>> {
-        let mut domains = BTreeMap::<_, Vec<PodId>>::new();
-        for pod in pods {
-            domains.entry(self.of_pod(*pod, inventory)).or_default().push(*pod);
-        }
-        domains
+/// The names of a node, its zone and its region, as far as they are known.
+#[derive(Clone, Default)]
+pub(super) struct Place([Option<String>; 3]);
+
+impl Place {
+    pub(super) fn of(node: &Node) -> Self {
+        Self(Domain::ALL.map(|domain| domain.of_node(node).map(str::to_owned)))
+    }
+
+    pub(super) fn name(&self, domain: Domain) -> Option<&str> {
+        self.0[domain as usize].as_deref()
+    }
+
+    /// Returns the place of a node that is added in a new domain, within the same larger ones.
+    pub(super) fn beside(&self, domain: Domain, number: usize) -> Self {
+        let mut place = self.clone();
+        place.0[..=domain as usize].fill(Some(format!("new {number}")));
+        place
     }
 }
 
@@ -137,6 +145,15 @@ impl Loss {
 }
 
 impl Subject<'_> {
+    /// Groups the healthy members by their domain, which is `None` if it is unknown.
+    pub(super) fn split(&self, domain: Domain) -> BTreeMap<Option<&str>, Vec<PodId>> {
+        let mut domains = BTreeMap::<_, Vec<PodId>>::new();
+        for pod in &self.healthy {
+            domains.entry(self.place(*pod, domain)).or_default().push(*pod);
+        }
+        domains
+    }
+
     pub(super) fn lose(&self, pods: &[PodId]) -> Loss {
         self.lose_drawn(&[(pods.to_vec(), Mode::All)])
     }

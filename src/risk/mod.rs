@@ -1,7 +1,8 @@
 //! Finds where databases are weak, before anything is broken.
 //!
 //! [`assess`] runs the checks of `placement`, `backups`, `budgets` and `faults` on every database.
-//! `maintenance` and `waves` plan work on nodes. `loss` asks `blast` on behalf of all of them.
+//! `fix` finds the change that ends a finding. `maintenance` and `drain` plan work on nodes. `loss`
+//! asks `blast` on behalf of all of them.
 
 mod reason;
 mod finding;
@@ -11,8 +12,10 @@ mod placement;
 mod backups;
 mod budgets;
 mod faults;
+mod scheduler;
+mod fix;
 mod maintenance;
-mod waves;
+mod drain;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -24,13 +27,16 @@ use crate::operators::{DatabaseOperator, Settings};
 use crate::policy::DEFAULT_BACKUP_MAX_AGE;
 use crate::run::spec::history::ReportedRun;
 pub(crate) use coverage::Coverage;
+pub(crate) use drain::{DrainCheck, DrainOrder, Drains, Outage, PENDING_LABEL, Wave};
 use finding::Findings;
 pub(crate) use finding::{Finding, Level};
+pub(crate) use fix::{Action, Change};
 pub(crate) use loss::Domain;
+use loss::Place;
 pub(crate) use maintenance::{Safety, lose};
 pub(crate) use placement::{Copies, linked_copies};
 pub(crate) use reason::{Reason, Severity};
-pub(crate) use waves::drain_order;
+use scheduler::Scheduler;
 
 /// The time of an assessment, and the ages that count as recent.
 #[derive(Clone, Copy)]
@@ -58,24 +64,23 @@ pub(crate) fn assess(
     let inventory = &*inventory.without_matching(|_| true);
     let coverage = runs.map(|runs| Coverage::new(runs.into_iter(), inventory));
     let budgets = budgets::by_database(inventory);
+    let scheduler = Scheduler::for_new_members(inventory);
     let mut all = Vec::new();
     for (id, group) in inventory.groups() {
-        let mut findings = Findings { group: id, by_reason: BTreeMap::new() };
+        let mut findings = Findings::new(id);
         if let Some(subject) = Subject::of(id, inventory) {
             backups::check(&subject, limits, &mut findings);
             // A database that is shut down on purpose has only its backups to lose.
             if !group.members.is_empty() || group.size > 0 && !subject.database.paused {
+                let budgets = budgets.get(&id).map_or(&[][..], Vec::as_slice);
                 placement::check(&subject, copies, &mut findings);
-                budgets::check(
-                    &subject,
-                    budgets.get(&id).map_or(&[], Vec::as_slice),
-                    &mut findings,
-                );
+                budgets::check(&subject, budgets, &mut findings);
+                fix::complete(&subject, budgets, &scheduler, &mut findings);
                 faults::check(&subject, &coverage, limits, &mut findings);
             }
         } else if inventory.is_unrecognized(id) {
             findings.add(Reason::WorkloadUnrecognized, "it has volumes, and is not recognized as a database").fix(format!(
-                "run `firebreak init profile {}/{}`, or annotate it with `firebreak.dev/database: none`",
+                "if it is a database, run `firebreak init profile {}/{}`; only if it is not, annotate it with `firebreak.dev/database: none`",
                 group.namespace, group.name
             ));
         } else {
@@ -90,7 +95,8 @@ pub(crate) fn assess(
     all
 }
 
-/// A database that is being assessed.
+/// A database that is being assessed, as it is or as a fix would leave it.
+#[derive(Clone)]
 struct Subject<'i> {
     inventory: &'i Inventory,
     id: GroupId,
@@ -99,6 +105,12 @@ struct Subject<'i> {
     operator: Option<&'static DatabaseOperator>,
     /// The members that are healthy.
     healthy: Vec<PodId>,
+    /// Where they run.
+    places: BTreeMap<PodId, Place>,
+    /// Whether its members are only those that its manifest would create.
+    is_assumed: bool,
+    /// The domain in which a fix makes the scheduler keep the members apart.
+    required_spread: Option<Domain>,
 }
 
 impl<'i> Subject<'i> {
@@ -106,14 +118,31 @@ impl<'i> Subject<'i> {
     fn of(id: GroupId, inventory: &'i Inventory) -> Option<Self> {
         let group = inventory.group(id);
         let database = group.database.as_deref()?;
+        let healthy = healthy(&group.members, inventory);
+        let place =
+            |pod: &PodId| inventory.pod(*pod).node.map(|node| Place::of(inventory.node(node)));
         (!group.is_scratch).then(|| Self {
             inventory,
             id,
             group,
             database,
             operator: DatabaseOperator::of(&group.api_group),
-            healthy: healthy(&group.members, inventory),
+            places: healthy.iter().map(|pod| (*pod, place(pod).unwrap_or_default())).collect(),
+            is_assumed: healthy.iter().any(|pod| inventory.pod(*pod).assumed),
+            required_spread: None,
+            healthy,
         })
+    }
+
+    /// Returns the name of the domain that a healthy member is in, if it is known.
+    fn place(&self, member: PodId, domain: Domain) -> Option<&str> {
+        self.places.get(&member)?.name(domain)
+    }
+
+    fn primaries_first(&self) -> Vec<PodId> {
+        let mut members = self.healthy.clone();
+        members.sort_by_key(|member| !self.primaries().contains(member));
+        members
     }
 
     fn settings(&self) -> &'static Settings {
@@ -134,11 +163,6 @@ impl<'i> Subject<'i> {
 
     fn is_degraded(&self) -> bool {
         self.healthy.len() < self.group.size as usize
-    }
-
-    /// Whether its members are only those that its manifest would create.
-    fn is_assumed(&self) -> bool {
-        self.healthy.iter().any(|pod| self.inventory.pod(*pod).assumed)
     }
 
     /// Returns the reason if the result of a loss may be wrong.

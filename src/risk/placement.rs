@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::finding::{Findings, Proof};
+use super::fix::Need;
 use super::loss::{Domain, Harm, Loss};
 use super::{Reason, Subject, healthy};
-use crate::fault::Mode;
-use crate::inventory::{CommitWait, GroupId, Inventory, Pod, PodId, SYNCHRONOUS};
+use crate::inventory::{CommitWait, GroupId, Inventory, Pod, PodId, SYNCHRONOUS, Writer};
 use crate::operators::{cnpg, values_at};
 use crate::run::spec::sanctioned::TargetRole;
 
@@ -56,12 +56,10 @@ pub(crate) fn linked_copies(clusters: &[&Inventory], is_partial: bool) -> Vec<Co
 
 pub(super) fn check(subject: &Subject<'_>, copies: &Copies, findings: &mut Findings) {
     check_state(subject, findings);
-    // Members that have to be spread over zones are spread over nodes too.
-    let mut is_enforced = false;
     for domain in Domain::ALL.into_iter().rev() {
         let kind = domain.name();
         let mut survives = true;
-        let domains = domain.split(&subject.healthy, subject.inventory);
+        let domains = subject.split(domain);
         for (name, pods) in &domains {
             let Some(name) = name else {
                 survives &= check_unplaced(subject, domain, pods, findings);
@@ -74,11 +72,9 @@ pub(super) fn check(subject: &Subject<'_>, copies: &Copies, findings: &mut Findi
                 add_loss(subject, domain, &format!("{kind}/{name}"), &loss, findings);
             }
         }
-        if survives && subject.healthy.len() > 1 {
-            is_enforced = is_enforced || is_spread_enforced(subject, domain);
-            if !is_enforced && (domain == Domain::Node || !domains.contains_key(&None)) {
-                add_luck(subject, domain, findings);
-            }
+        let is_placed = domain == Domain::Node || !domains.contains_key(&None);
+        if survives && subject.healthy.len() > 1 && is_placed && !subject.is_kept_apart(domain) {
+            add_luck(subject, domain, findings);
         }
     }
 }
@@ -91,6 +87,25 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
     if subject.is_degraded() {
         let evidence = format!("{} of {} members are healthy", subject.healthy.len(), group.size);
         findings.add(Reason::MembersDown, evidence).fix(format!("repair the members; {explain}"));
+    }
+    let is_plain = subject.operator.is_none() && !subject.inventory.is_operated(subject.id);
+    if let Some(claim) = subject.inventory.shared_data_claim(subject.id).filter(|_| is_plain) {
+        findings
+            .add(Reason::MembersShareVolume, format!("{} members keep their data in the PersistentVolumeClaim {claim}", group.size))
+            .about(format!("pvc/{claim}"))
+            .proof(Proof::Restore)
+            .fix("go back to one replica, and check its data, which two servers may have damaged; for more, use an operator or a chart that sets up replication");
+    } else if is_plain
+        && group.profile().is_none()
+        && matches!(database.writer, Writer::Untold { .. })
+        && group.size > 1
+    {
+        findings
+            .add(
+                Reason::ReplicationUnknown,
+                "nothing shows that its members replicate, so they may be unrelated databases",
+            )
+            .fix(format!("verify this in the database; {explain}"));
     }
     for doubt in
         subject.doubt().into_iter().chain(database.assumptions().iter().map(String::as_str))
@@ -117,7 +132,7 @@ fn check_unplaced(
     pods: &[PodId],
     findings: &mut Findings,
 ) -> bool {
-    let fix = if subject.is_assumed() {
+    let fix = if subject.is_assumed {
         "read a live cluster or a snapshot"
     } else {
         "label the nodes with `topology.kubernetes.io/zone` and `topology.kubernetes.io/region`"
@@ -179,48 +194,53 @@ fn add_loss(
     findings: &mut Findings,
 ) {
     let Some(harm) = loss.harm else { return };
-    let settings = subject.settings();
     let lost = loss.impact.lost;
-    let fix = if harm == Harm::StallsWrites
-        && subject.database.replication.waits_for == CommitWait::All
-    {
-        "drain nodes before stopping them; in Galera, `evs.suspect_timeout` bounds the stall"
-            .to_owned()
-    } else if harm == Harm::StallsWrites && subject.primaries() == loss.impact.witness {
-        "switch over before stopping its node; otherwise the failover ends the stall".to_owned()
-    } else if harm == Harm::StallsWrites {
-        format!(
-            "drain nodes before stopping them, and check which standbys a commit waits for in {}",
-            settings.synchronous
-        )
-    } else if harm == Harm::TakesAllMembers && domain == Domain::Region {
-        "rehearse the promotion of its copy in another region, with `spec.replica`".to_owned()
-    } else if subject.is_degraded() {
-        "repair the members that are down".to_owned()
-    } else if harm == Harm::TakesPrimary && subject.database.standbys.is_empty() {
-        "enable automatic failover, or use an operator that has it".to_owned()
-    } else if subject.lose_drawn(&[(subject.healthy.clone(), Mode::One)]).harm
-        > Some(Harm::StallsWrites)
-    {
-        let size = subject.group.size.saturating_add(1).max(3);
-        format!("raise `{}` to {size}, and {}", settings.size, spread_fix(subject, domain))
-    } else {
-        format!("{}; this needs a {} for each member", spread_fix(subject, domain), domain.name())
-    };
     let targets = match (subject.primaries(), loss.impact.primary) {
         ([_, ..], true) if lost == 1 => TargetRole::Primary,
         ([_, ..], false) => TargetRole::Replicas,
         _ => TargetRole::Any,
     };
-    findings
+    let finding = findings
         .add(harm.reason(domain), format!("{place}: {}", subject.describe(loss)))
         .about(place)
-        .proof(Proof::Partition(targets, lost))
-        .fix(fix);
+        .proof(Proof::Partition(targets, lost));
+    if let Some(instruction) = instruction(subject, domain, harm, loss) {
+        finding.fix(instruction);
+    } else {
+        let voters = loss.impact.voters_lost.as_ref().map(|voters| voters.name.clone());
+        finding.need(Need::Survive { domain, voters });
+    }
 }
 
-fn spread_fix(subject: &Subject<'_>, domain: Domain) -> String {
-    subject.settings().spread.replace("{key}", domain.labels()[0])
+/// Returns the fix for a loss that neither more members nor another placement would help against.
+fn instruction(subject: &Subject<'_>, domain: Domain, harm: Harm, loss: &Loss) -> Option<String> {
+    let text = match harm {
+        Harm::StallsWrites if subject.database.replication.waits_for == CommitWait::All => {
+            "drain nodes before stopping them; in Galera, `evs.suspect_timeout` bounds the stall"
+        }
+        Harm::StallsWrites if subject.primaries() == loss.impact.witness => {
+            "switch over before stopping its node; otherwise the failover ends the stall"
+        }
+        Harm::StallsWrites => {
+            let setting = subject.settings().synchronous;
+            return Some(format!(
+                "drain nodes before stopping them, and check which standbys a commit waits for in {setting}"
+            ));
+        }
+        Harm::TakesAllMembers if domain == Domain::Region => {
+            "rehearse in staging how its copy in another region is promoted, and accept this risk"
+        }
+        _ if subject.is_degraded() => "repair the members that are down",
+        Harm::TakesPrimary if subject.database.standbys.is_empty() => {
+            "enable automatic failover, or use an operator that has it"
+        }
+        Harm::TakesLastStandby
+        | Harm::BlocksWrites
+        | Harm::TakesPrimary
+        | Harm::TakesQuorum
+        | Harm::TakesAllMembers => return None,
+    };
+    Some(text.to_owned())
 }
 
 fn add_luck(subject: &Subject<'_>, domain: Domain, findings: &mut Findings) {
@@ -235,7 +255,7 @@ fn add_luck(subject: &Subject<'_>, domain: Domain, findings: &mut Findings) {
         .and_then(|definition| definition.resource.as_ref());
     // The assumed pods of an operator lack the rules that it would derive from its resource.
     if let Some(resource) = resource
-        && subject.is_assumed()
+        && subject.is_assumed
     {
         let settings = subject.settings();
         let mut parts = values_at(resource.value(), settings.members);
@@ -251,26 +271,43 @@ fn add_luck(subject: &Subject<'_>, domain: Domain, findings: &mut Findings) {
         "no hard anti-affinity or spread constraint keeps members from sharing a {}",
         domain.name()
     );
-    findings.add(reason, evidence).proof(Proof::Drain(1)).fix(spread_fix(subject, domain));
+    findings.add(reason, evidence).proof(Proof::Drain(1)).need(Need::KeepApart(domain));
 }
 
-/// Whether a rule of the scheduler separates every two members.
-fn is_spread_enforced(subject: &Subject<'_>, domain: Domain) -> bool {
-    let repels = |pod: &Pod, other: &Pod, is_anti_affinity: bool| {
-        pod.spread.iter().any(|rule| {
-            // Pods that may not share the value of any node label cannot share a node.
-            let applies = domain.labels().contains(&rule.topology_key.as_str())
-                || is_anti_affinity && domain == Domain::Node;
-            rule.is_anti_affinity == is_anti_affinity && applies && rule.selects(other)
+impl Subject<'_> {
+    /// Whether a rule of the scheduler separates every two members. Members that have to be spread
+    /// over zones are spread over nodes too.
+    pub(super) fn is_kept_apart(&self, domain: Domain) -> bool {
+        self.required_spread >= Some(domain)
+            || Domain::ALL.into_iter().any(|wider| wider >= domain && self.has_rule(wider, true))
+    }
+
+    /// Returns the widest domain that a required anti-affinity keeps the members from sharing.
+    pub(super) fn anti_affinity(&self) -> Option<Domain> {
+        Domain::ALL.into_iter().rev().find(|domain| self.has_rule(*domain, false))
+    }
+
+    fn has_rule(&self, domain: Domain, counts_constraints: bool) -> bool {
+        let repels = |pod: &Pod, other: &Pod, is_anti_affinity: bool| {
+            pod.spread.iter().any(|rule| {
+                // Pods that may not share the value of any node label cannot share a node.
+                let applies = domain.labels().contains(&rule.topology_key.as_str())
+                    || is_anti_affinity && domain == Domain::Node;
+                rule.is_anti_affinity == is_anti_affinity && applies && rule.selects(other)
+            })
+        };
+        let mut pods: Vec<&Pod> = self.healthy.iter().map(|pod| self.inventory.pod(*pod)).collect();
+        // A single member stands for those that would be added.
+        if let [only] = pods[..] {
+            pods.push(only);
+        }
+        // An anti-affinity binds both pods, and a constraint only the one that has it.
+        pods.iter().enumerate().all(|(index, one)| {
+            pods[..index].iter().all(|other| {
+                repels(one, other, true)
+                    || repels(other, one, true)
+                    || counts_constraints && repels(one, other, false) && repels(other, one, false)
+            })
         })
-    };
-    let pods: Vec<&Pod> = subject.healthy.iter().map(|pod| subject.inventory.pod(*pod)).collect();
-    // An anti-affinity binds both pods, and a constraint only the one that has it.
-    pods.iter().enumerate().all(|(index, one)| {
-        pods[..index].iter().all(|other| {
-            repels(one, other, true)
-                || repels(other, one, true)
-                || repels(one, other, false) && repels(other, one, false)
-        })
-    })
+    }
 }

@@ -73,6 +73,7 @@ reasons! {
     RegionLossTakesQuorum, Medium, "The loss of one region takes the quorum.";
     RegionLossTakesAllMembers, Low, "The loss of one region takes all members.";
     MembersDown, High, "Some members are missing or unhealthy now.";
+    MembersShareVolume, Critical, "Several members keep their data in one volume.";
     NoCopyOutsideRegion, Medium, "All members, and all replica clusters that were read, are in one region.";
     NodeSpreadNotEnforced, Medium, "Nothing makes the scheduler keep the members on different nodes.";
     ZoneSpreadNotEnforced, Medium, "Nothing makes the scheduler keep the members in different zones.";

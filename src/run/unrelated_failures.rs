@@ -4,8 +4,7 @@
 //! Kubernetes does not expose which pods serve a volume, so storage has to be checked with a probe.
 
 use super::spec::status::PinnedPod;
-use crate::inventory::{GroupId, Inventory, Pod};
-use crate::operators::DATABASE_OPERATORS;
+use crate::inventory::{GroupId, Inventory};
 
 /// Describes an unrelated failure, if there is one. Nodes of pinned pods are ignored, because the
 /// experiment may affect them.
@@ -35,7 +34,7 @@ fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
     let proxies = inventory.groups_in(&group.namespace);
     let proxies = proxies.filter(|(other, _)| *other != id).filter(|(_, other)| {
         let first = other.members.first();
-        first.is_some_and(|it| is_proxy_of(inventory.pod(*it), member))
+        first.is_some_and(|it| inventory.pod(*it).is_proxy_of(member))
     });
     let mut all = units.chain(proxies.map(|it| it.0));
     let down = all.find(|it| {
@@ -43,14 +42,6 @@ fn failing_unit(inventory: &Inventory, id: GroupId) -> Option<String> {
         inventory.group(*it).size > 0 && members.all(|id| !inventory.pod(*id).healthy)
     })?;
     Some(format!("no pod of {} is ready", inventory.group_name(down)))
-}
-
-fn is_proxy_of(pod: &Pod, member: &Pod) -> bool {
-    DATABASE_OPERATORS.iter().flat_map(|operator| &operator.proxies).any(|labels| {
-        let own = pod.label(labels.database);
-        let theirs = member.label(labels.database);
-        !own.is_empty() && own == theirs && labels.roles.contains(&pod.label(labels.role))
-    })
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The results of a request to stop a chaos object, and the children that no request may touch.
 
 use super::existing::ChaosObject;
-use super::remains::Remains;
+use super::remains::{Remains, affected_pods};
 use super::stop::StopMethod;
 use crate::run::spec::stop::StopState;
 
@@ -97,8 +97,10 @@ impl StopError {
         let command = match self.kind {
             StopErrorKind::Transient | StopErrorKind::Permanent => request,
             StopErrorKind::UpdateRefused => deletion(),
-            StopErrorKind::ToolDown => Remains::of(chaos).command.or_else(deletion),
-            StopErrorKind::ParentRuns { .. } => None,
+            StopErrorKind::ToolDown if affected_pods(chaos).is_empty() => {
+                Remains::of(chaos).command.or_else(deletion)
+            }
+            StopErrorKind::ToolDown | StopErrorKind::ParentRuns { .. } => None,
         };
         if self.is_permanent() {
             (StopState::NotStoppable, self.message.clone(), command)

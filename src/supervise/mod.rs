@@ -9,6 +9,7 @@ pub(crate) mod existing;
 pub(crate) mod stop;
 pub(crate) mod attempt;
 mod remains;
+pub(crate) mod replacement;
 pub(crate) mod runs;
 pub(crate) mod breach;
 pub(crate) mod stall;

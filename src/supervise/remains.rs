@@ -1,7 +1,5 @@
 //! What is left of chaos that was asked to stop, and the command that ends it without its tool.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use super::existing::ChaosObject;
 use super::stop::{kubectl_name, shell_quote};
 use crate::fault::{self, PodRules, STOP_LABEL};
@@ -45,46 +43,34 @@ impl Remains {
             ("chaos-mesh.org", "Workflow") if !object.is_terminating() => {
                 (UNCONFIRMED, Some(format!("kubectl delete {}", kubectl_name(reference))))
             }
-            ("chaos-mesh.org", _) => return Self::of_experiment(object),
+            ("chaos-mesh.org", _) => return Self::of_experiment(chaos),
             _ => (UNCONFIRMED, None),
         };
         Self { description: description.to_owned(), command }
     }
 
-    /// A Chaos Mesh fault lives in its pods, and ends with them.
-    fn of_experiment(object: &Object) -> Self {
-        let records = fault::records(object).iter();
-        let affected = records.filter(|record| record["phase"] != "Not Injected");
-        let is_kill = object.value()["spec"]["action"]
-            .as_str()
-            .is_some_and(|action| action.ends_with("-kill"));
-        let command = delete_pods(affected.filter_map(fault::recorded_pod));
-        let command = if is_kill { None } else { command };
-        let description = match (chaos_mesh::error(object), &command) {
-            (Some(error), _) => failed(&error),
-            (None, Some(_)) => format!(
-                "{UNCONFIRMED}; if Chaos Mesh is down, restore it or delete the affected pods"
-            ),
-            (None, None) => UNCONFIRMED.to_owned(),
+    fn of_experiment(chaos: &ChaosObject<'_>) -> Self {
+        let description = match chaos_mesh::error(chaos.object) {
+            Some(error) => failed(&error),
+            None if affected_pods(chaos).is_empty() => UNCONFIRMED.to_owned(),
+            None => format!("{UNCONFIRMED}; if Chaos Mesh is down, restore it"),
         };
-        Self { description, command }
+        Self { description, command: None }
     }
 
     fn of_rules(object: &Object, rules: PodRules<'_>) -> Self {
-        let reference = object.reference();
-        let pod = || delete_pods([(&*reference.namespace, &*reference.name)].into_iter());
         let (description, command) = match (rules.failure(), rules.removal(None)) {
-            (Some(error), _) => (failed(&format!("Chaos Mesh reports: {error}")), pod()),
+            (Some(error), _) => (failed(&format!("Chaos Mesh reports: {error}")), None),
             (None, Some(patch)) => (
                 "its rules are still in effect on the pod, and no live experiment will remove them"
                     .to_owned(),
                 Some(format!(
                     "kubectl patch {} --type merge -p '{patch}'",
-                    kubectl_name(reference)
+                    kubectl_name(object.reference())
                 )),
             ),
             (None, None) => {
-                ("Chaos Mesh has not yet removed its rules from the pod".to_owned(), pod())
+                ("Chaos Mesh has not yet removed its rules from the pod".to_owned(), None)
             }
         };
         Self { description, command }
@@ -92,21 +78,24 @@ impl Remains {
 }
 
 fn failed(error: &str) -> String {
-    format!(
-        "{}; restore the chaos-daemon on that node, or delete the affected pods",
-        escape_to_one_line(error)
-    )
+    format!("{}; restore the chaos-daemon on that node", escape_to_one_line(error))
 }
 
-/// Returns the command that deletes pods, given by namespace and name.
-fn delete_pods<'p>(pods: impl Iterator<Item = (&'p str, &'p str)>) -> Option<String> {
-    let mut by_namespace = BTreeMap::<&str, BTreeSet<String>>::new();
-    for (namespace, name) in pods {
-        by_namespace.entry(namespace).or_default().insert(shell_quote(&format!("pod/{name}")));
+/// Returns the namespace and name of the pods in which a Chaos Mesh fault is in effect. It ends with
+/// them, but `replacement` decides which may be deleted.
+pub(super) fn affected_pods<'a>(chaos: &ChaosObject<'a>) -> Vec<(&'a str, &'a str)> {
+    let object = chaos.object;
+    let reference = object.reference();
+    if PodRules::of(object).is_some() {
+        return vec![(&reference.namespace, &reference.name)];
     }
-    let commands = by_namespace.into_iter().map(|(namespace, names)| {
-        let names = Vec::from_iter(names).join(" ");
-        format!("kubectl delete {names} -n {}", shell_quote(namespace))
-    });
-    commands.reduce(|all, next| format!("{all} && {next}"))
+    let action = object.value()["spec"]["action"].as_str().unwrap_or_default();
+    if reference.group != "chaos-mesh.org" || action.ends_with("-kill") {
+        return Vec::new();
+    }
+    let records = fault::records(object).iter();
+    records
+        .filter(|record| record["phase"] != "Not Injected")
+        .filter_map(fault::recorded_pod)
+        .collect()
 }

@@ -1,7 +1,8 @@
 //! How far an ExperimentRun has stopped.
 
+use super::stop::shell_quote;
 use crate::object::ObjectRef;
-use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
+use crate::run::spec::status::{ExperimentRunStatus, RunPhase, UndoAction, UndoStatus};
 use crate::run::spec::stop::{StopState, StoppedObject};
 
 /// Describes a run in the scope of a stop. `objects` are the chaos objects in that scope: a fault
@@ -27,9 +28,27 @@ pub(crate) fn progress(
         }
         _ => (StopState::Stopped, "no fault is in effect"),
     };
-    let command = format!("firebreak stop {}/{}", run.namespace, run.name);
-    let command = (state != StopState::Stopped).then_some(command);
+    // These are the controller's own requests, so they do no harm if it gets there first.
+    let reverts = status.undo.iter().filter(|undo| !undo.done).filter_map(revert_command);
+    let command = reverts
+        .reduce(|all, next| format!("{all} && {next}"))
+        .filter(|_| state != StopState::Stopped);
     StoppedObject::new(run, state, message.to_owned(), command)
+}
+
+fn revert_command(undo: &UndoStatus) -> Option<String> {
+    match undo.what {
+        UndoAction::Uncordon => Some(format!("kubectl uncordon {}", shell_quote(&undo.name))),
+        UndoAction::Scale => {
+            let workload = shell_quote(&format!("{}/{}", undo.kind.to_lowercase(), undo.name));
+            Some(format!(
+                "kubectl scale {workload} -n {} --replicas={}",
+                shell_quote(&undo.namespace),
+                undo.replicas?
+            ))
+        }
+        UndoAction::Delete | UndoAction::Rank => None,
+    }
 }
 
 /// Whether an entry of a stop is the chaos object of a run.

@@ -871,7 +871,9 @@ async fn one_chaos_object_is_stopped_listed_as_paused_and_resumed() {
     cluster.store().objects.get_mut(CHAOS).unwrap()["metadata"]["creationTimestamp"] = now;
     assert_output(&cluster.run(&["stop", "PodChaos/team/outgae"]), 2, &["outage"]);
     let stop = ["stop", "team/outage", "--reason=drill", "--timeout=0s"];
-    assert_output(&cluster.run(&stop), 1, &["Stopping", "kubectl delete pod/ledger-1 -n team"]);
+    let stopping = cluster.run(&stop);
+    assert_output(&stopping, 1, &["Stopping", "if that lasts for 30 s, repeat the stop"]);
+    assert!(!stopping.out.contains("delete pod"), "{}", stopping.out);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
     assert_eq!(cluster.stops(), [""; 0]);
     let recovered = json!({"desiredPhase": "Stop", "containerRecords": []});

@@ -93,6 +93,7 @@ mod suites;
 mod fleet;
 mod risks;
 mod upgrade;
+mod upgrade_nodes;
 mod version;
 #[path = "../support/upstream.rs"]
 mod upstream;
@@ -186,8 +187,8 @@ const TESTS: &[Test] = tests! {
         failures_stop_a_database_and_then_the_suite,
         suite_acts_for_its_author_and_follows_its_selection;
     fleet: frozen_cluster_is_reported_and_delays_no_other;
-    risks: nodes_are_drained_in_waves_without_losing_quorum,
-        server_exports_and_notifies_findings;
+    upgrade_nodes: printed_steps_cause_no_outage_that_they_do_not_announce;
+    risks: server_exports_and_notifies_findings;
     removal: uninstall_ends_active_runs_first;
     playground: library_runs_and_example_database_recovers_from_pod_deletion;
 };

@@ -110,7 +110,7 @@ fn noisy(object: &Object) -> Object {
     let containers = value.pointer_mut(containers).and_then(Value::as_array_mut);
     for container in containers.into_iter().flatten() {
         container["resources"]["limits"]["cpu"] = json!("2");
-        container["resources"]["requests"] = json!({"memory": "2Gi"});
+        container["resources"]["claims"] = json!([{"name": "gpu"}]);
         container["volumeMounts"] = json!([{"name": "kube-api-access", "mountPath": "/var/run"}]);
         container["terminationMessagePath"] = json!("/dev/termination-log");
     }

@@ -47,10 +47,65 @@ fn policy(limits: &Value) -> PolicySet {
 }
 
 #[test]
+fn unlistable_kind_never_blocks_the_eviction_of_a_healthy_replica() {
+    let mut world = example_world();
+    let owner = json!({"apiVersion": "mongodbcommunity.mongodb.com/v1", "kind": "MongoDBCommunity", "name": "docs", "controller": true});
+    for index in 0..3 {
+        let metadata = json!({"name": format!("docs-{index}"), "namespace": "databases", "labels": {"app": "docs"}, "ownerReferences": [owner]});
+        let status =
+            json!({"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]});
+        world.push(
+            Object::new(
+                json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": status}),
+            )
+            .unwrap(),
+        );
+    }
+    let cluster = watched_cluster(&world);
+    let set = policy(&json!({"respectBudgets": true, "database": {"state": "Healthy"}}));
+    let evict = |inventory: &Inventory, name: &str| {
+        let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name, "namespace": "databases"}});
+        let request = Request::create(Object::new(eviction).unwrap(), User::named("engineer"));
+        judge(
+            inventory,
+            &set,
+            &Request { subresource: "eviction".to_owned(), ..request },
+            examples::now(),
+        )
+    };
+    for kind in watched_kinds() {
+        let unknown = with_unlistable(&cluster, kind.group, kind.kind);
+        for replica in ["pg-eu-2", "docs-2"] {
+            let verdict = evict(&unknown, replica);
+            assert_ne!(
+                verdict.decision,
+                Decision::Deny,
+                "{replica} without {kind:?}: {:?}",
+                verdict.violations
+            );
+        }
+        assert_eq!(
+            evict(&unknown, "pg-eu-1").decision,
+            Decision::Deny,
+            "the primary without {kind:?}"
+        );
+    }
+    let unknown = with_unlistable(&cluster, "mongodbcommunity.mongodb.com", "MongoDBCommunity");
+    assert!(
+        evict(&unknown, "docs-2")
+            .warnings
+            .iter()
+            .any(|warning| warning.contains("firebreak doctor"))
+    );
+}
+
+#[test]
 fn unlistable_kind_never_makes_a_verdict_more_permissive() {
     let cluster = watched_cluster(&example_world());
     let known = cluster.inventory();
-    let requests = requests();
+    let mut requests = requests();
+    // An eviction would otherwise be retried for ever.
+    requests.retain(|(_, request)| request.subresource != "eviction");
     let sets = [
         policies(),
         policy(&json!({"respectBudgets": true})),

@@ -26,22 +26,28 @@ fn entries(directory: &Path) -> Vec<PathBuf> {
 }
 
 /// Reads the CRDs of all database operators. Of two releases, the current one is read last.
-pub(crate) fn schemas() -> Schemas {
+pub(crate) fn crds() -> Vec<Value> {
     let mut directories = entries(&upstream::require());
     directories.retain(|it| {
         let name = it.file_name().unwrap().to_string_lossy();
         name.ends_with("-operator") || ["cloudnative-pg", "plugin-barman-cloud"].contains(&&*name)
     });
+    directories
+        .iter()
+        .flat_map(|directory| entries(&directory.join("crds")))
+        .flat_map(|path| yaml::read(&fs::read_to_string(path).unwrap(), usize::MAX))
+        .map(|document| document.unwrap().value)
+        .collect()
+}
+
+pub(crate) fn schemas() -> Schemas {
     let mut schemas = Schemas::new();
-    for path in directories.iter().flat_map(|it| entries(&it.join("crds"))) {
-        for document in yaml::read(&fs::read_to_string(&path).unwrap(), usize::MAX) {
-            let crd = document.unwrap().value;
-            let spec = &crd["spec"];
-            for version in spec["versions"].as_array().into_iter().flatten() {
-                let key = [&spec["group"], &spec["names"]["kind"], &version["name"]];
-                let key = key.map(|it| it.as_str().unwrap().to_owned());
-                schemas.insert(key, version["schema"]["openAPIV3Schema"].clone());
-            }
+    for crd in crds() {
+        let spec = &crd["spec"];
+        for version in spec["versions"].as_array().into_iter().flatten() {
+            let key = [&spec["group"], &spec["names"]["kind"], &version["name"]];
+            let key = key.map(|it| it.as_str().unwrap().to_owned());
+            schemas.insert(key, version["schema"]["openAPIV3Schema"].clone());
         }
     }
     schemas

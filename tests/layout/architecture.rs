@@ -215,6 +215,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/run/suite/",
             "src/controller/run/changes.rs",
             "src/run/restore/fields.rs",
+            "src/risk/fix/edits.rs",
         ],
     ),
     ("k8s_openapi", KUBE_USERS),

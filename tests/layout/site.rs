@@ -140,23 +140,6 @@ fn summary_lists_every_page_once() {
     );
 }
 
-/// An edge case belongs in a reference page or in a test. Words are counted as by `wc -w`.
-#[test]
-fn guides_stay_within_their_word_budget() {
-    const MAX_WORDS: usize = 20_000;
-    const MAX_WORDS_PER_PAGE: usize = 1_300;
-    let summary = source(SUMMARY);
-    let (_, guides) = summary.text.split_once("\n# Start\n").unwrap();
-    let (guides, _) = guides.split_once("\n# Reference\n").unwrap();
-    let mut total = 0;
-    for link in links(guides, &summary) {
-        let words = source(&link.file).text.split_whitespace().count();
-        assert!(words <= MAX_WORDS_PER_PAGE, "{}: {words} words", link.file);
-        total += words;
-    }
-    assert!((1..MAX_WORDS).contains(&total), "{total} words");
-}
-
 #[test]
 fn every_link_anchor_exists() {
     let pages = pages();

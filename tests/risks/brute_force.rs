@@ -15,6 +15,8 @@ struct Model {
     is_galera: bool,
     /// The node of each member, or `None` if it is down. The first is the primary.
     members: Vec<Option<usize>>,
+    /// The node of the member that is down.
+    unready_node: Option<usize>,
     needs: usize,
     /// `minAvailable` of its budget, or 0.
     min_available: usize,
@@ -36,13 +38,14 @@ impl Model {
             );
         }
         let mut members: Vec<_> = placement.into_iter().map(Some).collect();
+        let mut unready_node = None;
         if size > 1 && rng.u8(..6) == 0 {
-            members[1] = None;
+            unready_node = members[1].take();
             world.patch(&format!("{name}-1"), &json!({"status": {"conditions": []}}));
         }
         let min_available = if rng.bool() { 0 } else { rng.usize(..size) };
         world.budget(&name, &json!({"app": name}), min_available);
-        Self { name, is_galera, members, needs, min_available }
+        Self { name, is_galera, members, unready_node, needs, min_available }
     }
 
     fn left(&self, lost: &[usize]) -> usize {
@@ -124,9 +127,12 @@ fn no_wave_breaks_a_quorum_or_a_budget_or_evicts_a_primary() {
             items(&order["blocked"]).iter().map(|blocked| ordinal(&blocked["node"])).collect();
         let is_blocked = |node: &usize| {
             models.iter().any(|model| {
-                model.is_hit(&[*node])
-                    && (model.left(&[*node]) < model.needs
-                        || model.left(&[]) <= model.min_available)
+                let breaks =
+                    model.left(&[*node]) < model.needs || model.left(&[]) <= model.min_available;
+                // The API server evicts a running pod that is not ready only while its budget is met.
+                let holds_unready =
+                    model.unready_node == Some(*node) && model.left(&[]) < model.min_available;
+                model.is_hit(&[*node]) && breaks || holds_unready
             })
         };
         seen.sort_unstable();

@@ -96,7 +96,7 @@ fn flags_select_gate_and_reject() {
         ("--lose=node/n9", 2, "node \"n9\" not found"),
         ("--lose=n0", 2, "expected node/NAME"),
         ("--lose=node/n0 -n db", 2, "cannot be used with"),
-        ("--drain-order", 0, "drain n0 n3\nWave 2\n  drain n1\nWave 3"),
+        ("--drain-order", 0, "Wave 2 (forecast)\n  drain n1\nWave 3"),
         ("--drain-order -osarif", 2, "only the formats"),
     ] {
         assert_shows(&world.run(&arguments.split(' ').collect::<Vec<_>>()), code, text);

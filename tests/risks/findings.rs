@@ -335,7 +335,7 @@ fn page_gives_the_severity_of_every_reason() {
 #[ignore = "needs upstream"]
 fn fixes_name_only_fields_of_the_operators_crds() {
     let schemas = schemas();
-    let path = Regex::new(r#"(?:`|size: ")(spec\.[\w.\[\]]+)"#).unwrap();
+    let path = Regex::new(r#"(?:`|\(")(spec\.[\w.\[\]]+)"#).unwrap();
     let has_field = |schema: &Value, path: &str| {
         let found = path.split('.').try_fold(schema, |parent, key| match key.strip_suffix("[]") {
             _ if parent["properties"].is_null()

@@ -1,8 +1,11 @@
 //! `firebreak risks`, on generated clusters and on the examples.
 
+mod advice;
 mod brute_force;
 mod command;
+mod drains;
 mod findings;
+mod fixes;
 
 use regex::Regex;
 use serde_json::{Value, json};
@@ -81,6 +84,40 @@ impl World {
         for (index, node) in nodes.iter().enumerate() {
             self.pod(&format!("{name}-{index}"), *node, &labels);
         }
+    }
+
+    /// Adds a workload whose pods are `NAME-0`, `NAME-1`, ... and have the label `app`.
+    fn workload(&mut self, kind: &str, name: &str, nodes: &[usize]) {
+        let labels = json!({"app": name});
+        let spec = json!({"replicas": nodes.len(), "template": {"metadata": {"labels": labels}}});
+        self.add("apps/v1", kind, name, json!({"spec": spec}));
+        let owner =
+            json!({"apiVersion": "apps/v1", "kind": kind, "name": name, "controller": true});
+        for (index, node) in nodes.iter().enumerate() {
+            let pod = format!("{name}-{index}");
+            self.pod(&pod, *node, &labels);
+            self.patch(&pod, &json!({"metadata": {"ownerReferences": [owner]}}));
+        }
+    }
+
+    /// Gives a pod a volume, which may be tied to a value of a topology key.
+    fn mount(&mut self, pod: &str, tie: Option<(&str, String)>) {
+        let claim = format!("data-{pod}");
+        self.patch(
+            pod,
+            &json!({"spec": {"volumes": [{"persistentVolumeClaim": {"claimName": claim}}]}}),
+        );
+        let terms = tie.map(|(key, value)| json!([{"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}]));
+        let spec = json!({"claimRef": {"namespace": "db", "name": claim}, "nodeAffinity": {"required": {"nodeSelectorTerms": terms}}});
+        self.0.push(json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": claim}, "spec": spec}));
+    }
+
+    /// Gives a pod a required anti-affinity against those with an `app` label.
+    fn repel(&mut self, pod: &str, app: &str, key: &str) {
+        let term = json!({"topologyKey": key, "labelSelector": {"matchLabels": {"app": app}}});
+        let affinity =
+            json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}});
+        self.patch(pod, &json!({"spec": {"affinity": affinity}}));
     }
 
     fn budget(&mut self, name: &str, labels: &Value, min_available: usize) {

@@ -35,6 +35,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     companions,
     find_conflict,
     owner_settings,
+    check_prerequisites: Some(missing_plugin),
     backup_image: None,
     unprotected_reason,
 };
@@ -146,13 +147,23 @@ fn wal_archiver(object: &Object) -> Option<&str> {
     names.max_by_key(|name| *name == PLUGIN)
 }
 
+/// Whether the Barman Cloud plugin is installed, if that is known.
+fn has_plugin(cluster: &dyn ClusterLookup) -> Option<bool> {
+    let services = cluster.objects("", "Service", "")?;
+    Some(services.iter().any(|service| service.label("cnpg.io/pluginName") == Some(PLUGIN)))
+}
+
 fn is_plugin_installed(ctx: &DialectContext<'_>) -> Result<bool, BackupSkip> {
-    let services = ctx.cluster.objects("", "Service", "");
-    let services = services.ok_or_else(|| {
+    has_plugin(ctx.cluster).ok_or_else(|| {
         let message = format!("spec.plugins: cannot determine whether the plugin {PLUGIN} is installed; no backups are added");
         BackupSkip::new(BackupSkipReason::Unknown, message)
-    })?;
-    Ok(services.iter().any(|it| it.label("cnpg.io/pluginName") == Some(PLUGIN)))
+    })
+}
+
+fn missing_plugin(object: &Object, cluster: &dyn ClusterLookup) -> Option<String> {
+    (wal_archiver(object) == Some(PLUGIN) && has_plugin(cluster) == Some(false)).then(|| {
+        format!("spec.plugins: {PLUGIN} is not installed, so the operator will stop reconciling this Cluster, failovers included; install the plugin first")
+    })
 }
 
 /// Returns the `serverName` of the archive. A cluster does not start unless its archive is empty.

@@ -32,6 +32,7 @@ pub(super) const DIALECT: Dialect = Dialect {
         let may_remove = own.annotation(AUTHORIZE_REMOVAL) == Some("true");
         pgbackrest::owner_settings(own, stored, may_remove)
     },
+    check_prerequisites: None,
     backup_image: None,
     unprotected_reason: |object, _: &dyn ClusterLookup| {
         pgbackrest::unprotected_reason(&object.spec().get("backups"))

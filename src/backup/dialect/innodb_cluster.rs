@@ -29,6 +29,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     companions: no_companions,
     find_conflict,
     owner_settings,
+    check_prerequisites: None,
     backup_image: None,
     unprotected_reason,
 };

@@ -44,6 +44,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     companions,
     find_conflict: no_conflict,
     owner_settings: |_, _| OwnerSettings::default(),
+    check_prerequisites: None,
     backup_image: None,
     unprotected_reason,
 };

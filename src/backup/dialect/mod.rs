@@ -78,12 +78,15 @@ pub(super) struct Dialect {
     /// Interprets a database without its injected settings. The second argument is the stored
     /// database with them.
     pub(super) owner_settings: fn(&Object, &Object) -> OwnerSettings,
+    /// Returns why the backups that a database names cannot work in this cluster.
+    pub(super) check_prerequisites: Option<DatabaseCheck>,
     /// Looks up `spec.backup.image`, if the operator has that field.
     pub(super) backup_image: Option<ImageLookup>,
     /// Returns why a database has no backups.
     pub(super) unprotected_reason: fn(&Object, &dyn ClusterLookup) -> Option<String>,
 }
 
+type DatabaseCheck = fn(&Object, &dyn ClusterLookup) -> Option<String>;
 type ImageLookup = for<'a> fn(&DialectContext<'a>) -> Result<&'a str, BackupSkip>;
 
 /// The meaning of the backup settings that the owner of a database wrote.
@@ -134,6 +137,14 @@ pub(super) struct RestoreKind {
 }
 
 impl Dialect {
+    pub(super) fn missing_prerequisite(
+        &self,
+        database: &Object,
+        cluster: &dyn ClusterLookup,
+    ) -> Option<String> {
+        self.check_prerequisites?(database, cluster)
+    }
+
     /// Returns the dialect for the group and kind of `object`, regardless of its version.
     pub(super) fn of(object: &Object) -> Option<&'static Self> {
         ALL.iter().find(|it| object.is(it.group, it.kind))

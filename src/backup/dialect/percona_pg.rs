@@ -33,6 +33,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     companions: no_companions,
     find_conflict: no_conflict,
     owner_settings: |own, stored| pgbackrest::owner_settings(own, stored, false),
+    check_prerequisites: None,
     backup_image: None,
     unprotected_reason,
 };

@@ -41,6 +41,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     companions: no_companions,
     find_conflict: |spec| section_conflict(&spec.get("backup"), "schedule"),
     owner_settings: |own, stored| percona::owner_settings(own, stored, "schedule"),
+    check_prerequisites: None,
     backup_image: Some(backup_image),
     unprotected_reason,
 };

@@ -45,6 +45,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     companions: no_companions,
     find_conflict,
     owner_settings: |own, stored| percona::owner_settings(own, stored, "tasks"),
+    check_prerequisites: None,
     backup_image: Some(backup_image),
     unprotected_reason,
 };

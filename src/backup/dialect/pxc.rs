@@ -47,6 +47,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     companions: no_companions,
     find_conflict: |spec| section_conflict(&spec.get("backup"), "schedule"),
     owner_settings,
+    check_prerequisites: None,
     backup_image: Some(backup_image),
     unprotected_reason,
 };

@@ -141,6 +141,10 @@ fn header(workload: &str, pods: &[&Pod], inventory: &Inventory) -> String {
         let engine = &database.engine;
         let reason = &database.recognised_by;
         text += &comment(&format!("They are already recognized as {engine}: {reason}."));
+        text += &comment(&format!(
+            "This profile REPLACES that. Without `leader`, chaos on the primary is then allowed, and members in other workloads become another database. To mark only the primary, annotate the workload with {}=KEY=VALUE instead.",
+            crate::inventory::ROLE_LABEL
+        ));
     }
     text + "apiVersion: firebreak.dev/v1alpha1\nkind: DatabaseProfile\n"
 }

@@ -116,7 +116,11 @@ impl PlanArgs {
     fn run_backup(&self, mut loaded: LoadedInputs, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.backup_defaults)?;
         let rules = ActivePolicies::choose(overrides, std::mem::take(&mut loaded.permitted))?;
-        let offers = loaded.inspect_databases(&rules, offers::offer)?;
+        let mut offers = loaded.inspect_databases(&rules, offers::offer)?;
+        let flags = crate::inputs::kubectl::ClusterFlags::of(&self.inputs.meant.live);
+        for offer in &mut offers {
+            offer.add_flags(&flags);
+        }
         let failed = loaded.failures.len();
         offers::write_offers(out, offers, loaded, self.format)?;
         Ok(Outcome::from_counts(0, failed))

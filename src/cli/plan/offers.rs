@@ -13,6 +13,7 @@ use serde_json::Value;
 use crate::backup::{self, BackupSkipReason, ClusterLookup, Companions, merge_patch};
 use crate::inputs::LoadedInputs;
 use crate::inputs::databases::DatabaseQuery;
+use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inputs::manifest_lookup::database_kind;
 use crate::object::Object;
@@ -68,6 +69,15 @@ pub struct DatabaseOffer {
     assumed: Vec<String>,
     /// Reason why nothing is offered; otherwise empty.
     left: String,
+}
+
+impl DatabaseOffer {
+    /// Points its commands at the cluster that was read.
+    pub(super) fn add_flags(&mut self, flags: &ClusterFlags) {
+        for command in &mut self.commands {
+            *command = flags.add_to(command);
+        }
+    }
 }
 
 /// Returns the offer for a database, or `None` if the object is not a database.

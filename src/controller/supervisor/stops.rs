@@ -21,6 +21,7 @@ use crate::run::spec::status::RunPhase;
 use crate::run::spec::stop::{EmergencyStopStatus, StopState, StoppedObject};
 use crate::run::target::stop_covers;
 use crate::supervise::existing::ExistingChaos;
+use crate::supervise::replacement::Overdue;
 use crate::supervise::runs;
 use crate::supervise::stop::StopCause;
 
@@ -129,6 +130,9 @@ impl Supervisor {
             chaos::with_earlier(current, earlier, &existing, listing.errors.is_empty());
 
         let since = created(stop);
+        let now = (self.now)();
+        Overdue { existing: &existing, since: since.unwrap_or(now), now }
+            .advise(&mut objects, inventory);
         let is_affected = |run: &&Arc<StoredRun>| {
             let ended = run.status.timeline.last().map(|it| it.at.0);
             let by_stop = run.status.reason.as_deref() == Some("EmergencyStop") && ended >= since;

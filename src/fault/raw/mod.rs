@@ -25,7 +25,7 @@ mod volume;
 pub(crate) use access::ApiAccess;
 pub use partition::read_opened;
 pub(super) use partition::{read_policy, read_third_party_policy};
-pub(crate) use rbac::{is_granted, is_granted_on};
+pub(crate) use rbac::{granted_resources, is_granted, is_granted_on};
 pub(super) use workload_spec::{has_known_container, read_suspicion, read_workload};
 
 use crate::fault::labels::{PROGRAM_LABELS, declares_chaos};

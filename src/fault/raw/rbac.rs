@@ -80,6 +80,25 @@ pub(crate) fn is_granted_on(
     }))
 }
 
+/// Returns the resources of an API group that the roles of a ServiceAccount name, in a namespace or
+/// cluster-wide, without their subresources.
+pub(crate) fn granted_resources(
+    user: &User,
+    group: &str,
+    namespace: &str,
+    referenced: &ReferencedObjects,
+) -> BTreeSet<String> {
+    let account =
+        user.as_service_account().map(|(namespace, name)| ServiceAccountRef { namespace, name });
+    referenced
+        .all(CLUSTER_ROLE_BINDING)
+        .chain(referenced.within(ROLE_BINDING, namespace))
+        .filter(|binding| account.as_ref().is_some_and(|account| account.is_bound(binding)))
+        .flat_map(|binding| bound_rules(binding, referenced).unwrap_or_default())
+        .flat_map(|rule| rule.resources_of(group))
+        .collect()
+}
+
 /// Returns true if a container can only have the token of an unknown identity: it receives Secrets,
 /// but no token of its own ServiceAccount.
 pub(super) fn has_unknown_identity(workload: &WorkloadSpec<'_>, container: &Field<'_>) -> bool {

@@ -182,6 +182,13 @@ impl RbacRule {
             && (has(&self.resources, &permission.resource) || on_any_resource)
     }
 
+    /// Returns the resources that it names in an API group, without their subresources.
+    pub(super) fn resources_of(&self, group: &str) -> Vec<String> {
+        let resources =
+            self.resources.iter().filter(|_| self.groups.iter().any(|own| own == group));
+        resources.filter_map(|resource| resource.split('/').next()).map(str::to_owned).collect()
+    }
+
     /// Returns the worst risk of each verb on each resource, omitting the harmless ones.
     pub(super) fn risks(&self) -> Vec<RiskyPermission> {
         let mut found = Vec::new();

@@ -48,6 +48,9 @@ impl ContainerSummary {
             let resources = json!({"limits": {"memory": memory}});
             trimmed.insert("resources".to_owned(), resources);
         }
+        if let Some(requests) = container.pointer("/resources/requests") {
+            trimmed.entry("resources").or_insert(Value::Null)["requests"] = requests.clone();
+        }
         let env_vars = list(container, "/env").iter();
         let env_vars: Value = env_vars.filter(|it| is_dedicated_env_var(it)).cloned().collect();
         let sentinel_args: Value = sentinel::start_arguments(container).collect();

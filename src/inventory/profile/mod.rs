@@ -104,6 +104,8 @@ pub(crate) enum QuorumCount {
 pub(crate) struct ResourceKind {
     pub(crate) group: String,
     pub(crate) kind: String,
+    /// Name of the resource in RBAC rules, if the profile gives it.
+    pub(crate) plural: Option<String>,
     /// Computes the name of a member's resource.
     pub(crate) name: Option<Expression>,
     /// Whether a pod is a member only if such a resource owns it or its workload.
@@ -162,24 +164,6 @@ impl VoterSet {
         } else {
             self.domains.iter().filter(is_intact).count()
         })
-    }
-}
-
-impl ResourceKind {
-    /// Returns the resource name that a CRD of this kind has by convention.
-    pub(crate) fn plural(&self) -> String {
-        conventional_plural(&self.kind)
-    }
-}
-
-/// Returns the resource name that the CRD of a kind has by convention.
-pub(crate) fn conventional_plural(kind: &str) -> String {
-    let name = kind.to_lowercase();
-    let is_vowel = |letter: char| "aeiou".contains(letter);
-    match name.strip_suffix('y').filter(|stem| !stem.ends_with(is_vowel)) {
-        Some(stem) => format!("{stem}ies"),
-        None if ["s", "x", "ch", "sh"].iter().any(|end| name.ends_with(end)) => name + "es",
-        None => name + "s",
     }
 }
 

@@ -233,6 +233,7 @@ impl Reader {
         Some(ResourceKind {
             group: self.take(name).to_owned(),
             kind: self.take(field.get("kind").required_string()).to_owned(),
+            plural: self.take(field.get("plural").string()).map(str::to_owned),
             name: self.expression_with(&field.get("name"), signature),
             owns_members: self.flag(&field.get("ownsMembers")),
         })

@@ -210,7 +210,7 @@ impl StopArgs {
             (None, None) if self.all => self.namespace.clone().map_or(Scope::All, Scope::Namespace),
             (None, None) => return self.fail_without_name(&client).await,
         };
-        Box::pin(stop_all(client, &scope, &self.reason, self.timeout, out)).await
+        Box::pin(stop_all(client, &scope, self, out)).await
     }
 
     /// Aborts the run with this name, or else stops the chaos object.
@@ -233,7 +233,7 @@ impl StopArgs {
                 Err(error) => Some(error),
             },
         };
-        stop_object(client, &name, as_run, &self.reason, self.timeout, out).await
+        Box::pin(stop_object(client, &name, as_run, self, out)).await
     }
 
     /// Builds the merge patch that aborts a run, including the reason if one was given.

@@ -4,16 +4,21 @@ use std::collections::BTreeSet;
 use std::io::Write;
 use std::time::Duration;
 
+use jiff::Timestamp;
+
+use crate::inputs::kubectl::ClusterFlags;
 use crate::inventory::{ActiveStop, Inventory, Origin};
 use crate::k8s::chaos;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{RUN_KIND, StoredRun, list_all};
 use crate::object::{Object, ObjectRef};
+use crate::operate::status::chaos::read_cluster;
 use crate::run::spec::status::RunPhase;
 use crate::run::spec::stop::{EmergencyStopStatus, StopState, StoppedObject};
 use crate::run::target::stop_covers;
 use crate::supervise::attempt::Attempt;
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::replacement::Overdue;
 use crate::supervise::runs;
 use crate::supervise::stop::StopCause;
 use crate::terminal::Outcome;
@@ -67,6 +72,8 @@ pub(super) struct Progress {
     refused: Vec<ObjectRef>,
     /// Whether only some of the cluster's chaos is selected.
     is_partial: bool,
+    /// The chaos objects as they were last listed.
+    listed: Vec<Object>,
 }
 
 impl Progress {
@@ -111,6 +118,21 @@ impl Progress {
                 self.objects.push(runs::progress(it, &run.status, &self.objects));
             }
         }
+        self.listed = listing.objects;
+    }
+
+    /// Adds the pods to replace, for faults that their tools have not ended since the stop began.
+    pub(super) async fn advise(&mut self, client: &DynamicClient, since: Timestamp) {
+        let partial = Inventory::from_objects(&self.listed, Origin::Recorded);
+        let existing = ExistingChaos::find(self.listed.iter(), &partial);
+        let overdue = Overdue { existing: &existing, since, now: Timestamp::now() };
+        let inventory = if overdue.needs_pods(&self.objects) {
+            let cluster = Box::pin(read_cluster(&client.client())).await;
+            cluster.map_or_else(Inventory::new_unavailable, |(inventory, _)| inventory)
+        } else {
+            Inventory::default()
+        };
+        overdue.advise(&mut self.objects, &inventory);
     }
 
     /// Adds what the server reports about the objects that the caller cannot see. Returns whether the
@@ -140,7 +162,14 @@ impl Progress {
     }
 
     /// Prints the result. It is a failure if any chaos may be left.
-    pub(super) fn report(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(super) fn report(
+        mut self,
+        flags: &ClusterFlags,
+        out: &mut dyn Write,
+    ) -> anyhow::Result<Outcome> {
+        for command in self.objects.iter_mut().filter_map(|object| object.command.as_mut()) {
+            *command = flags.add_to(command);
+        }
         write!(out, "{}", sanitize_text(&self.render()))?;
         Ok(Outcome::from_counts(self.remaining() + self.unlisted.len(), 0))
     }
@@ -182,6 +211,10 @@ pub(crate) fn render_objects(objects: &[StoppedObject]) -> String {
     let rows: Vec<_> = [header].into_iter().chain(objects.iter().map(row)).collect();
     let commands = objects.iter().filter_map(|it| it.command.as_ref());
     let commands: Vec<_> = commands.map(|it| [String::new(), it.clone()]).collect();
-    let heading = if commands.is_empty() { "" } else { "to stop the rest:\n" };
+    let heading = if commands.is_empty() {
+        ""
+    } else {
+        "to stop the rest, at the cost that its message names:\n"
+    };
     format!("{}{heading}{}", columns(&rows), columns(&commands))
 }

@@ -13,8 +13,9 @@ use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::progress::{POLL_INTERVAL, Progress, Selection};
-use super::whoami;
+use super::{StopArgs, whoami};
 use crate::identity::AUTHOR;
+use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::lookup::{
     NamespacedName, NotFound, explain_not_installed, has_status, with_timeout,
 };
@@ -104,14 +105,14 @@ fn find_database<'i>(
     }
 }
 
-/// Stops all chaos in a scope, and waits for at most `timeout`.
+/// Stops all chaos in a scope, and waits until the timeout at most.
 pub(super) async fn stop_all(
     client: Client,
     scope: &Scope,
-    reason: &str,
-    timeout: Duration,
+    args: &StopArgs,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
+    let StopArgs { reason, timeout, live, .. } = args;
     let stops: Api<EmergencyStop> = Api::all(client.clone());
     let inventory = match scope {
         Scope::All => Ok(Inventory::default()),
@@ -122,9 +123,10 @@ pub(super) async fn stop_all(
     let is_complete = inventory.as_ref().is_ok_and(|inventory| inventory.list_errors().is_empty());
     let (name, spec_scope) =
         scope.resolve(inventory.as_ref()).map_err(|error| NotFound::only_if(is_complete, error))?;
-    let spec = EmergencyStopSpec { reason: reason.to_owned(), scope: spec_scope };
+    let spec = EmergencyStopSpec { reason: reason.clone(), scope: spec_scope };
     let stop = create(&stops, &name, &spec, whoami(client.clone()).await.ok()).await?;
     let name = stop.name_any();
+    let since = stop.creation_timestamp().map_or_else(Timestamp::now, |time| time.0);
     let stop = Object::new(serde_json::to_value(&stop)?)?;
     let cause = StopCause::of_stop(&stop);
     let selection = match (scope, inventory) {
@@ -146,14 +148,15 @@ pub(super) async fn stop_all(
         let server = find(&stops, &name).await.and_then(|it| it.status);
         let needs_server = progress.merge(server.unwrap_or_default());
         let awaits_server = needs_server && started.elapsed() < SERVER_TIMEOUT;
-        if !progress.is_stopping() && !awaits_server || started.elapsed() >= timeout {
+        if !progress.is_stopping() && !awaits_server || started.elapsed() >= *timeout {
             break;
         }
         sleep(POLL_INTERVAL).await;
         Box::pin(progress.advance(&client, &selection, &cause)).await;
     }
     announced?;
-    progress.report(out)
+    progress.advise(&client, since).await;
+    progress.report(&ClusterFlags::of(live), out)
 }
 
 fn announcement(name: &str, scope: &Scope, webhook: WebhookState) -> String {
@@ -189,9 +192,10 @@ async fn create(
             Err(_) => {}
         }
         let existing = find(stops, name).await;
-        if existing.is_some_and(|it| {
-            it.spec.scope == spec.scope && it.metadata.deletion_timestamp.is_none()
+        if let Some(existing) = existing.filter(|existing| {
+            existing.spec.scope == spec.scope && existing.metadata.deletion_timestamp.is_none()
         }) {
+            stop.metadata.creation_timestamp = existing.metadata.creation_timestamp;
             return Ok(stop);
         }
     }

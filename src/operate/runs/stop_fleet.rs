@@ -46,10 +46,7 @@ impl FleetCommand for StopArgs {
                 .map(|(cluster, _)| format!("{cluster} (chaos may still be live)")),
         );
         if !responses.results.is_empty() && (self.run.is_none() || !unconfirmed.is_empty()) {
-            writeln!(
-                out,
-                "a command above needs the --context of its cluster; `firebreak resume` also takes --contexts"
-            )?;
+            writeln!(out, "`firebreak resume` needs the --context of its cluster, or --contexts")?;
         }
         let all = responses.clusters.len();
         let found = responses.results.len();

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeSet;
 use std::io::Write;
-use std::time::Duration;
 
 use anyhow::bail;
+use jiff::Timestamp;
 use tokio::time::{Instant, sleep};
 
 use super::progress::{POLL_INTERVAL, Progress, Selection};
-use super::whoami;
+use super::{StopArgs, whoami};
+use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::lookup::{NamespacedName, NotFound};
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
@@ -100,16 +101,17 @@ impl ChaosName {
     }
 }
 
-/// Stops a chaos object with its family, and waits for at most `timeout`. `as_run` is the error from
+/// Stops a chaos object with its family, and waits until the timeout at most. `as_run` is the error from
 /// taking its name for that of a run, which is returned if no such object exists either.
 pub(super) async fn stop_object(
     client: kube::Client,
     name: &ChaosName,
     as_run: Option<anyhow::Error>,
-    reason: &str,
-    timeout: Duration,
+    args: &StopArgs,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
+    let StopArgs { reason, timeout, live, .. } = args;
+    let since = Timestamp::now();
     let client = DynamicClient::new(client);
     let started = Instant::now();
     let listing = chaos::list(&client).await;
@@ -127,15 +129,16 @@ pub(super) async fn stop_object(
     let user = whoami(client.client()).await.unwrap_or_else(|_| "a user".to_owned());
     let cause = StopCause {
         by: format!("firebreak stop, run by {user}"),
-        reason: reason.to_owned(),
+        reason: reason.clone(),
         stop: None,
     };
     let selection = Selection::Objects(objects);
     let mut progress = Progress::default();
     loop {
         Box::pin(progress.advance(&client, &selection, &cause)).await;
-        if !progress.is_stopping() || started.elapsed() >= timeout {
-            return progress.report(out);
+        if !progress.is_stopping() || started.elapsed() >= *timeout {
+            progress.advise(&client, since).await;
+            return progress.report(&ClusterFlags::of(live), out);
         }
         sleep(POLL_INTERVAL).await;
     }

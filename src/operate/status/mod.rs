@@ -326,10 +326,16 @@ impl StatusArgs {
             let finished = it.phase == RunPhase::Closed;
             (finished, std::cmp::Reverse(it.created), it.name.clone())
         });
+        let flags = crate::inputs::kubectl::ClusterFlags::of(&self.live);
+        let mut emergency_stops: Vec<StopRow> = stops.iter().flatten().map(StopRow::from).collect();
+        let objects = emergency_stops.iter_mut().flat_map(|stop| &mut stop.objects);
+        for command in objects.filter_map(|object| object.command.as_mut()) {
+            *command = flags.add_to(command);
+        }
         let report = StatusReport {
             version: VERSION,
             unseen: stops.is_none().then_some(EMERGENCY_STOP_KIND).into_iter().collect(),
-            emergency_stops: stops.iter().flatten().map(StopRow::from).collect(),
+            emergency_stops,
             runs,
             chaos: Vec::new(),
             chaos_errors: Vec::new(),

@@ -58,7 +58,7 @@ fn unrecognized_message(group: &Group) -> String {
 
 fn unrecognized_remedy(group: &Group) -> String {
     format!(
-        "run `firebreak init profile {}/{}`, or annotate it with firebreak.dev/database=none",
+        "if it is a database, run `firebreak init profile {}/{}`; only if it is not, annotate it with firebreak.dev/database=none",
         group.namespace, group.name
     )
 }

@@ -3,7 +3,7 @@
 use crate::calendar::format_duration;
 use crate::inventory::{Database, Pod, PodId, Quorum, ROLE_LABEL, Writer};
 use crate::policy::context::{LimitContext, ReachedGroup};
-use crate::policy::remedy::{DRAIN_INSTEAD, LargestFault, Remedy};
+use crate::policy::remedy::{LargestFault, Remedy};
 use crate::policy::spec::limits::{DatabaseLimits, DatabaseState, Primary, QuorumRule};
 use crate::policy::spec::values::DurationString;
 use crate::policy::violation::quantity;
@@ -128,7 +128,10 @@ fn select_replicas_advice(db: DatabaseContext<'_>) -> String {
         return identify_primary_advice(db);
     };
     if db.context.is_removal() && db.database.standbys.is_empty() {
-        return DRAIN_INSTEAD.to_owned();
+        let primary = pod_names(db, writers);
+        return format!(
+            "no standby can take over from {primary}, so a drain stops writes too; add a standby, or plan that downtime"
+        );
     }
     if db.context.is_removal() {
         let primary = pod_names(db, writers);
@@ -165,7 +168,7 @@ fn identify_primary_advice(db: DatabaseContext<'_>) -> String {
         ),
         Writer::Untold { .. } if is_plain_workload => {
             format!(
-                "set the annotation {ROLE_LABEL} on the workload to the label that identifies its primary"
+                "set the annotation {ROLE_LABEL} on the workload to the key=value of a label that only the primary has"
             )
         }
         Writer::Untold { .. } | Writer::Any { .. } | Writer::Known(_) => String::new(),

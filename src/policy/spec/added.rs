@@ -46,8 +46,8 @@ pub(crate) struct DrainsSpec {
     /// with a single member. `Deny` blocks the drain. Defaults to `Warn`.
     #[serde(default)]
     pub(crate) when_stuck: Strictness,
-    /// If true, evictions by ServiceAccounts in `kube-system` are judged too, such as those of
-    /// Karpenter, cluster-autoscaler and the descheduler.
+    /// If true, evictions by autoscalers and node managers in any namespace are judged too, such as
+    /// those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) judge_autoscalers: bool,
 }

@@ -150,6 +150,7 @@ pub struct QuorumRuleSpec {
 /// A kind of namespaced custom resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schemars(transform = add_fields::<AddedResourceFields>)]
 pub struct ProfileResourceSpec {
     /// API group, without a version.
     #[schemars(length(min = 1, max = 253))]
@@ -226,6 +227,16 @@ struct AddedRuleFields {
     count_by: Option<String>,
 }
 
+/// Fields of a kind of custom resource that the public struct lacks.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+struct AddedResourceFields {
+    /// Plural name of the CRD, by which the permissions of its operator are looked up. By default,
+    /// it is taken from the cluster's roles.
+    #[schemars(length(min = 1, max = 63))]
+    plural: Option<String>,
+}
+
 /// A condition on a member. All fields must match.
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -246,6 +257,7 @@ struct MemberRequirementSpec {
 /// A kind of namespaced custom resource.
 #[derive(Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schemars(transform = add_fields::<AddedResourceFields>)]
 struct RelatedKindSpec {
     /// API group, without a version.
     #[schemars(length(min = 1, max = 253))]

@@ -4,22 +4,28 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use anyhow::bail;
+use jiff::Timestamp;
 
 use super::RisksArgs;
 use super::report::{Selected, runs_of};
 use crate::inputs::cluster::{read_world, split_with_profiles};
+use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
-use crate::inputs::policies::PolicyOverride;
+use crate::inputs::policies::{ActivePolicies, PolicyOverride, WorldPolicies};
 use crate::inputs::records::{RecordParser, Records};
 use crate::inputs::team;
 use crate::inventory::{Group, Inventory, Origin};
 use crate::k8s::stored_runs::RUN_KIND;
+use crate::k8s::watch::ServedKind;
 use crate::object::{Object, namespace_or_default};
-use crate::policy::spec::GROUP;
+use crate::policy::PolicySet;
+use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::report::databases::select;
+use crate::risk::Drains;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::history::ReportedRun;
+use crate::terminal::sanitize::print_diagnostic;
 
 /// API group, kind, namespace and name.
 type ResourceKey = [String; 4];
@@ -29,6 +35,9 @@ type ResourceKey = [String; 4];
 pub(crate) struct RiskInput {
     pub(super) inventory: Inventory,
     records: Records,
+    pub(super) flags: ClusterFlags,
+    /// The policies that judge evictions. Of a live cluster, they are read only for drains.
+    policies: PolicySet,
     /// A message for each part that was not read.
     pub(super) gaps: Vec<String>,
     /// Number of those that are errors.
@@ -42,10 +51,40 @@ impl RisksArgs {
     /// Reads the world, or else the live cluster.
     pub(crate) fn read(&self) -> anyhow::Result<RiskInput> {
         let overrides = PolicyOverride::read(&self.policy)?;
-        if !self.cluster.is_live()? && !self.cluster.world.is_empty() {
+        let is_world = !self.cluster.is_live()? && !self.cluster.world.is_empty();
+        let mut input = if is_world {
             let world = read_world(&ManifestReader::default(), &self.cluster.world)?;
-            return RiskInput::of_manifests(world, overrides.profiles());
+            RiskInput::of_manifests(world, overrides.profiles())?
+        } else {
+            self.read_live(&overrides)?
+        };
+        if overrides.has_policies() {
+            input.policies = ActivePolicies::choose(overrides, WorldPolicies::default())?.set;
+        } else if self.is_drain() && !is_world {
+            self.read_policies(&mut input)?;
         }
+        Ok(RiskInput { flags: ClusterFlags::of(&self.cluster.live), ..input })
+    }
+
+    /// Adds the cluster's policies. `--drain-order` has never needed the permission to list them, and
+    /// each of its waves begins with `--may-drain`.
+    fn read_policies(&self, input: &mut RiskInput) -> anyhow::Result<()> {
+        let is_wanted = |served: &ServedKind| {
+            served.group == GROUP && [POLICY, EXEMPTION].contains(&&*served.kind)
+        };
+        let mut objects = Vec::new();
+        for listed in self.cluster.live.lists(is_wanted, Vec::push)? {
+            match listed.objects {
+                Ok(list) => objects.extend(list),
+                Err(error) if self.drain_order => print_diagnostic(&error),
+                Err(error) => input.gaps.push(error),
+            }
+        }
+        input.policies = PolicySet::in_force(&objects);
+        Ok(())
+    }
+
+    fn read_live(&self, overrides: &PolicyOverride) -> anyhow::Result<RiskInput> {
         if self.is_maintenance() {
             // A node has pods of every namespace, so a team's view is not enough.
             let inventory = self.cluster.read_inventory(overrides.profiles())?;
@@ -127,6 +166,7 @@ impl RiskInput {
         }
         Ok(Self {
             inventory: policies.isolate(&inventory),
+            policies: PolicySet::in_force(&policies.found),
             records,
             locations: set
                 .manifests
@@ -138,6 +178,13 @@ impl RiskInput {
                 .collect(),
             ..Self::default()
         })
+    }
+
+    /// Without policies the webhook admits every wave. A gate then uses the built-in ones.
+    pub(super) fn drains(&self, args: &RisksArgs) -> Drains<'_> {
+        let is_built_in = self.policies.is_empty() && !args.drain_order;
+        let policies = if is_built_in { PolicySet::built_in() } else { &self.policies };
+        Drains::new(&self.inventory, policies, args.now.unwrap_or_else(Timestamp::now))
     }
 
     pub(super) fn runs(&self) -> Result<Vec<&ReportedRun>, &str> {

@@ -1,38 +1,44 @@
-//! The output of `risks --lose` and `risks --drain-order`. Its JSON form is a stable API.
+//! The answers of `risks` about work on nodes. Their JSON form is a stable API.
 
 use std::io::Write;
-use std::num::NonZeroUsize;
+use std::time::{Duration, Instant};
 
 use anyhow::{bail, ensure};
 use serde_json::{Value, json};
 
 use super::{RiskInput, RisksArgs, RisksFormat, in_cluster};
-use crate::inventory::{Group, Inventory};
+use crate::inventory::Group;
 use crate::object::escape_to_one_line;
 use crate::policy::{did_you_mean, nearest};
 use crate::report::{self, VERSION};
-use crate::risk::{Domain, Safety, drain_order, lose};
-use crate::terminal::sanitize::write_sanitized;
+use crate::risk::{Domain, Safety, lose};
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
 
-const PROCEDURE: &str = "Cordon all of these nodes first, so that pods move only to nodes that are done. Start a wave when every database is healthy.";
+/// Interval at which `--wait` reads the cluster.
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// A report in both of its formats.
-struct Output<'c> {
+pub(super) struct Output<'c> {
     /// The cluster that is being added.
     cluster: &'c str,
     json: Value,
-    lines: Vec<String>,
-    worst: Safety,
+    pub(super) lines: Vec<String>,
+    pub(super) worst: Safety,
+    /// The first obstacle that `--wait` waits for.
+    pub(super) awaited: Option<String>,
+    gaps: Vec<String>,
 }
 
 impl RisksArgs {
-    /// Fails unless the pods are placed, and each domain to lose exists in some cluster.
+    /// Fails unless the pods are placed, and each domain that is asked about exists in some cluster.
     fn check_domains(&self, clusters: &[(String, RiskInput)]) -> anyhow::Result<()> {
         ensure!(
             clusters.iter().all(|(_, input)| !input.inventory.assumed()),
             "manifests do not say where pods run, expected a live cluster or a snapshot"
         );
-        for (domain, name) in &self.lose {
+        let lost = self.lose.iter().map(|(domain, name)| (*domain, name));
+        for (domain, name) in lost.chain(self.may_drain.iter().map(|name| (Domain::Node, name))) {
             let names = || {
                 clusters
                     .iter()
@@ -50,57 +56,115 @@ impl RisksArgs {
         Ok(())
     }
 
-    /// Writes the answer, and returns whether the work is known to be safe.
-    pub(super) fn write_maintenance(
+    /// Answers for the clusters that were read.
+    pub(super) fn answer<'c>(
         &self,
-        clusters: &[(String, RiskInput)],
-        mut gaps: Vec<String>,
-        out: &mut dyn Write,
-    ) -> anyhow::Result<bool> {
+        clusters: &'c [(String, RiskInput)],
+        gaps: Vec<String>,
+    ) -> anyhow::Result<Output<'c>> {
+        ensure!(
+            [RisksFormat::Text, RisksFormat::Wide, RisksFormat::Json].contains(&self.format),
+            "--lose, --drain-order and --may-drain support only the formats text, json and yaml"
+        );
         self.check_domains(clusters)?;
         let json = if self.drain_order {
-            json!({"waves": [], "blocked": [], "notes": []})
+            json!({"waves": [], "blocked": [], "notes": [], "addNodes": [], "lessSpread": []})
+        } else if self.is_drain() {
+            json!({"obstacles": [], "down": [], "notes": []})
         } else {
             json!({"databases": []})
         };
-        let mut output = Output { cluster: "", json, lines: Vec::new(), worst: Safety::Safe };
-        for (cluster, RiskInput { inventory, .. }) in clusters {
+        let mut output = Output {
+            cluster: "",
+            json,
+            lines: Vec::new(),
+            worst: Safety::Safe,
+            awaited: None,
+            gaps,
+        };
+        for (cluster, input) in clusters {
+            let inventory = &input.inventory;
             output.cluster = cluster;
-            gaps.extend(inventory.unreadable().iter().map(|gap| in_cluster(cluster, gap)));
+            let budgets = inventory.budgets_unavailable().filter(|_| self.is_drain());
+            let gaps = inventory.unreadable().iter().map(String::as_str).chain(budgets);
+            output.gaps.extend(gaps.map(|gap| in_cluster(cluster, gap)));
             if self.drain_order {
-                gaps.extend(inventory.budgets_unavailable().map(|gap| in_cluster(cluster, gap)));
-                output.add_waves(
-                    inventory,
-                    self.wave_size.map_or(inventory.nodes().len().div_ceil(3), NonZeroUsize::get),
-                );
+                output.add_order(self, input);
+            } else if self.is_drain() {
+                output.add_gate(self, input);
             } else {
-                output.add_losses(inventory, &self.lose);
+                output.add_losses(input, &self.lose);
             }
         }
-        self.conclude(output, &gaps, out)
+        Ok(output)
     }
 
-    fn conclude(
+    /// Reads the cluster until no obstacle is left that may pass, or the time is over. The API server
+    /// may be down meanwhile, so only an error of the first or last attempt counts.
+    pub(super) fn wait_for_answer(
         &self,
-        output: Output<'_>,
-        gaps: &[String],
+        limit: Duration,
         out: &mut dyn Write,
-    ) -> anyhow::Result<bool> {
-        let Output { mut json, mut lines, worst, .. } = output;
+    ) -> anyhow::Result<Outcome> {
+        ensure!(self.cluster.world.is_empty() && !self.has_paths(), "--wait needs a live cluster");
+        let started = Instant::now();
+        let mut awaited = None;
+        loop {
+            let is_last = started.elapsed() >= limit;
+            let cause = match self.read() {
+                Err(error) if is_last || awaited.is_none() => return Err(error),
+                Err(error) => format!("{error:#}"),
+                Ok(input) => {
+                    let gaps = input.gaps.clone();
+                    let clusters = [(String::new(), input)];
+                    let mut output = self.answer(&clusters, gaps)?;
+                    match output.awaited.take().filter(|_| !is_last) {
+                        Some(cause) => cause,
+                        None => {
+                            return Ok(Outcome::from_counts(
+                                usize::from(!self.conclude(output, out)?),
+                                0,
+                            ));
+                        }
+                    }
+                }
+            };
+            if awaited.as_ref() != Some(&cause) {
+                print_diagnostic(&format!("waiting: {cause}"));
+            }
+            awaited = Some(cause);
+            std::thread::sleep(POLL_INTERVAL.min(limit.saturating_sub(started.elapsed())));
+        }
+    }
+
+    /// Writes the answer, and returns whether the work is known to be safe.
+    pub(super) fn conclude(&self, output: Output<'_>, out: &mut dyn Write) -> anyhow::Result<bool> {
+        let Output { mut json, mut lines, worst, gaps, .. } = output;
         let worst = if gaps.is_empty() { worst } else { worst.min(Safety::Unknown) };
         lines.extend(gaps.iter().map(|gap| format!("incomplete: {gap}")));
         let conclusion = match worst {
-            _ if self.drain_order => PROCEDURE,
-            Safety::Outage => "No: a database would stop serving.",
             Safety::Unknown => "Unknown: not everything could be assessed.",
+            _ if self.drain_order && json["waves"][0].is_null() => "No node can be drained now.",
+            _ if self.drain_order && json["waves"][1].is_null() && worst != Safety::Outage => {
+                "This is the last wave."
+            }
+            _ if self.drain_order => {
+                "Do only wave 1. Its pods move, which changes the later waves."
+            }
+            Safety::Outage if self.is_drain() => "No: not now.",
+            Safety::Disrupted if self.is_drain() => {
+                "Yes, but a database goes down. No wait could prevent that."
+            }
+            Safety::Outage => "No: a database would stop serving.",
             Safety::Disrupted => {
                 "Yes, with disruptions: do any switchover first, and drain before stopping."
             }
             Safety::Safe => "Yes: every database keeps serving.",
         };
         if self.format == RisksFormat::Json {
-            (json["version"], json["result"], json["gaps"]) =
-                (json!(VERSION), json!(format!("{worst:?}")), json!(gaps));
+            json["version"] = json!(VERSION);
+            json["result"] = json!(format!("{worst:?}"));
+            json["gaps"] = json!(gaps);
             report::write(out, &json)?;
         } else {
             lines.push(conclusion.to_owned());
@@ -113,7 +177,7 @@ impl RisksArgs {
 }
 
 impl Output<'_> {
-    fn record(&mut self, list: &str, mut record: Value) {
+    pub(super) fn record(&mut self, list: &str, mut record: Value) {
         if !self.cluster.is_empty() {
             record["cluster"] = json!(self.cluster);
         }
@@ -122,65 +186,29 @@ impl Output<'_> {
         }
     }
 
-    fn line(&mut self, text: &str) {
+    pub(super) fn line(&mut self, text: &str) {
         self.lines.push(in_cluster(self.cluster, text));
     }
 
-    fn add_losses(&mut self, inventory: &Inventory, domains: &[(Domain, String)]) {
+    fn add_losses(&mut self, input: &RiskInput, domains: &[(Domain, String)]) {
+        let inventory = &input.inventory;
         for consequence in lose(inventory, domains) {
             let group = inventory.group(consequence.group);
             let result = format!("{:?}", consequence.safety);
             self.worst = self.worst.min(consequence.safety);
             self.line(&format!("{result:9}  {group}: {}", consequence.evidence));
-            if let Some(instruction) = &consequence.switchover {
+            let switchover =
+                consequence.switchover.map(|instruction| input.flags.add_to(&instruction));
+            if let Some(instruction) = &switchover {
                 self.line(&format!("{:9}  first: {instruction}", ""));
             }
-            let record = json!({"result": result, "evidence": consequence.evidence, "switchover": consequence.switchover});
+            let record = json!({"result": result, "evidence": consequence.evidence, "switchover": switchover});
             self.record("databases", with_database(record, group));
-        }
-    }
-
-    fn add_waves(&mut self, inventory: &Inventory, wave_size: usize) {
-        let order = drain_order(inventory, wave_size);
-        for (number, wave) in (1..).zip(&order.waves) {
-            self.line(&format!("Wave {number}"));
-            let mut switchovers = Vec::new();
-            for switchover in &wave.switchovers {
-                let group = inventory.group(switchover.group);
-                let instruction = &switchover.instruction;
-                let [from, to] =
-                    [switchover.from, switchover.to].map(|pod| inventory.pod(pod).name.as_str());
-                self.line(&format!("  switch over {group}: {instruction}"));
-                switchovers.push(with_database(
-                    json!({"from": from, "to": to, "instruction": instruction}),
-                    group,
-                ));
-            }
-            let nodes: Vec<&str> =
-                wave.nodes.iter().map(|node| inventory.node(*node).name.as_str()).collect();
-            self.line(&format!("  drain {}", nodes.join(" ")));
-            self.record(
-                "waves",
-                json!({"wave": number, "switchovers": switchovers, "nodes": nodes}),
-            );
-        }
-        for (node, causes) in &order.blocked {
-            let node = inventory.node(*node).name.as_str();
-            self.worst = Safety::Outage;
-            self.line(&format!("Blocked: {node}"));
-            for cause in causes {
-                self.line(&format!("  {cause}"));
-            }
-            self.record("blocked", json!({"node": node, "causes": causes}));
-        }
-        for note in &order.notes {
-            self.line(&format!("note: {note}"));
-            self.record("notes", json!({"message": note}));
         }
     }
 }
 
-fn with_database(mut record: Value, group: &Group) -> Value {
+pub(super) fn with_database(mut record: Value, group: &Group) -> Value {
     for (key, value) in [
         ("kind", &group.kind),
         ("namespace", &group.namespace),

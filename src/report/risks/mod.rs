@@ -1,14 +1,15 @@
 //! `firebreak risks`: lists the weaknesses of every database, or plans work on nodes.
 
 mod input;
+mod changes;
 mod report;
 mod maintenance;
+mod drains;
 
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::time::Duration;
 
-use anyhow::ensure;
 use clap::{ArgGroup, Args, ValueEnum};
 use jiff::Timestamp;
 
@@ -23,11 +24,13 @@ use crate::terminal::Outcome;
 use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
 pub(crate) use input::RiskInput;
+use report::ClusterSource;
 pub(crate) use report::{RisksReport, report_of};
 
 /// Arguments of `risks`.
 #[derive(Debug, Clone, Args)]
-#[command(group(ArgGroup::new("maintenance").args(["lose", "drain_order"]).conflicts_with_all(["namespace", "database", "fail_on", "explain"])))]
+#[command(group(ArgGroup::new("maintenance").args(["lose", "drain_order", "may_drain"]).conflicts_with_all(["namespace", "database", "fail_on", "explain"])))]
+#[command(group(ArgGroup::new("drain").args(["drain_order", "may_drain"])))]
 pub(crate) struct RisksArgs {
     /// Manifests or a repository to read instead of a cluster
     #[arg(conflicts_with_all = ["world", "context", "kubeconfig"])]
@@ -51,10 +54,18 @@ pub(crate) struct RisksArgs {
     /// together. Exits with 1 unless every database is known to keep serving
     #[arg(long, value_name = "KIND/NAME", value_delimiter = ',', value_parser = parse_domain)]
     lose: Vec<(Domain, String)>,
-    /// Print waves of nodes that can be drained together, and the switchovers to do first. Exits
+    /// Print waves of nodes that can be drained together, and the steps of the next one. Exits
     /// with 1 if a node cannot be drained
     #[arg(long)]
     drain_order: bool,
+    /// Say whether these nodes may be drained now, by the verdicts of the eviction webhook and the
+    /// PodDisruptionBudgets. Exits with 1 if not
+    #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = parse_node)]
+    may_drain: Vec<String>,
+    /// Wait at most this long for --may-drain to say yes, or for the nodes of --drain-order that are
+    /// blocked only for now
+    #[arg(long, value_name = "DURATION", requires = "drain", value_parser = parse_own_duration)]
+    pub(crate) wait: Option<Duration>,
     /// Maximum number of nodes in a wave. Defaults to a third of the nodes
     #[arg(long, value_name = "NODES", requires = "drain_order")]
     wave_size: Option<NonZeroUsize>,
@@ -64,7 +75,8 @@ pub(crate) struct RisksArgs {
     /// Maximum time since a kind of fault or a restore last passed. Defaults to 90d
     #[arg(long, value_name = "DURATION", value_parser = parse_own_duration)]
     max_test_age: Option<Duration>,
-    /// Files or directories with DatabaseProfiles to use in addition to those of the cluster
+    /// Files or directories with DatabaseProfiles to use in addition to those of the cluster. For
+    /// drains, policies in them replace those of the cluster
     #[arg(long, visible_alias = "profile")]
     policy: Vec<String>,
     /// Time at which to measure ages, in RFC 3339 format. Defaults to the current time
@@ -92,6 +104,12 @@ fn parse_severity(text: &str) -> Result<Severity, &'static str> {
     Severity::named(text.trim()).ok_or("expected critical, high, medium, low or unknown")
 }
 
+fn parse_node(text: &str) -> Result<String, &'static str> {
+    let text = text.trim();
+    let name = text.strip_prefix("node/").unwrap_or(text);
+    (!name.is_empty()).then(|| name.to_owned()).ok_or("expected the name of a node")
+}
+
 fn parse_domain(text: &str) -> Result<(Domain, String), &'static str> {
     let (kind, name) = text.trim().split_once('/').unwrap_or_default();
     Domain::ALL
@@ -105,6 +123,9 @@ fn parse_domain(text: &str) -> Result<(Domain, String), &'static str> {
 
 impl RisksArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        if let Some(limit) = self.wait {
+            return self.wait_for_answer(limit, out);
+        }
         let inputs = if self.has_paths() { self.read_repository()? } else { vec![self.read()?] };
         let unnamed: Vec<_> = inputs.into_iter().map(|input| (String::new(), input)).collect();
         self.write(&unnamed, &[], out)
@@ -116,7 +137,11 @@ impl RisksArgs {
     }
 
     fn is_maintenance(&self) -> bool {
-        self.drain_order || !self.lose.is_empty()
+        self.is_drain() || !self.lose.is_empty()
+    }
+
+    fn is_drain(&self) -> bool {
+        self.drain_order || !self.may_drain.is_empty()
     }
 
     /// Writes the result for the clusters that were read. The `missing` ones come with their errors.
@@ -134,11 +159,7 @@ impl RisksArgs {
         let failures =
             missing.len() + clusters.iter().map(|(_, input)| input.failures).sum::<usize>();
         let is_fine = if self.is_maintenance() {
-            ensure!(
-                [RisksFormat::Text, RisksFormat::Wide, RisksFormat::Json].contains(&self.format),
-                "--lose and --drain-order support only the formats text, json and yaml"
-            );
-            self.write_maintenance(clusters, gaps, out)?
+            self.conclude(self.answer(clusters, gaps)?, out)?
         } else {
             let report = self.assess(clusters, gaps, !missing.is_empty())?;
             self.write_report(&report, out)?;
@@ -164,7 +185,8 @@ impl RisksArgs {
         {
             match input.select(self.namespace.as_deref(), self.database.as_deref()) {
                 Ok(selected) => {
-                    report.add(cluster, &input.inventory, input.runs(), &copies, &selected);
+                    let source = ClusterSource { name: cluster, flags: &input.flags };
+                    report.add(source, &input.inventory, input.runs(), &copies, &selected);
                 }
                 Err(error) => errors.push(error),
             }

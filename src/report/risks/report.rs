@@ -8,7 +8,8 @@ use serde::ser::SerializeMap as _;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use super::in_cluster;
+use super::{changes, in_cluster};
+use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inputs::records::{Records, not_installed};
 use crate::inventory::{Group, GroupId, Inventory};
@@ -49,8 +50,17 @@ pub(crate) struct Summary {
     accepted: usize,
 }
 
+/// The cluster that findings come from.
+#[derive(Clone, Copy)]
+pub(super) struct ClusterSource<'i> {
+    /// Empty unless it is one of several.
+    pub(super) name: &'i str,
+    pub(super) flags: &'i ClusterFlags,
+}
+
 pub(crate) struct Row<'i> {
     cluster: &'i str,
+    flags: &'i ClusterFlags,
     pub(crate) group: &'i Group,
     source: Option<&'i SourceLocation>,
     /// Whether the database exists only as a manifest, so that its file identifies it.
@@ -112,13 +122,19 @@ impl<'i> RisksReport<'i> {
             .filter(|(_, group)| namespace.is_empty() || group.namespace == namespace)
             .map(|(id, _)| (id, None))
             .collect();
-        report.add("", inventory, runs_of(records), &copies, &selected);
+        report.add(
+            ClusterSource { name: "", flags: ClusterFlags::NONE },
+            inventory,
+            runs_of(records),
+            &copies,
+            &selected,
+        );
         report
     }
 
     pub(super) fn add(
         &mut self,
-        cluster: &'i str,
+        ClusterSource { name: cluster, flags }: ClusterSource<'i>,
         inventory: &'i Inventory,
         runs: Result<Vec<&ReportedRun>, &str>,
         copies: &Copies,
@@ -144,7 +160,7 @@ impl<'i> RisksReport<'i> {
             } += 1;
             let group = inventory.group(finding.group);
             let is_manifest = inventory.is_from_manifests();
-            self.findings.push(Row { cluster, group, source, is_manifest, finding });
+            self.findings.push(Row { cluster, flags, group, source, is_manifest, finding });
         }
         self.findings.sort_by_key(|row| row.finding.rank());
     }
@@ -287,6 +303,8 @@ impl Row<'_> {
 
     fn explanation(&self) -> Vec<String> {
         let finding = &self.finding;
+        // The place to change a manifest is its file.
+        let commands = finding.remedy.changes.iter().filter(|_| !self.is_manifest);
         finding
             .evidence
             .iter()
@@ -297,6 +315,7 @@ impl Row<'_> {
                 }),
             )
             .chain([format!("fix: {}", finding.fix)])
+            .chain(commands.map(|change| format!("  {}", changes::command(change, self.flags))))
             .chain(finding.proof.map(|proof| format!("experiment: {}", proof.describe(self.group))))
             .map(|line| escape_to_one_line(&line))
             .collect()
@@ -321,6 +340,12 @@ impl Serialize for Row<'_> {
         map.serialize_entry("subjects", &finding.subjects)?;
         map.serialize_entry("evidence", &finding.evidence)?;
         map.serialize_entry("fix", &finding.fix)?;
+        let remedy = &finding.remedy;
+        let changes: Vec<Value> =
+            remedy.changes.iter().map(|change| changes::to_json(change, self.flags)).collect();
+        map.serialize_entry("prerequisites", &remedy.prerequisites)?;
+        map.serialize_entry("changes", &changes)?;
+        map.serialize_entry("restartsMembers", &remedy.restarts_members)?;
         let experiment = finding.proof.map(|proof| json!({"description": proof.describe(group), "manifest": proof.manifest(group)}));
         map.serialize_entry("experiment", &experiment)?;
         let accepted = finding

@@ -3,6 +3,7 @@
 mod breach;
 mod existing;
 mod remains;
+mod replacement;
 mod replication;
 mod runs;
 mod stall;

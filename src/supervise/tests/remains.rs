@@ -60,15 +60,15 @@ fn step_is_not_deleted_while_its_workflow_would_create_it_again() {
 fn command_after_a_refusal_is_one_that_chaos_mesh_accepts() {
     let chaos = [recorded(&failure("a"), &[1], "Injected")];
     for (kind, expected) in [
-        (StopErrorKind::UpdateRefused, "kubectl delete podchaos.chaos-mesh.org/a -n db"),
-        (StopErrorKind::ToolDown, "kubectl delete pod/pg-1 -n db"),
+        (StopErrorKind::UpdateRefused, Some("kubectl delete podchaos.chaos-mesh.org/a -n db")),
+        (StopErrorKind::ToolDown, None),
     ] {
-        assert_eq!(progress(&chaos, &failed(kind)).command.as_deref(), Some(expected));
+        assert_eq!(progress(&chaos, &failed(kind)).command.as_deref(), expected);
     }
 }
 
 #[test]
-fn failed_recovery_shows_the_error_and_the_pods_to_delete() {
+fn failed_recovery_shows_the_error() {
     let mut chaos = paused(&partition("cut"));
     chaos["status"]["experiment"]["desiredPhase"] = json!("Stop");
     chaos["status"]["experiment"]["containerRecords"][0]["events"] =
@@ -76,7 +76,7 @@ fn failed_recovery_shows_the_error_and_the_pods_to_delete() {
     let progress = progress(&[chaos], &Attempt::NotSent);
     assert_eq!(progress.state, StopState::Stopping);
     assert!(progress.message.contains(NO_DAEMON), "{}", progress.message);
-    assert_eq!(progress.command.unwrap(), "kubectl delete pod/pg-1 pod/pg-2 -n db");
+    assert_eq!(progress.command, None);
 }
 
 #[test]
@@ -87,14 +87,14 @@ fn rules_are_live_only_once_no_experiment_accounts_for_them() {
     assert_eq!(active(std::slice::from_ref(&empty)), [""; 0]);
     let unapplied = with_status(&empty, &json!({"failedMessage": NO_DAEMON}));
     for (left, message, command) in [
-        (rules, "still in effect", r#"-p '{"spec":{"iptables":[]}}'"#),
-        (unapplied, NO_DAEMON, "kubectl delete pod/pg-1 -n db"),
+        (rules, "still in effect", Some(r#"'{"spec":{"iptables":[]}}'"#)),
+        (unapplied, NO_DAEMON, None),
     ] {
         assert_eq!(active(std::slice::from_ref(&left)), ["pg-1"]);
         let progress = progress(&[left], &Attempt::NotSent);
         assert_eq!(progress.state, StopState::Stopping);
         assert!(progress.message.contains(message), "{}", progress.message);
-        assert!(progress.command.unwrap().ends_with(command));
+        assert_eq!(progress.command.as_deref().and_then(|text| text.rsplit(' ').next()), command);
     }
 }
 

@@ -61,6 +61,10 @@ class Node:
         arguments = yaml.safe_load((self.state / "daemons.yaml").read_text())[daemon]
         print(f"{environment} {daemon} {arguments} </dev/null >logs/{daemon}.log 2>&1 &", file=self._unshare.stdin)
 
+    def start_as(self, name: str, command: str) -> None:
+        """Starts a process that writes its ID to NAME.pid in the state."""
+        print(f"{command} </dev/null >logs/{name}.log 2>&1 & echo $! >{name}.pid", file=self._unshare.stdin)
+
     def kubectl(self, *arguments: Argument, stdin: str = "") -> str:
         return run(*self.enter, "kubectl", *arguments, stdin=stdin)
 
@@ -72,9 +76,9 @@ class Node:
         """Applies files of tests/e2e."""
         self.kubectl("apply", *(f"--filename={E2E / manifest}" for manifest in manifests))
 
-    def load(self, archive: Path, repository: str = "") -> None:
+    def load(self, archive: Path, repository: str = "", socket: str = "/run/containerd/containerd.sock") -> None:
         """Imports an image archive. An OCI archive has only a tag, so it needs a repository."""
-        ctr = ["ctr", "--namespace", "k8s.io", "images"]
+        ctr = ["ctr", "--address", socket, "--namespace", "k8s.io", "images"]
         options = []
         if repository:
             # The kubelet looks images up by their full names, with the prefix that containerd gave to the pause image.

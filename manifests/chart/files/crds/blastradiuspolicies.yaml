@@ -49,8 +49,8 @@ spec:
                 properties:
                   judgeAutoscalers:
                     description: |-
-                      If true, evictions by ServiceAccounts in `kube-system` are judged too, such as those of
-                      Karpenter, cluster-autoscaler and the descheduler.
+                      If true, evictions by autoscalers and node managers in any namespace are judged too, such as
+                      those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`.
                     type: boolean
                   whenStuck:
                     default: Warn

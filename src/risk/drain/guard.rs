@@ -1,0 +1,97 @@
+//! Asks for the verdicts that the eviction webhook would give during a drain.
+
+use jiff::Timestamp;
+
+use super::{DrainCheck, Purpose};
+use crate::inventory::{Inventory, PodId};
+use crate::judge::judge;
+use crate::policy::{Enforcement, PolicySet};
+use crate::request::Request;
+use crate::risk::Subject;
+use crate::risk::scheduler::Moves;
+
+pub(super) struct Guard<'i> {
+    /// The cluster after every primary has been switched over to a standby on another node.
+    switched: Inventory,
+    policies: &'i PolicySet,
+    now: Timestamp,
+}
+
+impl<'i> Guard<'i> {
+    pub(super) fn new(inventory: &Inventory, policies: &'i PolicySet, now: Timestamp) -> Self {
+        let subjects = inventory.groups().filter_map(|(id, _)| Subject::of(id, inventory));
+        let pairs: Vec<(PodId, PodId)> = subjects
+            .filter_map(|subject| {
+                let &[primary] = subject.primaries() else { return None };
+                let mut standbys = subject.healthy_standbys().into_iter();
+                Some((
+                    primary,
+                    standbys.find(|pod| inventory.pod(*pod).node != inventory.pod(primary).node)?,
+                ))
+            })
+            .collect();
+        Self { switched: inventory.after_switchovers(&pairs), policies, now }
+    }
+
+    /// Adds an obstacle if the eviction of one of these members would be denied.
+    pub(super) fn check(
+        &self,
+        subject: &Subject<'_>,
+        pods: &[PodId],
+        moves: &Moves,
+        purpose: Purpose,
+        check: &mut DrainCheck,
+    ) {
+        let primary = subject.primaries().iter().find(|pod| pods.contains(pod));
+        let successor = subject.healthy_standbys().into_iter().find(|pod| !pods.contains(pod));
+        let switchover = primary.and(successor);
+        let is_switched = switchover.is_some()
+            && (purpose == Purpose::Order || subject.settings().leaves_cordoned_node);
+        let inventory = if is_switched { &self.switched } else { subject.inventory };
+        if let Some(denial) = pods.iter().find_map(|pod| self.denial(*pod, inventory)) {
+            let message = match switchover.filter(|_| !is_switched) {
+                Some(standby) => format!("{denial}: {}", subject.switchover(standby)),
+                None => denial,
+            };
+            return check.block(message, true);
+        }
+        if let Some(primary) = primary.filter(|_| is_switched && purpose == Purpose::Gate) {
+            let name = &inventory.pod(*primary).name;
+            check.notes.push(format!(
+                "the operator of {} switches over from {name} once its node is cordoned",
+                subject.group
+            ));
+        }
+        // The first eviction is admitted, and the others wait until that member is back.
+        let pending = pods.iter().copied().find(|pod| moves.is_pending(*pod));
+        let next = pods.iter().copied().find(|pod| Some(*pod) != pending);
+        if let Some((pending, next)) = pending.zip(next) {
+            let mut after = inventory.clone();
+            after.mark_unhealthy(&[pending]);
+            if let Some(denial) = self.denial(next, &after) {
+                check.block(
+                    format!(
+                        "no other node can take {}, and then {denial}",
+                        inventory.pod(pending).name
+                    ),
+                    false,
+                );
+            }
+        }
+    }
+
+    fn denial(&self, pod: PodId, inventory: &Inventory) -> Option<String> {
+        let pod = inventory.pod(pod);
+        let request = Request::eviction(&pod.namespace, &pod.name)?;
+        let verdict = judge(inventory, self.policies, &request, self.now);
+        let violation = verdict.enforced(Enforcement::Deny).next()?;
+        Some(format!(
+            "the eviction of {}/{} is denied as {}: {}; {}",
+            pod.namespace,
+            pod.name,
+            violation.code().name(),
+            violation.message,
+            violation.remedy
+        ))
+    }
+}

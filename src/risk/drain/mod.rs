@@ -1,0 +1,187 @@
+//! Decides whether nodes can be drained now, and in which order.
+//!
+//! [`Drains::check`] answers for one set of nodes. `waves` asks it about each node, and groups them.
+
+mod budgets;
+mod guard;
+mod waves;
+mod notes;
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+
+use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
+use super::{Domain, Subject, finding};
+use crate::inventory::{ACCEPT_RISK, GroupId, Inventory, NodeId, PodId};
+use crate::policy::PolicySet;
+use budgets::Budgets;
+use guard::Guard;
+pub(crate) use waves::{DrainOrder, PENDING_LABEL, Wave};
+
+/// The cluster whose nodes are to be drained.
+pub(crate) struct Drains<'i> {
+    inventory: &'i Inventory,
+    scheduler: Scheduler<'i>,
+    budgets: Budgets<'i>,
+    guard: Guard<'i>,
+    now: Timestamp,
+}
+
+/// Who asks about a drain.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    /// The user does the switchovers first, and no database may go down without an accepted risk.
+    Order,
+    /// Nothing is done first. What no wait can prevent is only announced, as by the webhook.
+    Gate,
+}
+
+/// What a drain would do.
+#[derive(Default)]
+pub(crate) struct DrainCheck {
+    pub(crate) obstacles: Vec<Obstacle>,
+    pub(crate) outages: Vec<Outage>,
+    pub(crate) notes: Vec<String>,
+    /// The evicted pods that no other node can take.
+    pub(crate) pending: Vec<PodId>,
+}
+
+/// A reason why a drain would harm a database, or never end.
+pub(crate) struct Obstacle {
+    pub(crate) message: String,
+    /// Whether it may end by itself.
+    pub(crate) is_passing: bool,
+}
+
+/// A database or workload that a drain takes down.
+#[derive(Clone)]
+pub(crate) struct Outage {
+    pub(crate) group: GroupId,
+    /// Continues the group's name.
+    pub(crate) extent: String,
+    /// Whether it is a pod without a controller, which `kubectl drain` removes only with `--force`.
+    pub(crate) is_bare: bool,
+}
+
+impl DrainCheck {
+    fn block(&mut self, message: String, is_passing: bool) {
+        self.obstacles.push(Obstacle { message, is_passing });
+    }
+}
+
+impl<'i> Drains<'i> {
+    pub(crate) fn new(inventory: &'i Inventory, policies: &'i PolicySet, now: Timestamp) -> Self {
+        Self {
+            inventory,
+            scheduler: Scheduler::for_drains(inventory),
+            budgets: Budgets::of(inventory),
+            guard: Guard::new(inventory, policies, now),
+            now,
+        }
+    }
+
+    /// Says whether these nodes may be drained together now.
+    pub(crate) fn may_drain(&self, nodes: &[NodeId]) -> DrainCheck {
+        self.check(nodes, Purpose::Gate)
+    }
+
+    fn check(&self, nodes: &[NodeId], purpose: Purpose) -> DrainCheck {
+        let inventory = self.inventory;
+        let moves = self.scheduler.drain(&Moves::default(), nodes);
+        let mut check = DrainCheck { pending: moves.pending().collect(), ..DrainCheck::default() };
+        let mut evicted = Vec::new();
+        for node in nodes {
+            let before = evicted.len();
+            evicted.extend(self.evicted_from(*node));
+            if inventory.node(*node).failing && evicted.len() > before {
+                let name = &inventory.node(*node).name;
+                check.block(
+                    format!("{name} is not Ready, so its pods would never finish terminating"),
+                    true,
+                );
+            }
+        }
+        self.budgets.check(&evicted, &moves, purpose, &mut check);
+        let mut by_group = BTreeMap::<GroupId, Vec<PodId>>::new();
+        for pod in evicted.into_iter().filter(|pod| inventory.pod(*pod).healthy) {
+            by_group.entry(inventory.pod(pod).group).or_default().push(pod);
+        }
+        for (id, pods) in by_group {
+            match Subject::of(id, inventory) {
+                Some(subject) => self.check_database(&subject, &pods, &moves, purpose, &mut check),
+                None => check.outages.extend(self.outage_of_workload(id, &pods, &moves)),
+            }
+        }
+        check
+    }
+
+    fn evicted_from(&self, node: NodeId) -> impl Iterator<Item = PodId> {
+        let pods = self.inventory.node(node).pods.iter().copied();
+        pods.filter(|pod| is_evicted(self.inventory.pod(*pod)))
+    }
+
+    fn check_database(
+        &self,
+        subject: &Subject<'_>,
+        pods: &[PodId],
+        moves: &Moves,
+        purpose: Purpose,
+        check: &mut DrainCheck,
+    ) {
+        let loss = subject.lose(pods);
+        if let Some(harm) = loss.harm.filter(|_| loss.is_outage()) {
+            let reason = harm.reason(Domain::Node);
+            let is_unavoidable = purpose == Purpose::Gate && pods.len() == 1;
+            let is_accepted = finding::is_accepted(subject, reason, self.now);
+            if subject.is_degraded() || !is_unavoidable && !is_accepted {
+                let way_out = if subject.is_degraded() {
+                    "repair its other members first".to_owned()
+                } else if pods.len() > 1 {
+                    "drain one node at a time, and first move members that share one".to_owned()
+                } else {
+                    format!(
+                        "add members first, or accept its downtime with the annotation {ACCEPT_RISK}{}",
+                        reason.name()
+                    )
+                };
+                let message = format!("{}: {}; {way_out}", subject.group, subject.describe(&loss));
+                return check.block(message, subject.is_degraded());
+            }
+            let mut extent = self.extent(pods, moves);
+            if pods.iter().all(|pod| self.inventory.pod(*pod).claims.is_empty()) {
+                extent += "; it has no PersistentVolumeClaim, so its data may be LOST";
+            }
+            check.outages.push(Outage { group: subject.id, extent, is_bare: false });
+        }
+        self.guard.check(subject, pods, moves, purpose, check);
+    }
+
+    fn outage_of_workload(&self, id: GroupId, pods: &[PodId], moves: &Moves) -> Option<Outage> {
+        let inventory = self.inventory;
+        let group = inventory.group(id);
+        let first = inventory.pod(*pods.first()?);
+        if first.owner.is_none() {
+            let extent = "is deleted for good, because it has no controller".to_owned();
+            return Some(Outage { group: id, extent, is_bare: true });
+        }
+        let takes_all = super::healthy(&group.members, inventory).len() == pods.len();
+        (takes_all && !is_instance_manager(first) && !self.budgets.keeps_one_of(pods)).then(|| {
+            let extent = if ["Job", "CronJob"].contains(&group.kind.as_str()) {
+                "is interrupted".to_owned()
+            } else {
+                self.extent(pods, moves)
+            };
+            Outage { group: id, extent, is_bare: false }
+        })
+    }
+
+    fn extent(&self, pods: &[PodId], moves: &Moves) -> String {
+        match pods {
+            [first, ..] if pods.iter().all(|pod| moves.is_pending(*pod)) => {
+                format!("is down until {} is back", self.inventory.pod(*first).node_name)
+            }
+            _ => "is down until it has started on another node".to_owned(),
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! Advises which pod to delete when a tool does not end a fault that lives in its pods.
+//!
+//! The fault may be milder than the deletion. So the advice names one pod of a workload at a time,
+//! replicas first, and only once the tool has had time to answer.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::existing::ExistingChaos;
+use super::remains::affected_pods;
+use super::stop::shell_quote;
+use crate::inventory::{GroupId, Inventory, PodId, Writer};
+use crate::judge::judge;
+use crate::policy::{PolicySet, ReasonCode};
+use crate::request::Request;
+use crate::run::spec::stop::{StopState, StoppedObject};
+
+/// Time that a tool gets to end its faults.
+const TOOL_TIMEOUT: SignedDuration = SignedDuration::from_secs(30);
+
+/// The faults that a stop is still waiting for.
+pub(crate) struct Overdue<'c, 'a> {
+    pub(crate) existing: &'c ExistingChaos<'a>,
+    /// When the stop began.
+    pub(crate) since: Timestamp,
+    pub(crate) now: Timestamp,
+}
+
+/// The next step for the affected pods of one database or workload.
+struct Step {
+    /// The pod to delete now.
+    pod: Option<PodId>,
+    sentence: String,
+}
+
+impl Overdue<'_, '_> {
+    /// Returns the namespace and name of the pods in which the fault of an entry is still in effect.
+    fn pods_of(&self, entry: &StoppedObject) -> Vec<(&str, &str)> {
+        let chaos = self.existing.get(&entry.reference());
+        let chaos = chaos.filter(|_| entry.state == StopState::Stopping && entry.command.is_none());
+        chaos.map(affected_pods).unwrap_or_default()
+    }
+
+    /// Whether [`Self::advise`] needs the cluster's pods.
+    pub(crate) fn needs_pods(&self, entries: &[StoppedObject]) -> bool {
+        self.now.duration_since(self.since) >= TOOL_TIMEOUT
+            && entries.iter().any(|entry| !self.pods_of(entry).is_empty())
+    }
+
+    /// Adds the next step to each entry whose fault is still in effect in some pods.
+    pub(crate) fn advise(&self, entries: &mut [StoppedObject], inventory: &Inventory) {
+        let is_due = self.needs_pods(entries);
+        let affected: Vec<BTreeSet<PodId>> =
+            entries.iter().map(|entry| self.unreplaced_pods(entry, inventory)).collect();
+        let mut by_group = BTreeMap::<GroupId, BTreeSet<PodId>>::new();
+        for pod in affected.iter().flatten() {
+            by_group.entry(inventory.pod(*pod).group).or_default().insert(*pod);
+        }
+        for (entry, pods) in entries.iter_mut().zip(affected) {
+            if self.pods_of(entry).is_empty() {
+                continue;
+            }
+            let groups: BTreeSet<GroupId> =
+                pods.iter().map(|pod| inventory.pod(*pod).group).collect();
+            let steps =
+                groups.into_iter().filter(|_| is_due).filter_map(|id| by_group.remove_entry(&id));
+            let steps: Vec<Step> =
+                steps.map(|(id, pods)| self.next_step(id, &pods, inventory)).collect();
+            let sentences: Vec<&str> = match inventory.unavailable() {
+                _ if !is_due => {
+                    vec!["if that lasts for 30 s, repeat the stop to learn which pod to replace"]
+                }
+                Some(_) => vec![
+                    "the pods cannot be read, so it is unknown which one can be replaced safely",
+                ],
+                None if pods.is_empty() => {
+                    vec!["its pods have been replaced, so only its record is left"]
+                }
+                None => steps.iter().map(|step| step.sentence.as_str()).collect(),
+            };
+            for sentence in sentences {
+                entry.message = format!("{}; {sentence}", entry.message);
+            }
+            let commands = steps.iter().filter_map(|step| step.pod).map(|pod| {
+                let pod = inventory.pod(pod);
+                let name = shell_quote(&format!("pod/{}", pod.name));
+                format!("kubectl delete {name} -n {}", shell_quote(&pod.namespace))
+            });
+            entry.command = commands.reduce(|all, next| format!("{all} && {next}"));
+        }
+    }
+
+    /// Returns the affected pods of an entry that are older than the stop.
+    fn unreplaced_pods(&self, entry: &StoppedObject, inventory: &Inventory) -> BTreeSet<PodId> {
+        self.pods_of(entry)
+            .into_iter()
+            .filter_map(|(namespace, name)| inventory.find_pod(namespace, name))
+            .filter(|pod| !inventory.pod(*pod).is_terminating())
+            .filter(|pod| inventory.pod(*pod).created.is_none_or(|created| created <= self.since))
+            .collect()
+    }
+
+    fn next_step(&self, id: GroupId, affected: &BTreeSet<PodId>, inventory: &Inventory) -> Step {
+        let group = inventory.group(id);
+        let is_healthy = |pod: &PodId| inventory.pod(*pod).healthy;
+        let database = group.database.as_deref();
+        let is_primary = |pod: &PodId| {
+            database.is_some_and(
+                |database| matches!(&database.writer, Writer::Known(pods) if pods.contains(pod)),
+            )
+        };
+        let wait = |sentence| Step { pod: None, sentence };
+        let next = affected.iter().min_by_key(|pod| (is_healthy(pod), is_primary(pod)));
+        let Some(&next) = next else { return wait(String::new()) };
+        let name = &inventory.pod(next).name;
+        let is_complete =
+            group.members.iter().filter(|pod| is_healthy(pod)).count() >= group.size as usize;
+        if is_healthy(&next) && !is_complete {
+            return wait(format!(
+                "wait until {group} is healthy, then repeat the stop for the next pod"
+            ));
+        }
+        if is_healthy(&next)
+            && is_primary(&next)
+            && database.is_some_and(|database| !database.standbys.is_empty())
+        {
+            return wait(format!(
+                "only {name}, the primary of {group}, is left: switch over, then repeat the stop"
+            ));
+        }
+        let cost = self.cost(next, inventory);
+        let rest = match affected.len() - 1 {
+            0 => String::new(),
+            more => format!(
+                "; {more} more follow one at a time, so repeat the stop when {group} is healthy"
+            ),
+        };
+        Step {
+            pod: Some(next),
+            sentence: format!("deleting {name} ends the fault in it, {cost}{rest}"),
+        }
+    }
+
+    /// Says what the deletion of a pod costs, by the verdict of the built-in policies.
+    fn cost(&self, id: PodId, inventory: &Inventory) -> String {
+        let pod = inventory.pod(id);
+        let group = inventory.group(pod.group);
+        if pod.owner.is_none() && group.database.is_none() {
+            return "BUT nothing creates it again".to_owned();
+        }
+        let verdict = Request::eviction(&pod.namespace, &pod.name)
+            .map(|request| judge(inventory, PolicySet::built_in(), &request, self.now));
+        // The other limits are exceeded by the fault that is being ended.
+        let outages = [
+            ReasonCode::QuorumLost,
+            ReasonCode::PrimaryAtRisk,
+            ReasonCode::StandbysTooFew,
+            ReasonCode::WritesCanStall,
+        ];
+        let mut violations = verdict.iter().flat_map(|verdict| &verdict.violations);
+        let breach = violations.find(|violation| outages.contains(&violation.code()));
+        match breach {
+            Some(breach) => format!("BUT that may cause an outage: {}", breach.message),
+            None if group.size < 2 && pod.healthy => {
+                format!("BUT {group} is down until it has restarted")
+            }
+            None => "and restarts it".to_owned(),
+        }
+    }
+}

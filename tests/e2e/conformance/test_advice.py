@@ -1,0 +1,198 @@
+"""Follows the advice of `risks` on a real CloudNativePG cluster, on three workers with local volumes.
+
+The witnesses are the operator's own objects, and PostgreSQL. The tests share the database, and so have an order.
+"""
+
+import json
+from collections.abc import Iterator
+
+import pytest
+import yaml
+
+from conformance.cluster import CLOUDNATIVE_PG, Cluster
+from conformance.conftest import path_from
+from harness import programs, workers
+from harness.node import Node, Object
+from harness.results import Results
+from harness.system import E2E, REPOSITORY, run, until
+
+pytestmark = [pytest.mark.tools(CLOUDNATIVE_PG), pytest.mark.unit("advice")]
+
+SCOPE = "--namespace=advice"
+CLUSTER = "clusters.postgresql.cnpg.io/orders"
+POSTGRES_USER = 26
+
+
+class Database:
+    def __init__(self, cluster: Cluster, nodes: list[str]) -> None:
+        self.cluster = cluster
+        self.nodes = nodes
+        self.rows = 0
+
+    def follow(self, command: str) -> str:
+        """Runs a printed command as it is."""
+        return run(*self.cluster.enter, "sh", "-ec", command, timeout=1000)
+
+    def findings(self) -> list[Object]:
+        found: list[Object] = json.loads(self.cluster.firebreak("risks", SCOPE, "--output=json").stdout)["findings"]
+        return found
+
+    def pods(self) -> list[Object]:
+        pods: list[Object] = self.cluster.get("pods", SCOPE, "--selector=cnpg.io/podRole=instance").get("items", [])
+        return pods
+
+    def primary(self) -> str:
+        return str(self.cluster.get(CLUSTER, SCOPE)["status"].get("currentPrimary"))
+
+    def sql(self, statement: str) -> str:
+        psql = ["psql", "--tuples-only", "--no-align", "--set=ON_ERROR_STOP=1", f"--command={statement}"]
+        return self.cluster.kubectl("exec", SCOPE, self.primary(), "--container=postgres", "--", *psql).strip()
+
+    def is_settled(self) -> bool:
+        """Whether all instances run with the present anti-affinity, and replicate."""
+        resource = self.cluster.get(CLUSTER, SCOPE)
+        spec, status, pods = resource["spec"], resource.get("status", {}), self.pods()
+        wanted = spec["affinity"].get("topologyKey", "kubernetes.io/hostname")
+        if spec["affinity"].get("podAntiAffinityType") == "required":
+            rules = (pod["spec"]["affinity"]["podAntiAffinity"] for pod in pods)
+            terms = (rule.get("requiredDuringSchedulingIgnoredDuringExecution", [{}])[0] for rule in rules)
+            if any(term.get("topologyKey") != wanted for term in terms):
+                return False
+        return bool(
+            status.get("phase") == "Cluster in healthy state"
+            and status.get("readyInstances") == len(pods) == spec["instances"]
+            and self.sql("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'") == str(len(pods) - 1)
+        )
+
+    def settle(self) -> None:
+        until("the database to be healthy", self.is_settled, timeout=600, interval=2)
+
+    def write(self) -> None:
+        """Commits a row, and checks that all earlier ones are there."""
+        self.rows += 1
+        self.sql(f"CREATE TABLE IF NOT EXISTS marks (id int); INSERT INTO marks VALUES ({self.rows})")
+        assert self.sql("SELECT count(*) FROM marks") == str(self.rows)
+
+    def fail_over(self) -> str:
+        old = self.primary()
+        self.cluster.kubectl("delete", "pod", old, SCOPE, "--grace-period=1")
+        until("another primary", lambda: self.primary() != old, timeout=180, interval=1)
+        self.settle()
+        self.write()
+        return f"{self.primary()} took over from {old}, with all {self.rows} rows"
+
+
+def volume(node: Node, worker: str) -> Object:
+    path = f"/shared/{worker}"
+    node.run("install", "--directory", f"--owner={POSTGRES_USER}", f"--group={POSTGRES_USER}", path)
+    on_worker = {"key": "kubernetes.io/hostname", "operator": "In", "values": [worker]}
+    spec = {
+        "storageClassName": "workers",
+        "accessModes": ["ReadWriteOnce"],
+        "capacity": {"storage": "1Gi"},
+        "hostPath": {"path": path},
+        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [on_worker]}]}},
+    }
+    return {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": worker}, "spec": spec}
+
+
+@pytest.fixture(scope="module")
+def database(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Database]:
+    tools = path_from("CONFORMANCE_TOOLS")
+    if not (tools and cluster.installation and CLOUDNATIVE_PG in cluster.versions()):
+        pytest.skip(f"needs the real node, with {CLOUDNATIVE_PG}")
+    node: Node = request.getfixturevalue("node")
+    for name, program in {
+        "firebreak": programs.current(),
+        "kubectl-cnpg": tools / CLOUDNATIVE_PG / "kubectl-cnpg",
+    }.items():
+        (node.state / "bin" / name).symlink_to(program)
+    with workers.joined(node, ["a", "b", "c"], sorted((tools / CLOUDNATIVE_PG).glob("*.tar"))) as nodes:
+        node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volume(node, worker) for worker in nodes))
+        until("the operator's webhook", lambda: node.kubectl("apply", f"--filename={E2E}/conformance/advice.yaml"))
+        try:
+            database = Database(cluster, nodes)
+            database.settle()
+            database.write()
+            yield database
+        finally:
+            node.kubectl("delete", "namespace", "advice", "--wait=false")
+            node.kubectl("delete", "pods", "--all", SCOPE, "--grace-period=1")
+            node.kubectl("delete", "persistentvolumes", *nodes, "--wait=false")
+
+
+@pytest.mark.parametrize(
+    "reason", ["NodeLossTakesAllMembers", "NoBudget", "ZoneSpreadNotEnforced", "BudgetBlocksDrains"]
+)
+def test_fix_ends_its_finding_and_a_failover_still_works(reason: str, database: Database, results: Results) -> None:
+    if reason == "BudgetBlocksDrains":
+        second = ["poddisruptionbudget", "second", "--selector=cnpg.io/cluster=orders", "--min-available=3"]
+        database.cluster.kubectl("create", *second, SCOPE)
+    before = {finding["reason"]: finding for finding in database.findings()}
+    assert before[reason]["changes"], before[reason]
+    pods = {pod["metadata"]["uid"] for pod in database.pods()}
+
+    for change in before[reason]["changes"]:
+        database.follow(change["command"])
+
+    database.settle()
+    until("the finding to end", lambda: all(finding["reason"] != reason for finding in database.findings()))
+    severities = ["Critical", "High", "Medium", "Low", "Unknown"]
+    as_severe = severities[: severities.index(before[reason]["severity"]) + 1]
+    assert [new for new in database.findings() if new["reason"] not in before and new["severity"] in as_severe] == []
+    restarted = not pods & {pod["metadata"]["uid"] for pod in database.pods()}
+    assert restarted == before[reason]["restartsMembers"]
+    results.add(f"Fix for {reason}", before[reason]["fix"], database.fail_over())
+
+
+def test_missing_plugin_gets_a_warning(database: Database, results: Results) -> None:
+    if database.cluster.get("services", "--all-namespaces", "--selector=cnpg.io/pluginName").get("items"):
+        pytest.skip("the plugin is installed")
+    plugins = json.dumps({"spec": {"plugins": [{"name": "barman-cloud.cloudnative-pg.io", "isWALArchiver": True}]}})
+    output = database.follow(f"kubectl patch {CLUSTER} {SCOPE} --dry-run=server --type=merge -p '{plugins}' 2>&1")
+    assert "install the plugin first" in output
+    results.add("Entry for a missing plugin", "a warning", "the operator's webhook admitted it")
+
+
+def test_printed_steps_drain_every_worker_while_writes_go_on(database: Database, results: Results) -> None:
+    cluster = database.cluster
+    policies = f"--filename={REPOSITORY}/policies/default.yaml"
+    pods = {pod["metadata"]["uid"] for pod in database.pods()}
+    # The first node runs the control plane, and has no other to give way to.
+    cluster.kubectl("label", "nodes", *database.nodes, "firebreak.dev/drain=pending")
+    cluster.kubectl("apply", policies)
+    waves = 0
+    try:
+        with cluster.deletions_guarded():
+            plan = "firebreak risks --drain-order --wait 10m"
+            while plan:
+                wave = json.loads(database.follow(f"{plan} --output=json"))["waves"][0]
+                waves, plan = waves + 1, ""
+                assert wave["down"] == []
+                for command in (step["command"] for step in wave["steps"]):
+                    if command is None:
+                        # This is when the nodes would be upgraded.
+                        database.write()
+                    elif "--drain-order" in command:
+                        plan = command
+                    else:
+                        database.follow(command)
+            database.settle()
+
+            primary = next(pod for pod in database.pods() if pod["metadata"]["name"] == database.primary())
+            worker = primary["spec"]["nodeName"]
+            database.follow(f"firebreak risks --may-drain {worker} --wait 5m")
+            database.follow(f"kubectl drain {worker} --ignore-daemonsets --delete-emptydir-data --timeout 5m")
+            until("a write", lambda: database.sql("SELECT pg_is_in_recovery()") == "f")
+            database.write()
+            others = [cluster.firebreak("risks", f"--may-drain={node}") for node in database.nodes if node != worker]
+            assert [answer.returncode for answer in others] == [1, 1]
+            cluster.kubectl("uncordon", worker)
+    finally:
+        cluster.kubectl("delete", policies)
+    database.settle()
+    assert waves == len(database.nodes)
+    assert not pods & {pod["metadata"]["uid"] for pod in database.pods()}
+    results.add(
+        "Drain order and gate", f"{waves} waves, nothing down", f"a write in each wave; all {database.rows} rows"
+    )

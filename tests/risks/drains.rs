@@ -1,0 +1,271 @@
+//! `--drain-order` and `--may-drain`: where pods land, what is announced, and the printed steps.
+
+use firebreak::inventory::trim_for_recording;
+use firebreak::object::Object;
+use serde_json::{Value, json};
+
+use super::{HOST, World, ZONE, items};
+
+impl World {
+    fn order(&self) -> Value {
+        self.run(&["--drain-order", "-ojson"]).json()
+    }
+
+    /// Returns the exit code and the text of the answer for some nodes.
+    fn may_drain(&self, nodes: &str) -> (i32, String) {
+        let output = self.run(&["--may-drain", nodes]);
+        (output.code.unwrap(), output.describe())
+    }
+
+    #[track_caller]
+    fn assert_answer(&self, nodes: &str, code: i32, part: &str) {
+        let answer = self.may_drain(nodes);
+        assert!(
+            answer.0 == code && answer.1.contains(part),
+            "expected {code} and {part:?}: {}",
+            answer.1
+        );
+    }
+
+    fn policy(&mut self, spec: &Value) {
+        self.0.push(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "own"}, "spec": spec}));
+    }
+
+    fn as_snapshot(&self) -> Self {
+        let trim = |object: &Value| trim_for_recording(&Object::new(object.clone()).unwrap());
+        Self(self.0.iter().filter_map(trim).map(|object| object.value().clone()).collect())
+    }
+}
+
+type Change = fn(&mut World);
+
+/// Changes to two nodes and one pod. If the pod then has to wait for its node, each has the number of
+/// nodes to add.
+const LANDINGS: [(&str, Change, Option<usize>); 10] = [
+    ("nothing", |_| {}, None),
+    ("a cordon", |world| world.patch("n1", &json!({"spec": {"unschedulable": true}})), Some(1)),
+    (
+        "a taint",
+        |world| {
+            world.patch(
+                "n1",
+                &json!({"spec": {"taints": [{"key": "gpu", "effect": "NoSchedule"}]}}),
+            );
+        },
+        Some(1),
+    ),
+    (
+        "a tolerated taint",
+        |world| {
+            world.patch("n1", &json!({"spec": {"taints": [{"key": "gpu", "value": "a", "effect": "NoSchedule"}]}}));
+            world.patch(
+                "web-0",
+                &json!({"spec": {"tolerations": [{"key": "gpu", "operator": "Exists"}]}}),
+            );
+        },
+        None,
+    ),
+    (
+        "requests",
+        |world| {
+            world.patch("n1", &json!({"status": {"allocatable": {"cpu": "1", "memory": "8Gi"}}}));
+            let container = json!({"resources": {"requests": {"cpu": "600m"}}});
+            world.patch("web-0", &json!({"spec": {"containers": [container, container]}}));
+        },
+        Some(1),
+    ),
+    (
+        "a node selector",
+        |world| world.patch("web-0", &json!({"spec": {"nodeSelector": {ZONE: "z0"}}})),
+        Some(1),
+    ),
+    ("a zonal volume", |world| world.mount("web-0", Some((ZONE, "z0".to_owned()))), Some(1)),
+    ("a volume that follows", |world| world.mount("web-0", None), None),
+    ("a local volume", |world| world.mount("web-0", Some((HOST, "n0".to_owned()))), Some(0)),
+    (
+        "another pod's anti-affinity",
+        |world| {
+            world.workload("DaemonSet", "agent", &[1]);
+            world.repel("agent-0", "web", HOST);
+        },
+        Some(1),
+    ),
+];
+
+#[test]
+fn pod_lands_only_where_the_scheduler_would_put_it() {
+    for (name, change, missing_nodes) in LANDINGS {
+        let mut world = World::with_zones(&[0, 1]);
+        world.workload("Deployment", "web", &[0]);
+        change(&mut world);
+        let order = world.order();
+        let down: Vec<&Value> =
+            items(&order["waves"]).iter().flat_map(|wave| items(&wave["down"])).collect();
+        let until =
+            if missing_nodes.is_some() { "n0 is back" } else { "it has started on another node" };
+        assert_eq!(
+            down[0]["message"],
+            format!("Deployment db/web is down until {until}"),
+            "{name}"
+        );
+        assert_eq!(items(&order["addNodes"]).len(), missing_nodes.unwrap_or(0), "{name}: {order}");
+        assert_eq!(world.as_snapshot().order(), order, "snapshot with {name}");
+    }
+}
+
+#[test]
+fn drain_that_would_hang_is_blocked_until_the_named_node_is_added() {
+    let mut world = World::with_zones(&[0]);
+    world.workload("Deployment", "api", &[0, 0]);
+    world.budget("api", &json!({"app": "api"}), 1);
+    let order = world.order();
+    assert!(
+        order["blocked"][0]["causes"][0].as_str().unwrap().contains("wait for good"),
+        "{order}"
+    );
+    assert_eq!(
+        order["addNodes"],
+        json!([{"count": 1, "like": "n0", "zone": "z0", "pods": ["db/api-0", "db/api-1"]}])
+    );
+    world.0.extend(World::with_zones(&[0, 0]).0.split_off(1));
+    let order = world.order();
+    assert_eq!(
+        [&order["blocked"], &order["addNodes"], &order["waves"][0]["down"]],
+        [&json!([]); 3]
+    );
+}
+
+#[test]
+fn waves_leave_each_zone_schedulable_and_name_what_may_gather() {
+    for (volumes_are_zonal, less_spread) in [(false, 1), (true, 0)] {
+        let mut world = World::with_zones(&[0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2, 2]);
+        world.galera("mysql", &[0, 4, 8]);
+        for zone in 0..3 {
+            world.mount(
+                &format!("mysql-{zone}"),
+                volumes_are_zonal.then(|| (ZONE, format!("z{zone}"))),
+            );
+        }
+        let order = world.order();
+        assert_eq!(items(&order["lessSpread"]).len(), less_spread, "{order}");
+        for wave in items(&order["waves"]) {
+            let zones = items(&wave["nodes"])
+                .iter()
+                .map(|node| node.as_str().unwrap()[1..].parse::<usize>().unwrap() / 4);
+            assert!(
+                (0..3).all(|zone| zones.clone().filter(|own| *own == zone).count() <= 2),
+                "{wave}"
+            );
+        }
+    }
+}
+
+#[test]
+fn proxy_and_member_of_one_database_are_in_different_waves() {
+    let mut world = World::with_zones(&[0; 12]);
+    world.galera("mysql", &[0, 1, 2]);
+    world.workload("StatefulSet", "haproxy", &[3, 4]);
+    for proxy in ["haproxy-0", "haproxy-1"] {
+        world.patch(proxy, &json!({"metadata": {"labels": {"app.kubernetes.io/instance": "mysql", "app.kubernetes.io/component": "haproxy"}}}));
+    }
+    for wave in items(&world.order()["waves"]) {
+        let of_database = items(&wave["nodes"])
+            .iter()
+            .filter(|node| (0..5).any(|index| **node == format!("n{index}")));
+        assert!(of_database.count() <= 1, "{wave}");
+    }
+}
+
+#[test]
+fn order_goes_on_with_the_labelled_nodes_and_ends() {
+    let mut world = World::with_postgres(&[0, 1, 2]);
+    let commands = |world: &World| -> Vec<String> {
+        let steps = world.order()["waves"][0]["steps"].clone();
+        items(&steps).iter().filter_map(|step| Some(step["command"].as_str()?.to_owned())).collect()
+    };
+    assert_eq!(
+        commands(&world),
+        [
+            "kubectl label nodes --all firebreak.dev/drain=pending",
+            "kubectl cnpg promote --namespace db pg pg-2",
+            "firebreak risks --may-drain n0,n3 --wait 15m && kubectl drain n0 n3 --ignore-daemonsets --delete-emptydir-data --timeout 15m",
+            "kubectl label nodes n0 n3 firebreak.dev/drain- && kubectl uncordon n0 n3",
+            "firebreak risks --drain-order --wait 15m",
+        ]
+    );
+    world.patch("n1", &json!({"metadata": {"labels": {"firebreak.dev/drain": "pending"}}}));
+    assert_eq!(commands(&world).len(), 2);
+    let text = world.run(&["--drain-order"]).out;
+    assert!(
+        text.contains("1 of 4 nodes are left") && text.ends_with("This is the last wave.\n"),
+        "{text}"
+    );
+}
+
+#[test]
+fn blocked_control_plane_node_holds_back_the_workers() {
+    let mut world = World::with_postgres(&[0]);
+    world.patch(
+        "n0",
+        &json!({"metadata": {"labels": {"node-role.kubernetes.io/control-plane": ""}}}),
+    );
+    let order = world.order();
+    assert_eq!((items(&order["waves"]).len(), items(&order["blocked"]).len()), (0, 4));
+}
+
+#[test]
+fn order_prints_no_wave_that_the_policies_deny() {
+    let mut world = World::with_postgres(&[0, 1, 2]);
+    world.policy(&json!({"limits": {"database": {}}}));
+    assert_eq!(world.order()["blocked"], json!([]));
+    world.patch("own", &json!({"spec": {"windows": {"timeZone": "UTC", "allow": [{"days": ["Sun"], "from": "02:00", "to": "04:00"}]}}}));
+    let order = world.order();
+    assert_eq!(order["waves"][0]["nodes"], json!(["n3"]));
+    assert!(
+        order["blocked"][0]["causes"][0].as_str().unwrap().contains("OutsideWindow"),
+        "{order}"
+    );
+}
+
+#[test]
+fn gate_waits_for_members_budgets_and_switchovers() {
+    let mut world = World::with_postgres(&[0, 1, 2]);
+    world.patch("pg", &json!({"status": {"phase": "Cluster in healthy state", "readyInstances": 3, "currentPrimary": "pg-0", "targetPrimary": "pg-0",
+        "conditions": [{"type": "Ready", "status": "True"}]}}));
+    world.assert_answer("node/n1", 0, "Yes: every database keeps serving");
+    world.assert_answer("n0", 0, "switches over from pg-0 once its node is cordoned");
+    world.assert_answer("n0,n1,n2", 1, "takes all members");
+    world.assert_answer("n9", 2, "node \"n9\" not found");
+    let mut degraded = world.clone();
+    degraded.patch("pg-2", &json!({"status": {"conditions": []}}));
+    degraded.assert_answer("n1", 1, "retry when the other members are healthy");
+    degraded.assert_answer("n2", 0, "Yes");
+    world.budget("all", &json!({"app": "pg"}), 3);
+    world.assert_answer("n1", 1, "PodDisruptionBudget db/all allows no eviction");
+
+    let mut plain = World::with_zones(&[0, 1, 2]);
+    plain.workload("StatefulSet", "pg", &[0, 1, 2]);
+    plain.patch(
+        "pg",
+        &json!({"metadata": {"annotations": {"firebreak.dev/database": "postgresql"}}}),
+    );
+    for (pod, role) in [("pg-0", "primary"), ("pg-1", "replica"), ("pg-2", "replica")] {
+        plain.patch(pod, &json!({"metadata": {"labels": {"role": role}}}));
+    }
+    plain.assert_answer("n0", 1, "promote pg-1 with the database's own tools");
+}
+
+#[test]
+fn gate_announces_a_single_member_unless_a_policy_holds_it() {
+    let mut world = World::with_postgres(&[0]);
+    world.assert_answer("n0", 0, "Yes, but a database goes down");
+    world.assert_answer("n0", 0, "its data may be LOST");
+    world.policy(&json!({"limits": {"database": {}}, "drains": {"whenStuck": "Deny"}}));
+    world.assert_answer("n0", 1, "PrimaryAtRisk");
+    let output = world.run(&["--may-drain=n0", "--wait=1s"]);
+    assert!(
+        output.code == Some(2) && output.err.contains("needs a live cluster"),
+        "{}",
+        output.describe()
+    );
+}
