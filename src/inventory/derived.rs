@@ -179,6 +179,29 @@ impl Inventory {
         inventory
     }
 
+    /// Counts the replicas as standbys whose old timeline may be only a stale report. Every
+    /// switchover leaves such replicas, so a drain that waited for them would never finish.
+    pub(crate) fn trusting_standbys(mut self) -> Self {
+        let is_doubted = |database: &super::Database| !database.replication.doubted.is_empty();
+        if !self.groups().any(|(_, group)| group.database.as_deref().is_some_and(is_doubted)) {
+            return self;
+        }
+        let groups = Arc::make_mut(&mut self.resources).groups.iter_mut();
+        let databases = groups.filter_map(|group| group.database.as_deref_mut());
+        for database in databases.filter(|database| is_doubted(database)) {
+            let replication = &mut database.replication;
+            replication.current_timeline = None;
+            database.standbys.append(
+                &mut replication
+                    .never_confirm
+                    .extract_if(.., |pod| replication.doubted.contains(pod))
+                    .collect(),
+            );
+            database.standbys.sort_unstable();
+        }
+        self
+    }
+
     /// Returns the inventory as far as it could be read, even if no fault can be bounded in it.
     pub(crate) fn as_far_as_read(&self) -> Self {
         Self { unavailable: None, ..self.clone() }

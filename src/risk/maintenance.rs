@@ -86,6 +86,10 @@ fn consequence(subject: &Subject<'_>, lost: &[PodId], unplaced: Option<&str>) ->
 impl Subject<'_> {
     /// Returns the instruction that promotes a standby.
     pub(super) fn switchover(&self, standby: PodId) -> String {
+        // Promoting a replica that is really behind would lose data.
+        if self.database.replication.doubted.contains(&standby) {
+            return "leave it to the operator, which promotes a standby that streams once the node is cordoned".to_owned();
+        }
         self.settings()
             .switchover
             .replace("{namespace}", &self.group.namespace)

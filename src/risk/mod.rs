@@ -38,6 +38,9 @@ pub(crate) use placement::{Copies, linked_copies};
 pub(crate) use reason::{Reason, Severity};
 use scheduler::Scheduler;
 
+const OLD_TIMELINE: &str = "a replica reports an old timeline, so either it no longer replicates, or \
+    the report is from before it followed the last failover";
+
 /// The time of an assessment, and the ages that count as recent.
 #[derive(Clone, Copy)]
 pub(crate) struct Limits {
@@ -61,7 +64,7 @@ pub(crate) fn assess(
     limits: Limits,
 ) -> Vec<Finding> {
     // Chaos that is live now is no weakness of a database.
-    let inventory = &*inventory.without_matching(|_| true);
+    let inventory = &inventory.without_matching(|_| true).into_owned().trusting_standbys();
     let coverage = runs.map(|runs| Coverage::new(runs.into_iter(), inventory));
     let budgets = budgets::by_database(inventory);
     let scheduler = Scheduler::for_new_members(inventory);
@@ -169,7 +172,11 @@ impl<'i> Subject<'i> {
     fn doubt(&self) -> Option<&'i str> {
         let lacks_primary =
             matches!(self.database.writer, Writer::Untold { .. }) && self.healthy.len() > 1;
-        self.database.doubt.as_deref().or(lacks_primary.then_some("its primary is unknown"))
+        let has_doubted = !self.database.replication.doubted.is_empty();
+        let doubt = self.database.doubt.as_deref();
+        doubt
+            .or(lacks_primary.then_some("its primary is unknown"))
+            .or(has_doubted.then_some(OLD_TIMELINE))
     }
 
     fn names(&self, pods: &[PodId]) -> String {

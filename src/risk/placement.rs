@@ -107,6 +107,12 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
             )
             .fix(format!("verify this in the database; {explain}"));
     }
+    if !database.replication.doubted.is_empty() {
+        findings.add(Reason::ReplicationUnknown, format!("the timeline is old for {}", subject.names(&database.replication.doubted))).fix(format!(
+            "see whether they stream with `kubectl cnpg status --namespace {} {}`; to refresh the report, run CHECKPOINT on the primary and then on each of them, and change any annotation of the Cluster",
+            group.namespace, group.name
+        ));
+    }
     for doubt in
         subject.doubt().into_iter().chain(database.assumptions().iter().map(String::as_str))
     {

@@ -143,7 +143,7 @@ fn check_explains_why_an_experiment_cannot_run() {
         ("StatefulSet ledger", &delete, "the annotation firebreak.dev/role-label"),
         ("StatefulSet legder", &delete, "does not exist; did you mean `ledger`?"),
         ("Deployment api", &json!({"podDelete": {"count": 5}}), "change the number of pods to hit"),
-        ("Deployment api", &json!({"podDelete": {"count": 4}}), "hit fewer pods, or add members"),
+        ("Deployment api", &json!({"podDelete": {"count": 4}}), "lets the run take it down"),
         (
             "StatefulSet mysql",
             &json!({"scale": {"by": 1, "duration": "1m"}}),

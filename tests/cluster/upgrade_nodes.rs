@@ -187,8 +187,11 @@ pub(crate) fn printed_steps_cause_no_outage_that_they_do_not_announce(cluster: &
     cluster.with_temporary_cluster(|cluster| {
         let webhooks =
             ["webhooks.yaml", "deletions.yaml"].into_iter().flat_map(with_max_timeouts).collect();
-        let guarded =
-            GuardedCluster::with_webhooks(cluster, 1, &ReplicaSettings::default(), webhooks);
+        let settings = ReplicaSettings {
+            flags: &["--certificates-webhooks=firebreak,firebreak-deletions"],
+            ..ReplicaSettings::default()
+        };
+        let guarded = GuardedCluster::with_webhooks(cluster, 1, &settings, webhooks);
         guarded.wait_synced();
         cluster.ensure_namespace(NAMESPACE);
         cluster.apply_all(objects());
@@ -234,7 +237,9 @@ fn follow_the_order(cluster: &TestCluster, witness: &Mutex<Witness>) {
         let order = run_shell(cluster, &format!("{command} -o json 2>/dev/null")).unwrap();
         let order: Value = serde_json::from_str(&order).unwrap();
         let wave = &order["waves"][0];
-        assert!(order["lessSpread"].as_array().unwrap().is_empty(), "{order}");
+        // Their volumes keep the others in their zones.
+        let mut less_spread = order["lessSpread"].as_array().unwrap().iter();
+        assert!(less_spread.all(|database| database["name"] == "mysql"), "{order}");
         for step in wave["steps"].as_array().unwrap() {
             match step["command"].as_str() {
                 Some(command) if command.contains("--drain-order") => {

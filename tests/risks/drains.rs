@@ -238,6 +238,7 @@ fn gate_waits_for_members_budgets_and_switchovers() {
     world.assert_answer("n9", 2, "node \"n9\" not found");
     let mut degraded = world.clone();
     degraded.patch("pg-2", &json!({"status": {"conditions": []}}));
+    degraded.patch("pg", &json!({"status": {"readyInstances": 2}}));
     degraded.assert_answer("n1", 1, "retry when the other members are healthy");
     degraded.assert_answer("n2", 0, "Yes");
     world.budget("all", &json!({"app": "pg"}), 3);
@@ -268,4 +269,26 @@ fn gate_announces_a_single_member_unless_a_policy_holds_it() {
         "{}",
         output.describe()
     );
+}
+
+/// CloudNativePG 1.30 reported this after a failover, while both replicas were streaming.
+#[test]
+fn stale_timelines_neither_block_a_drain_nor_get_a_replica_promoted() {
+    let mut world = World::with_postgres(&[0, 1, 2]);
+    let reported =
+        json!({"pg-0": {"timeLineID": 2}, "pg-1": {"timeLineID": 1}, "pg-2": {"timeLineID": 1}});
+    let ready = json!([{"type": "Ready", "status": "True"}]);
+    let status = json!({"phase": "Cluster in healthy state", "readyInstances": 3, "conditions": ready,
+        "currentPrimary": "pg-0", "targetPrimary": "pg-0", "timelineID": 2, "instancesReportedState": reported});
+    world.patch("pg", &json!({"status": status}));
+    let order = world.order();
+    assert_eq!(order["blocked"], json!([]));
+    assert!(order.to_string().contains("leave it to the operator"), "{order}");
+    world.assert_answer("n0", 0, "Yes: every database keeps serving");
+    let findings = world.run(&["--explain"]).out;
+    assert!(
+        findings.contains("ReplicationUnknown") && findings.contains("run CHECKPOINT"),
+        "{findings}"
+    );
+    assert!(!findings.contains("LossTakesPrimary"), "{findings}");
 }

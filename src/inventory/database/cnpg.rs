@@ -95,7 +95,10 @@ fn database(evidence: &Evidence<'_>) -> Database {
         backup_schedules: schedules(evidence),
     };
     database.replication.topology = Topology::of(evidence).map(Box::new);
-    exclude_old_timelines(&mut database, &evidence.members, &on_old_timeline(evidence));
+    let outdated = on_old_timeline(evidence);
+    database.replication.doubted =
+        database.standbys.iter().copied().filter(|standby| outdated.contains(standby)).collect();
+    exclude_old_timelines(&mut database, &evidence.members, &outdated);
     database
 }
 

@@ -36,6 +36,9 @@ pub(crate) struct Replication {
     pub(crate) never_confirm: Vec<PodId>,
     /// The members that count for the quorum, if others are on an old timeline.
     pub(crate) current_timeline: Option<VoterSet>,
+    /// Replicas that are no standbys only because of a timeline that their operator may have read
+    /// before they followed the last failover.
+    pub(crate) doubted: Vec<PodId>,
     /// The facts that link a CloudNativePG Cluster to its replica clusters and its source.
     pub(crate) topology: Option<Box<Topology>>,
 }

@@ -87,14 +87,14 @@ impl RisksArgs {
     fn read_live(&self, overrides: &PolicyOverride) -> anyhow::Result<RiskInput> {
         if self.is_maintenance() {
             // A node has pods of every namespace, so a team's view is not enough.
-            let inventory = self.cluster.read_inventory(overrides.profiles())?;
+            let inventory = self.cluster.read_inventory(overrides.profiles())?.trusting_standbys();
             return Ok(RiskInput { inventory, ..RiskInput::default() });
         }
         let prefix = self.database.as_deref().and_then(|name| Some(name.split_once('/')?.0));
         let cluster = self.cluster.for_team(prefix.or(self.namespace.as_deref()))?;
         let team = cluster.live.team();
         Ok(RiskInput {
-            inventory: cluster.read_inventory(overrides.profiles())?,
+            inventory: cluster.read_inventory(overrides.profiles())?.trusting_standbys(),
             records: Records::read(&cluster, &[RUN_KIND, HISTORY_PAGE], team.unwrap_or_default())?,
             gaps: team.map(team::gap).into_iter().collect(),
             ..RiskInput::default()

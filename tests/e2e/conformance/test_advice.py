@@ -11,7 +11,7 @@ import yaml
 
 from conformance.cluster import CLOUDNATIVE_PG, Cluster
 from conformance.conftest import path_from
-from harness import programs, workers
+from harness import workers
 from harness.node import Node, Object
 from harness.results import Results
 from harness.system import E2E, REPOSITORY, run, until
@@ -102,11 +102,7 @@ def database(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Datab
     if not (tools and cluster.installation and CLOUDNATIVE_PG in cluster.versions()):
         pytest.skip(f"needs the real node, with {CLOUDNATIVE_PG}")
     node: Node = request.getfixturevalue("node")
-    for name, program in {
-        "firebreak": programs.current(),
-        "kubectl-cnpg": tools / CLOUDNATIVE_PG / "kubectl-cnpg",
-    }.items():
-        (node.state / "bin" / name).symlink_to(program)
+    (node.state / "bin/kubectl-cnpg").symlink_to(tools / CLOUDNATIVE_PG / "kubectl-cnpg")
     with workers.joined(node, ["a", "b", "c"], sorted((tools / CLOUDNATIVE_PG).glob("*.tar"))) as nodes:
         node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volume(node, worker) for worker in nodes))
         until("the operator's webhook", lambda: node.kubectl("apply", f"--filename={E2E}/conformance/advice.yaml"))
