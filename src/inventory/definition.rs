@@ -22,6 +22,10 @@ pub(crate) struct Definition {
     pub(crate) backup_objects: Vec<Arc<Object>>,
     /// Values of the [`ACCEPT_RISK`] annotations of its resource and workloads, by reason.
     pub(crate) accepted_risks: BTreeMap<String, String>,
+    /// Whether its workload leaves pods as they are when its template changes.
+    pub(crate) is_rolled_by_hand: bool,
+    /// The topology keys of the required anti-affinities in that template, which its pods may lack yet.
+    pub(crate) template_keys: Vec<String>,
 }
 
 pub(super) fn definitions(
@@ -39,32 +43,17 @@ pub(super) fn definitions(
 
 impl Definition {
     fn of(world: &World<'_>, pods: &[Pod], group: &Group) -> Self {
-        let in_namespace = |(api_group, kind): (&str, &str)| {
-            world.store.objects.get(api_group)?.get(kind)?.get(&group.namespace)
-        };
-        let kind = (group.api_group.as_str(), group.kind.as_str());
-        let resource = in_namespace(kind)
+        let of_kind = world
+            .store
+            .objects
+            .get(group.api_group.as_str())
+            .and_then(|kinds| kinds.get(group.kind.as_str()));
+        let resource = of_kind
+            .and_then(|namespaces| namespaces.get(&group.namespace))
             .and_then(|objects| objects.get(&group.name))
             .filter(|object| object.reference().group.contains('.'));
-        let backup_objects = match resource {
-            Some(cluster) if kind == CNPG => list(cluster.value(), "/spec/plugins")
-                .iter()
-                .filter(|plugin| plugin["enabled"] != false)
-                .filter_map(|plugin| {
-                    in_namespace(OBJECT_STORE.pair())?
-                        .get(text(plugin, "/parameters/barmanObjectName"))
-                })
-                .cloned()
-                .collect(),
-            Some(_) if kind == MARIADB => [MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP]
-                .into_iter()
-                .filter_map(|kind| in_namespace(kind.pair()))
-                .flat_map(BTreeMap::values)
-                .filter(|backup| group.name == text(backup.value(), "/spec/mariaDbRef/name"))
-                .cloned()
-                .collect(),
-            _ => Vec::new(),
-        };
+        let backup_objects =
+            resource.map(|resource| backup_objects(world, group, resource)).unwrap_or_default();
         // It comes last, so its annotations replace those that an operator has copied.
         let own = Owner {
             api_group: group.api_group.clone(),
@@ -83,7 +72,48 @@ impl Definition {
                 Some((key.strip_prefix(ACCEPT_RISK)?.to_owned(), value.to_owned()))
             })
             .collect();
-        Self { resource: resource.cloned(), backup_objects, accepted_risks }
+        let first = group.members.first().and_then(|member| pods.get(member.0 as usize));
+        let workload =
+            first.and_then(|pod| world.workload(&group.namespace, pod.owner.as_deref()?));
+        let template = workload.and_then(|workload| workload.template.as_deref());
+        let rules = template.into_iter().flat_map(|template| template.spread.iter());
+        let binding = rules
+            .filter(|rule| rule.is_anti_affinity && first.is_some_and(|pod| rule.selects(pod)));
+        Self {
+            resource: resource.cloned(),
+            backup_objects,
+            accepted_risks,
+            is_rolled_by_hand: workload.is_some_and(|workload| workload.is_rolled_by_hand),
+            template_keys: binding.map(|rule| rule.topology_key.clone()).collect(),
+        }
+    }
+}
+
+/// Returns the objects that say where the backups of an operator's database are stored.
+fn backup_objects(world: &World<'_>, group: &Group, resource: &Object) -> Vec<Arc<Object>> {
+    let in_namespace = |(api_group, kind): (&str, &str)| {
+        world.store.objects.get(api_group)?.get(kind)?.get(&group.namespace)
+    };
+    let kind = (group.api_group.as_str(), group.kind.as_str());
+    if kind == CNPG {
+        list(resource.value(), "/spec/plugins")
+            .iter()
+            .filter(|plugin| plugin["enabled"] != false)
+            .filter_map(|plugin| {
+                in_namespace(OBJECT_STORE.pair())?.get(text(plugin, "/parameters/barmanObjectName"))
+            })
+            .cloned()
+            .collect()
+    } else if kind == MARIADB {
+        [MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP]
+            .into_iter()
+            .filter_map(|kind| in_namespace(kind.pair()))
+            .flat_map(BTreeMap::values)
+            .filter(|backup| group.name == text(backup.value(), "/spec/mariaDbRef/name"))
+            .cloned()
+            .collect()
+    } else {
+        Vec::new()
     }
 }
 

@@ -91,6 +91,7 @@ const WORKLOAD: Paths = &[
     "spec/ordinals/start",
     "spec/suspend",
     "spec/parallelism",
+    "spec/updateStrategy",
     "spec/volumeClaimTemplates/*/metadata/name",
     "status/replicas",
     "status/updatedReplicas",

@@ -49,6 +49,8 @@ pub(super) struct Workload {
     pub(super) created: Option<Timestamp>,
     /// Whether it is being deleted.
     pub(super) terminating: bool,
+    /// Whether a change of its template leaves some pods as they are until they are deleted.
+    pub(super) is_rolled_by_hand: bool,
     /// Number of updated pods and of all pods, during a rollout.
     pub(super) rollout: Option<(u32, u32)>,
 }
@@ -72,6 +74,8 @@ impl Workload {
             desired: desired_pods(value, &object.reference().kind),
             replicas: count(value, "/spec/replicas"),
             first_ordinal: count(value, "/spec/ordinals/start").unwrap_or(0),
+            is_rolled_by_hand: value["spec"]["updateStrategy"]["type"] == "OnDelete"
+                || value["spec"]["updateStrategy"]["rollingUpdate"]["partition"].as_u64() > Some(0),
             suspended: is_true(value, "/spec/suspend"),
             created: timestamp(value, "/metadata/creationTimestamp"),
             terminating: object.is_terminating(),

@@ -88,7 +88,7 @@ impl Subject<'_> {
     pub(super) fn switchover(&self, standby: PodId) -> String {
         // Promoting a replica that is really behind would lose data.
         if self.database.replication.doubted.contains(&standby) {
-            return "leave it to the operator, which promotes a standby that streams once the node is cordoned".to_owned();
+            return "cordon its node, and wait until the operator has promoted a standby that streams".to_owned();
         }
         self.settings()
             .switchover

@@ -55,6 +55,19 @@ impl Limits {
     }
 }
 
+/// Corrects the reports that lag: a pod stays Ready for a while after its node is lost, and a replica
+/// may report an old timeline after a failover.
+pub(crate) fn as_assessed(inventory: Inventory) -> Inventory {
+    let mut inventory = inventory.trusting_standbys();
+    let failing = inventory.nodes().filter(|(_, node)| node.failing);
+    let lost: Vec<PodId> = failing
+        .flat_map(|(_, node)| node.pods.iter().copied())
+        .filter(|pod| !inventory.pod(*pod).assumed)
+        .collect();
+    inventory.mark_unhealthy(&lost);
+    inventory
+}
+
 /// Returns the findings of all databases, worst first and the accepted ones last. `runs` are the
 /// runs on record, newest first, or the reason why they are unknown.
 pub(crate) fn assess(
@@ -64,7 +77,7 @@ pub(crate) fn assess(
     limits: Limits,
 ) -> Vec<Finding> {
     // Chaos that is live now is no weakness of a database.
-    let inventory = &inventory.without_matching(|_| true).into_owned().trusting_standbys();
+    let inventory = &as_assessed(inventory.without_matching(|_| true).into_owned());
     let coverage = runs.map(|runs| Coverage::new(runs.into_iter(), inventory));
     let budgets = budgets::by_database(inventory);
     let scheduler = Scheduler::for_new_members(inventory);

@@ -233,7 +233,11 @@ fn gate_waits_for_members_budgets_and_switchovers() {
     world.patch("pg", &json!({"status": {"phase": "Cluster in healthy state", "readyInstances": 3, "currentPrimary": "pg-0", "targetPrimary": "pg-0",
         "conditions": [{"type": "Ready", "status": "True"}]}}));
     world.assert_answer("node/n1", 0, "Yes: every database keeps serving");
-    world.assert_answer("n0", 0, "switches over from pg-0 once its node is cordoned");
+    // The real operator failed over, because nothing held the eviction back.
+    world.assert_answer("n0", 1, "kubectl cnpg promote --namespace db pg pg-1");
+    let mut held = world.clone();
+    held.budget("pg-primary", &json!({"cnpg.io/instanceRole": "primary"}), 1);
+    held.assert_answer("n0", 0, "switches over from pg-0 once its node is cordoned");
     world.assert_answer("n0,n1,n2", 1, "takes all members");
     world.assert_answer("n9", 2, "node \"n9\" not found");
     let mut degraded = world.clone();
@@ -281,9 +285,10 @@ fn stale_timelines_neither_block_a_drain_nor_get_a_replica_promoted() {
     let status = json!({"phase": "Cluster in healthy state", "readyInstances": 3, "conditions": ready,
         "currentPrimary": "pg-0", "targetPrimary": "pg-0", "timelineID": 2, "instancesReportedState": reported});
     world.patch("pg", &json!({"status": status}));
+    world.budget("pg-primary", &json!({"cnpg.io/instanceRole": "primary"}), 1);
     let order = world.order();
     assert_eq!(order["blocked"], json!([]));
-    assert!(order.to_string().contains("leave it to the operator"), "{order}");
+    assert!(order.to_string().contains("wait until the operator has promoted"), "{order}");
     world.assert_answer("n0", 0, "Yes: every database keeps serving");
     let findings = world.run(&["--explain"]).out;
     assert!(
@@ -291,4 +296,36 @@ fn stale_timelines_neither_block_a_drain_nor_get_a_replica_promoted() {
         "{findings}"
     );
     assert!(!findings.contains("LossTakesPrimary"), "{findings}");
+}
+
+impl World {
+    /// Three members of etcd, each on a node in a zone of its own, which its volume is tied to.
+    pub(super) fn with_etcd() -> Self {
+        let mut world = Self::with_zones(&[0, 1, 2]);
+        world.workload("StatefulSet", "etcd", &[0, 1, 2]);
+        world.patch(
+            "etcd",
+            &json!({"metadata": {"annotations": {"firebreak.dev/database": "etcd"}}}),
+        );
+        for index in 0..3 {
+            world.mount(&format!("etcd-{index}"), Some((ZONE, format!("z{index}"))));
+        }
+        world
+    }
+}
+
+#[test]
+fn member_on_a_lost_node_is_down_although_its_pod_is_still_ready() {
+    let mut world = World::with_etcd();
+    world.assert_answer("n0", 0, "Yes");
+    world.patch("n2", &json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}));
+    world.assert_answer("n0", 1, "repair its other members first");
+    assert_eq!(world.run(&["--lose=node/n0"]).code, Some(1));
+}
+
+#[test]
+fn order_warns_that_it_lifts_an_earlier_cordon() {
+    let mut world = World::with_etcd();
+    world.patch("n1", &json!({"spec": {"unschedulable": true}}));
+    assert!(world.order()["notes"].to_string().contains("n1 is cordoned already"));
 }

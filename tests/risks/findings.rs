@@ -363,3 +363,42 @@ fn fixes_name_only_fields_of_the_operators_crds() {
         }
     }
 }
+
+#[test]
+fn restart_is_not_advised_while_a_member_could_not_come_back() {
+    assert_ne!(World::with_etcd().findings("ZoneSpread")[0]["changes"], json!([]));
+    let obstacles = [
+        (json!({"spec": {"unschedulable": true}}), "let node/n2 take pods again"),
+        (
+            json!({"spec": {"taints": [{"key": "gpu", "effect": "NoSchedule"}]}}),
+            "let node/n2 take pods again",
+        ),
+        (
+            json!({"status": {"conditions": [{"type": "Ready", "status": "False"}]}}),
+            "repair the members",
+        ),
+    ];
+    for (patch, first) in obstacles {
+        let mut world = World::with_etcd();
+        world.patch("n2", &patch);
+        let findings = world.findings("");
+        assert!(json!(findings).to_string().contains(first), "{findings:?}");
+        let mut restarting = findings.iter().filter(|finding| finding["restartsMembers"] == true);
+        assert!(restarting.all(|finding| finding["changes"] == json!([])), "{findings:?}");
+    }
+}
+
+#[test]
+fn fix_says_to_delete_the_pods_of_a_workload_that_does_not_replace_them() {
+    let mut world = World::with_etcd();
+    world.patch("etcd", &json!({"spec": {"updateStrategy": {"type": "OnDelete"}}}));
+    let before = world.findings("ZoneSpread").remove(0);
+    assert!(before["fix"].to_string().contains("then delete its pods one at a time"), "{before}");
+    world.patch("etcd", &before["changes"][0]["patch"]);
+    let after = world.findings("ZoneSpread").remove(0);
+    assert!(
+        after["fix"].to_string().contains("has the rule already, so delete its pods"),
+        "{after}"
+    );
+    assert_eq!(after["changes"], json!([]));
+}

@@ -22,7 +22,7 @@ use crate::object::{Object, namespace_or_default};
 use crate::policy::PolicySet;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::report::databases::select;
-use crate::risk::Drains;
+use crate::risk::{Drains, as_assessed};
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::history::ReportedRun;
 use crate::terminal::sanitize::print_diagnostic;
@@ -87,14 +87,14 @@ impl RisksArgs {
     fn read_live(&self, overrides: &PolicyOverride) -> anyhow::Result<RiskInput> {
         if self.is_maintenance() {
             // A node has pods of every namespace, so a team's view is not enough.
-            let inventory = self.cluster.read_inventory(overrides.profiles())?.trusting_standbys();
+            let inventory = as_assessed(self.cluster.read_inventory(overrides.profiles())?);
             return Ok(RiskInput { inventory, ..RiskInput::default() });
         }
         let prefix = self.database.as_deref().and_then(|name| Some(name.split_once('/')?.0));
         let cluster = self.cluster.for_team(prefix.or(self.namespace.as_deref()))?;
         let team = cluster.live.team();
         Ok(RiskInput {
-            inventory: cluster.read_inventory(overrides.profiles())?.trusting_standbys(),
+            inventory: as_assessed(cluster.read_inventory(overrides.profiles())?),
             records: Records::read(&cluster, &[RUN_KIND, HISTORY_PAGE], team.unwrap_or_default())?,
             gaps: team.map(team::gap).into_iter().collect(),
             ..RiskInput::default()
@@ -165,7 +165,7 @@ impl RiskInput {
             bail!("failed to read the databases: {cause}");
         }
         Ok(Self {
-            inventory: policies.isolate(&inventory),
+            inventory: as_assessed(policies.isolate(&inventory)),
             policies: PolicySet::in_force(&policies.found),
             records,
             locations: set

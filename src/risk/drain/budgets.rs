@@ -67,6 +67,10 @@ impl<'i> Budgets<'i> {
         budgets
     }
 
+    pub(super) fn holds_primary(&self, primary: PodId) -> bool {
+        self.guarded_primaries.contains_key(&primary)
+    }
+
     /// Whether a budget keeps one of these pods running while the others are evicted.
     pub(super) fn keeps_one_of(&self, pods: &[PodId]) -> bool {
         let indexes = pods.first().and_then(|pod| self.by_pod.get(pod));
@@ -155,7 +159,14 @@ impl Budget<'_> {
         let pending: Vec<PodId> =
             ready.iter().copied().filter(|pod| moves.is_pending(*pod)).collect();
         if self.allowed == 0 {
-            check.block(format!("{name} allows no eviction"), serving < self.object.pods.len());
+            // A pod that is being replaced may not exist yet, or lack the labels that the budget selects.
+            let mut groups = self.pods.iter().map(|pod| inventory.group(inventory.pod(*pod).group));
+            let lacks_pods =
+                groups.any(|group| healthy(&group.members, inventory).len() < group.size as usize);
+            check.block(
+                format!("{name} allows no eviction"),
+                serving < self.object.pods.len() || lacks_pods,
+            );
         } else if pending.len() >= self.allowed {
             let message = format!(
                 "{name} would make the drain wait for good, because no other node can take {}",

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::{DrainCheck, Purpose};
+use super::DrainCheck;
 use crate::inventory::{Inventory, PodId};
 use crate::judge::judge;
 use crate::policy::{Enforcement, PolicySet};
@@ -33,20 +33,20 @@ impl<'i> Guard<'i> {
         Self { switched: inventory.after_switchovers(&pairs), policies, now }
     }
 
-    /// Adds an obstacle if the eviction of one of these members would be denied.
+    /// Adds an obstacle if the eviction of one of these members would be denied, after a switchover if
+    /// one is done first.
     pub(super) fn check(
         &self,
         subject: &Subject<'_>,
         pods: &[PodId],
         moves: &Moves,
-        purpose: Purpose,
+        is_switched_first: bool,
         check: &mut DrainCheck,
     ) {
         let primary = subject.primaries().iter().find(|pod| pods.contains(pod));
         let successor = subject.healthy_standbys().into_iter().find(|pod| !pods.contains(pod));
         let switchover = primary.and(successor);
-        let is_switched = switchover.is_some()
-            && (purpose == Purpose::Order || subject.settings().leaves_cordoned_node);
+        let is_switched = switchover.is_some() && is_switched_first;
         let inventory = if is_switched { &self.switched } else { subject.inventory };
         if let Some(denial) = pods.iter().find_map(|pod| self.denial(*pod, inventory)) {
             let message = match switchover.filter(|_| !is_switched) {
@@ -54,13 +54,6 @@ impl<'i> Guard<'i> {
                 None => denial,
             };
             return check.block(message, true);
-        }
-        if let Some(primary) = primary.filter(|_| is_switched && purpose == Purpose::Gate) {
-            let name = &inventory.pod(*primary).name;
-            check.notes.push(format!(
-                "the operator of {} switches over from {name} once its node is cordoned",
-                subject.group
-            ));
         }
         // The first eviction is admitted, and the others wait until that member is back.
         let pending = pods.iter().copied().find(|pod| moves.is_pending(*pod));

@@ -138,7 +138,7 @@ impl<'i> Drains<'i> {
                 let way_out = if subject.is_degraded() {
                     "repair its other members first".to_owned()
                 } else if pods.len() > 1 {
-                    "drain one node at a time, and first move members that share one".to_owned()
+                    "have only one of them on the nodes that you drain; `firebreak risks --explain` says how to spread them".to_owned()
                 } else {
                     format!(
                         "add members first, or accept its downtime with the annotation {ACCEPT_RISK}{}",
@@ -154,7 +154,22 @@ impl<'i> Drains<'i> {
             }
             check.outages.push(Outage { group: subject.id, extent, is_bare: false });
         }
-        self.guard.check(subject, pods, moves, purpose, check);
+        let primary = subject.primaries().iter().find(|primary| pods.contains(primary));
+        // Without a budget that holds it, the primary is evicted before its operator can react.
+        let moved_by_operator = primary.filter(|primary| {
+            purpose == Purpose::Gate
+                && subject.settings().leaves_cordoned_node
+                && self.budgets.holds_primary(**primary)
+        });
+        check.notes.extend(moved_by_operator.map(|primary| {
+            let name = &self.inventory.pod(*primary).name;
+            format!(
+                "the operator of {} switches over from {name} once its node is cordoned",
+                subject.group
+            )
+        }));
+        let is_switched_first = purpose == Purpose::Order || moved_by_operator.is_some();
+        self.guard.check(subject, pods, moves, is_switched_first, check);
     }
 
     fn outage_of_workload(&self, id: GroupId, pods: &[PodId], moves: &Moves) -> Option<Outage> {
@@ -162,7 +177,9 @@ impl<'i> Drains<'i> {
         let group = inventory.group(id);
         let first = inventory.pod(*pods.first()?);
         if first.owner.is_none() {
-            let extent = "is deleted for good, because it has no controller".to_owned();
+            let extent =
+                "is deleted for good, because it has no controller; the drain needs --force"
+                    .to_owned();
             return Some(Outage { group: id, extent, is_bare: true });
         }
         let takes_all = super::healthy(&group.members, inventory).len() == pods.len();

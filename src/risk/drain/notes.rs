@@ -72,6 +72,12 @@ impl Drains<'_> {
                 self.names(pods)
             ));
         }
+        for node in nodes.iter().filter(|node| inventory.is_cordoned(**node)) {
+            order.notes.push(format!(
+                "{} is cordoned already, and its wave uncordons it; leave that out if it has to stay cordoned",
+                inventory.node(*node).name
+            ));
+        }
         let evicted: BTreeSet<PodId> =
             nodes.iter().flat_map(|node| self.evicted_from(*node)).collect();
         let systems: BTreeSet<&str> =

@@ -110,7 +110,7 @@ impl Arranger<'_, '_> {
         let subject = self.subject;
         let domain = self.domain;
         let model = *members.last()?;
-        let mut prerequisites = Vec::new();
+        let mut prerequisites = if restarts { self.before_restart(members) } else { Vec::new() };
         let mut missing = 0;
         for index in 0..self.places.len() {
             if self.places[index].is_some() {
@@ -138,6 +138,25 @@ impl Arranger<'_, '_> {
         };
         prerequisites.splice(..0, (missing > 0).then_some(nodes));
         Some(Layout { places: self.places.into_iter().flatten().collect(), prerequisites })
+    }
+
+    /// Returns what has to be done so that the database survives a restart of each member.
+    fn before_restart(&self, members: &[PodId]) -> Vec<String> {
+        let inventory = self.subject.inventory;
+        if self.subject.is_degraded() {
+            return vec!["repair the members that are down".to_owned()];
+        }
+        let stranded = |member: &PodId| {
+            let pod = inventory.pod(*member);
+            let is_stuck = !inventory.accepts(pod.node?, pod) && self.find(*member, true).is_none();
+            is_stuck.then(|| {
+                format!(
+                    "let node/{} take pods again, because {} could not start anywhere after its restart",
+                    pod.node_name, pod.name
+                )
+            })
+        };
+        members.iter().filter_map(stranded).collect()
     }
 
     /// Returns the step that moves a member out of a domain that it shares, unless the restart does.

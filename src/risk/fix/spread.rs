@@ -9,6 +9,8 @@ use crate::operators::SpreadSetting;
 use crate::risk::Domain;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+const ROLL_BY_HAND: &str = "delete its pods one at a time, replicas first and each once the others are \
+    healthy, because its `updateStrategy` does not replace them";
 
 /// Adds a required anti-affinity on a domain, unless a rule keeps the members apart already.
 pub(super) fn require(edits: &mut Edits<'_, '_>, domain: Domain) {
@@ -92,8 +94,19 @@ fn add_to_template(edits: &mut Edits<'_, '_>, key: &str) -> Option<bool> {
         .filter(|owner| owner.api_group == "apps" && owner.kind == "StatefulSet")?;
     let is_only = subject.group.workloads(inventory).all(|other| other == owner);
     (is_only && !inventory.is_operated(subject.id)).then_some(())?;
+    let definition = inventory.definition(subject.id)?;
+    if definition.template_keys.iter().any(|present| present == key) {
+        edits.goal(if definition.is_rolled_by_hand {
+            format!("its template has the rule already, so {ROLL_BY_HAND}")
+        } else {
+            "its template has the rule already, so find out why its rollout has not finished"
+                .to_owned()
+        });
+        return Some(true);
+    }
     let term = json!({"topologyKey": key, "labelSelector": edits.selector()?});
-    let action = if first.spread.iter().any(|rule| rule.is_anti_affinity) {
+    let has_rules = first.spread.iter().any(|rule| rule.is_anti_affinity);
+    let action = if has_rules || !definition.template_keys.is_empty() {
         let path = format!("/spec/template/spec/affinity/podAntiAffinity/{REQUIRED}/-");
         Action::JsonPatch(json!([{"op": "add", "path": path, "value": term}]))
     } else {
@@ -111,5 +124,8 @@ fn add_to_template(edits: &mut Edits<'_, '_>, key: &str) -> Option<bool> {
         "add a required term with `topologyKey: {key}` to `spec.template.spec.affinity.podAntiAffinity`, through its chart if it has one"
     );
     edits.change(clause, object, action);
+    if definition.is_rolled_by_hand {
+        edits.say(format!("then {ROLL_BY_HAND}"));
+    }
     Some(true)
 }
