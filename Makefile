@@ -63,7 +63,7 @@ test-layout: ## run the tests of the architecture and the documentation's links,
 test-build: ## compile the tests
 	@tests/runner --build-only layout unit integration cluster
 
-LONG_PARTS := test-long-cases test-long-cluster test-long-node test-long-upgrades fuzz
+LONG_PARTS := test-long-cases test-long-cluster test-long-node test-long-kills test-long-upgrades fuzz
 
 test-long: ## run all parts of the long tier, even after one has failed
 	@failed=; for part in $(LONG_PARTS); do $(MAKE) $$part || failed+=" $$part"; done; \
@@ -75,9 +75,13 @@ test-long-cases: ## run the integration tests with their full number of random c
 test-long-cluster: ## run the cluster tests that `make test` leaves out
 	@FIREBREAK_TIER=long tests/runner cluster
 
-test-long-node: ## run the end-to-end tests that CI leaves out, except for upgrades
+test-long-node: ## run the end-to-end tests that CI leaves out, except for kills and upgrades
 	@tests/runner --build-only integration
-	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short and not upgrade'"
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short and not upgrade' --ignore test_kills.py"
+
+test-long-kills: ## kill the members of real databases on the real node, and compare what happens with the verdicts
+	@tests/runner --build-only integration
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short' test_kills.py"
 
 test-long-upgrades: ## upgrade from and roll back to each release on the real node; RELEASES selects some
 	@tests/runner --build-only integration

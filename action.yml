@@ -11,6 +11,9 @@ inputs:
   world:
     description: Files or directories that describe the cluster, one per line; defaults to the manifests in `paths`
     default: ''
+  now:
+    description: Time at which to judge, windows included, such as 2026-11-24T10:00:00Z; by default a snapshot is judged as of its own time, and windows are not judged
+    default: ''
   format:
     description: Output format, as for `firebreak check --format`; `github` annotates the changed files
     default: github
@@ -37,13 +40,14 @@ runs:
         PATHS: ${{ inputs.paths }}
         POLICY: ${{ inputs.policy }}
         WORLD: ${{ inputs.world }}
+        NOW: ${{ inputs.now }}
         FORMAT: ${{ inputs.format }}
         OUTPUT: ${{ inputs.output }}
         BINARY: ${{ inputs.binary }}
         REPOSITORY: ${{ github.action_repository }}
         REF: ${{ github.action_ref }}
       run: |
-        arguments=(check "--format=$FORMAT")
+        arguments=(check "--format=$FORMAT" ${NOW:+"--now=$NOW"})
         while read -r path; do arguments+=(${path:+"--policy=$path"}); done <<<"$POLICY"
         while read -r path; do arguments+=(${path:+"--world=$path"}); done <<<"$WORLD"
         if [ -z "$PATHS" ]; then arguments+=(--project=.); fi

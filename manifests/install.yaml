@@ -1124,8 +1124,8 @@ spec:
                     type: boolean
                   secondPerson:
                     description: |-
-                      Objects that a second user must approve: `Runs` on the protected pods, and `Exemptions` from
-                      this policy.
+                      Objects that a second user must approve: `Runs` that can hit the protected pods, and
+                      `Exemptions` for those pods, from any policy.
                     items:
                       description: Objects that can need approval.
                       enum:
@@ -2043,6 +2043,29 @@ spec:
                         description: Labels and their required values.
                         type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  object:
+                    description: >-
+                      Selects one chaos object, with its parent and siblings, in place of the other
+                      fields.
+                    properties:
+                      kind:
+                        description: Kind and API group, such as `PodChaos.chaos-mesh.org`.
+                        type: string
+                      name:
+                        description: Name of the object.
+                        type: string
+                      namespace:
+                        description: Namespace, unless the kind is cluster-scoped.
+                        type: string
+                      resume:
+                        description: |-
+                          If true, this stops nothing. It asks the server to restart the object once, if firebreak has paused
+                          it. `firebreak resume` creates such a request and deletes it again.
+                        type: boolean
+                    required:
+                    - kind
+                    - name
+                    type: object
                 type: object
             type: object
           status:
@@ -2236,6 +2259,44 @@ spec:
               only:
                 description: Narrows the exemption further than `objects` can.
                 properties:
+                  actions:
+                    description: Actions that the exempt chaos may have, such as `PodKill`. Defaults to all.
+                    items:
+                      enum:
+                      - PodKill
+                      - PodFailure
+                      - ContainerKill
+                      - NetworkPartition
+                      - NetworkDelay
+                      - NetworkLoss
+                      - NetworkDuplicate
+                      - NetworkCorrupt
+                      - NetworkBandwidth
+                      - CpuStress
+                      - MemoryStress
+                      - IoStress
+                      - DiskFill
+                      - IoDelay
+                      - IoFault
+                      - DiskCorruption
+                      - BlockDelay
+                      - ClockSkew
+                      - DnsError
+                      - DnsRandom
+                      - KernelFault
+                      - HttpFault
+                      - JvmFault
+                      - Scale
+                      - NodeDrain
+                      - NodeRestart
+                      - NodeStop
+                      - NodeStress
+                      - VolumeLoss
+                      - MachineFault
+                      - ArbitraryCode
+                      type: string
+                    minItems: 1
+                    type: array
                   experiment:
                     description: Name of the SanctionedExperiment whose runs are exempt. Defaults to any chaos.
                     maxLength: 63
@@ -8613,6 +8674,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -8893,7 +8955,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - list
   - watch
@@ -9612,6 +9674,12 @@ rules:
   verbs:
   - delete
   - patch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - stop
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -9697,6 +9765,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -9977,7 +10046,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -10228,6 +10297,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -10508,7 +10578,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - list
   - watch
@@ -11077,7 +11147,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -11638,7 +11708,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -12215,7 +12285,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - get
   - list
@@ -12450,6 +12520,13 @@ rules:
   verbs:
   - approve
   - patch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - sanctionedexperiments
+  verbs:
+  - approve
+  - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -12464,6 +12541,7 @@ rules:
   resources:
   - namespaces
   - nodes
+  - persistentvolumes
   - pods
   - replicationcontrollers
   - services
@@ -12744,7 +12822,7 @@ rules:
 - apiGroups:
   - mongodbcommunity.mongodb.com
   resources:
-  - mongodbcommunities
+  - mongodbcommunity
   verbs:
   - list
   - watch
@@ -13256,7 +13334,8 @@ subjects:
 # Rules that the API server enforces without firebreak. They need Kubernetes 1.30 or later. See docs/security.md.
 # Defaults are spelled out, so that applying this file again changes nothing.
 ---
-# Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. No other user is affected.
+# Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. It limits a holder of the role
+# firebreak-stops in the same way, for the resources that the holder may neither create nor update. No other user is affected.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -13267,8 +13346,18 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
-    - name: is-firebreak
-      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+    # The API server's cost limit allows two authorization checks in one expression.
+    - name: is-firebreak-or-stops-chaos
+      expression: |-
+        request.userInfo.username == 'system:serviceaccount:firebreak:firebreak' ||
+        request.operation != 'CREATE' &&
+        request.resource.group in ['argoproj.io', 'batch', 'chaos-mesh.org', 'chaosblade.io', 'litmuschaos.io', 'networking.k8s.io'] &&
+        authorizer.group('firebreak.dev').resource('experimentruns').namespace(request.?namespace.orValue('')).check('stop').allowed()
+    - name: is-firebreak-or-cannot-write
+      expression: |-
+        request.userInfo.username == 'system:serviceaccount:firebreak:firebreak' ||
+        request.resource.group in ['argoproj.io', 'batch', 'chaos-mesh.org', 'chaosblade.io', 'litmuschaos.io', 'networking.k8s.io'] &&
+        !authorizer.requestResource.check('update').allowed() && !authorizer.requestResource.check('create').allowed()
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -13303,6 +13392,10 @@ spec:
         apiVersions: ["*"]
         scope: "*"
   variables:
+    - name: isFirebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+    - name: who
+      expression: "variables.isFirebreak ? 'firebreak' : 'the role firebreak-stops'"
     - name: resource
       expression: request.resource.resource
     # Ownership is read from the stored object, so that a request cannot claim it.
@@ -13329,6 +13422,18 @@ spec:
           variables.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'firebreak' ||
         variables.resource == 'secrets' &&
           (oldObject != null || object.type == 'Opaque' && authorizer.requestResource.check('update').allowed())
+    # Fields that it may only set to the value that ends chaos, by API group.
+    - name: switches
+      expression: |-
+        {
+          'argoproj.io': {'spec.shutdown': 'Stop', 'spec.suspend': 'true'},
+          'batch': {'spec.suspend': 'true'},
+          'chaos-mesh.org': {'annotation experiment.chaos-mesh.org/pause': 'true', 'annotation workflow.chaos-mesh.org/abort': 'true'},
+          'litmuschaos.io': {'spec.engineState': 'stop', 'spec.scheduleState': 'halt'}
+        }[?request.resource.group].orValue({})
+    # On request, firebreak restarts what it has paused. A workflow cannot be restarted.
+    - name: wasPaused
+      expression: variables.resource != 'workflows' && 'firebreak.dev/stopped-by' in variables.metadata.?annotations.orValue({})
     # Fields that firebreak may change in other objects.
     - name: writable
       expression: |-
@@ -13349,20 +13454,13 @@ spec:
           ? ['label firebreak.dev/changed-by', 'label firebreak.dev/run', 'annotation firebreak.dev/change', 'annotation firebreak.dev/run-namespace']
           : []) +
         (request.resource.group != 'admissionregistration.k8s.io'
-          ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by']
+          ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by', 'label firebreak.dev/stopped']
           : []) +
+        (request.dryRun ? ['annotation firebreak.dev/ping'] : []) +
+        (variables.isFirebreak && variables.wasPaused ? variables.switches.map(field, field) : []) +
         (variables.isOfRun || variables.metadata.?ownerReferences.orValue([]).exists(owner, owner.name.matches(variables.scratchName))
           ? ['metadata.finalizers', 'annotation chaos-mesh.chaos-mesh.org/cleanFinalizer']
           : [])
-    # Fields that it may only set to the value that ends chaos, by API group.
-    - name: switches
-      expression: |-
-        {
-          'argoproj.io': {'spec.shutdown': 'Stop', 'spec.suspend': 'true'},
-          'batch': {'spec.suspend': 'true'},
-          'chaos-mesh.org': {'annotation experiment.chaos-mesh.org/pause': 'true', 'annotation workflow.chaos-mesh.org/abort': 'true'},
-          'litmuschaos.io': {'spec.engineState': 'stop', 'spec.scheduleState': 'halt'}
-        }[?request.resource.group].orValue({})
     - name: versions
       expression: |-
         [oldObject, object].map(version, {
@@ -13387,7 +13485,15 @@ spec:
         ).filter(fields, size(fields) > 0)
   validations:
     - expression: request.operation != 'UPDATE' || variables.isOwn || size(variables.forbiddenChanges) == 0
-      messageExpression: "'firebreak may not make this change to ' + string(variables.forbiddenChanges[0][0])"
+      messageExpression: "variables.who + ' may not make this change to ' + string(variables.forbiddenChanges[0][0])"
+      reason: Forbidden
+    # Otherwise it could claim to have paused anything that is suspended, and then restart it.
+    - expression: |-
+        request.operation != 'UPDATE' || variables.resource == 'workflows' || variables.wasPaused ||
+        !('firebreak.dev/stopped-by' in variables.after['annotation ']) ||
+        !variables.before.exists(part, variables.before[part].exists(key,
+          part + key in variables.switches && variables.switches[part + key] == string(variables.before[part][key])))
+      messageExpression: "variables.who + ' may not mark what another user has paused'"
       reason: Forbidden
     - expression: |-
         !variables.resource.endsWith('webhookconfigurations') ||
@@ -13417,7 +13523,7 @@ spec:
         variables.resource == 'persistentvolumeclaims' &&
           ['app.kubernetes.io/instance', 'cnpg.io/cluster', 'postgres-operator.crunchydata.com/cluster'].exists(key,
             variables.labels[?key].orValue('').matches(variables.scratchName))
-      message: firebreak may delete only chaos, its own objects and those of a run
+      messageExpression: "variables.who + ' may delete only chaos, its own objects and those of a run'"
       reason: Forbidden
     - expression: variables.resource != 'perconaxtradbclusterrestores' || object == null || object.spec.pxcCluster == object.metadata.name
       message: firebreak may restore only into a scratch database
@@ -13525,6 +13631,94 @@ spec:
   paramRef:
     selector: {}
     parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
+# For some seconds after it starts, an API server cannot read EmergencyStops, and ignores the policy above. This one has no rule of its
+# own, but fails closed then, and only for the objects that a stop has paused.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-stops-unreadable
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  paramKind: {apiVersion: firebreak.dev/v1alpha1, kind: EmergencyStop}
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector:
+      matchLabels: {firebreak.dev/stopped: "true"}
+    resourceRules:
+      - apiGroups: [argoproj.io, batch, chaos-mesh.org, litmuschaos.io]
+        resources: ["*"]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  validations:
+    - expression: "true"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-stops-unreadable
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-stops-unreadable
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
+# Limits the role firebreak-approver to approving an experiment, unless its holder may also create or update experiments.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-approvals
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: approves
+      expression: authorizer.requestResource.check('approve').allowed()
+    - name: cannot-write
+      expression: "!authorizer.requestResource.check('update').allowed() && !authorizer.requestResource.check('create').allowed()"
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [firebreak.dev]
+        resources: [sanctionedexperiments]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  variables:
+    - name: annotations
+      expression: "[oldObject, object].map(version, version.metadata.?annotations.orValue({}))"
+  validations:
+    - expression: |-
+        object.spec == oldObject.spec &&
+        ['finalizers', 'labels', 'ownerReferences'].all(key, dyn(object.metadata)[?key] == dyn(oldObject.metadata)[?key]) &&
+        variables.annotations.all(version, version.all(key,
+          key in ['firebreak.dev/approved', 'firebreak.dev/approver'] || variables.annotations[0][?key] == variables.annotations[1][?key]))
+      message: the role firebreak-approver may only approve an experiment, and not change it
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-approvals
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-approvals
   validationActions: [Deny]
 ---
 apiVersion: v1
@@ -14936,7 +15130,7 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: "oldObject == null || object.spec != oldObject.spec || ([\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"] + ['firebreak.dev/approved']).exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+  - expression: "oldObject == null || object.spec != oldObject.spec || ([\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"] + ['firebreak.dev/approved']).exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
     name: edits-or-approves
   matchPolicy: Equivalent
   name: author.identity.firebreak.dev
@@ -14984,7 +15178,7 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: "request.kind.kind == 'EmergencyStop' ? [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != '' && (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject == null ? request.userInfo.username : (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) : [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : '')) || (object != null && has(object.spec) && has(object.spec.approvedBy) ? object.spec.approvedBy : '') != (oldObject != null && has(oldObject.spec) && has(oldObject.spec.approvedBy) ? oldObject.spec.approvedBy : '')"
+  - expression: "request.kind.kind == 'EmergencyStop' ? [\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != '' && (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject == null ? request.userInfo.username : (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) : [\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : '')) || (object != null && has(object.spec) && has(object.spec.approvedBy) ? object.spec.approvedBy : '') != (oldObject != null && has(oldObject.spec) && has(oldObject.spec.approvedBy) ? oldObject.spec.approvedBy : '')"
     name: approves-or-names-a-user
   matchPolicy: Equivalent
   name: approver.identity.firebreak.dev
@@ -15022,7 +15216,7 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: "[\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].all(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') == '')"
+  - expression: "[\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].all(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') == '')"
     name: names-no-user
   matchPolicy: Equivalent
   name: creator.identity.firebreak.dev

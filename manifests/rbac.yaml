@@ -1026,6 +1026,12 @@ rules:
   verbs:
   - delete
   - patch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - stop
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -3863,6 +3869,13 @@ rules:
   - firebreak.dev
   resources:
   - experimentruns
+  verbs:
+  - approve
+  - patch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - sanctionedexperiments
   verbs:
   - approve
   - patch

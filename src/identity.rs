@@ -1,6 +1,7 @@
 //! The annotations in which the mutating webhook records users, as the API server authenticated them.
 
 use crate::object::Object;
+use crate::request::User;
 
 /// The user who last changed the spec of a SanctionedExperiment or an Exemption, or who created an
 /// EmergencyStop.
@@ -12,7 +13,23 @@ pub(crate) const REQUESTER: &str = "firebreak.dev/requester";
 /// The user who approved a run, or the current spec of a SanctionedExperiment or an Exemption.
 pub(crate) const APPROVER: &str = "firebreak.dev/approver";
 
-pub(crate) const ANNOTATIONS: [&str; 3] = [AUTHOR, REQUESTER, APPROVER];
+/// The groups of the author of a SanctionedExperiment or a suite, as a JSON list. They are needed to check
+/// the author's permissions again later.
+pub(crate) const AUTHOR_GROUPS: &str = "firebreak.dev/author-groups";
+
+pub(crate) const ANNOTATIONS: [&str; 4] = [AUTHOR, AUTHOR_GROUPS, REQUESTER, APPROVER];
+
+/// Returns the recorded author of an object. Releases up to 0.3.0 recorded no groups.
+pub(crate) fn author(object: &Object) -> Option<User> {
+    let user = User::named(object.annotation(AUTHOR)?);
+    let recorded =
+        object.annotation(AUTHOR_GROUPS).and_then(|list| serde_json::from_str(list).ok());
+    Some(match (recorded, user.as_service_account()) {
+        (Some(groups), _) => User { groups, ..user },
+        (None, Some((namespace, name))) => User::service_account(namespace, name),
+        (None, None) => User { groups: vec!["system:authenticated".to_owned()], ..user },
+    })
+}
 
 /// Whether the approver of an object differs from the user in the annotation `first`. Both must be known.
 pub(crate) fn has_second_person(object: &Object, first: &str) -> bool {

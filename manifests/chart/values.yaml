@@ -87,7 +87,10 @@ backups:
 
 # Unless a policy isolates teams, anyone who can write a SanctionedExperiment injects faults with this access; see docs/teams.md.
 runs:
-  # Let firebreak run experiments: binds the ClusterRole firebreak-injections, and opens the egress below.
+  # Namespaces in which runs, probes, restore drills and suites work. They must exist. Nothing is granted outside them.
+  # Most clusters need no other value here.
+  enabledIn: []
+  # Let firebreak inject faults in ALL namespaces, unless `namespaces` is set, and open the egress below. Cordons and drains need this.
   enabled: false
   # Bind that role only in these namespaces, which must exist. Cordons and drains then do not work. Empty means cluster-wide.
   namespaces: []
@@ -96,9 +99,11 @@ runs:
     allPods: true
     # TCP ports of any host, except link-local addresses. networkPolicy.apiServerPorts, which include 443, are always open.
     ports: [80, 3306, 5432, 8080, 9090]
+    # Open those ports for `enabledIn` too, as for a Prometheus in another namespace.
+    otherHosts: false
   # Namespaces in which probes may get Secrets, ConfigMaps and the kinds that firebreak watches. They must exist.
   probeNamespaces: []
-  # Names of the Secrets and ConfigMaps that probes may get there. Empty means all of them.
+  # Names of the Secrets and ConfigMaps that probes may get there and in `enabledIn`. Empty means all of them.
   probeSecrets: []
   # Also let `exec` probes run commands in any pod there.
   probeExec: false
@@ -143,7 +148,7 @@ rbac:
   # Let firebreak end the chaos of other tools, for an EmergencyStop or a policy with `onBreach: Abort`. This allows it to
   # patch chaos objects, Jobs, CronJobs and Argo workflows, and to delete NetworkPolicies, in all namespaces.
   stopChaos: true
-  # On Kubernetes 1.30 or later, install the ValidatingAdmissionPolicies that limit what firebreak's ServiceAccount may
+  # On Kubernetes 1.30 or later, install the ValidatingAdmissionPolicies that limit what firebreak's ServiceAccount and roles may
   # write, and that keep stopped chaos paused while firebreak is down; see docs/security.md.
   confine: true
   # Add firebreak-team-viewer to the built-in ClusterRole view, and firebreak-author to edit; see docs/teams.md.

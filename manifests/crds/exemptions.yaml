@@ -111,6 +111,44 @@ spec:
               only:
                 description: Narrows the exemption further than `objects` can.
                 properties:
+                  actions:
+                    description: Actions that the exempt chaos may have, such as `PodKill`. Defaults to all.
+                    items:
+                      enum:
+                      - PodKill
+                      - PodFailure
+                      - ContainerKill
+                      - NetworkPartition
+                      - NetworkDelay
+                      - NetworkLoss
+                      - NetworkDuplicate
+                      - NetworkCorrupt
+                      - NetworkBandwidth
+                      - CpuStress
+                      - MemoryStress
+                      - IoStress
+                      - DiskFill
+                      - IoDelay
+                      - IoFault
+                      - DiskCorruption
+                      - BlockDelay
+                      - ClockSkew
+                      - DnsError
+                      - DnsRandom
+                      - KernelFault
+                      - HttpFault
+                      - JvmFault
+                      - Scale
+                      - NodeDrain
+                      - NodeRestart
+                      - NodeStop
+                      - NodeStress
+                      - VolumeLoss
+                      - MachineFault
+                      - ArbitraryCode
+                      type: string
+                    minItems: 1
+                    type: array
                   experiment:
                     description: Name of the SanctionedExperiment whose runs are exempt. Defaults to any chaos.
                     maxLength: 63

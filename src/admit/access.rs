@@ -63,7 +63,7 @@ pub(crate) fn requirements(request: &Request, view: &View) -> Vec<Requirement> {
 }
 
 /// Returns what the author of a new experiment needs under any policies.
-pub(super) fn of_new_experiment(object: &Object) -> Vec<Requirement> {
+pub(crate) fn of_new_experiment(object: &Object) -> Vec<Requirement> {
     of_experiment(object, None, &object.reference().namespace, None)
 }
 
@@ -210,7 +210,7 @@ fn of_template(template: &Value, own: &str, reached: &BTreeSet<&str>) -> Vec<Per
 }
 
 /// Returns the namespaces at the other end of a NetworkChaos, which a run does not pin.
-fn remote_namespaces(template: &Value) -> BTreeSet<&str> {
+pub(super) fn remote_namespaces(template: &Value) -> BTreeSet<&str> {
     let selector = &template["spec"]["target"]["selector"];
     let listed = selector["namespaces"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let of_pods = selector["pods"].as_object().into_iter().flatten();

@@ -3,9 +3,9 @@
 use crate::backup::{self, Defaults};
 use crate::inventory::{Inventory, Profile};
 use crate::judge::{Verdict, compilation_verdict};
-use crate::object::{Object, Unreadable};
-use crate::policy::spec::GROUP;
+use crate::object::{Object, ObjectRef, Unreadable};
 use crate::policy::spec::crds::schemas;
+use crate::policy::spec::{GROUP, POLICY, VERSION};
 use crate::policy::{PolicyError, did_you_mean, nearest, profile_errors, schema_errors};
 use crate::request::Request;
 use crate::run::spec::notification::is_secret_key;
@@ -22,8 +22,20 @@ pub(super) fn validated(request: &Request, object: &Object, problems: Vec<Unread
     compilation_verdict(request, errors.collect())
 }
 
-/// Returns the error for a kind in firebreak's API group that has no CRD.
+/// Whether an object is meant as one of firebreak's, but has another API group.
+pub(crate) fn has_wrong_group(object: &Object) -> bool {
+    let ObjectRef { group, kind, .. } = object.reference();
+    // Other tools have kinds such as Exemption too.
+    let is_meant = || kind == POLICY || group.is_empty() || nearest(group, [GROUP]).is_some();
+    group != GROUP && is_meant() && schemas().iter().any(|(own, _)| own == kind)
+}
+
+/// Returns the error for an object of firebreak that has no CRD, because of its kind or its group.
 pub(crate) fn unknown_kind(object: &Object) -> Option<Unreadable> {
+    if has_wrong_group(object) {
+        let found = format!("{:?}", object.reference().api_version());
+        return Some(Unreadable::new("apiVersion", found, format!("{GROUP}/{VERSION}")));
+    }
     let kind = object.reference().kind.as_str();
     let mut kinds: Vec<&str> = schemas().iter().map(|(kind, _)| kind.as_str()).collect();
     (!kinds.contains(&kind)).then(|| {

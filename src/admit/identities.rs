@@ -9,7 +9,7 @@ use super::access::Requirement;
 use super::own_object;
 use super::view::View;
 use crate::fault::Permission;
-use crate::identity::{ANNOTATIONS, APPROVER, AUTHOR, REQUESTER};
+use crate::identity::{ANNOTATIONS, APPROVER, AUTHOR, AUTHOR_GROUPS, REQUESTER};
 use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP};
 use crate::request::Request;
@@ -44,6 +44,10 @@ pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Optio
     let mut result =
         Identities { users: old.map(recorded).unwrap_or_default(), ..Identities::default() };
     let only = |key| BTreeMap::from([(key, user.clone())]);
+    let with_groups = || {
+        let groups = Value::from(request.user.groups.clone()).to_string();
+        BTreeMap::from([(AUTHOR, user.clone()), (AUTHOR_GROUPS, groups)])
+    };
     match object.reference().kind.as_str() {
         // The controller copies the users of an experiment to its runs.
         RUN_KIND if user == account => result.users = recorded(object),
@@ -63,10 +67,10 @@ pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Optio
             result.users.retain(|key, _| *key == APPROVER && !is_rewritten(object, old, "suspend"));
             result.users.extend(recorded(object).remove_entry(AUTHOR));
         }
-        suite::KIND if is_rewritten(object, old, "suspend") => result.users = only(AUTHOR),
+        suite::KIND if is_rewritten(object, old, "suspend") => result.users = with_groups(),
         KIND => {
             if is_rewritten(object, old, "suspend") {
-                result.users = only(AUTHOR);
+                result.users = with_groups();
             }
             if sets(&["metadata", "annotations", APPROVED_ANNOTATION]) {
                 result.approve(request, view);

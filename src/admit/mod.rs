@@ -11,6 +11,7 @@ pub(crate) mod windows;
 pub(crate) mod audit;
 pub(crate) mod access;
 pub(crate) mod identities;
+pub(crate) mod reach;
 pub(crate) mod suite;
 
 use jiff::Timestamp;

@@ -103,12 +103,16 @@ impl AuditArgs {
         if inputs.meant.world.is_empty() {
             bail!("nothing to audit: specify PATHS, --world or --context");
         }
-        load_recorded(
+        let (loaded, others) = load_recorded(
             &ManifestReader::with_namespace(&inputs.default_namespace()?),
             &inputs.meant.world,
             options.profiles,
             now,
-        )
+        )?;
+        if others.is_empty() {
+            inputs.meant.require_workloads(&loaded.inventory)?;
+        }
+        Ok((loaded, others))
     }
 }
 

@@ -17,21 +17,22 @@ use crate::inputs::policies::PolicyOverride;
 use crate::inputs::project::{HasInputs, Inputs, ProjectArgs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::repository::overlays::OverlayInventories;
+use crate::inputs::time::FileTime;
 use crate::inputs::{Extras, InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
-use crate::report::formats::ReportFormat;
 use crate::report::formats::arguments::{VerdictFormat, parse_base_url};
+use crate::report::formats::{CiFormat, ReportFormat};
 use crate::report::{Summary, backups};
 use crate::request::{Request, User};
 use crate::supervise::stop::shell_quote;
-use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::terminal::{Format, Outcome};
 
 pub use crate::compat::cli_paths::cli_check::*;
 
 /// Warning for an object whose pods are not in the files.
-const NOT_EVALUATED: &str = "limits that depend on its pods (primary, quorum, healthy pods, \
+pub(super) const NOT_EVALUATED: &str = "limits that depend on its pods (primary, quorum, healthy pods, \
     PodDisruptionBudgets) were not evaluated; specify --world or --context to evaluate them";
 
 /// Arguments of `check`.
@@ -184,7 +185,13 @@ impl VerdictArgs {
             loaded.permitted.validate()?;
         }
         let pending: Vec<Object> = overrides.files.objects().cloned().collect();
-        let (rules, checks) = own_kinds::choose_policies(overrides, &mut loaded)?;
+        let (mut rules, checks) = own_kinds::choose_policies(overrides, &mut loaded)?;
+        let mut remarks = Vec::new();
+        if let Some(time) = FileTime::of(&self.inputs)? {
+            remarks = time.remarks(&rules.set);
+            rules.set = time.adjust(&rules.set);
+            loaded.now = time.now;
+        }
         let previews = loaded.inspect_databases(&rules, backups::preview)?;
         loaded.subjects.extend(extra_subjects);
         let policies = pending.iter().filter(|object| !object.is(GROUP, backup::KIND));
@@ -210,6 +217,7 @@ impl VerdictArgs {
             loaded,
             rules,
             summary,
+            remarks,
         };
         self.write(output, out)?;
         Ok(outcome)
@@ -231,6 +239,10 @@ impl VerdictArgs {
     fn write(&self, output: CheckOutput, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
             VerdictFormat::Common(ReportFormat::In(form)) => {
+                // These formats have no place for what concerns no object.
+                if [CiFormat::Junit, CiFormat::Gitlab].contains(&form) {
+                    output.remarks.iter().for_each(|remark| print_diagnostic(remark));
+                }
                 output.findings(self.docs.clone()).write(out, form)?;
             }
             VerdictFormat::Common(ReportFormat::Plain(Format::Json)) => output.write_json(out)?,

@@ -6,13 +6,19 @@ use std::time::Duration;
 use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
+use kube::Client;
 use serde_json::{Value, json};
 
 use crate::calendar::{format_duration, parse_own_duration};
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::fleet::{Fleet, FleetCommand};
+use crate::inputs::lookup::{require_name, require_namespace};
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::records::{DenialFilter, Records};
+use crate::k8s::stored_runs::firebreak_ref;
+use crate::object::Object;
+use crate::policy::spec::POLICY;
+use crate::policy::{ReasonCode, did_you_mean, nearest};
 use crate::report;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::history::DenialRecord;
@@ -62,13 +68,15 @@ struct Denials {
     report: Value,
     rows: Vec<[String; 9]>,
     outcome: Outcome,
+    /// What was searched.
+    searched: String,
 }
 
 impl DenialsArgs {
     fn read(&self) -> anyhow::Result<Denials> {
         let cluster = self.cluster.for_team(self.namespace.as_deref())?;
         let records = Records::read(&cluster, &[HISTORY_PAGE], "")?;
-        if records.pages.is_empty() && !records.gaps.is_empty() {
+        if records.lacks_denials() {
             bail!("{}", records.gaps.join("; "));
         }
         let now = self.now.unwrap_or_else(Timestamp::now);
@@ -88,19 +96,43 @@ impl DenialsArgs {
                 "{dropped} more requests were denied on days whose history was full"
             ));
         }
+        let mut searched = describe(&cluster, &records)?;
+        if denials.is_empty() && cluster.world.is_empty() && cluster.live.team().is_none() {
+            let check = async |client| Box::pin(self.check_filters(&client)).await;
+            searched += cluster.live.try_with_client(check)?;
+        }
         Ok(Denials {
-            report: json!({"version": report::VERSION, "since": filter.since, "oldest": records.first_denial(),
+            report: json!({"version": report::VERSION, "searched": searched, "since": filter.since, "oldest": records.first_denial(),
                 "dropped": dropped, "denials": denials}),
             rows: denials
                 .into_iter()
                 .map(|denial| self.format.cells(row(denial), NARROW))
                 .collect(),
             outcome: Outcome::from_counts(0, records.gaps.len()),
+            searched,
         })
     }
 
+    /// Fails for a filter that is misspelt. Returns a clause if `--audit` can match nothing new.
+    async fn check_filters(&self, client: &Client) -> anyhow::Result<&'static str> {
+        require_namespace(client, self.namespace.as_deref()).await?;
+        // A rule may have a reason of its own, so only a near miss is a mistake.
+        let reasons = ReasonCode::ALL.iter().map(|reason| reason.name());
+        if let Some(reason) = self.reason.as_deref()
+            && reasons.clone().all(|known| known != reason)
+            && let Some(known) = nearest(reason, reasons)
+        {
+            bail!("no denial has the reason {reason:?}{}", did_you_mean(Some(known)));
+        }
+        let kind = firebreak_ref(POLICY, "", "");
+        let policies = require_name(client, &kind, "policy", self.policy.as_deref()).await?;
+        let is_audit = |policy: &Object| policy.value()["spec"]["enforcement"] == "Audit";
+        let lacks_audit = policies.is_some_and(|policies| !policies.iter().any(is_audit));
+        Ok(if self.audit && lacks_audit { ", where no policy is in Audit mode" } else { "" })
+    }
+
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let Denials { report, mut rows, outcome } = self.read()?;
+        let Denials { report, mut rows, outcome, searched } = self.read()?;
         match self.format {
             TableFormat::Json => report::write(out, &report)?,
             TableFormat::Text | TableFormat::Wide
@@ -109,7 +141,12 @@ impl DenialsArgs {
                 writeln!(out, "no denials found in what could be read")?;
             }
             TableFormat::Text | TableFormat::Wide if rows.is_empty() => {
-                writeln!(out, "no denials found in the last {}", format_duration(self.since))?;
+                let since = format_duration(self.since);
+                writeln!(
+                    out,
+                    "no denials found in the last {since}, among {}",
+                    sanitize_text(&searched)
+                )?;
             }
             TableFormat::Text | TableFormat::Wide => {
                 rows.insert(0, self.format.cells(HEADER, NARROW).map(str::to_owned));
@@ -118,6 +155,17 @@ impl DenialsArgs {
         }
         Ok(outcome)
     }
+}
+
+/// Describes the records that are searched.
+fn describe(cluster: &ClusterArgs, records: &Records) -> anyhow::Result<String> {
+    let count: usize = records.pages.iter().map(|page| page.denials.len()).sum();
+    let source = if cluster.world.is_empty() {
+        cluster.live.try_with_client(async |_| cluster.live.describe().await)?
+    } else {
+        cluster.world.join(", ")
+    };
+    Ok(format!("{count} on record in {source}"))
 }
 
 fn row(denial: &DenialRecord) -> [String; 9] {
@@ -136,7 +184,7 @@ fn row(denial: &DenialRecord) -> [String; 9] {
 
 impl HasInputs for DenialsArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs::of_cluster(&mut self.cluster, None)
+        Inputs { as_of: Some(&mut self.now), ..Inputs::of_cluster(&mut self.cluster, None) }
     }
 }
 

@@ -11,7 +11,9 @@ use jiff::Timestamp;
 use super::hash_names::{PseudonymizeArgs, print_warnings, pseudonymize};
 use crate::fault::ReferencedObjects;
 use crate::inputs::files;
+use crate::inputs::list_errors;
 use crate::inputs::live::LiveClusterArgs;
+use crate::inputs::time::SNAPSHOT_HEADER;
 use crate::inventory::{PERSISTENT_VOLUME, RESTORE_TEST, trim_for_recording};
 use crate::k8s::watch::{ListedKind, ServedKind};
 use crate::object::Object;
@@ -68,7 +70,7 @@ impl SnapshotArgs {
         }
         let hash_note = pseudonymizer.map_or("", |_| "; names are hashed");
         let header = format!(
-            "# recorded at {now:.0} by firebreak {}: use `--now {now:.0}` to judge as of that time{hash_note}\n",
+            "{SNAPSHOT_HEADER}{now:.0} by firebreak {}: use `--now {now:.0}` to judge as of that time{hash_note}\n",
             env!("CARGO_PKG_VERSION")
         );
         match directory {
@@ -114,7 +116,7 @@ fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<
         }
     }
     if !missing.is_empty() {
-        let missing = missing.join("\n  ");
+        let missing = list_errors::shorten(missing).join("\n  ");
         bail!("the snapshot would be incomplete, so nothing was written:\n  {missing}");
     }
     parts.retain(|part| !part.documents.is_empty());

@@ -5,6 +5,7 @@ use std::io::Write;
 
 use serde::Serialize;
 
+use super::check::NOT_EVALUATED;
 use crate::inputs::LoadedInputs;
 use crate::inputs::location::{PolicyOrigin, SourceLocation};
 use crate::inputs::policies::ActivePolicies;
@@ -14,7 +15,7 @@ use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::report::backups::{self, BackupPreview};
 use crate::report::formats::entry::verdict_text;
 use crate::report::formats::location::RepoRoot;
-use crate::report::formats::{Findings, ReportEntry};
+use crate::report::formats::{Finding, Findings, ReportEntry, Severity};
 use crate::report::{self, CheckReport, Summary, VERSION, footer};
 use crate::terminal::style::Paint;
 
@@ -32,6 +33,7 @@ struct FullReport {
     #[serde(flatten)]
     report: CheckReport,
     unrendered: Vec<Unrendered>,
+    remarks: Vec<String>,
 }
 
 /// All output of one invocation.
@@ -45,6 +47,8 @@ pub(super) struct CheckOutput {
     pub(super) loaded: LoadedInputs,
     pub(super) rules: ActivePolicies,
     pub(super) summary: Summary,
+    /// What the verdicts as a whole rest on, or leave out.
+    pub(super) remarks: Vec<String>,
 }
 
 impl CheckOutput {
@@ -81,7 +85,10 @@ impl CheckOutput {
             failures: self.loaded.failures,
             summary: self.summary,
         };
-        report::write(out, &FullReport { report, unrendered: self.unrendered })
+        report::write(
+            out,
+            &FullReport { report, unrendered: self.unrendered, remarks: self.remarks },
+        )
     }
 
     /// Converts the results to `Findings` for the CI output formats.
@@ -93,13 +100,22 @@ impl CheckOutput {
         };
         let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
         let unprotected: BTreeMap<_, _> = unprotected.collect();
-        let judged = self.judged.iter().map(|LocatedVerdict { source, verdict, .. }| {
+        let judged = self.judged.iter().map(|LocatedVerdict { source, verdict, lacks_pods }| {
             let location = (source.file.clone(), source.line);
             let positions = self.loaded.places.get(&location);
-            let entry = ReportEntry {
+            let mut entry = ReportEntry {
                 text: verdict_text(verdict, &self.exempt),
                 ..ReportEntry::from_verdict(&tree, source, positions, verdict)
             };
+            if *lacks_pods && verdict.warnings.iter().any(|warning| warning == NOT_EVALUATED) {
+                let location = entry.place.clone();
+                entry.findings.push(Finding::new(
+                    "NotEvaluated",
+                    Severity::Warning,
+                    location,
+                    NOT_EVALUATED,
+                ));
+            }
             match unprotected.get(&key(source, &verdict.subject.name)) {
                 Some(database) => entry.without_backups(database),
                 None => entry,
@@ -123,7 +139,7 @@ impl CheckOutput {
             command: self.command,
             entries,
             counts: counts_line(&self.summary, self.unrendered.len()),
-            remarks: vec![self.policies_line()],
+            remarks: [self.policies_line()].into_iter().chain(self.remarks.clone()).collect(),
             docs,
         }
     }
@@ -143,6 +159,9 @@ impl CheckOutput {
         }
         footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;
         writeln!(out, "{}", self.policies_line())?;
+        for remark in &self.remarks {
+            writeln!(out, "{remark}")?;
+        }
         footer::write_not_judged(out, "not judged", &self.summary.not_judged)?;
         writeln!(out, "{}", counts_line(&self.summary, self.unrendered.len()))?;
         Ok(())

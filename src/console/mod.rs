@@ -111,7 +111,7 @@ fn serve_clusters(
 
 impl HasInputs for UiArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs::of_cluster(&mut self.cluster, None)
+        Inputs { as_of: Some(&mut self.now), ..Inputs::of_cluster(&mut self.cluster, None) }
     }
 }
 

@@ -134,7 +134,8 @@ fn cluster_header(source: &Source, snapshot: &Snapshot) -> Value {
     json!({
         "now": snapshot.now, "source": source.name, "example": !source.examples.is_empty(),
         "live": source.access().is_some(), "stopAuthors": stop_authors(snapshot.stops.iter()),
-        "problems": snapshot.problems, "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
+        "problems": snapshot.problems, "denialsKnown": !snapshot.records.lacks_denials(),
+        "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
         "enforcement": enforcement, "webhook": source.access().is_some().then_some(webhook),
         "team": snapshot.team, "allowed": source.allowed_actions(),
     })

@@ -20,7 +20,7 @@ use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::location::PolicyOrigin;
 use crate::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
-use crate::inputs::records::{RecordParser, Records, not_installed};
+use crate::inputs::records::{NO_HISTORY, RecordParser, Records, not_installed};
 use crate::inputs::team;
 use crate::inventory::Origin;
 use crate::k8s::dynamic::DynamicClient;
@@ -311,6 +311,9 @@ impl Source {
         let stops = read_stops(&own);
         let mut records = self.parser.lock().unwrap_or_else(PoisonError::into_inner).parse(own);
         problems.extend(records.gaps.iter().map(|it| (ProblemKind::Unreadable, it.clone())));
+        if matches!(self.data, Data::World { .. }) && records.pages.is_empty() {
+            records.gaps.push(NO_HISTORY.to_owned());
+        }
         if let Some(team) = &self.team {
             problems.extend(team.complete(&mut view, &mut records).err());
         }

@@ -25,9 +25,9 @@ use crate::k8s::view::ViewSource;
 use crate::object::Object;
 use crate::policy::spec::BlastRadiusPolicyStatus;
 use crate::policy::spec::condition::Condition;
-use crate::policy::spec::exemption::{Exemption, ExemptionState};
+use crate::policy::spec::exemption::{ExemptionSpec, ExemptionState};
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
-use crate::policy::{PolicySet, lint};
+use crate::policy::{self, PolicySet, lint};
 
 /// Interval between passes while no policy or exemption changes. A pass only reads the cache.
 const RECONCILE_INTERVAL: Duration = Duration::from_secs(15);
@@ -152,10 +152,10 @@ impl StatusReconciler {
         view: &View,
         now: Timestamp,
     ) -> Result<(), ApiError> {
-        let exemption = serde_json::from_value::<Exemption>(object.value().clone());
-        let exemption = exemption.map_err(|error| ApiError::Unavailable(error.to_string()))?;
-        let before = exemption.status.as_ref().and_then(|it| it.state);
-        let state = exemption_state(&exemption, now);
+        let spec = policy::read::<ExemptionSpec>(object);
+        let spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+        let before = serde_json::from_value(object.value()["status"]["state"].clone()).ok();
+        let state = exemption_state(&spec, now);
         let warnings = exemption_warnings(object, view);
         if before == Some(state) && warnings == stored_warnings(object) {
             return Ok(());
@@ -290,9 +290,9 @@ fn exemption_warnings(exemption: &Object, view: &View) -> Value {
     json!(Some(messages).filter(|it| !it.is_empty()))
 }
 
-fn exemption_state(exemption: &Exemption, now: Timestamp) -> ExemptionState {
-    let from = exemption.spec.from.0;
-    let until = exemption.spec.until.0;
+fn exemption_state(spec: &ExemptionSpec, now: Timestamp) -> ExemptionState {
+    let from = spec.from.0;
+    let until = spec.until.0;
     match () {
         () if now < from => ExemptionState::Pending,
         () if now < until => ExemptionState::Active,
@@ -379,8 +379,9 @@ mod tests {
             "metadata": {"name": "e"}, "spec": {"reason": "drill", "approvedBy": "dba", "policies": ["p"],
                 "permits": ["NoTarget"], "objects": {"kinds": ["PodChaos"]},
                 "from": "2026-10-01T09:00:00Z", "until": "2026-10-01T11:00:00Z"}});
-        let exemption: Exemption = serde_json::from_value(value).unwrap();
-        let at = |text: &str| exemption_state(&exemption, text.parse().unwrap());
+        let exemption: crate::policy::spec::exemption::Exemption =
+            serde_json::from_value(value).unwrap();
+        let at = |text: &str| exemption_state(&exemption.spec, text.parse().unwrap());
         assert_eq!(at("2026-10-01T08:59:59Z"), ExemptionState::Pending);
         assert_eq!(at("2026-10-01T09:00:00Z"), ExemptionState::Active);
         assert_eq!(at("2026-10-01T11:00:00Z"), ExemptionState::Expired);

@@ -9,6 +9,9 @@ use crate::policy::{Enforcement, Policy, PolicySet};
 
 pub(super) const VIEWER: &str = "list what the ClusterRole firebreak-viewer allows";
 
+const STARTER: &str = "draft policies with `firebreak init policy --context > policy.yaml`, and follow the steps in that file";
+const LIMIT_DATABASES: &str = "apply the policy for databases that `firebreak init policy --context` drafts, with `enforcement: Deny`";
+
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
     let mut findings: Vec<Finding> = emergency_stops(observed).collect();
     let set = watch::policies(&observed.cluster);
@@ -29,6 +32,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
         return findings;
     }
     findings.extend(set.policies().iter().map(|it| policy(it, observed, inventory)));
+    findings.extend(only_reported(&set, inventory));
     findings.extend((!set.is_empty()).then(|| teams(&set)));
     let before = findings.len();
     for (_, group) in inventory.groups() {
@@ -38,8 +42,47 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     if findings.len() == before {
         let none = Check::Databases.finding(Status::Note, "no database was found");
         findings.push(none.fix("if there is one, annotate it as in docs/databases.md"));
+        findings.extend(future_databases(&set));
     }
     findings
+}
+
+/// Warns if policies deny, but none would protect the first database.
+fn future_databases(set: &PolicySet) -> Option<Finding> {
+    let denying = || set.policies().iter().filter(|policy| denies(policy));
+    let message = "no policy that denies has database limits, so chaos may hit the primary of a database that is added later";
+    (denying().next().is_some() && !denying().any(Policy::has_database_limits))
+        .then(|| Check::Databases.finding(Status::Warning, message).fix(LIMIT_DATABASES))
+}
+
+/// Says how much is covered only by policies that deny nothing.
+fn only_reported(set: &PolicySet, inventory: &Inventory) -> Option<Finding> {
+    let (denying, lenient): (Vec<&Policy>, Vec<_>) =
+        set.policies().iter().partition(|policy| denies(policy));
+    let covers = |policies: &[&Policy], group: &Group| {
+        policies.iter().any(|policy| policy.protects.covers(group, &[], inventory))
+    };
+    let groups = inventory.groups().map(|(_, group)| group);
+    let open = groups.filter(|group| covers(&lenient, group) && !covers(&denying, group));
+    let (databases, workloads): (Vec<_>, Vec<_>) = open.partition(|group| group.database.is_some());
+    let status = if databases.is_empty() && workloads.is_empty() && !denying.is_empty() {
+        Status::Note
+    } else {
+        Status::Warning
+    };
+    let extent = match (denying.len(), lenient.len()) {
+        (_, 0) => return None,
+        (0, _) => "no policy denies chaos".to_owned(),
+        (_, count) => format!("{count} of {} policies deny nothing", set.policies().len()),
+    };
+    let message = format!(
+        "{extent}: violations on {} and {} are only reported",
+        counted(databases.len(), "database"),
+        counted(workloads.len(), "other workload")
+    );
+    let names = lenient.iter().map(|policy| format!("{} ({:?})", policy.name, policy.enforcement));
+    let fix = "set `enforcement: Deny` once `firebreak denials --audit --context` lists nothing that you want to allow";
+    Some(Check::Policies.finding(status, message).details(names).fix(fix))
 }
 
 fn emergency_stops(observed: &Observation) -> impl Iterator<Item = Finding> {
@@ -71,17 +114,13 @@ fn policy_set(set: &PolicySet) -> Option<Finding> {
     if set.is_empty() {
         let none = check
             .finding(Status::Problem, "there is no BlastRadiusPolicy, so all chaos is admitted");
-        Some(none.fix("kubectl apply --filename policies/default.yaml"))
+        Some(none.fix(STARTER))
     } else if !set.broken().is_empty() {
         let invalid = check.finding(Status::Problem, "a policy is invalid, so all chaos is denied");
         let problems = set.broken().iter().map(ToString::to_string);
         Some(invalid.details(problems).fix("correct or delete the policy"))
-    } else if set.policies().iter().any(denies) {
-        None
     } else {
-        let lenient =
-            check.finding(Status::Warning, "no policy denies chaos; violations are only reported");
-        Some(lenient.fix("set `enforcement: Deny` in a policy"))
+        None
     }
 }
 
@@ -99,13 +138,15 @@ fn policy(policy: &Policy, observed: &Observation, inventory: &Inventory) -> Fin
     let object = objects.find(|it| it.reference().name == policy.name);
     let conditions = object.and_then(|it| it.value().pointer("/spec/matchConditions/0"));
     let message = format!(
-        "{title} protects {} and {}{}",
+        "{title} {} {} and {}{}",
+        if denies(policy) { "protects" } else { "only reports on" },
         counted(databases.len(), "database"),
         counted(workloads.len(), "other workload"),
         conditions.map_or("", |_| ", where its match conditions hold"),
     );
     let names = databases.iter().chain(&workloads).map(ToString::to_string);
-    Check::Policies.finding(Status::Ok, message).details(names)
+    let status = if denies(policy) { Status::Ok } else { Status::Note };
+    Check::Policies.finding(status, message).details(names)
 }
 
 fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inventory) -> Finding {
@@ -118,14 +159,20 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
     );
     let protecting =
         set.policies().iter().filter(|it| denies(it) && it.protects.covers(group, &[], inventory));
-    let protecting: Vec<&str> = protecting.map(|it| it.name.as_str()).collect();
+    let protecting: Vec<&Policy> = protecting.collect();
+    let names = protecting.iter().map(|policy| policy.name.as_str()).collect::<Vec<_>>().join(", ");
     let mut finding = Check::Databases.finding(Status::Ok, message);
     let mut fixes = Vec::new();
     if protecting.is_empty() {
         finding.details.push("no policy with `enforcement: Deny` protects it".to_owned());
-        fixes.push("apply policies/default.yaml, or widen spec.protects of a policy".to_owned());
+        fixes.push(format!("{LIMIT_DATABASES}, or widen spec.protects of a policy"));
+    } else if protecting.iter().any(|policy| policy.limits_databases()) {
+        finding.details.push(format!("protected by {names}"));
     } else {
-        finding.details.push(format!("protected by {}", protecting.join(", ")));
+        finding.details.push(format!(
+            "no database limit covers it: {names} would let chaos hit its primary and its quorum"
+        ));
+        fixes.push(LIMIT_DATABASES.to_owned());
     }
     finding.details.extend(database.warning.clone());
     if let Some(doubt) = &database.doubt {
@@ -218,7 +265,11 @@ mod tests {
     fn database_is_shown_with_its_primary_and_policies() {
         let with =
             |roles, spec| Observation::with(postgres(roles).into_iter().chain([policy(&spec)]));
-        let protected = with(["replica", "primary"], json!({}));
+        let unlimited = with(["replica", "primary"], json!({}));
+        unlimited.assert_finds(Check::Databases, Status::Warning, "no database limit covers it");
+        let without_database = Observation::with([policy(&json!({}))]);
+        without_database.assert_finds(Check::Databases, Status::Warning, "that is added later");
+        let protected = with(["replica", "primary"], json!({"limits": {"database": {}}}));
         protected.assert_finds(
             Check::Databases,
             Status::Ok,

@@ -170,7 +170,8 @@ mod tests {
 
     #[test]
     fn default_installation_with_a_policy_has_only_notes() {
-        let findings = diagnose(&Observation::with([policy(&json!({}))]));
+        let starter = policy(&json!({"limits": {"database": {}}}));
+        let findings = diagnose(&Observation::with([starter]));
         let is_harmless = |it: &Finding| [Status::Ok, Status::Note].contains(&it.status);
         assert!(findings.iter().all(is_harmless), "{findings:#?}");
     }

@@ -17,7 +17,7 @@ use crate::run::sanctioned::is_restore_drill;
 use crate::supervise::stop::shell_quote;
 
 const ENABLE_RUNS: &str =
-    "set the chart value runs.enabled=true, or `kubectl apply --filename manifests/runs.yaml`";
+    "add each namespace with experiments to the chart value runs.enabledIn; see docs/install.md";
 /// Ports of PostgreSQL and MySQL.
 const SQL_PORTS: [u32; 2] = [5432, 3306];
 
@@ -117,7 +117,9 @@ fn runs(observed: &Observation, granted: &Granted, inventory: &Inventory) -> Fin
     let check = Check::Runs;
     let missing = missing(granted, Purpose::Runs);
     if missing.is_empty() {
-        return check.finding(Status::Ok, "firebreak may inject faults in all namespaces");
+        let message = "firebreak may inject faults in all namespaces, so its token gives full control of the cluster";
+        let fix = "unless runs have to cordon or drain nodes, list their namespaces in the chart value runs.enabledIn, and set runs.enabled=false";
+        return check.finding(Status::Warning, message).fix(fix);
     }
     let mut granted_for_runs =
         granted.iter().filter(|(access, allowed)| access.purpose == Purpose::Runs && **allowed);
@@ -183,7 +185,7 @@ fn restores(granted: &Granted) -> Option<Finding> {
     if missing.is_empty() {
         return Some(Check::Runs.finding(Status::Ok, "firebreak may run every restore drill"));
     }
-    let fix = "add the namespace to the chart value runs.restoreNamespaces, or bind the ClusterRole firebreak-restores in it";
+    let fix = "add the namespace to the chart value runs.enabledIn, or bind the ClusterRole firebreak-restores in it";
     let unbound = Check::Runs.finding(Status::Problem, "restore drills cannot run");
     Some(unbound.details(missing).fix(fix))
 }
@@ -204,7 +206,8 @@ fn secrets(observed: &Observation, granted: &Granted) -> Option<Finding> {
                 .finding(Status::Ok, "firebreak may read the credentials that probes name"),
         );
     }
-    let fix = "add the namespace to the chart value runs.probeNamespaces, or apply manifests/probes.yaml in it";
+    let fix =
+        "add the namespace to the chart value runs.enabledIn, or apply manifests/probes.yaml in it";
     let unreadable = Check::Probes
         .finding(Status::Problem, "firebreak may not read credentials that probes name");
     Some(unreadable.details(missing).fix(fix))
@@ -292,7 +295,7 @@ mod tests {
     #[test]
     fn experiments_need_the_binding_and_their_secrets() {
         let mut observed = Observation::with([]);
-        observed.assert_finds(Check::Runs, Status::Note, "runs.enabled");
+        observed.assert_finds(Check::Runs, Status::Note, "runs.enabledIn");
         let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
             "metadata": {"namespace": "shop", "name": "drill"},
             "spec": {"recovery": {"probes": [{"sql": {"credentialsSecret": "app"}}]}}});
@@ -302,7 +305,7 @@ mod tests {
         observed.experiments = Ok(experiments);
         observed.assert_finds(Check::Runs, Status::Problem, "1 SanctionedExperiment cannot run");
         set(&mut observed, Purpose::Runs, true);
-        observed.assert_finds(Check::Runs, Status::Ok, "all namespaces");
+        observed.assert_finds(Check::Runs, Status::Warning, "all namespaces");
         observed.assert_finds(Check::Probes, Status::Problem, "cannot get secrets shop/app");
         set(&mut observed, Purpose::Probes, true);
         observed.assert_finds(Check::Probes, Status::Ok, "may read");

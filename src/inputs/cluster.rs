@@ -147,7 +147,20 @@ impl ClusterArgs {
         if let Some(cause) = inventory.unavailable().or(invalid) {
             bail!("failed to read the cluster: {cause}");
         }
+        self.require_workloads(&inventory)?;
         Ok(inventory)
+    }
+
+    /// Fails for a world that has nothing to look at. Every real cluster has workloads.
+    pub(crate) fn require_workloads(&self, inventory: &Inventory) -> anyhow::Result<()> {
+        let is_empty = inventory.groups().len() == 0 && inventory.empty_workloads().is_empty();
+        if is_empty && !self.world.is_empty() {
+            bail!(
+                "{} has no pod, workload or database, expected a snapshot or a repository with some",
+                self.world.join(", ")
+            );
+        }
+        Ok(())
     }
 }
 

@@ -17,7 +17,7 @@ use super::cluster::is_cluster_state_kind;
 use super::location::{InputFailure, SourceLocation};
 use super::lookup::NoResponse;
 use super::policies::{ReadOptions, WorldPolicies};
-use super::team;
+use super::{list_errors, team};
 use crate::fault;
 use crate::inventory::{ClusterCache, PERSISTENT_VOLUME, RESTORE_TEST};
 use crate::k8s::client::{ClientOptions, ConfigSource, client, config, context_configs};
@@ -26,7 +26,6 @@ use crate::k8s::watch::{ListedKind, ServedKind, namespaced_client, read_with_pro
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{did_you_mean, nearest};
-use crate::terminal::sanitize::print_diagnostic;
 
 pub use crate::compat::cli_paths::cli_inputs_live::*;
 
@@ -141,7 +140,10 @@ impl LiveClusterArgs {
             |it: &ServedKind| options.with_policies || is_cluster_state_kind(&it.group, &it.kind);
         let put = |list: &mut ClusterCache, object| list.put(object);
         let mut state = LiveClusterState::default();
-        for ListedKind { served, objects } in self.lists_for(options.profiles, is_wanted, put)? {
+        let lists = self.lists_for(options.profiles, is_wanted, put)?;
+        let kinds = lists.len();
+        let mut errors = Vec::new();
+        for ListedKind { served, objects } in lists {
             let group = served.group.as_str();
             let kind = served.kind.as_str();
             match objects {
@@ -157,9 +159,7 @@ impl LiveClusterArgs {
                     state.cluster.set_list_error(group, kind, Some(reason));
                 }
                 Err(reason) => {
-                    print_diagnostic(&format!(
-                        "{reason}; verdicts assume the worst case for this kind"
-                    ));
+                    errors.push(reason.clone());
                     if (group, kind) == (GROUP, POLICY) {
                         state.permitted.untold = Some(reason.clone());
                     }
@@ -167,6 +167,7 @@ impl LiveClusterArgs {
                 }
             }
         }
+        list_errors::report(errors, kinds)?;
         for profile in options.profiles {
             state.cluster.put_borrowed(profile);
         }

@@ -11,6 +11,10 @@ use kube::core::NamespaceResourceScope;
 use kube::{Api, Client, Resource, ResourceExt as _};
 use serde::de::DeserializeOwned;
 
+use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::object::{Object, ObjectRef};
+use crate::policy::{did_you_mean, nearest};
+
 pub use crate::compat::cli_paths::cli_lookup::*;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -184,6 +188,34 @@ fn distance(wanted: &str, other: &str) -> Option<usize> {
     let is_substring = length > 2 && (other.contains(wanted) || wanted.contains(other));
     let distance = strsim::osa_distance(wanted, other);
     (is_substring || distance <= length.div_ceil(3)).then_some(distance)
+}
+
+/// Lists a cluster-scoped kind to explain an empty answer, and fails if no object has this name.
+/// Returns the objects, or `None` if the user may not list them.
+pub(crate) async fn require_name(
+    client: &Client,
+    kind: &ObjectRef,
+    noun: &str,
+    name: Option<&str>,
+) -> anyhow::Result<Option<Vec<Object>>> {
+    let listed = DynamicClient::new(client.clone()).list(kind, "", Consistency::Cached).await;
+    let Ok(objects) = listed else { return Ok(None) };
+    let names = || objects.iter().map(|object| object.reference().name.as_str());
+    if let Some(name) = name.filter(|name| names().all(|other| other != *name)) {
+        bail!(NotFound(format!(
+            "{noun} {name:?} not found{}",
+            did_you_mean(nearest(name, names()))
+        )));
+    }
+    Ok(Some(objects))
+}
+
+/// Fails if a namespace is known not to exist.
+pub(crate) async fn require_namespace(client: &Client, name: Option<&str>) -> anyhow::Result<()> {
+    if name.is_some() {
+        require_name(client, &kind_ref("", "v1", "Namespace", ""), "namespace", name).await?;
+    }
+    Ok(())
 }
 
 /// Lists a kind in all namespaces, falling back to `namespace`. Returns an empty list if both fail,

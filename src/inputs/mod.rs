@@ -23,6 +23,8 @@ pub mod examples;
 pub mod lookup;
 pub mod windows;
 pub(crate) mod team;
+pub(crate) mod time;
+pub(crate) mod list_errors;
 pub(crate) mod records;
 pub(crate) mod webhook_state;
 
@@ -63,7 +65,8 @@ pub struct InputArgs {
     /// context when reading a live cluster, as with kubectl, and to `default` otherwise
     #[arg(long, short)]
     pub namespace: Option<String>,
-    /// Time at which to judge, in RFC 3339 format. Defaults to the current time
+    /// Time at which to judge, in RFC 3339 format. Defaults to the current time. Without it, files are
+    /// checked as of their snapshot, and without windows
     #[arg(long)]
     pub now: Option<Timestamp>,
 }

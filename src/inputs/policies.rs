@@ -7,7 +7,7 @@ use super::DEFAULT_POLICIES;
 use super::location::PolicyOrigin;
 use super::manifest::{ManifestReader, ManifestSet};
 use super::policy_files::{PolicyFiles, valid_profiles};
-use crate::admit::configuration::unknown_kind;
+use crate::admit::configuration::{has_wrong_group, unknown_kind};
 use crate::backup::{self, Defaults};
 use crate::inventory::Inventory;
 use crate::object::Object;
@@ -203,11 +203,11 @@ fn into_objects(manifest_set: ManifestSet) -> anyhow::Result<Vec<Object>> {
 }
 
 /// Whether other objects are judged by this one. An unknown kind in firebreak's API group is
-/// assumed to be meant as a policy.
+/// assumed to be meant as a policy, and so is one of its kinds in a misspelt group.
 #[must_use]
 pub fn is_policy_kind(object: &Object) -> bool {
     let it = object.reference();
-    it.group == GROUP && !OTHER_KINDS.contains(&it.kind.as_str())
+    it.group == GROUP && !OTHER_KINDS.contains(&it.kind.as_str()) || has_wrong_group(object)
 }
 
 fn compile(objects: &[Object]) -> anyhow::Result<PolicySet> {

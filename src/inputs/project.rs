@@ -4,6 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, anyhow, bail, ensure};
+use jiff::Timestamp;
 use serde_json::Value;
 
 use super::InputArgs;
@@ -16,7 +17,7 @@ use crate::terminal::sanitize::print_diagnostic;
 use crate::yaml::{self, Document};
 
 const FILE_NAMES: [&str; 2] = [".firebreak.yaml", ".firebreak.yml"];
-const KEYS: [&str; 10] = [
+const KEYS: [&str; 11] = [
     "paths",
     "world",
     "policies",
@@ -24,6 +25,7 @@ const KEYS: [&str; 10] = [
     "values",
     "release",
     "namespace",
+    "now",
     "requireWorld",
     "requireRendered",
     "contexts",
@@ -53,6 +55,7 @@ pub(crate) struct Project {
     values: Vec<String>,
     release: Option<String>,
     namespace: Option<String>,
+    now: Option<Timestamp>,
     pub(crate) require_world: bool,
     require_rendered: bool,
     /// The kubeconfig contexts of the fleet.
@@ -69,6 +72,10 @@ pub(crate) struct Inputs<'a> {
     pub(crate) live: Option<&'a mut LiveClusterArgs>,
     pub(crate) namespace: Option<&'a mut Option<String>>,
     pub(crate) repository: Option<&'a mut RepositoryArgs>,
+    /// The time of a command that judges objects.
+    pub(crate) now: Option<&'a mut Option<Timestamp>>,
+    /// The time of a command that describes a cluster. It defaults to that of a snapshot.
+    pub(crate) as_of: Option<&'a mut Option<Timestamp>>,
     /// Whether the command makes no sense without paths.
     pub(crate) needs_paths: bool,
     /// Whether the command makes no sense without a cluster.
@@ -83,6 +90,20 @@ impl<'a> Inputs<'a> {
         Self { live: Some(live), ..Self::default() }
     }
 
+    /// Supplies the time for files. A live cluster is always as it is now.
+    fn fill_time(&mut self, of_project: Option<Timestamp>) {
+        let Some(cluster) = self.cluster.as_deref().filter(|cluster| cluster.live.is_unnamed())
+        else {
+            return;
+        };
+        if let Some(now) = self.now.as_deref_mut() {
+            *now = now.or(of_project);
+        }
+        if let Some(as_of) = self.as_of.as_deref_mut() {
+            *as_of = as_of.or_else(|| cluster.snapshot_time());
+        }
+    }
+
     pub(super) fn into_live(self) -> Option<&'a mut LiveClusterArgs> {
         self.cluster.map(|cluster| &mut cluster.live).or(self.live)
     }
@@ -92,6 +113,7 @@ impl<'a> Inputs<'a> {
         Self {
             cluster: Some(&mut inputs.meant),
             namespace: Some(&mut inputs.namespace),
+            now: Some(&mut inputs.now),
             repository: Some(repository),
             ..Self::default()
         }
@@ -196,13 +218,13 @@ impl Project {
     ///
     /// # Errors
     /// Fails if the command needs paths, and there are none even then.
-    pub(crate) fn fill(self, inputs: Inputs<'_>) -> anyhow::Result<()> {
+    pub(crate) fn fill(self, mut inputs: Inputs<'_>) -> anyhow::Result<()> {
         fn fill<T: From<String>>(given: &mut Vec<T>, default: Vec<String>) {
             if given.is_empty() {
                 given.extend(default.into_iter().map(T::from));
             }
         }
-        if let Some(cluster) = inputs.cluster
+        if let Some(cluster) = inputs.cluster.as_deref_mut()
             && cluster.world.is_empty()
             && cluster.live.is_unnamed()
         {
@@ -222,6 +244,7 @@ impl Project {
                 cluster.default_to_current_context();
             }
         }
+        inputs.fill_time(self.now);
         if let Some(policies) = inputs.policies {
             fill(policies, self.policies);
         }
@@ -296,6 +319,10 @@ impl Project {
             "contexts" => self.contexts = strings(value)?,
             "release" => self.release = Some(string()?),
             "namespace" => self.namespace = Some(string()?),
+            "now" => {
+                let expected = |_| format!("{value}, expected a time such as 2026-11-24T10:00:00Z");
+                self.now = Some(string()?.parse().map_err(expected)?);
+            }
             "requireWorld" => self.require_world = boolean()?,
             "requireRendered" => self.require_rendered = boolean()?,
             _ => {

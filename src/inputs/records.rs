@@ -23,6 +23,10 @@ use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::history::{DenialRecord, HistoryPageSpec, ReportedRun};
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 
+/// The gap in a world without HistoryPages, such as any snapshot.
+pub(crate) const NO_HISTORY: &str =
+    "the files have no HistoryPages, so denials are unknown; specify --context for a live cluster";
+
 /// Number of objects in one response to a list.
 const LIST_LIMIT: u32 = 250;
 
@@ -136,37 +140,50 @@ impl Records {
                 let it = it.reference();
                 namespace.is_empty() || it.namespace.is_empty() || it.namespace == namespace
             });
-            return Ok(RecordParser::default().parse(objects.map(Arc::new)));
+            let mut records = RecordParser::default().parse(objects.map(Arc::new));
+            if kinds.contains(&HISTORY_PAGE) && records.pages.is_empty() {
+                records.gaps.push(NO_HISTORY.to_owned());
+            }
+            return Ok(records);
         }
         cluster.live.try_with_client(async |client| {
-            let mut objects = Vec::new();
-            let mut gaps = Vec::new();
-let mut from_events = None;
-for kind in kinds {
-                let namespace = if *kind == HISTORY_PAGE { "" } else { namespace };
-let listed = list(&client, kind, namespace).await;
-if let (HISTORY_PAGE, Some(namespace), Err(error)) = (*kind, cluster.live.team(), &listed)
-    && has_status(error, &[403])
-    && let Ok(page) = team::denials(&client, namespace).await
-{
-    from_events = Some(Arc::new(page));
-    gaps.push(format!("in namespace {namespace}, {}", team::HISTORY_GAP));
-    continue;
-}
-match listed {
-                    Ok(listed) => objects.extend(listed),
-                    Err(error) if has_status(&error, &[403]) => gaps.push(format!(
-                        "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console, or pass your own --namespace"
-                    )),
-                    Err(error) if has_status(&error, &[404]) => gaps.push(not_installed(kind)),
-                    Err(error) => return Err(error),
-                }
-            }
-            let mut records = RecordParser::default().parse(objects);
-records.pages.extend(from_events);
-records.gaps.append(&mut gaps);
-            Ok(records)
+            Box::pin(Self::read_live(&client, kinds, namespace, cluster.live.team())).await
         })
+    }
+
+    async fn read_live(
+        client: &Client,
+        kinds: &[&str],
+        namespace: &str,
+        team: Option<&str>,
+    ) -> anyhow::Result<Self> {
+        let mut objects = Vec::new();
+        let mut gaps = Vec::new();
+        let mut from_events = None;
+        for kind in kinds {
+            let namespace = if *kind == HISTORY_PAGE { "" } else { namespace };
+            let listed = list(client, kind, namespace).await;
+            if let (HISTORY_PAGE, Some(namespace), Err(error)) = (*kind, team, &listed)
+                && has_status(error, &[403])
+                && let Ok(page) = team::denials(client, namespace).await
+            {
+                from_events = Some(Arc::new(page));
+                gaps.push(format!("in namespace {namespace}, {}", team::HISTORY_GAP));
+                continue;
+            }
+            match listed {
+                Ok(listed) => objects.extend(listed),
+                Err(error) if has_status(&error, &[403]) => gaps.push(format!(
+                    "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console, or pass your own --namespace"
+                )),
+                Err(error) if has_status(&error, &[404]) => gaps.push(not_installed(kind)),
+                Err(error) => return Err(error),
+            }
+        }
+        let mut records = RecordParser::default().parse(objects);
+        records.pages.extend(from_events);
+        records.gaps.append(&mut gaps);
+        Ok(records)
     }
 
     /// Returns all runs other than dry runs, newest first, each with its details if it still exists.
@@ -204,6 +221,11 @@ records.gaps.append(&mut gaps);
         all.sort_by_key(|it| Reverse(it.last));
         let pages = self.pages.iter().filter(|it| it.denials.iter().any(is_recent));
         (all, pages.map(|it| it.dropped).fold(0, u64::saturating_add))
+    }
+
+    /// Whether nothing is known about denials, because the history was not read.
+    pub(crate) fn lacks_denials(&self) -> bool {
+        self.pages.is_empty() && !self.gaps.is_empty()
     }
 
     /// Returns the time of the oldest denial on record.

@@ -12,6 +12,9 @@ use crate::policy::spec::{GROUP, POLICY, VERSION};
 /// Name of the objects in the dry runs.
 pub(crate) const DRY_RUN_NAME: &str = "firebreak-doctor-dry-run";
 
+/// Warning for a cluster without firebreak's CRDs.
+pub(crate) const NOT_INSTALLED: &str = "firebreak is not installed in this cluster, so new chaos is not denied, and a GitOps sync can restart what was stopped";
+
 /// Result of a dry run that the webhook must deny.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum DryRun {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::{Group, Inventory};
-use crate::object::{Field, Object, escape_to_one_line};
+use crate::object::{Field, Object, ObjectRef, escape_to_one_line};
 use crate::selector::LabelSelector;
 use crate::selector_text::read_namespaces;
 
@@ -18,6 +18,8 @@ pub(crate) struct ActiveStop {
     namespaces: Option<LabelSelector>,
     /// `spec.scope.database`.
     database: Option<Value>,
+    /// `spec.scope.object`, which replaces the other fields.
+    object: Option<Value>,
 }
 
 /// A database or workload, which may be in the scope of a stop.
@@ -43,12 +45,32 @@ impl ActiveStop {
             reason: reason.unwrap_or_default().to_owned(),
             namespaces: namespaces.and_then(|it| read_namespaces(&it).ok()),
             database: database.filter(|it| it.is_object()).cloned(),
+            object: object
+                .at(&["spec", "scope", "object"])
+                .filter(|scope| scope.is_object())
+                .cloned(),
         }
     }
 
     /// Whether the stop has no scope.
     pub(crate) fn covers_everything(&self) -> bool {
-        self.namespaces.is_none() && self.database.is_none()
+        self.namespaces.is_none() && self.database.is_none() && self.object.is_none()
+    }
+
+    /// Whether it is about this chaos object. `None` unless its scope is one object.
+    pub(crate) fn names(&self, chaos: &ObjectRef) -> Option<bool> {
+        let object = self.object.as_ref()?;
+        let field = |key: &str| object[key].as_str().unwrap_or_default();
+        let (kind, group) = field("kind").split_once('.').unwrap_or((field("kind"), &chaos.group));
+        Some(
+            [kind, group, field("namespace"), field("name")]
+                == [&chaos.kind, &chaos.group, &chaos.namespace, &chaos.name],
+        )
+    }
+
+    /// Whether it stops nothing, and asks for its object to be restarted.
+    pub(crate) fn is_resume_request(&self) -> bool {
+        self.object.as_ref().is_some_and(|object| object["resume"] == true)
     }
 
     /// Whether a database or workload is in scope. Either side may omit the API group, and a stop
@@ -95,7 +117,8 @@ impl ActiveStop {
     /// Whether the selector matches a namespace, or the labels of that namespace are unknown.
     fn selects(&self, namespace: &str, inventory: &Inventory) -> bool {
         let known = self.namespaces.as_ref().zip(inventory.namespace(namespace));
-        known.is_none_or(|(selector, namespace)| selector.matches(&namespace.labels))
+        self.object.is_none()
+            && known.is_none_or(|(selector, namespace)| selector.matches(&namespace.labels))
     }
 }
 

@@ -66,6 +66,9 @@ pub(crate) fn is_in_scope(
     reading: &Reading,
     inventory: &Inventory,
 ) -> bool {
+    if let Some(is_named) = stop.names(object.reference()) {
+        return is_named && !stop.is_resume_request();
+    }
     if stop.covers_everything() || inventory.unavailable().is_some() {
         return true;
     }

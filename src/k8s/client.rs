@@ -10,6 +10,7 @@ use http::header::USER_AGENT;
 use kube::config::Kubeconfig;
 use kube::{Client, Config};
 
+use super::exec_plugin::ExecPlugin;
 use super::oidc::OidcProvider;
 use super::{kubeconfig, proxy};
 
@@ -64,11 +65,15 @@ pub async fn connect(access: &ClientOptions) -> anyhow::Result<Client> {
 pub fn client(config: Config, access: &ClientOptions) -> anyhow::Result<Client> {
     let server = config.cluster_url.clone();
     let mut config = configure(config, access);
+    let plugin = ExecPlugin::take_from(&mut config)?;
     let oidc = config.auth_info.auth_provider.take_if(|it| it.name == "oidc");
     let client = Client::try_from(config)
         .with_context(|| format!("failed to create a client for the API server at {server}"))?;
     let Some(oidc) = oidc else {
-        return Ok(client);
+        return Ok(match plugin {
+            Some(plugin) => plugin.authenticate(client),
+            None => client,
+        });
     };
     let provider = OidcProvider { settings: oidc.config, files: access.place.files() };
     Ok(provider.authenticate(client))

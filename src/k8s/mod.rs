@@ -4,7 +4,9 @@
 
 pub(crate) mod proxy;
 mod kubeconfig;
+mod bearer;
 mod oidc;
+mod exec_plugin;
 pub mod client;
 pub(crate) mod retry;
 pub(crate) mod strip_managed_fields;
@@ -21,6 +23,7 @@ pub(crate) mod events;
 pub(crate) mod stored_runs;
 pub(crate) mod history;
 pub(crate) mod chaos;
+pub(crate) mod resume;
 pub(crate) mod backup;
 pub(crate) mod run_target;
 

@@ -13,7 +13,7 @@ use anyhow::{Context as _, anyhow, bail};
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
-use http::{HeaderValue, Request, StatusCode, Uri};
+use http::{Request, StatusCode, Uri};
 use http_body_util::{BodyExt as _, Limited};
 use jiff::Timestamp;
 use kube::client::Body;
@@ -21,7 +21,7 @@ use kube::{Client, Config};
 use serde_json::Value;
 use tokio::sync::Mutex;
 
-use super::{kubeconfig, proxy};
+use super::{bearer, kubeconfig, proxy};
 
 /// A token that expires within this many seconds is refreshed.
 const EXPIRY_MARGIN_SECONDS: i64 = 10;
@@ -44,25 +44,17 @@ impl OidcProvider {
     /// Returns a client that adds a valid ID token to each request of `inner`.
     pub(super) fn authenticate(self, inner: Client) -> Client {
         let provider = Arc::new(self);
-        let namespace = inner.default_namespace().to_owned();
-        let service = tower::service_fn(move |mut request: Request<Body>| {
+        bearer::with_token(inner, move || {
             let provider = Arc::clone(&provider);
-            let inner = inner.clone();
-            async move {
-                let header = provider.authorization().await;
-                let header = header.map_err(|it| kube::Error::Service(format!("{it:#}").into()))?;
-                request.headers_mut().insert(AUTHORIZATION, header);
-                inner.send(request).await
-            }
-        });
-        Client::new(service, namespace)
+            Box::pin(async move { provider.token().await })
+        })
     }
 
     fn setting(&self, name: &str) -> &str {
         self.settings.get(name).map_or("", String::as_str)
     }
 
-    async fn authorization(&self) -> anyhow::Result<HeaderValue> {
+    async fn token(&self) -> anyhow::Result<String> {
         let initial = [ID_TOKEN, REFRESH_TOKEN].map(|it| self.setting(it).to_owned());
         let mut all = TOKENS.lock().await;
         let tokens = all.entry(initial.clone()).or_insert(initial);
@@ -77,9 +69,7 @@ impl OidcProvider {
             }
             *tokens = fresh;
         }
-        let mut header = HeaderValue::try_from(format!("Bearer {}", tokens[0]))?;
-        header.set_sensitive(true);
-        Ok(header)
+        Ok(tokens[0].clone())
     }
 
     /// Exchanges a refresh token for a new ID and refresh token.

@@ -233,6 +233,8 @@ fn stop_rules() -> Value {
         rule("chaosblade.io", &["chaosblades"], &["delete", "patch"]),
         rule("batch", &["cronjobs", "jobs"], &["patch"]),
         rule("networking.k8s.io", &["networkpolicies"], &["delete", "patch"]),
+        // This verb grants nothing. By it, the API server knows whose patches to confine.
+        rule(GROUP, &["experimentruns"], &["stop"]),
     ])
 }
 

@@ -49,13 +49,17 @@ pub(super) fn author_rules() -> Value {
     ])
 }
 
-/// The webhook checks the custom verb `approve`.
+/// The webhook checks the custom verb `approve` on runs. By that verb on experiments, the API server knows
+/// whose patches to confine to the approval.
 pub(super) fn approver_rules() -> Value {
-    team_rules(&[rule(GROUP, &["experimentruns"], &["approve", "patch"])])
+    let verbs = ["approve", "patch"];
+    team_rules(&[
+        rule(GROUP, &["experimentruns"], &verbs),
+        rule(GROUP, &["sanctionedexperiments"], &verbs),
+    ])
 }
 
-/// Rules for seeing all chaos and having the server stop it. They leave out `firebreak-stops`, with
-/// which a user could rewrite any CronJob.
+/// Rules for seeing all chaos and having the server stop it. They need no permission on chaos objects.
 pub(super) fn on_call_rules() -> Value {
     let mut rules = console_rules().as_array().cloned().unwrap_or_default();
     rules.extend([

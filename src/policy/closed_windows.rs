@@ -67,6 +67,7 @@ pub fn closed_windows(
     when: (Timestamp, Duration),
 ) -> Vec<ClosedWindow> {
     let (start, duration) = when;
+    let targets = [group];
     let group = inventory.group(group);
     let request = requester.request();
     let cause = "the chaos object has not been created yet";
@@ -91,7 +92,7 @@ pub fn closed_windows(
     let is_not_exempted = |it: &ClosedWindow| {
         let mut exemptions = policies.exemptions().iter();
         !exemptions.any(|by| {
-            !by.awaits_approval(&it.policy, policies)
+            !by.awaits_approval(&it.policy, &targets, policies, inventory)
                 && by.opens_window(&it.policy, it.reason, requester, start)
         })
     };

@@ -17,7 +17,7 @@ use super::spec::added::{
 };
 use super::spec::limits::Limits;
 use super::spec::{BlastRadiusPolicySpec, BreachAction, EXEMPTION, GROUP, POLICY, VERSION};
-use super::windows::PolicyWindows;
+use super::windows::{PolicyWindows, WindowTime};
 use crate::calendar::Windows;
 use crate::fault::{Accounts, ControllerTrust, Recognition};
 use crate::identity;
@@ -54,6 +54,7 @@ pub struct Policy {
     pub(super) active_limits: Vec<&'static Limit>,
     /// Allowed hours and blackouts.
     pub(super) windows: Option<PolicyWindows>,
+    pub(super) window_time: WindowTime,
     /// CEL rules and match conditions.
     pub(super) rules: Arc<CompiledRules>,
     /// Empty unless the enforcement is `Deny`.
@@ -64,6 +65,15 @@ pub struct Policy {
 }
 
 impl Policy {
+    /// Whether it limits what chaos may do to the primary and the quorum of a database.
+    pub(crate) fn limits_databases(&self) -> bool {
+        self.has_database_limits() || self.limits.protected
+    }
+
+    pub(crate) fn has_database_limits(&self) -> bool {
+        self.limits.database.is_some()
+    }
+
     /// Returns the blackouts, without those for the backups of databases.
     pub(crate) fn blackouts(&self) -> Option<&Windows> {
         let [_, blackouts] = self.windows.as_ref()?.parts();
@@ -215,6 +225,17 @@ impl PolicySet {
         }
     }
 
+    pub(crate) fn with_window_time(&self, window_time: WindowTime) -> Self {
+        let policies = self.policies.iter().map(|policy| Policy { window_time, ..policy.clone() });
+        Self { policies: Arc::new(policies.collect()), ..self.clone() }
+    }
+
+    /// Returns the set in which each Exemption starts and ends later by `shift`.
+    pub(crate) fn with_exemptions_shifted(&self, shift: jiff::SignedDuration) -> Self {
+        let exemptions = self.exemptions.iter().map(|exemption| exemption.shifted(shift));
+        Self { exemptions: Arc::new(exemptions.collect()), ..self.clone() }
+    }
+
     /// Returns the action that the policy of this name takes on a breach.
     pub(crate) fn on_breach(&self, policy: &str) -> BreachAction {
         let found = self.policies.iter().find(|it| it.name == policy);
@@ -315,6 +336,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         limits: spec.limits,
         active_limits: Vec::new(),
         windows,
+        window_time: WindowTime::Now,
         rules: Arc::new(rules),
         teams,
         drains,

@@ -2,15 +2,16 @@
 
 use std::time::Duration;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
-use super::PolicySet;
 use super::account::{matches_glob, matches_user};
 use super::context::starts_later;
 use super::read::read_added;
 use super::spec::GROUP;
 use super::spec::added::{ExemptionScope, ONLY};
 use super::spec::exemption::ExemptionSpec;
+use super::spec::values::ActionName;
+use super::{Policy, PolicySet};
 use super::{PolicyCase, ReasonCode, Requester, Violation, permit};
 use crate::blast::BlastRadius;
 use crate::fault::{Experiment, Lifetime};
@@ -113,15 +114,41 @@ impl Exemption {
     fn is_in_scope(&self, violation: &Violation, case: &PolicyCase<'_>) -> bool {
         let experiment = case.request.object.as_ref().and_then(experiment_of);
         self.only.experiment.as_deref().is_none_or(|name| Some(name) == experiment)
+            && self.only.actions.as_ref().is_none_or(|listed| {
+                let mut faults = case.experiment.faults.iter();
+                faults.all(|fault| listed.contains(&ActionName(fault.action)))
+            })
             && self.only.targets.as_ref().is_none_or(|listed| {
                 let targets = exemption_targets(violation, case.blast, case.inventory);
                 targets.iter().all(|target| listed.contains(target))
             })
     }
 
-    /// Whether the exemption counts for nothing under this policy until a second person approves it.
-    pub(super) fn awaits_approval(&self, policy: &str, policies: &PolicySet) -> bool {
-        !self.has_second_person && policies.second_person_for_exemptions(policy)
+    /// Whether the exemption counts for nothing under this policy and for these targets, until a second
+    /// person approves it.
+    pub(super) fn awaits_approval(
+        &self,
+        policy: &str,
+        targets: &[GroupId],
+        policies: &PolicySet,
+        inventory: &Inventory,
+    ) -> bool {
+        let covers = |guard: &Policy| {
+            let mut groups = targets.iter().map(|id| inventory.group(*id));
+            // Unknown targets may be anything.
+            targets.is_empty() || groups.any(|group| guard.protects.covers(group, &[], inventory))
+        };
+        !self.has_second_person
+            && policies.guarding_exemptions().any(|guard| guard.name == policy || covers(guard))
+    }
+
+    /// Returns a copy that starts and ends later by `shift`.
+    pub(super) fn shifted(&self, shift: SignedDuration) -> Self {
+        let mut copy = self.clone();
+        for time in [&mut copy.spec.from.0, &mut copy.spec.until.0] {
+            *time = time.checked_add(shift).unwrap_or(*time);
+        }
+        copy
     }
 
     pub(super) fn approval_hint(&self) -> String {
@@ -214,7 +241,9 @@ pub(super) fn lift(
     let matching: Vec<&Exemption> = matching.collect();
     let mut obstacle = None;
     for exemption in matching {
-        if exemption.awaits_approval(&violation.policy, policies) {
+        let reached = || case.blast.impacts.iter().map(|impact| impact.group).collect();
+        let targets: Vec<GroupId> = violation.group.map_or_else(reached, |group| vec![group]);
+        if exemption.awaits_approval(&violation.policy, &targets, policies, case.inventory) {
             obstacle = obstacle.or(Some((&exemption.name, exemption.approval_hint())));
             continue;
         }

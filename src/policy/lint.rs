@@ -55,11 +55,14 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     lints
 }
 
-/// Returns a lint if the policy selects nothing. The built-in policies are meant for any cluster,
-/// with or without the namespaces and databases that they name.
+/// Returns a lint if the policy selects nothing. The built-in policies, which `init policy` drafts
+/// under other names, are meant for any cluster, with or without the namespaces and databases that they name.
 fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
     let (field, problem) = policy.protects.unmatched(inventory)?;
-    let is_same = |it: &Policy| it.name == policy.name && it.protects == policy.protects;
+    let is_same = |built_in: &Policy| {
+        built_in.protects == policy.protects
+            && built_in.limits_databases() == policy.limits_databases()
+    };
     (!PolicySet::built_in().policies().iter().any(is_same)).then(|| Lint {
         field: format!("spec.protects.{field}"),
         message: format!("policy {} selects {problem}", policy.name),
@@ -69,10 +72,15 @@ fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
 fn unapproved(exemption: &super::Exemption, known: &[&PolicySet]) -> Option<Lint> {
     let name = &exemption.name;
     let spec = exemption.spec();
-    let waits = |policy: &&String| known.iter().any(|set| exemption.awaits_approval(policy, set));
-    let message = match spec.policies.iter().find(waits) {
-        Some(policy) => format!(
+    let guards = known.iter().flat_map(|set| set.guarding_exemptions());
+    let guard = guards.max_by_key(|guard| spec.policies.contains(&guard.name));
+    let message = match guard.filter(|_| !exemption.has_second_person) {
+        Some(Policy { name: policy, .. }) if spec.policies.contains(policy) => format!(
             "Exemption {name} lifts nothing under policy {policy} yet: {}",
+            exemption.approval_hint()
+        ),
+        Some(Policy { name: policy, .. }) => format!(
+            "Exemption {name} lifts nothing yet for the pods that policy {policy} protects: {}",
             exemption.approval_hint()
         ),
         None if spec.approved_by == super::NOT_APPROVED && !exemption.has_second_person => {

@@ -57,6 +57,7 @@ pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub(crate) use unlisted::has_unlisted_targets;
 pub(crate) use violation::COMPILATION;
 pub use violation::{EVERY_LIMIT, Enforcement, Violation};
+pub(crate) use windows::WindowTime;
 
 use jiff::Timestamp;
 

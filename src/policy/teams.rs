@@ -41,9 +41,7 @@ impl PolicySet {
 
     /// Whether approving a run needs the verb `approve` in addition to `patch`.
     pub(crate) fn needs_approve_verb(&self) -> bool {
-        self.is_incomplete()
-            || self.isolates_teams()
-            || self.with_second_person(Approvable::Runs).next().is_some()
+        self.is_incomplete() || self.isolates_teams() || self.guards_runs()
     }
 
     /// Returns the name of a policy under which a run on this target needs a second person.
@@ -57,9 +55,14 @@ impl PolicySet {
             .map(|policy| policy.name.as_str())
     }
 
-    /// Whether an Exemption from the policy of this name needs a second person.
-    pub(super) fn second_person_for_exemptions(&self, name: &str) -> bool {
-        self.with_second_person(Approvable::Exemptions).any(|policy| policy.name == name)
+    /// Whether any run may need a second person.
+    pub(crate) fn guards_runs(&self) -> bool {
+        self.with_second_person(Approvable::Runs).next().is_some()
+    }
+
+    /// Returns the policies under which Exemptions need a second person.
+    pub(super) fn guarding_exemptions(&self) -> impl Iterator<Item = &Policy> {
+        self.with_second_person(Approvable::Exemptions)
     }
 
     /// Returns the inventory without the backups and restores that isolation rules out.
@@ -68,7 +71,7 @@ impl PolicySet {
     }
 
     /// Whether the namespace `target` is isolated from the namespace `source`.
-    fn excludes(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
+    pub(crate) fn excludes(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
         let mut trusted =
             self.teams_of(target, inventory).flat_map(|teams| &teams.trusted_namespaces);
         target != source

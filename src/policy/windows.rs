@@ -3,11 +3,12 @@
 
 use std::time::Duration;
 
+use jiff::Timestamp;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 
-use super::ReasonCode;
 use super::spec::windows::{BlackoutSpec, Day, Hours, WindowsSpec};
+use super::{PolicySet, ReasonCode};
 use crate::calendar::{
     AllowedHours, Blackout, BlackoutPeriod, ClosedReason, Dialect, Schedule, WindowError, Windows,
     zone,
@@ -17,6 +18,33 @@ use crate::object::{Field, Unreadable};
 
 /// Assumed duration of a backup if the policy does not set one.
 const DEFAULT_BACKUP_DURATION: Duration = Duration::from_hours(1);
+
+/// The time at which the windows of a policy are judged.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum WindowTime {
+    /// That of the request.
+    #[default]
+    Now,
+    At(Timestamp),
+    Ignored,
+}
+
+impl PolicySet {
+    pub(crate) fn names_with_windows(&self) -> Vec<&str> {
+        let policies = self.policies().iter().filter(|policy| policy.windows.is_some());
+        policies.map(|policy| policy.name.as_str()).collect()
+    }
+
+    /// Returns the names of the policies whose windows are closed at a time.
+    pub(crate) fn names_closed_at(&self, time: Timestamp) -> Vec<&str> {
+        let is_closed = |windows: &PolicyWindows| {
+            windows.parts().iter().any(|part| part.closed(time).is_some())
+        };
+        let policies = self.policies().iter();
+        let closed = policies.filter(|policy| policy.windows.as_ref().is_some_and(is_closed));
+        closed.map(|policy| policy.name.as_str()).collect()
+    }
+}
 
 /// The compiled windows of a policy. Hours and blackouts are evaluated separately, because an
 /// exemption for one does not cover the other.

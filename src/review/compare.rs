@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::{SignedDuration, Timestamp};
+
 use super::clauses::{Clause, clauses};
 use super::objects::ReviewInputs;
 use super::version::PolicyVersion;
@@ -12,7 +14,7 @@ use crate::inputs::manifest::Manifest;
 use crate::judge::{Decision, Verdict};
 use crate::object::Object;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
-use crate::policy::{Enforcement, PolicySet, Violation};
+use crate::policy::{Enforcement, PolicySet, Violation, WindowTime};
 
 pub use crate::compat::cli_paths::cli_review_compare::*;
 
@@ -39,7 +41,23 @@ pub enum VerdictChange {
     Same,
 }
 
-/// Judges every object with both versions.
+/// Interval between the times at which windows are compared, and their number, which spans a week.
+const WINDOW_STEP: SignedDuration = SignedDuration::from_mins(15);
+const WINDOW_STEPS: i32 = 7 * 24 * 4;
+
+/// Returns the ways to judge windows: at one time for each way in which the versions differ in the week
+/// from `now`, and not at all. A window that both share would only hide other changes.
+fn window_times(before: &PolicySet, after: &PolicySet, now: Timestamp) -> Vec<WindowTime> {
+    let mut seen = BTreeSet::new();
+    let week = (0..WINDOW_STEPS).filter_map(|step| now.checked_add(WINDOW_STEP * step).ok());
+    let differing = week.filter(|time| {
+        let closed = [before, after].map(|version| version.names_closed_at(*time));
+        closed[0] != closed[1] && seen.insert(closed)
+    });
+    differing.map(WindowTime::At).chain([WindowTime::Ignored]).collect()
+}
+
+/// Judges every object with both versions. If their windows differ, it gets its gravest change in a week.
 #[must_use]
 pub fn judge_both(
     objects: &mut ReviewInputs,
@@ -48,13 +66,21 @@ pub fn judge_both(
 ) -> Vec<VerdictPair> {
     let subjects = std::mem::take(&mut objects.subjects).into_iter();
     let inventory = objects.inventory.without_stops();
-    let pairs = subjects.map(|subject| {
+    let times = window_times(before, after, objects.now).into_iter();
+    let versions: Vec<_> =
+        times.map(|time| [before, after].map(|version| version.with_window_time(time))).collect();
+    let pairs = subjects.filter_map(|subject| {
         let verdict = |policies: &PolicySet| Verdict {
             // The assessment is large and no longer needed.
             assessment: None,
             ..admit(Context::preview(&inventory, policies), &subject.request, objects.now).verdict
         };
-        VerdictPair { before: verdict(before), after: verdict(after), source: subject.source }
+        let pairs = versions.iter().map(|[before, after]| VerdictPair {
+            before: verdict(before),
+            after: verdict(after),
+            source: subject.source.clone(),
+        });
+        pairs.min_by_key(|pair| (pair.change() != VerdictChange::Allowed, pair.change()))
     });
     pairs.collect()
 }

@@ -20,6 +20,7 @@ use std::path::Path;
 use anyhow::bail;
 use clap::{Args, ValueEnum};
 
+use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::report::formats::{CiFormat, ReportFormat};
 use crate::terminal::sanitize::write_sanitized;
@@ -29,6 +30,9 @@ use report::{ChangeKind, ReviewReport, review};
 use version::PolicyVersion;
 
 pub use crate::compat::cli_paths::cli_review::*;
+
+const NOTHING_COMPARED: &str = "no chaos object was compared, so nothing is known about the change; name \
+    files with chaos objects, or list them in the `paths` of .firebreak.yaml";
 
 /// Arguments of `review`.
 #[derive(Debug, Clone, Args)]
@@ -76,8 +80,8 @@ impl ReviewArgs {
     /// # Errors
     /// Fails if a version or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let before = self.version(&self.from)?;
-        let after = self.version(&self.to)?;
+        let mut before = self.version(&self.from)?;
+        let mut after = self.version(&self.to)?;
         if before.set.is_empty() && after.set.is_empty() {
             let from = &self.from;
             let to = &self.to;
@@ -93,7 +97,17 @@ impl ReviewArgs {
                 "--policy {path:?} not found in {from} or {to}, expected a path in at least one of them"
             );
         }
-        let report = review(&before, &after, self.against.read()?);
+        let mut objects = self.against.read()?;
+        if let Some(time) = self.against.file_time()? {
+            before.set = time.adjust(&before.set);
+            after.set = time.adjust(&after.set);
+            objects.now = time.now;
+        }
+        let mut report = review(&before, &after, objects);
+        if report.summary.compared == 0 && report.failures.is_empty() {
+            let source = SourceLocation::without_line(&self.to);
+            report.failures.push(InputFailure::at(source, NOTHING_COMPARED));
+        }
         match self.format {
             ReportFormat::Plain(Format::Text) => {
                 write_sanitized(out, |out| text::write(out, &report))?;

@@ -1,6 +1,8 @@
 //! Loads the chaos objects on which two versions of the policies are compared, and the cluster
 //! state.
 
+use std::collections::BTreeSet;
+
 use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
@@ -12,6 +14,7 @@ use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
+use crate::inputs::time::FileTime;
 use crate::inputs::{InputArgs, InputRequest, SubmitterArgs};
 use crate::inventory::{ClusterCache, Inventory, Origin};
 use crate::judge::{partition_owned, without_status};
@@ -27,9 +30,12 @@ pub use crate::compat::cli_paths::cli_review_objects::*;
 /// Arguments that select the chaos objects and the cluster.
 #[derive(Debug, Clone, Args)]
 pub struct ReviewInputArgs {
-    /// Chaos objects to judge: files, directories, or `-` for standard input. Defaults to the chaos
-    /// objects in the given cluster, or else to the paths of the project file
+    /// Chaos objects to judge: files, directories, or `-` for standard input. Defaults to the paths
+    /// of the project file, and to the chaos objects in the given cluster
     paths: Vec<String>,
+    /// The paths of the project file, if the cluster's chaos objects are judged along with them.
+    #[arg(skip)]
+    project_paths: Vec<String>,
     #[command(flatten)]
     inputs: InputArgs,
     #[command(flatten)]
@@ -65,18 +71,22 @@ impl ReviewInputArgs {
     pub fn read(&self) -> anyhow::Result<ReviewInputs> {
         let namespace = self.inputs.default_namespace()?;
         let reader = ManifestReader::with_namespace(&namespace);
-        let mut inputs = self.repository.read(&reader, &self.paths, &self.inputs.meant.world)?.set;
+        let paths = if self.paths.is_empty() { &self.project_paths } else { &self.paths };
+        let mut inputs = self.repository.read(&reader, paths, &self.inputs.meant.world)?.set;
         remove_firebreak_objects(&mut inputs);
         let state = self.read_cluster(&reader, &inputs)?;
         let mut failures: Vec<InputFailure> =
             inputs.failures.iter().map(InputFailure::from).collect();
         let mut not_judged = NotJudged::new();
-        let found = if self.paths.is_empty() {
+        let mut found: Vec<SourcedObject> = inputs.manifests.iter().map(with_source).collect();
+        if self.paths.is_empty() {
             failures.extend(state.list_failures);
-            remove_children(state.chaos, &mut not_judged)
-        } else {
-            inputs.manifests.iter().map(with_source).collect()
-        };
+            let mut applied = remove_children(state.chaos, &mut not_judged);
+            let in_files: BTreeSet<_> =
+                found.iter().map(|(_, object)| object.reference()).collect();
+            applied.retain(|(_, object)| !in_files.contains(object.reference()));
+            found.append(&mut applied);
+        }
         let mut objects = ReviewInputs {
             subjects: Vec::new(),
             inventory: state.inventory,
@@ -87,6 +97,10 @@ impl ReviewInputArgs {
         };
         objects.add(found, &self.submitter.user());
         Ok(objects)
+    }
+
+    pub(super) fn file_time(&self) -> anyhow::Result<Option<FileTime>> {
+        FileTime::of(&self.inputs)
     }
 
     /// Reads the cluster and the chaos objects in it.
@@ -209,7 +223,7 @@ impl HasInputs for ReviewInputArgs {
         let has_cluster =
             !self.inputs.meant.world.is_empty() || !self.inputs.meant.live.is_unnamed();
         Inputs {
-            paths: (!has_cluster).then_some(&mut self.paths),
+            paths: Some(if has_cluster { &mut self.project_paths } else { &mut self.paths }),
             ..Inputs::of_files(&mut self.inputs, &mut self.repository)
         }
     }

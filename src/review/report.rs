@@ -235,7 +235,9 @@ impl From<&Verdict> for VersionVerdict {
 }
 
 fn unused(effects: &[ClauseEffect]) -> Vec<UnusedClause> {
-    let unused = effects.iter().filter(|it| it.violated == 0);
+    // Windows are judged only where the versions differ.
+    let is_window = |effect: &ClauseEffect| effect.clause.name.starts_with("windows");
+    let unused = effects.iter().filter(|effect| effect.violated == 0 && !is_window(effect));
     let unused = unused.map(|it| UnusedClause {
         source: it.source.clone(),
         policy: it.policy.clone(),

@@ -17,6 +17,9 @@ use crate::run::state::STOP_REASON;
 pub(crate) const STOPPED_BY: &str = "firebreak.dev/stopped-by";
 /// Annotation with the name of the EmergencyStop that stopped an object.
 pub(crate) const STOPPED_BY_STOP: &str = "firebreak.dev/emergency-stop";
+/// Label of an object that an EmergencyStop has paused. The API server selects by it what to hold while it
+/// cannot read the stops.
+const HELD_LABEL: &str = "firebreak.dev/stopped";
 /// Annotation of an EmergencyStop with the user who created it.
 pub(crate) const CREATED_BY: &str = "firebreak.dev/created-by";
 
@@ -30,6 +33,12 @@ pub(crate) struct StopCause {
 }
 
 impl StopCause {
+    /// Returns the cause for a stop without an EmergencyStop.
+    pub(crate) fn of_user(user: Option<&str>, reason: &str) -> Self {
+        let by = format!("firebreak stop, run by {}", user.unwrap_or("a user"));
+        Self { by, reason: reason.to_owned(), stop: None }
+    }
+
     pub(crate) fn of_stop(stop: &Object) -> Self {
         let name = &stop.reference().name;
         let creator = stop.annotation(AUTHOR).or(stop.annotation(CREATED_BY));
@@ -134,6 +143,9 @@ impl StopMethod {
         let mut patch = json!({"metadata": {"uid": object.uid(), "annotations": record}});
         if let Self::Set(switch) = self {
             set_at(&mut patch, switch.path, switch.stopped.clone());
+            if cause.stop.is_some() {
+                patch["metadata"]["labels"] = json!({HELD_LABEL: "true"});
+            }
         }
         patch
     }
@@ -146,6 +158,9 @@ impl StopMethod {
         let record = json!({STOPPED_BY: null, STOP_REASON: null, STOPPED_BY_STOP: null});
         let mut patch = json!({"metadata": {"uid": object.uid(), "annotations": record}});
         set_at(&mut patch, switch.path, switch.resumed.clone()?);
+        if object.label(HELD_LABEL).is_some() {
+            patch["metadata"]["labels"] = json!({HELD_LABEL: null});
+        }
         Some(patch)
     }
 
@@ -211,6 +226,16 @@ pub(crate) fn restart_command(
     let is_over = object.is_terminating() || object.is("batch", "Job") && is_finished(object);
     StopMethod::of(chaos).resume_patch(object)?;
     (!has_parent && !is_over).then(|| format!("firebreak resume {kind}/{namespace}/{name}"))
+}
+
+/// Returns the merge patch that restarts an object, if it is paused and can be restarted by itself.
+pub(crate) fn restart_patch(
+    chaos: &ChaosObject<'_>,
+    existing: &ExistingChaos<'_>,
+) -> Option<Value> {
+    let method = StopMethod::of(chaos);
+    restart_command(chaos, existing)?;
+    method.is_requested(chaos.object).then(|| method.resume_patch(chaos.object))?
 }
 
 /// Returns the arguments that name an object to kubectl, quoted for a shell if necessary.

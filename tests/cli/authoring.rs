@@ -57,8 +57,9 @@ fn initial_policy_covers_the_given_namespaces() {
     let shop = shop();
     let policies =
         printed(&shop.run(&["init", "policy", "--world=world", "-n=payments", "--name=no"]));
-    assert_eq!(names(&policies), ["no"]);
-    assert_eq!(policies[0]["spec"]["protects"], json!({"namespaces": ["payments"]}));
+    assert_eq!(names(&policies), ["no-system", "no", "no-databases"]);
+    assert_eq!(policies[1]["spec"]["protects"], json!({"namespaces": ["payments"]}));
+    assert_eq!(policies[2]["spec"]["protects"]["namespaces"], json!(["payments"]));
     let misspelled = shop.run(&["init", "policy", "--world=world", "-n=paymnts"]);
     assert_output(&misspelled, 2, &["did you mean `payments`?"]);
     assert_output(&shop.run(&["init", "policy"]), 2, &["specify --world, or --context"]);
@@ -69,7 +70,7 @@ fn initial_experiments_have_an_sql_probe_if_the_operator_has_defaults() {
     let dir = TempDir::with(&[]);
     let world = example_world();
     for (target, sql, comment) in [
-        ("pg-eu", json!({"mode": "WriteThenRead"}), "runs.probeNamespaces"),
+        ("pg-eu", json!({"mode": "WriteThenRead"}), "runs.enabledIn"),
         ("cluster1", json!({}), "Measures reads"),
         ("mysql", json!(null), "engine: MySQL, host: HOST"),
     ] {
@@ -123,7 +124,7 @@ fn exemption_admits_only_the_object_and_its_reason_stays_text() {
     let expected = json!({
         "reason": reason, "approvedBy": "not yet approved", "policies": ["production"],
         "permits": ["BudgetExceeded", "MaxShareExceeded"],
-        "only": {"targets": ["StatefulSet/payments/ledger"]},
+        "only": {"actions": ["PodFailure"], "targets": ["StatefulSet/payments/ledger"]},
         "objects": {"kinds": ["PodChaos"], "namespaces": ["payments"], "names": ["kill-half"]},
         "from": "2026-11-21T12:00:00Z", "until": "2026-11-21T14:00:00Z",
     });

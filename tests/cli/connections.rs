@@ -235,3 +235,35 @@ async fn expired_oidc_token_is_refreshed_once_and_saved() {
     let expected = ["failed to refresh the expired OIDC token", "invalid_grant"];
     assert_output(&network.plan(&variables), 2, &expected);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn exec_plugin_runs_once_for_a_command_and_its_errors_are_readable() {
+    let network = Network::start().await;
+    let calls = network.dir.path().join("calls");
+    let configure = |command: &str, script: &str| {
+        let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": command, "args": ["-c", script],
+            "env": [{"name": "CALLS", "value": calls}], "interactiveMode": "Never", "installHint": "install it\nfirst"});
+        network.configure(json!({"proxy-url": network.proxy}), &json!({"exec": exec}));
+    };
+    let credential =
+        json!({"status": {"token": "one", "expirationTimestamp": "2999-01-01T00:00:00Z"}});
+    configure("sh", &format!("echo >>\"$CALLS\"; echo '{credential}'"));
+    // `audit` creates several clients.
+    let ended = network.run(&["audit", "--format=json"], &[]);
+    assert!(network.take_traffic().contains("Bearer one\r\n"), "{}", ended.describe());
+    assert_eq!(fs::read_to_string(&calls).unwrap(), "\n");
+    for (command, script, expected) in [
+        (
+            "sh",
+            "echo 'session expired' >&2; exit 3",
+            "plugin `sh` failed with exit status: 3: session expired;",
+        ),
+        ("sh", "echo hunter2", "plugin `sh` printed no ExecCredential"),
+        ("no-such-plugin", "", "; install it first"),
+    ] {
+        configure(command, script);
+        let ended = network.plan(&[]);
+        assert_output(&ended, 2, &[expected]);
+        assert!(ended.err.lines().count() == 1 && !ended.err.contains("hunter2"), "{}", ended.err);
+    }
+}

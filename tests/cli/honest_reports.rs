@@ -15,7 +15,9 @@ fn report(world: &str, subject: &str, format: &str) -> CommandOutput {
     let flags = ["--world=runs.yaml", "--now=2026-12-27T12:00:00Z", "-o", format];
     let output =
         TempDir::with(&[("runs.yaml", world)]).run(&[&["report", subject], &flags[..]].concat());
-    assert_eq!(output.code, Some(0), "{}", output.describe());
+    // A report of a period counts denials, which only the history has.
+    let is_incomplete = subject.starts_with("--since") && !world.contains("HistoryPage");
+    assert_eq!(output.code, Some(if is_incomplete { 2 } else { 0 }), "{}", output.describe());
     output
 }
 
@@ -59,7 +61,7 @@ fn run_that_never_recovered_misses_its_target_and_is_counted() {
     for format in TEXT_FORMATS {
         assert_output(
             &report(RUNS, "--since=7d", format),
-            0,
+            2,
             &["1 run did not recover within 30s"],
         );
     }
@@ -103,7 +105,7 @@ fn reports_name_the_cluster_the_people_and_the_exemptions() {
     for format in ["markdown", "html", "junit", "json"] {
         assert_output(&report(&world, FAILED, format), 0, &expected);
         let named = if format == "junit" { 1 } else { expected.len() };
-        assert_output(&report(&world, "--since=7d", format), 0, &expected[..named]);
+        assert_output(&report(&world, "--since=7d", format), 2, &expected[..named]);
     }
     assert_output(&report(RUNS, FAILED, "markdown"), 0, &["| Exemptions | None recorded |"]);
 }

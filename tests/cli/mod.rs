@@ -1,6 +1,7 @@
 //! Tests of the command line.
 
 mod agreement;
+mod assurance;
 pub(crate) mod authoring;
 pub(crate) mod backup_freshness;
 pub(crate) mod backups;

@@ -33,6 +33,7 @@ const NOW: &str = "2026-10-01T10:00:00Z";
 
 /// State of the fake API server, with objects keyed by their path below the group version.
 #[derive(Default)]
+#[allow(clippy::struct_excessive_bools, reason = "each is a fault that tests turn on by itself")]
 struct Store {
     objects: BTreeMap<String, Value>,
     /// Statuses to give a run, one for each GET. The last one remains.
@@ -46,6 +47,8 @@ struct Store {
     forbidden_list: Option<&'static str>,
     /// Whether firebreak's webhook is down, so that every dry run passes.
     webhook_is_down: bool,
+    /// Whether firebreak's own kinds are missing.
+    lacks_crds: bool,
     /// The refusal of every patch of a PodChaos.
     patch_refusal: Option<&'static str>,
 }
@@ -66,8 +69,13 @@ async fn handle_request(
 ) -> Response {
     let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
     let is_ping = body["metadata"]["annotations"]["firebreak.dev/ping"].is_string();
-    let (status, object) = match discovery(uri.path()) {
+    let lacks_crds = store.lock().unwrap().lacks_crds;
+    let (status, object) = match discovery(uri.path(), lacks_crds) {
+        _ if lacks_crds && uri.path().contains("firebreak.dev") => {
+            failure(StatusCode::NOT_FOUND, "NotFound")
+        }
         Some(object) => (StatusCode::OK, object),
+        None if lacks_crds && is_ping => (StatusCode::OK, json!({"metadata": {}})),
         None if is_ping && !store.lock().unwrap().webhook_is_down => denial(
             "admission webhook \"chaos.firebreak.dev\" denied the request: the dry run has the annotation firebreak.dev/ping",
         ),
@@ -78,10 +86,12 @@ async fn handle_request(
 }
 
 /// Returns the response to an API discovery request or a SelfSubjectReview.
-fn discovery(path: &str) -> Option<Value> {
+fn discovery(path: &str, lacks_crds: bool) -> Option<Value> {
     if path == "/apis" {
         let group = |name| json!({"name": name, "versions": [{"version": "v1alpha1"}]});
-        return Some(json!({"groups": [group("chaos-mesh.org"), group("firebreak.dev")]}));
+        let mut groups = vec![group("chaos-mesh.org")];
+        groups.extend((!lacks_crds).then(|| group("firebreak.dev")));
+        return Some(json!({"groups": groups}));
     }
     if path.ends_with("/selfsubjectreviews") {
         return Some(json!({"metadata": {}, "status": {"userInfo": {"username": "me"}}}));
@@ -382,6 +392,7 @@ async fn not_found_error_suggests_similar_names() {
 async fn status_supports_all_namespaces_like_kubectl() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-17", &preflight_status());
+    cluster.store().put("namespaces/db", json!({"apiVersion": "v1", "kind": "Namespace"}));
     for (args, expect_shown) in [
         (&["status", "-n", "db"][..], false),
         (&["status", "-A"], true),
@@ -604,7 +615,9 @@ async fn unreachable_cluster_or_missing_crds_are_reported() {
         let run = |config| cluster.run(&[args, &["--kubeconfig", config]].concat());
         let expected = "no response from the API server of kubeconfig \"away\", current context: ";
         assert_output(&run("away"), 2, &[expected]);
-        assert_output(&run("bare"), 2, &["firebreak is not installed in this cluster"]);
+        // No chaos can be listed there either, so a stop is not confirmed.
+        let code = if args == ["stop", "--all"] { 1 } else { 2 };
+        assert_output(&run("bare"), code, &["firebreak is not installed in this cluster"]);
     }
 }
 
@@ -655,7 +668,7 @@ async fn watch_without_a_terminal_prints_a_line_per_change() {
     let mut child = cluster.spawn(&["status", "--watch"]);
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     let mut next = || lines.next().unwrap().unwrap();
-    assert_eq!(next(), "no chaos is live");
+    assert!(next().starts_with("no chaos is live in here ("));
     assert!(next().starts_with("NAMESPACE/NAME "));
     assert!(next().contains("  Preflight  -  "));
     cluster.add_run("pod-delete-17", &closed_status("Passed", "Recovered", ""));
@@ -910,4 +923,37 @@ async fn chaos_whose_pause_chaos_mesh_refuses_is_deleted() {
     );
     assert_output(&cluster.run(&["stop", "--all"]), 0, &["all chaos has stopped"]);
     assert!(!cluster.store().objects.contains_key(CHAOS));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn chaos_is_listed_stopped_and_resumed_without_firebreak() {
+    let cluster = TestCluster::start().await;
+    cluster.add_chaos();
+    cluster.store().lacks_crds = true;
+    assert_output(&cluster.run(&["status"]), 0, &["firebreak is not installed", "team/outage"]);
+    let stop = cluster.run(&["stop", "--all", "--timeout=0s"]);
+    assert_output(&stop, 1, &["new chaos is not denied", "Stopping"]);
+    assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
+    assert_output(&cluster.run(&["resume", "PodChaos/team/outage"]), 0, &["resumed"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn empty_answer_names_its_source_and_a_misspelt_filter_is_an_error() {
+    let cluster = TestCluster::start().await;
+    cluster.add_chaos();
+    cluster.store().objects.remove(CHAOS);
+    for (arguments, code, expected) in [
+        ("status -n team", 0, "no chaos is live in namespace team of here (127.0.0.1"),
+        ("status -n teem", 2, "namespace \"teem\" not found; did you mean `team`?"),
+        ("status -n teem -o json", 2, "did you mean `team`?"),
+        ("denials -n team", 0, "among 0 on record in here"),
+        ("denials --audit", 0, "no policy is in Audit mode"),
+        ("denials -n teem", 2, "did you mean `team`?"),
+        ("denials --policy shrt -o json", 2, "did you mean `short`?"),
+        ("denials --reason QuorumLoss", 2, "did you mean `QuorumLost`?"),
+    ] {
+        assert_output(&cluster.run(&arguments.split(' ').collect::<Vec<_>>()), code, &[expected]);
+    }
+    cluster.store().forbidden_list = Some("podchaos");
+    assert_output(&cluster.run(&["status"]), 2, &["live chaos may be missing"]);
 }

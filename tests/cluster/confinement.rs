@@ -118,6 +118,18 @@ let bind = "create rolebinding restores --clusterrole=firebreak-restores --servi
     });
 }
 
+/// Restarts the API server, and keeps trying to undo the pause of a PodChaos until the usual denial is back.
+fn assert_stop_survives_a_restart(cluster: &TestCluster, chaos: &Value) {
+    cluster.control_plane().kill("kube-apiserver");
+    cluster.control_plane().launch("kube-apiserver");
+    let path = "/apis/chaos-mesh.org/v1alpha1/namespaces/default/podchaos/failure?dryRun=All";
+    let patch = json!({"metadata": {"annotations": chaos["metadata"]["annotations"]}});
+    until("the stop is read again", || {
+        let error = cluster.request("PATCH", path, Some(&patch)).expect_err("the pause stays");
+        if error.contains(STOPPED) { Ok(()) } else { Err(error) }
+    });
+}
+
 pub(crate) fn sync_cannot_undo_a_stop_while_firebreak_is_down(cluster: &TestCluster) {
     cluster.with_temporary_cluster(|cluster| {
         let chaos = parse(CHAOS);
@@ -135,6 +147,7 @@ pub(crate) fn sync_cannot_undo_a_stop_while_firebreak_is_down(cluster: &TestClus
             until("the sync is denied", || run(sync, object, STOPPED));
             run("replace", object, STOPPED).unwrap();
         }
+        assert_stop_survives_a_restart(cluster, &chaos[2]);
         let unaffected = json!([
             [ALLOWED, "patch chaosengine engine", {"status": {"engineStatus": "stopped"}}],
             [ALLOWED, "patch podchaos failure", {"status": {"experiment": {"desiredPhase": "Stop"}}}],

@@ -230,7 +230,7 @@ pub(crate) fn can_i(cluster: &TestCluster, permission: &[&str]) -> Result<(), St
 type Objects = BTreeMap<(String, String), Value>;
 
 /// Renders the Helm chart with the given values.
-fn render_chart(cluster: &TestCluster, values: &[&str]) -> Objects {
+pub(crate) fn render_chart(cluster: &TestCluster, values: &[&str]) -> Objects {
     let chart = path("manifests/chart");
     let version = cluster.kubectl(&["version"]).json()["serverVersion"]["gitVersion"].clone();
     let version = format!("--kube-version={}", version.as_str().unwrap());
@@ -297,14 +297,22 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
         ("--kube-version=1.29.9", None),
     ] {
         let mut chart = render_chart(cluster, &[flag]);
+        let approver =
+            chart[&("ClusterRole".to_owned(), "firebreak-approver".to_owned())].to_string();
+        assert_eq!(
+            approver.matches("\"approve\"").count(),
+            1 + usize::from(namespace.is_some()),
+            "{flag}"
+        );
         chart.retain(|(kind, _), _| kind.starts_with("ValidatingAdmissionPolicy"));
-        let condition = chart.values().next();
-        let condition = condition
-            .and_then(|policy| policy["spec"]["matchConditions"][0]["expression"].as_str());
-        let expected = namespace.map(|name| {
-            format!("request.userInfo.username == 'system:serviceaccount:{name}:firebreak'")
-        });
-        assert_eq!(condition, expected.as_deref(), "{flag}");
+        let text = Value::from_iter(chart.into_values()).to_string();
+        let accounts = text.matches("system:serviceaccount:").count();
+        let own = format!("'system:serviceaccount:{}:firebreak'", namespace.unwrap_or(""));
+        assert_eq!(
+            [accounts, text.matches(&own).count()],
+            [namespace.map_or(0, |_| 2); 2],
+            "{flag}"
+        );
     }
     let chart = render_chart(cluster, &["--set=rbac.aggregateToDefaultRoles=true"]);
     for (role, built_in) in [("firebreak-team-viewer", "view"), ("firebreak-author", "edit")] {

@@ -79,6 +79,7 @@ mod reservations;
 mod restarts;
 mod restores;
 mod roles;
+mod set_up;
 mod rbac;
 #[path = "../support/s3.rs"]
 mod s3;
@@ -132,6 +133,7 @@ const TESTS: &[Test] = tests! {
     proxy: notifications_go_through_https_proxy;
     confinement: stolen_token_cannot_write, sync_cannot_undo_a_stop_while_firebreak_is_down;
     roles: each_role_can_do_its_job_and_nothing_else, team_sees_only_its_namespaces;
+    set_up: guides_leave_nothing_open;
     identities: approvals_and_exemptions_name_real_users, author_needs_what_the_experiment_uses;
     bypasses: every_bypass_attempt_is_blocked;
     kill_loop: unreachable_guard_does_not_block_the_controller,

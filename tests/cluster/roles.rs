@@ -6,6 +6,7 @@ use std::net::TcpStream;
 use serde_json::{Value, json};
 
 use crate::cli_reads::firebreak;
+use crate::harness::access::write_file;
 use crate::harness::nodes::stateful_set;
 use crate::harness::{self, Process, TestCluster, until};
 use crate::support::guarded::{GUARDED_NAMESPACE as OWN, chaos};
@@ -13,8 +14,8 @@ use crate::support::runs::RunFixture;
 
 /// Namespace of another team, and name of its experiment, run and database.
 const OTHER: &str = "rival";
-/// Each role is bound to the user of its name.
-const ROLES: [&str; 4] = ["team-viewer", "author", "approver", "on-call"];
+/// Each role is bound to the user of its name. `stops` also has `viewer`, because kubectl reads what it patches.
+const ROLES: [&str; 5] = ["team-viewer", "author", "approver", "on-call", "stops"];
 const LABEL: &str = "test=roles";
 
 const APPROVE: &str =
@@ -23,27 +24,50 @@ const ABORT: &str = r#"patch experimentrun NAME --type=merge --patch={"spec":{"a
 
 /// A kubectl command, and for each of `ROLES` where it is allowed: in the own namespace (`o`), in all
 /// (`a`) or nowhere (`-`). `NAME` is the namespace, and `create KIND` submits its `manifest`.
-const TABLE: [(&str, &str); 19] = [
-    ("get pods,podchaos,events", "oooa"),
-    ("get sanctionedexperiments,experimentruns", "oooa"),
-    ("get historypages", "---a"),
-    ("get emergencystops", "---a"),
-    ("get rolebindings", "---a"),
-    ("get secrets", "----"),
-    ("create SanctionedExperiment", "-o--"),
-    ("annotate sanctionedexperiment NAME edited=yes", "-o--"),
-    ("delete sanctionedexperiment NAME", "-o--"),
-    ("create ExperimentRun", "-o--"),
-    ("create ApprovedRun", "----"),
-    (APPROVE, "--o-"),
-    (ABORT, "-ooa"),
-    ("delete experimentrun NAME", "----"),
-    ("create EmergencyStop", "---a"),
-    ("delete emergencystop unrelated", "---a"),
-    ("create PodChaos", "----"),
-    ("create Exemption", "----"),
-    ("delete blastradiuspolicy teams", "----"),
+const TABLE: [(&str, &str); 28] = [
+    ("get pods,podchaos", "oooaa"),
+    ("get events,experimentruns", "oooa-"),
+    ("get sanctionedexperiments", "oooaa"),
+    ("get historypages", "---a-"),
+    ("get emergencystops", "---aa"),
+    ("get rolebindings", "---aa"),
+    ("get secrets", "-----"),
+    ("create SanctionedExperiment", "-o---"),
+    ("annotate sanctionedexperiment NAME edited=yes", "-o---"),
+    ("annotate sanctionedexperiment NAME firebreak.dev/approved=1", "--o--"),
+    (r#"patch sanctionedexperiment NAME --type=merge --patch={"spec":{"suspend":true}}"#, "-o---"),
+    ("label sanctionedexperiment NAME edited=yes", "-o---"),
+    ("delete sanctionedexperiment NAME", "-o---"),
+    ("create ExperimentRun", "-o---"),
+    ("create ApprovedRun", "-----"),
+    (APPROVE, "--o--"),
+    (ABORT, "-ooa-"),
+    ("delete experimentrun NAME", "-----"),
+    ("create EmergencyStop", "---a-"),
+    ("delete emergencystop unrelated", "---a-"),
+    ("create PodChaos", "-----"),
+    ("create Exemption", "-----"),
+    ("delete blastradiuspolicy teams", "-----"),
+    (r#"patch cronjob report --type=merge --patch={"spec":{"suspend":true}}"#, "----a"),
+    (r#"patch cronjob suspended --type=merge --patch={"spec":{"suspend":false}}"#, "-----"),
+    ("annotate cronjob suspended firebreak.dev/stopped-by=me", "-----"),
+    ("set image cronjob/report *=example.com/other", "-----"),
+    ("delete networkpolicy open", "-----"),
 ];
+
+/// Returns a CronJob, a suspended one, and a NetworkPolicy. None is chaos.
+fn ordinary_objects(namespace: &str) -> [Value; 3] {
+    let metadata =
+        |name: &str| json!({"name": name, "namespace": namespace, "labels": {"test": "roles"}});
+    let pod = json!({"spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "main"}]}});
+    let cron_job = |name: &str| {
+        json!({"apiVersion": "batch/v1", "kind": "CronJob", "metadata": metadata(name),
+            "spec": {"schedule": "@yearly", "suspend": name == "suspended", "jobTemplate": {"spec": {"template": pod}}}})
+    };
+    let policy = json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": metadata("open"),
+        "spec": {"podSelector": {}, "ingress": [{}]}});
+    [cron_job("report"), cron_job("suspended"), policy]
+}
 
 fn manifest(kind: &str, namespace: &str) -> Value {
     let (kind, spec) = match kind {
@@ -84,10 +108,16 @@ impl<'a> Teams<'a> {
         let policy = json!({"teams": {"isolate": true}, "limits": {"minHealthy": 2}});
         cluster.apply(own_object("BlastRadiusPolicy", "teams", &policy).to_string());
         for role in ROLES {
-            let kind = if role == "on-call" { "clusterrolebinding" } else { "rolebinding" };
+            let kind = if ["on-call", "stops"].contains(&role) {
+                "clusterrolebinding"
+            } else {
+                "rolebinding"
+            };
             teams.create(&format!("{kind} {role} --clusterrole=firebreak-{role} --user={role}"));
         }
+        teams.create("clusterrolebinding stops-viewer --clusterrole=firebreak-viewer --user=stops");
         for namespace in [OWN, OTHER] {
+            cluster.apply_all(ordinary_objects(namespace));
             let experiment = manifest("SanctionedExperiment", namespace);
             teams.0.create_experiment(namespace, namespace, &experiment["spec"]);
             teams.0.create_run(namespace, namespace, namespace);
@@ -160,6 +190,7 @@ impl Drop for Teams<'_> {
         let kinds = "blastradiuspolicies,clusterrolebindings,rolebindings,roles";
         for command in [
             format!("delete {kinds} --selector={LABEL} --namespace={OWN}"),
+            format!("delete cronjobs,networkpolicies --selector={LABEL} --all-namespaces"),
             format!(
                 "delete experimentruns,sanctionedexperiments,podchaos,statefulsets --all --namespace={OTHER} --timeout=60s"
             ),
@@ -231,6 +262,89 @@ pub(crate) fn each_role_can_do_its_job_and_nothing_else(cluster: &TestCluster) {
     ] {
         teams.run(role, command, 0, expected);
     }
+    check_approval_once(&teams);
+    check_one_object(&teams);
+    check_exempt(&teams);
+}
+
+fn check_approval_once(teams: &Teams<'_>) {
+    let mut spec = manifest("SanctionedExperiment", OWN)["spec"].take();
+    spec["approval"] = json!("Once");
+    teams.0.create_experiment(OWN, "weekly", &spec);
+    teams.run("author", "approve weekly", 2, "allowed to approve");
+    teams.run("approver", "approve weekly", 0, "approved, until its spec changes");
+    let stored =
+        teams.0.cluster().kubectl(&["get", "sanctionedexperiment", "weekly", "-n", OWN]).json();
+    let annotations = &stored["metadata"]["annotations"];
+    assert_eq!(
+        [&annotations["firebreak.dev/approved"], &annotations["firebreak.dev/approver"]],
+        ["1", "approver"]
+    );
+}
+
+/// On-call may patch no chaos, and has the server stop and restart it.
+fn check_one_object(teams: &Teams<'_>) {
+    let cluster = teams.0.cluster();
+    let is_paused = |name: &str| {
+        let object = cluster.kubectl(&["get", "podchaos", name, "-n", OWN]).json();
+        object["metadata"]["annotations"]["experiment.chaos-mesh.org/pause"] == "true"
+    };
+    until("chaos is admitted", || cluster.create(&chaos("live", 1), "podchaos"));
+    teams.run("on-call", "stop guarded/live", 0, "asks the server");
+    assert!(is_paused("live"));
+    // A stop of one object denies no other.
+    let other = chaos("other", 1).to_string().replace(OWN, OTHER);
+    cluster.kubectl(&["create", "--dry-run=server", "-f", "-"]).input(other).succeeds();
+    teams.run("on-call", "stop --all --namespace guarded", 0, "is in force");
+    teams.run(
+        "on-call",
+        "resume PodChaos/guarded/live",
+        1,
+        "chaos is stopped by EmergencyStop stop-namespace-guarded",
+    );
+    assert!(is_paused("live"));
+    teams.run("on-call", "resume --stop stop-namespace-guarded", 0, "released");
+    teams.run("on-call", "resume PodChaos/guarded/live", 0, "resumed");
+    assert!(!is_paused("live"));
+    let stops = cluster.kubectl(&["get", "emergencystops", "-o", "name"]).succeeds();
+    assert_eq!(stops.trim(), "emergencystop.firebreak.dev/unrelated");
+    cluster.kubectl(&["delete", "podchaos", "live", "-n", OWN]).succeeds();
+}
+
+/// An author who may read only the team's namespace follows the command that a denial prints.
+fn check_exempt(teams: &Teams<'_>) {
+    let cluster = teams.0.cluster();
+    teams.create("role chaos --verb=create --resource=podchaos");
+    teams.create("rolebinding chaos --role=chaos --user=author");
+    let object = chaos("too-many", 2).to_string();
+    let file = write_file(cluster.dir(), "too-many.json", object.clone());
+    let submit = || {
+        cluster
+            .kubectl(&["create", "--dry-run=server", "-f", "-"])
+            .impersonate("author")
+            .input(object.clone())
+            .run()
+            .describe()
+    };
+    until("the denial", || {
+        containing(submit(), "firebreak exempt FILE --for 2h --reason TEXT --context")
+    });
+    for command in [format!("check {}", file.display()), "init experiment".to_owned()] {
+        let output = teams.run("author", &command, 2, "role firebreak-viewer");
+        assert_eq!(output.lines().count(), 1, "{output}");
+    }
+    let output = teams.run(
+        "author",
+        &format!("exempt {} --for 2h --reason drill", file.display()),
+        0,
+        "actions: [PodFailure]",
+    );
+    cluster.apply(output.split("firebreak: note").next().unwrap());
+    until("the Exemption admits it", || containing(submit(), "created (server dry run)"));
+    until("it has a state", || {
+        containing(cluster.kubectl(&["get", "exemptions"]).succeeds(), "Active")
+    });
+    cluster.kubectl(&["delete", "exemptions", "--all"]).succeeds();
 }
 
 pub(crate) fn team_sees_only_its_namespaces(cluster: &TestCluster) {

@@ -390,6 +390,8 @@ fn check_permissions(cluster: &TestCluster, skip: usize) {
     let mut unused = unused_permissions(cluster, &[ROLE]);
     unused.retain(|(_, resource, _)| resource == "podchaos" || !resource.ends_with("chaos"));
     unused.retain(|(_, resource, _)| !["schedule", "workflow"].contains(&resource.as_str()));
+    // This verb only marks the holders of the role.
+    unused.retain(|(_, _, verb)| verb != "stop");
     assert!(unused.is_empty(), "{unused:#?}");
 }
 

@@ -34,6 +34,7 @@ const LONG_TESTS: &[&str] = &[
     "reservations::orphaned",
     "roles::",
     "scheduling::emergency_stop",
+    "set_up::",
     "storage::",
     "suites::failures_stop",
     "suites::thirty_databases",

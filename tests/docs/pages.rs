@@ -277,6 +277,8 @@ fn documented_commands_parse_and_their_files_exist() {
             commands += 1;
         }
         let is_yaml = |it: &&str| Path::new(it).extension() == Some("yaml".as_ref());
+        // Helm looks for a template in the chart.
+        let command = command.replace("--show-only ", "manifests/chart/");
         let named = command.split_whitespace();
         for file in named.filter(|it| it.contains('/') && is_yaml(it)) {
             assert!(root().join(file).exists(), "{command}: {file}");

@@ -15,7 +15,6 @@ from harness.node import Node
 from harness.postgres import Postgres
 from harness.results import Results
 from harness.runs import outcome, target
-from harness.system import REPOSITORY
 
 # The releases that lack `spec.teams`, and do not report their version.
 BEFORE_TEAMS = ("0.1.0", "0.2.0")
@@ -88,12 +87,10 @@ def test_runs_survive_an_upgrade_and_a_rollback(
     def rollback_check() -> subprocess.CompletedProcess[str]:
         return firebreak.command("doctor", f"--rollback-to={release}")
 
-    # Until the version is raised, `doctor` takes the last release for its own.
-    if release != programs.version_of(REPOSITORY):
-        node.kubectl("apply", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
-        checked = rollback_check()
-        expected = (1, True) if release in BEFORE_TEAMS else (0, False)
-        assert (checked.returncode, "isolates-teams" in checked.stdout) == expected, checked
-        node.kubectl("delete", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
-        assert (free := rollback_check()).returncode == 0, free
+    node.kubectl("apply", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
+    checked = rollback_check()
+    expected = (1, True) if release in BEFORE_TEAMS else (0, False)
+    assert (checked.returncode, "isolates-teams" in checked.stdout) == expected, checked
+    node.kubectl("delete", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
+    assert (free := rollback_check()).returncode == 0, free
     roll_out("Rollback during a partition", firebreak.roll_back, "firebreak-released")

@@ -63,9 +63,10 @@ def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, resul
     # The drafted policy for databases has `writeStalls`, which 0.2.0 lacks.
     doctor = "firebreak doctor --rollback-to 0.2.0 --format json"
     [report] = reader.follow([Command(f"{doctor} # exits with 1")]).values()
-    [finding] = json.loads(report)["findings"]
-    assert finding["details"] == ["unknown field spec.limits.database.writeStalls"]
-    reader.follow([Command("sed -i /writeStalls/d policy.yaml && kubectl apply -f policy.yaml"), Command(doctor)])
+    details = [finding["details"] for finding in json.loads(report)["findings"]]
+    assert details == [["unknown field spec.teams"], ["unknown field spec.limits.database.writeStalls"]]
+    remove_new_fields = "sed -i '/writeStalls/d; /teams:/d' policy.yaml && kubectl apply -f policy.yaml"
+    reader.follow([Command(remove_new_fields), Command(doctor)])
 
 
 def test_readme_installs_firebreak(node: Node, reader: Reader, results: Results) -> None:

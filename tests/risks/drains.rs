@@ -242,7 +242,9 @@ fn gate_waits_for_members_budgets_and_switchovers() {
     world.assert_answer("n9", 2, "node \"n9\" not found");
     let mut degraded = world.clone();
     degraded.patch("pg-2", &json!({"status": {"conditions": []}}));
-    degraded.patch("pg", &json!({"status": {"readyInstances": 2}}));
+    let waiting = json!({"phase": "Waiting for the instances to become active", "readyInstances": 2,
+        "conditions": [{"type": "Ready", "status": "False"}]});
+    degraded.patch("pg", &json!({"status": waiting}));
     degraded.assert_answer("n1", 1, "retry when the other members are healthy");
     degraded.assert_answer("n2", 0, "Yes");
     world.budget("all", &json!({"app": "pg"}), 3);

@@ -240,7 +240,7 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: "oldObject == null || object.spec != oldObject.spec || ([\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"] + ['firebreak.dev/approved']).exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+  - expression: "oldObject == null || object.spec != oldObject.spec || ([\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"] + ['firebreak.dev/approved']).exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
     name: edits-or-approves
   matchPolicy: Equivalent
   name: author.identity.firebreak.dev
@@ -288,7 +288,7 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: "request.kind.kind == 'EmergencyStop' ? [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != '' && (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject == null ? request.userInfo.username : (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) : [\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : '')) || (object != null && has(object.spec) && has(object.spec.approvedBy) ? object.spec.approvedBy : '') != (oldObject != null && has(oldObject.spec) && has(oldObject.spec.approvedBy) ? oldObject.spec.approvedBy : '')"
+  - expression: "request.kind.kind == 'EmergencyStop' ? [\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != '' && (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject == null ? request.userInfo.username : (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) : [\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : '')) || (object != null && has(object.spec) && has(object.spec.approvedBy) ? object.spec.approvedBy : '') != (oldObject != null && has(oldObject.spec) && has(oldObject.spec.approvedBy) ? oldObject.spec.approvedBy : '')"
     name: approves-or-names-a-user
   matchPolicy: Equivalent
   name: approver.identity.firebreak.dev
@@ -326,7 +326,7 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: "[\"firebreak.dev/author\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].all(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') == '')"
+  - expression: "[\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"].all(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') == '')"
     name: names-no-user
   matchPolicy: Equivalent
   name: creator.identity.firebreak.dev

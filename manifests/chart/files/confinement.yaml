@@ -1,7 +1,8 @@
 # Rules that the API server enforces without firebreak. They need Kubernetes 1.30 or later. See docs/security.md.
 # Defaults are spelled out, so that applying this file again changes nothing.
 ---
-# Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. No other user is affected.
+# Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. It limits a holder of the role
+# firebreak-stops in the same way, for the resources that the holder may neither create nor update. No other user is affected.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -12,8 +13,18 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConditions:
-    - name: is-firebreak
-      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+    # The API server's cost limit allows two authorization checks in one expression.
+    - name: is-firebreak-or-stops-chaos
+      expression: |-
+        request.userInfo.username == 'system:serviceaccount:firebreak:firebreak' ||
+        request.operation != 'CREATE' &&
+        request.resource.group in ['argoproj.io', 'batch', 'chaos-mesh.org', 'chaosblade.io', 'litmuschaos.io', 'networking.k8s.io'] &&
+        authorizer.group('firebreak.dev').resource('experimentruns').namespace(request.?namespace.orValue('')).check('stop').allowed()
+    - name: is-firebreak-or-cannot-write
+      expression: |-
+        request.userInfo.username == 'system:serviceaccount:firebreak:firebreak' ||
+        request.resource.group in ['argoproj.io', 'batch', 'chaos-mesh.org', 'chaosblade.io', 'litmuschaos.io', 'networking.k8s.io'] &&
+        !authorizer.requestResource.check('update').allowed() && !authorizer.requestResource.check('create').allowed()
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -48,6 +59,10 @@ spec:
         apiVersions: ["*"]
         scope: "*"
   variables:
+    - name: isFirebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+    - name: who
+      expression: "variables.isFirebreak ? 'firebreak' : 'the role firebreak-stops'"
     - name: resource
       expression: request.resource.resource
     # Ownership is read from the stored object, so that a request cannot claim it.
@@ -74,6 +89,18 @@ spec:
           variables.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'firebreak' ||
         variables.resource == 'secrets' &&
           (oldObject != null || object.type == 'Opaque' && authorizer.requestResource.check('update').allowed())
+    # Fields that it may only set to the value that ends chaos, by API group.
+    - name: switches
+      expression: |-
+        {
+          'argoproj.io': {'spec.shutdown': 'Stop', 'spec.suspend': 'true'},
+          'batch': {'spec.suspend': 'true'},
+          'chaos-mesh.org': {'annotation experiment.chaos-mesh.org/pause': 'true', 'annotation workflow.chaos-mesh.org/abort': 'true'},
+          'litmuschaos.io': {'spec.engineState': 'stop', 'spec.scheduleState': 'halt'}
+        }[?request.resource.group].orValue({})
+    # On request, firebreak restarts what it has paused. A workflow cannot be restarted.
+    - name: wasPaused
+      expression: variables.resource != 'workflows' && 'firebreak.dev/stopped-by' in variables.metadata.?annotations.orValue({})
     # Fields that firebreak may change in other objects.
     - name: writable
       expression: |-
@@ -94,20 +121,13 @@ spec:
           ? ['label firebreak.dev/changed-by', 'label firebreak.dev/run', 'annotation firebreak.dev/change', 'annotation firebreak.dev/run-namespace']
           : []) +
         (request.resource.group != 'admissionregistration.k8s.io'
-          ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by']
+          ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by', 'label firebreak.dev/stopped']
           : []) +
+        (request.dryRun ? ['annotation firebreak.dev/ping'] : []) +
+        (variables.isFirebreak && variables.wasPaused ? variables.switches.map(field, field) : []) +
         (variables.isOfRun || variables.metadata.?ownerReferences.orValue([]).exists(owner, owner.name.matches(variables.scratchName))
           ? ['metadata.finalizers', 'annotation chaos-mesh.chaos-mesh.org/cleanFinalizer']
           : [])
-    # Fields that it may only set to the value that ends chaos, by API group.
-    - name: switches
-      expression: |-
-        {
-          'argoproj.io': {'spec.shutdown': 'Stop', 'spec.suspend': 'true'},
-          'batch': {'spec.suspend': 'true'},
-          'chaos-mesh.org': {'annotation experiment.chaos-mesh.org/pause': 'true', 'annotation workflow.chaos-mesh.org/abort': 'true'},
-          'litmuschaos.io': {'spec.engineState': 'stop', 'spec.scheduleState': 'halt'}
-        }[?request.resource.group].orValue({})
     - name: versions
       expression: |-
         [oldObject, object].map(version, {
@@ -132,7 +152,15 @@ spec:
         ).filter(fields, size(fields) > 0)
   validations:
     - expression: request.operation != 'UPDATE' || variables.isOwn || size(variables.forbiddenChanges) == 0
-      messageExpression: "'firebreak may not make this change to ' + string(variables.forbiddenChanges[0][0])"
+      messageExpression: "variables.who + ' may not make this change to ' + string(variables.forbiddenChanges[0][0])"
+      reason: Forbidden
+    # Otherwise it could claim to have paused anything that is suspended, and then restart it.
+    - expression: |-
+        request.operation != 'UPDATE' || variables.resource == 'workflows' || variables.wasPaused ||
+        !('firebreak.dev/stopped-by' in variables.after['annotation ']) ||
+        !variables.before.exists(part, variables.before[part].exists(key,
+          part + key in variables.switches && variables.switches[part + key] == string(variables.before[part][key])))
+      messageExpression: "variables.who + ' may not mark what another user has paused'"
       reason: Forbidden
     - expression: |-
         !variables.resource.endsWith('webhookconfigurations') ||
@@ -162,7 +190,7 @@ spec:
         variables.resource == 'persistentvolumeclaims' &&
           ['app.kubernetes.io/instance', 'cnpg.io/cluster', 'postgres-operator.crunchydata.com/cluster'].exists(key,
             variables.labels[?key].orValue('').matches(variables.scratchName))
-      message: firebreak may delete only chaos, its own objects and those of a run
+      messageExpression: "variables.who + ' may delete only chaos, its own objects and those of a run'"
       reason: Forbidden
     - expression: variables.resource != 'perconaxtradbclusterrestores' || object == null || object.spec.pxcCluster == object.metadata.name
       message: firebreak may restore only into a scratch database
@@ -270,4 +298,92 @@ spec:
   paramRef:
     selector: {}
     parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
+# For some seconds after it starts, an API server cannot read EmergencyStops, and ignores the policy above. This one has no rule of its
+# own, but fails closed then, and only for the objects that a stop has paused.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-stops-unreadable
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  paramKind: {apiVersion: firebreak.dev/v1alpha1, kind: EmergencyStop}
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector:
+      matchLabels: {firebreak.dev/stopped: "true"}
+    resourceRules:
+      - apiGroups: [argoproj.io, batch, chaos-mesh.org, litmuschaos.io]
+        resources: ["*"]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  validations:
+    - expression: "true"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-stops-unreadable
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-stops-unreadable
+  paramRef:
+    selector: {}
+    parameterNotFoundAction: Allow
+  validationActions: [Deny]
+---
+# Limits the role firebreak-approver to approving an experiment, unless its holder may also create or update experiments.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-approvals
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: approves
+      expression: authorizer.requestResource.check('approve').allowed()
+    - name: cannot-write
+      expression: "!authorizer.requestResource.check('update').allowed() && !authorizer.requestResource.check('create').allowed()"
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [firebreak.dev]
+        resources: [sanctionedexperiments]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  variables:
+    - name: annotations
+      expression: "[oldObject, object].map(version, version.metadata.?annotations.orValue({}))"
+  validations:
+    - expression: |-
+        object.spec == oldObject.spec &&
+        ['finalizers', 'labels', 'ownerReferences'].all(key, dyn(object.metadata)[?key] == dyn(oldObject.metadata)[?key]) &&
+        variables.annotations.all(version, version.all(key,
+          key in ['firebreak.dev/approved', 'firebreak.dev/approver'] || variables.annotations[0][?key] == variables.annotations[1][?key]))
+      message: the role firebreak-approver may only approve an experiment, and not change it
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-approvals
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-approvals
   validationActions: [Deny]

@@ -117,3 +117,11 @@ subjects:
 {{ .Values.config.record | default "/var/lib/firebreak/recordings" }}
 {{- end -}}
 {{- end }}
+
+{{/*
+Not empty if the ValidatingAdmissionPolicies are installed. The value is absent after an upgrade with --reuse-values.
+`helm template` knows a cluster's version, but not its kinds.
+*/}}
+{{- define "firebreak.isConfined" -}}
+{{- if and (ne (toString .Values.rbac.confine) "false") (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}true{{ end -}}
+{{- end }}

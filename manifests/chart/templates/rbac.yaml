@@ -14,6 +14,10 @@
 {{- if and $builtIn $root.Values.rbac.aggregateToDefaultRoles }}
 {{- $_ := set $object.metadata.labels (printf "rbac.authorization.k8s.io/aggregate-to-%s" $builtIn) "true" }}
 {{- end }}
+{{- /* Its last rule would let an approver rewrite experiments, unless the API server confines it. */}}
+{{- if and (eq $object.metadata.name "firebreak-approver") (not (include "firebreak.isConfined" $root)) }}
+{{- $_ := set $object "rules" (initial $object.rules) }}
+{{- end }}
 {{- range $object.subjects }}
 {{- $_ := set . "namespace" $root.Release.Namespace }}
 {{- end }}

@@ -1,13 +1,16 @@
 {{- /* Any of these values is absent after an upgrade with --reuse-values, so the defaults are repeated here. */}}
 {{- $runs := .Values.runs | default dict }}
-{{- if $runs.enabled }}
-{{- range $runs.namespaces | default (list "") | uniq }}
+{{- $enabledIn := $runs.enabledIn | default list | uniq }}
+{{- /* An empty name stands for the whole cluster. */}}
+{{- $injections := $runs.enabled | default false | ternary ($runs.namespaces | default (list "")) list }}
+{{- range concat $injections $enabledIn | uniq }}
 ---
 {{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-injections" "kind" "ClusterRole" "role" "firebreak-injections") }}
 {{- end }}
-{{- $allPods := dig "egress" "allPods" true $runs }}
-{{- $ports := dig "egress" "ports" (list 80 3306 5432 8080 9090) $runs }}
-{{- if and .Values.networkPolicy.enabled (or $allPods $ports) }}
+{{- $allPods := and $runs.enabled (dig "egress" "allPods" true $runs) }}
+{{- $opensPorts := or $runs.enabled (and $enabledIn (dig "egress" "otherHosts" false $runs)) }}
+{{- $ports := and $opensPorts (dig "egress" "ports" (list 80 3306 5432 8080 9090) $runs) }}
+{{- if and .Values.networkPolicy.enabled (or $allPods $ports $enabledIn) }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -27,6 +30,12 @@ spec:
     - to:
         - namespaceSelector: {}
     {{- end }}
+    {{- with $enabledIn }}
+    - to:
+        - namespaceSelector:
+            matchExpressions:
+              - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson . }}}
+    {{- end }}
     {{- with $ports }}
     # Leaves out the link-local addresses at which clouds serve instance credentials.
     - to:
@@ -39,8 +48,7 @@ spec:
         {{- end }}
     {{- end }}
 {{- end }}
-{{- end }}
-{{- range $runs.probeNamespaces | default list | uniq }}
+{{- range concat ($runs.probeNamespaces | default list) $enabledIn | uniq }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -64,11 +72,11 @@ rules:
 ---
 {{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-conditions" "kind" "ClusterRole" "role" "firebreak-viewer") }}
 {{- end }}
-{{- range $runs.restoreNamespaces | default list | uniq }}
+{{- range concat ($runs.restoreNamespaces | default list) $enabledIn | uniq }}
 ---
 {{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-restores" "kind" "ClusterRole" "role" "firebreak-restores") }}
 {{- end }}
-{{- if $runs.suites }}
+{{- range $runs.suites | default false | ternary (list "") $enabledIn }}
 ---
-{{ include "firebreak.binding" (dict "root" $ "namespace" "" "name" "firebreak-run-suites" "kind" "ClusterRole" "role" "firebreak-suites") }}
+{{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-suites" "kind" "ClusterRole" "role" "firebreak-suites") }}
 {{- end }}

@@ -52,7 +52,7 @@ impl DrillArgs {
         })?;
         let mut steps = missing_roles(&compiled.spec, namespace, rbac).unwrap_or_else(|| {
             vec![format!(
-                "check that the chart values runs.restoreNamespaces and runs.probeNamespaces list {namespace}: found no RBAC objects of firebreak"
+                "check that the chart value runs.enabledIn lists {namespace}: found no RBAC objects of firebreak"
             )]
         });
         let restore = compiled.spec.restore();

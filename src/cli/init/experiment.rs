@@ -166,7 +166,7 @@ fn with_probe(experiment: &str, group: &Group) -> String {
         format!(
             "{experiment}  # {comment}\n  \
              # It uses the operator's default Service and Secret. To let firebreak read that Secret, add\n  \
-             # this namespace to the chart value runs.probeNamespaces.\n  \
+             # this namespace to the chart value runs.enabledIn.\n  \
              safety:\n    probes:\n      - {probe}\n"
         )
     });

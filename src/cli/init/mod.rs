@@ -24,8 +24,16 @@ use crate::terminal::Outcome;
 
 /// Namespaces of Kubernetes, firebreak, the chaos tools and the infrastructure that databases depend
 /// on, as in the built-in policies. Those that start with `kube-` or `openshift-` count too.
-const SYSTEM_NAMESPACES: [&str; 5] =
-    ["cert-manager", "chaos-mesh", "firebreak", "litmus", "rook-ceph"];
+const SYSTEM_NAMESPACES: [&str; 8] = [
+    "kube-system",
+    "kube-public",
+    "kube-node-lease",
+    "firebreak",
+    "chaos-mesh",
+    "litmus",
+    "rook-ceph",
+    "cert-manager",
+];
 
 /// Arguments of `init`.
 #[derive(Debug, Clone, Args)]

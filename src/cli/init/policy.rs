@@ -5,7 +5,7 @@ use std::io::Write;
 
 use clap::Args;
 
-use super::{ScopeArgs, comment_list, is_system};
+use super::{SYSTEM_NAMESPACES, ScopeArgs, comment_list, is_system};
 use crate::inventory::{Database, Group, Inventory, LastBackup, Writer};
 use crate::selector_text::is_dns_label;
 use crate::terminal::Outcome;
@@ -14,12 +14,17 @@ use crate::terminal::yaml_text::{list, scalar};
 const INTRODUCTION: &str = "\
 # These policies are in Audit mode: they record violations and deny nothing. To roll them out:
 #   1. Try them on your chaos objects: firebreak check FILES --policy THIS_FILE --context
-#   2. Apply them, and read what they would deny: firebreak audit --context
+#   2. Apply them, and read what they would deny: firebreak audit --context, and later
+#      firebreak denials --audit --context
 #   3. Change each `enforcement` to Deny.
 # `kubectl explain blastradiuspolicy.spec.limits` describes all limits.
 ";
 
-const WORKLOAD_LIMITS: &str = "  limits:
+const WORKLOAD_LIMITS: &str =
+    "  # With `enforcement: Deny`, the author of an experiment needs the RBAC permission for its fault, and
+  # backup CronJobs count only in their database's namespace, or in the `trustedNamespaces` here.
+  teams: {isolate: true}
+  limits:
     # Healthy pods that must remain in each workload, in the worst case.
     minHealthy: 1
     # Percentage of a workload that one experiment may hit at once.
@@ -73,10 +78,8 @@ impl PolicyArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let (inventory, _) = self.scope.read(super::ReadOptions::new(false))?;
         let groups = self.scope.groups(&inventory);
-        let policies =
-            [self.system(&inventory), Some(self.workloads(&groups)), self.databases(&groups)];
         write!(out, "{INTRODUCTION}")?;
-        for policy in policies.into_iter().flatten() {
+        for policy in [self.system(&inventory), self.workloads(&groups), self.databases(&groups)] {
             write!(out, "---\n{policy}")?;
         }
         Ok(Outcome::Fine)
@@ -90,19 +93,18 @@ impl PolicyArgs {
         )
     }
 
-    /// Returns the policy for the system namespaces, if any of them has pods.
-    fn system(&self, inventory: &Inventory) -> Option<String> {
-        let is_protected =
-            |name: &&str| is_system(name) && self.scope.namespaces.iter().all(|it| it != name);
-        let names = inventory.namespaces().map(|(name, _)| name);
-        let names: Vec<&str> = names.filter(is_protected).collect();
-        names.iter().find_map(|it| inventory.groups_in(it).next())?;
-        Some(format!(
+    /// Returns the policy for the system namespaces, also those that do not exist yet.
+    fn system(&self, inventory: &Inventory) -> String {
+        let existing = inventory.namespaces().map(|(name, _)| name);
+        let others = existing.filter(|name| is_system(name) && !SYSTEM_NAMESPACES.contains(name));
+        let names = SYSTEM_NAMESPACES.into_iter().chain(others);
+        let names = names.filter(|name| self.scope.namespaces.iter().all(|wanted| wanted != name));
+        format!(
             "# No chaos may reach Kubernetes, firebreak, the chaos tools or shared infrastructure.\n\
              {}  protects:\n    namespaces: {}\n  limits:\n    protected: true\n",
             self.header("-system"),
             list(names)
-        ))
+        )
     }
 
     fn workloads(&self, groups: &[&Group]) -> String {
@@ -125,12 +127,15 @@ impl PolicyArgs {
         text + WORKLOAD_LIMITS
     }
 
-    /// Returns the policy for databases, if there are any.
-    fn databases(&self, groups: &[&Group]) -> Option<String> {
+    fn databases(&self, groups: &[&Group]) -> String {
         let databases = groups.iter().filter_map(|it| Some((*it, it.database.as_deref()?)));
         let databases: Vec<(&Group, &Database)> = databases.collect();
-        databases.first()?;
-        let mut text = "# Additional limits for databases. These were recognized:\n".to_owned();
+        let mut text = "# Additional limits for every database, including future ones. ".to_owned();
+        text += if databases.is_empty() {
+            "None was recognized yet.\n"
+        } else {
+            "These were recognized:\n"
+        };
         text += &comment_list(databases.iter().map(|(group, it)| describe(group, it)));
         text += &self.header("-databases");
         text += "  protects:\n    databases: [\"*\"]\n";
@@ -139,12 +144,12 @@ impl PolicyArgs {
         }
         text += DATABASE_LIMITS;
         let has_backup = |(_, it): &(&Group, &Database)| matches!(it.backup, LastBackup::At(_));
-        text += if databases.iter().all(has_backup) {
+        text += if !databases.is_empty() && databases.iter().all(has_backup) {
             "      # Age of the latest completed backup.\n      backup: {maxAge: 1d2h}\n"
         } else {
             "      # Once every database has backups, require a recent one:\n      # backup: {maxAge: 1d2h}\n"
         };
-        Some(text)
+        text
     }
 }
 

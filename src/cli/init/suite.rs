@@ -20,8 +20,7 @@ use crate::terminal::yaml_text::{UniqueNames, list, scalar};
 
 const INTRODUCTION: &str = "\
 # No run of these steps violates a policy, even one in Audit mode. Runs start as soon as you apply this.
-# It needs the chart values runs.enabled and runs.suites, and its namespaces in runs.probeNamespaces and
-# runs.restoreNamespaces.
+# It needs its namespaces in the chart value runs.enabledIn.
 ";
 
 impl JudgeArgs {

@@ -9,7 +9,7 @@ use super::Scheduler;
 use super::reservation::run_verdict;
 use crate::admit::identities::second_person_policy;
 use crate::admit::view::View;
-use crate::admit::{Context, admit};
+use crate::admit::{Context, admit, reach};
 use crate::identity::{self, APPROVER, AUTHOR, REQUESTER};
 use crate::k8s::stored_runs::{
     AWAITING_APPROVAL, EXEMPTED_BY, LoadedRun, StoredRun, exemptions_of,
@@ -31,7 +31,13 @@ pub(super) fn lacks_second_person<'v>(loaded: &LoadedRun, view: &'v View) -> Opt
     if loaded.run.spec.dry_run || identity::has_second_person(&loaded.stored.object, REQUESTER) {
         return None;
     }
-    second_person_policy(&loaded.spec, &loaded.run.namespace, view)
+    second_person_policy(&loaded.spec, &loaded.run.namespace, view).or_else(|| {
+        (view.policies.guards_runs() && loaded.spec.restore().is_none()).then_some(())?;
+        let experiment = loaded.stored.frozen_object().ok()?;
+        let inventory = &view.inventory;
+        let mut hit = reach::groups(&experiment, view, loaded.stored.created()).into_iter();
+        hit.find_map(|id| view.policies.second_person_for_runs(inventory.group(id), inventory))
+    })
 }
 
 /// Copies the approval of an experiment with `approval: Once` to the manifest or patch of a run.

@@ -37,6 +37,7 @@ mod approval;
 mod emergency_stop;
 mod checks;
 mod permissions;
+mod author;
 mod skew;
 mod policy_recheck;
 

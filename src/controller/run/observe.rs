@@ -72,6 +72,7 @@ impl Scheduler {
         let chosen = self.choose_targets(loaded, &subject, id, &view).await;
         let members = subject.value().map_or(&[][..], |subject| &subject.members);
         let mut checks = preflight_checks(loaded, inventory, self.skew.ahead());
+        checks.extend(Box::pin(self.check_author(loaded, &view)).await);
         checks.extend(Box::pin(self.check_permissions(loaded, members)).await);
         let mut observed = Observed {
             started_at: Some(now),

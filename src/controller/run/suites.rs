@@ -36,7 +36,7 @@ const PASS_INTERVAL: Duration = Duration::from_secs(1);
 /// delay before a rejected write is repeated.
 const RESYNC_INTERVAL: Duration = Duration::from_mins(1);
 const MAX_CONCURRENT_WRITES: usize = 16;
-const RBAC_HINT: &str = "firebreak may not write experiments; set the chart value runs.suites, or bind the ClusterRole firebreak-suites";
+const RBAC_HINT: &str = "firebreak may not write experiments in this namespace; add it to the chart value runs.enabledIn, or bind the ClusterRole firebreak-suites there";
 
 /// The experiments that the API server has rejected, and when.
 type Rejections = BTreeMap<ExperimentKey, (Cause, Instant)>;
@@ -265,9 +265,14 @@ impl SuiteController {
                     {
                         let rejection =
                             (("NotPermitted".to_owned(), RBAC_HINT.to_owned()), Instant::now());
-                        rejections
-                            .extend(wanted.iter().map(|key| (key.clone(), rejection.clone())));
-                        return Ok(true);
+                        // The role may be bound in other namespaces.
+                        let namespace = &experiment.reference().namespace;
+                        let is_refused =
+                            |other: &mut Object| other.reference().namespace == *namespace;
+                        let refused =
+                            experiments.extract_if(.., is_refused).map(|other| key_of(&other));
+                        let refused = refused.chain([key_of(experiment)]);
+                        rejections.extend(refused.map(|key| (key, rejection.clone())));
                     }
                     Err(error)
                         if error.is_permanent()

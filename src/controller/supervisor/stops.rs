@@ -100,7 +100,11 @@ impl Supervisor {
                 is_settled = false;
                 continue;
             }
-            let status = self.enforce_one(stop, runs, &listing, &view.inventory).await;
+            let status = if ActiveStop::read(stop).is_resume_request() {
+                Box::pin(self.resume(stop, &listing, &view.inventory)).await
+            } else {
+                self.enforce_one(stop, runs, &listing, &view.inventory).await
+            };
             is_settled &= status.objects.iter().all(|it| it.state != StopState::Stopping);
             is_settled &= self.update_status(stop, &status).await;
         }

@@ -1,4 +1,4 @@
-//! `firebreak approve`: shows what a run or an Exemption allows, and approves it.
+//! `firebreak approve`: shows what a run, an experiment or an Exemption allows, and approves it.
 
 use std::io::Write;
 
@@ -10,18 +10,19 @@ use serde_json::json;
 use super::{is_finished, patch_run, whoami};
 use crate::identity::{APPROVER, AUTHOR};
 use crate::inputs::live::LiveClusterArgs;
-use crate::inputs::lookup::NamespacedName;
+use crate::inputs::lookup::{NamespacedName, NotFound};
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{approval_request, firebreak_ref, resource_version};
 use crate::policy::spec::EXEMPTION;
 use crate::report::runs::get_run;
+use crate::run::sanctioned::{APPROVED_ANNOTATION, KIND};
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::sanitize_text;
 
 /// Arguments of `approve`.
 #[derive(Debug, Clone, Args)]
 pub struct ApproveArgs {
-    /// Run to approve, as NAME or NAMESPACE/NAME
+    /// Run to approve, or SanctionedExperiment with `approval: Once`, as NAME or NAMESPACE/NAME
     run: String,
     /// Namespace of the run. Defaults to the namespace of the kubeconfig context
     #[arg(short, long)]
@@ -53,7 +54,12 @@ impl ApproveArgs {
             if self.exemption {
                 self.approve_exemption(client).await
             } else {
-                self.approve_run(client).await
+                match self.approve_run(client.clone()).await {
+                    Err(error) if error.is::<NotFound>() => {
+                        Box::pin(self.approve_experiment(client)).await?.ok_or(error)
+                    }
+                    result => result,
+                }
             }
         })?;
         writeln!(out, "{}", sanitize_text(text.trim()))?;
@@ -78,6 +84,34 @@ impl ApproveArgs {
         let request = patched.status.as_ref().and_then(approval_request);
         let approver = patched.annotations().get(APPROVER).unwrap_or(&comment);
         Ok(format!("{}\n{run} approved by {approver}", request.unwrap_or_default()))
+    }
+
+    /// Approves all runs of the present spec. Returns `None` if no experiment has the name.
+    async fn approve_experiment(&self, client: Client) -> anyhow::Result<Option<String>> {
+        let name = NamespacedName::parse(&self.run, self.namespace.as_deref(), &client)?;
+        let api = DynamicClient::new(client);
+        let reference = firebreak_ref(KIND, &name.namespace, &name.name);
+        let Ok(Some(experiment)) = api.get(&reference).await else {
+            return Ok(None);
+        };
+        let spec = &experiment.value()["spec"];
+        if spec["approval"] != "Once" {
+            bail!(
+                "{reference} does not have `approval: Once`; name one of its runs, as `firebreak status` lists them"
+            );
+        }
+        let shown = format!(
+            "author: {}\n{spec:#}",
+            experiment.annotation(AUTHOR).unwrap_or("not recorded")
+        );
+        if self.dry_run {
+            return Ok(Some(shown));
+        }
+        // The precondition ensures that the approved spec is the one that is shown.
+        let generation = experiment.generation().unwrap_or_default().to_string();
+        let metadata = json!({"resourceVersion": resource_version(&experiment), "annotations": {APPROVED_ANNOTATION: generation}});
+        api.patch(&reference, &json!({"metadata": metadata})).await.map_err(anyhow::Error::msg)?;
+        Ok(Some(format!("{shown}\n{reference} approved, until its spec changes")))
     }
 
     async fn approve_exemption(&self, client: Client) -> anyhow::Result<String> {

@@ -3,6 +3,7 @@
 
 mod action;
 mod approve;
+mod by_server;
 pub mod follow;
 mod progress;
 mod resume;

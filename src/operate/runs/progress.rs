@@ -157,6 +157,11 @@ impl Progress {
         needs_server
     }
 
+    /// Whether the caller was not allowed to stop an object.
+    pub(super) fn is_refused(&self) -> bool {
+        !self.refused.is_empty()
+    }
+
     pub(super) fn is_stopping(&self) -> bool {
         self.objects.iter().any(|it| it.state == StopState::Stopping)
     }

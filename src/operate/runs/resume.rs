@@ -11,9 +11,9 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
+use super::by_server;
 use super::stop_all::STOP_ALL_NAME;
 use super::stop_object::ChaosName;
-use crate::admit::ping;
 use crate::inputs::fleet::{Fleet, FleetCommand};
 use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::lookup::{
@@ -22,19 +22,18 @@ use crate::inputs::lookup::{
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
-use crate::k8s::dynamic::{self, ApiError, DynamicClient};
+use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::resume::unpause;
 use crate::object::Object;
 use crate::run::sanctioned::RESUMED_AFTER;
 use crate::run::spec::{EmergencyStop, ExperimentRun, SanctionedExperiment};
-use crate::supervise::existing::{ChaosObject, ExistingChaos};
-use crate::supervise::stop::{STOPPED_BY_STOP, StopMethod, restart_command};
+use crate::supervise::existing::ExistingChaos;
+use crate::supervise::stop::{STOPPED_BY_STOP, restart_patch};
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::{print_diagnostic, sanitize_text};
 
 /// Delay before the first object is resumed, so that the webhook has seen the stop go.
 const RELEASE_DELAY: Duration = Duration::from_secs(1);
-/// Field manager whose updates the ValidatingAdmissionPolicy `firebreak-stops` leaves to the webhook.
-const FIELD_MANAGER: &str = "firebreak-resume";
 
 /// Arguments of `resume`.
 #[derive(Debug, Clone, Args)]
@@ -150,13 +149,6 @@ impl ResumeArgs {
     }
 }
 
-/// Returns the merge patch that restarts an object, if it is paused and can be restarted by itself.
-fn restart_patch(chaos: &ChaosObject<'_>, existing: &ExistingChaos<'_>) -> Option<Value> {
-    let method = StopMethod::of(chaos);
-    restart_command(chaos, existing)?;
-    method.is_requested(chaos.object).then(|| method.resume_patch(chaos.object))?
-}
-
 async fn restart_object(
     client: &DynamicClient,
     name: &ChaosName,
@@ -169,6 +161,10 @@ async fn restart_object(
         return Err(name.not_found(&existing, &listing.errors));
     };
     let root = existing.root(named);
+    if let Some(stop) = by_server::release(client, root.reference()).await {
+        writeln!(out, "EmergencyStop {stop} released")?;
+        sleep(RELEASE_DELAY).await;
+    }
     let Some(patch) = restart_patch(root, &existing) else {
         bail!("{} is not paused, or cannot be restarted", root.reference());
     };
@@ -183,7 +179,14 @@ async fn restart(
     patch: &Value,
     out: &mut dyn Write,
 ) -> anyhow::Result<bool> {
-    let result = unpause(client, object, patch).await;
+    let result = match unpause(client, object, patch).await {
+        Err(error) if by_server::may_succeed(&error) => {
+            Box::pin(by_server::resume(client, object.reference()))
+                .await
+                .unwrap_or(Err(error.to_string()))
+        }
+        result => result.map_err(|error| error.to_string()),
+    };
     let state = match &result {
         Err(error) => format!("stays paused: {error}"),
         Ok(()) if object.reference().kind == "ChaosEngine" => {
@@ -193,32 +196,6 @@ async fn restart(
     };
     writeln!(out, "{}", sanitize_text(&format!("{} {state}", object.reference())))?;
     Ok(result.is_ok())
-}
-
-/// Resumes an object. An update is admitted unjudged while the webhook is down, so a dry run that the
-/// webhook must deny comes first.
-async fn unpause(client: &DynamicClient, object: &Object, patch: &Value) -> Result<(), ApiError> {
-    let api = client.api(object.reference())?;
-    let name = &object.reference().name;
-    let send = async |patch: &Value, dry_run: bool| {
-        let params = PatchParams {
-            dry_run,
-            field_manager: Some(FIELD_MANAGER.to_owned()),
-            ..PatchParams::default()
-        };
-        let patched = dynamic::with_timeout(api.patch(name, &params, &Patch::Merge(patch))).await;
-        patched.map(drop)
-    };
-    let mut dry_run = patch.clone();
-    dry_run["metadata"]["annotations"][ping::ANNOTATION] = json!("true");
-    match send(&dry_run, true).await {
-        Err(error) if error.to_string().contains(ping::RESPONSE) => send(patch, false).await,
-        Err(error) => Err(error),
-        Ok(()) => {
-            let message = "it cannot be judged now: firebreak's webhook does not respond";
-            Err(ApiError::Unavailable(message.to_owned()))
-        }
-    }
 }
 
 /// Makes the controller disregard the runs of an experiment that exist now.

@@ -19,9 +19,10 @@ use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::lookup::{
     NamespacedName, NotFound, explain_not_installed, has_status, with_timeout,
 };
-use crate::inputs::webhook_state::WebhookState;
+use crate::inputs::webhook_state::{NOT_INSTALLED, WebhookState};
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs::created;
 use crate::object::Object;
 use crate::operate::status::chaos::read_cluster;
 use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec, ScopeSpec};
@@ -31,7 +32,7 @@ use crate::terminal::Outcome;
 /// Name of the EmergencyStop without a scope. A name that a different stop has taken gets a suffix.
 pub(super) const STOP_ALL_NAME: &str = "stop-all";
 /// Time for which the server is awaited to do what the caller may not.
-const SERVER_TIMEOUT: Duration = Duration::from_secs(10);
+pub(super) const SERVER_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The chaos that an EmergencyStop covers.
 pub(super) enum Scope {
@@ -112,7 +113,7 @@ pub(super) async fn stop_all(
     args: &StopArgs,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
-    let StopArgs { reason, timeout, live, .. } = args;
+    let reason = &args.reason;
     let stops: Api<EmergencyStop> = Api::all(client.clone());
     let inventory = match scope {
         Scope::All => Ok(Inventory::default()),
@@ -124,39 +125,74 @@ pub(super) async fn stop_all(
     let (name, spec_scope) =
         scope.resolve(inventory.as_ref()).map_err(|error| NotFound::only_if(is_complete, error))?;
     let spec = EmergencyStopSpec { reason: reason.clone(), scope: spec_scope };
-    let stop = create(&stops, &name, &spec, whoami(client.clone()).await.ok()).await?;
-    let name = stop.name_any();
-    let since = stop.creation_timestamp().map_or_else(Timestamp::now, |time| time.0);
+    let user = whoami(client.clone()).await.ok();
+    let (stop, is_stored) = match create(&stops, &name, &spec, user.clone()).await {
+        Err(error) if has_status(&error, &[404]) => (EmergencyStop::new(&name, spec), false),
+        stored => (stored?, true),
+    };
     let stop = Object::new(serde_json::to_value(&stop)?)?;
-    let cause = StopCause::of_stop(&stop);
     let selection = match (scope, inventory) {
         (Scope::All, _) => Selection::All,
-        (_, Ok(inventory)) => Selection::Scope(stop, Box::new(inventory)),
+        (_, Ok(inventory)) => Selection::Scope(stop.clone(), Box::new(inventory)),
         (_, Err(error)) => Selection::Unknown(error),
     };
     let client = DynamicClient::new(client);
-    let started = Instant::now();
-    let mut progress = Progress::default();
-    let (webhook, ()) = tokio::join!(
-        Box::pin(WebhookState::check(&client)),
-        Box::pin(progress.advance(&client, &selection, &cause))
-    );
-    // Chaos must be stopped even if the output is closed.
-    let announced =
-        writeln!(out, "{}", announcement(&name, scope, webhook)).and_then(|()| out.flush());
-    loop {
-        let server = find(&stops, &name).await.and_then(|it| it.status);
-        let needs_server = progress.merge(server.unwrap_or_default());
-        let awaits_server = needs_server && started.elapsed() < SERVER_TIMEOUT;
-        if !progress.is_stopping() && !awaits_server || started.elapsed() >= *timeout {
-            break;
+    let name = &stop.reference().name;
+    let (cause, since) = if is_stored {
+        (StopCause::of_stop(&stop), created(&stop))
+    } else {
+        (StopCause::of_user(user.as_deref(), reason), None)
+    };
+    let announce = |webhook| {
+        if is_stored { announcement(name, scope, webhook) } else { NOT_INSTALLED.to_owned() }
+    };
+    let stopping = Stopping { selection, cause, since: since.unwrap_or_else(Timestamp::now) };
+    Box::pin(stopping.follow(&client, &announce, args, out)).await
+}
+
+/// Chaos that is being ended by the caller and, under an EmergencyStop, by the server.
+pub(super) struct Stopping {
+    pub(super) selection: Selection,
+    pub(super) cause: StopCause,
+    pub(super) since: Timestamp,
+}
+
+impl Stopping {
+    /// Ends the chaos, prints the line that `announce` returns, and waits until the timeout at most.
+    pub(super) async fn follow(
+        &self,
+        client: &DynamicClient,
+        announce: &dyn Fn(WebhookState) -> String,
+        args: &StopArgs,
+        out: &mut dyn Write,
+    ) -> anyhow::Result<Outcome> {
+        let Self { selection, cause, since } = self;
+        let stops: Api<EmergencyStop> = Api::all(client.client());
+        let started = Instant::now();
+        let mut progress = Progress::default();
+        let (webhook, ()) = tokio::join!(
+            Box::pin(WebhookState::check(client)),
+            Box::pin(progress.advance(client, selection, cause))
+        );
+        // Chaos must be stopped even if the output is closed.
+        let announced = writeln!(out, "{}", announce(webhook)).and_then(|()| out.flush());
+        loop {
+            let mut needs_server = false;
+            if let Some(name) = &cause.stop {
+                let server = find(&stops, name).await.and_then(|stop| stop.status);
+                needs_server = progress.merge(server.unwrap_or_default());
+            }
+            let awaits_server = needs_server && started.elapsed() < SERVER_TIMEOUT;
+            if !progress.is_stopping() && !awaits_server || started.elapsed() >= args.timeout {
+                break;
+            }
+            sleep(POLL_INTERVAL).await;
+            Box::pin(progress.advance(client, selection, cause)).await;
         }
-        sleep(POLL_INTERVAL).await;
-        Box::pin(progress.advance(&client, &selection, &cause)).await;
+        announced?;
+        progress.advise(client, *since).await;
+        progress.report(&ClusterFlags::of(&args.live), out)
     }
-    announced?;
-    progress.advise(&client, since).await;
-    progress.report(&ClusterFlags::of(live), out)
 }
 
 fn announcement(name: &str, scope: &Scope, webhook: WebhookState) -> String {

@@ -1,5 +1,5 @@
 //! `firebreak stop` for one chaos object. It ends the object's family with the caller's credentials,
-//! and creates no EmergencyStop.
+//! or else has the server do that.
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -9,7 +9,8 @@ use jiff::Timestamp;
 use tokio::time::{Instant, sleep};
 
 use super::progress::{POLL_INTERVAL, Progress, Selection};
-use super::{StopArgs, whoami};
+use super::stop_all::Stopping;
+use super::{StopArgs, by_server, whoami};
 use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::lookup::{NamespacedName, NotFound};
 use crate::inventory::{Inventory, Origin};
@@ -126,20 +127,28 @@ pub(super) async fn stop_object(
     for member in existing.iter().filter(|chaos| existing.root(chaos).reference() == root) {
         objects.extend(pod_rules(member.object).chain([member.reference().clone()]));
     }
-    let user = whoami(client.client()).await.unwrap_or_else(|_| "a user".to_owned());
-    let cause = StopCause {
-        by: format!("firebreak stop, run by {user}"),
-        reason: reason.clone(),
-        stop: None,
-    };
+    let cause = StopCause::of_user(whoami(client.client()).await.ok().as_deref(), reason);
     let selection = Selection::Objects(objects);
     let mut progress = Progress::default();
+    Box::pin(progress.advance(&client, &selection, &cause)).await;
+    if progress.is_refused()
+        && let Some(stop) = by_server::stop(&client, root, reason).await
+    {
+        let name = &stop.reference().name;
+        let announce = |_| {
+            format!(
+                "you may not stop it yourself, so EmergencyStop {name} asks the server; it holds until you run `firebreak resume --stop {name}`, or resume the object"
+            )
+        };
+        let stopping = Stopping { selection, cause: StopCause::of_stop(&stop), since };
+        return Box::pin(stopping.follow(&client, &announce, args, out)).await;
+    }
     loop {
-        Box::pin(progress.advance(&client, &selection, &cause)).await;
         if !progress.is_stopping() || started.elapsed() >= *timeout {
             progress.advise(&client, since).await;
             return progress.report(&ClusterFlags::of(live), out);
         }
         sleep(POLL_INTERVAL).await;
+        Box::pin(progress.advance(&client, &selection, &cause)).await;
     }
 }

@@ -20,7 +20,9 @@ use serde::Serialize;
 
 use crate::identity::{self, AUTHOR};
 use crate::inputs::live::LiveClusterArgs;
-use crate::inputs::lookup::{NamespacedName, explain_not_installed, has_status, with_timeout};
+use crate::inputs::lookup::{
+    NamespacedName, explain_not_installed, has_status, require_namespace, with_timeout,
+};
 use crate::k8s::dynamic::DynamicClient;
 use crate::report::{self, VERSION};
 use crate::run::availability;
@@ -101,6 +103,10 @@ struct FullStatus {
     paused: Vec<PausedRow>,
     /// Whether the validating webhook responds. Nothing is enforced unless it does.
     webhook: WebhookState,
+    /// Whether firebreak's CRDs exist.
+    installed: bool,
+    /// The cluster, and the namespace if only one is shown.
+    searched: String,
     /// The author of each EmergencyStop that has one, by name of the stop.
     #[serde(rename = "stopAuthors", skip_serializing_if = "BTreeMap::is_empty")]
     stop_authors: BTreeMap<String, String>,
@@ -115,6 +121,8 @@ impl From<StatusReport> for FullStatus {
             report,
             paused: Vec::new(),
             webhook: WebhookState::NotVerified,
+            installed: true,
+            searched: String::new(),
             stop_authors: BTreeMap::new(),
             phases: BTreeMap::new(),
         }
@@ -281,8 +289,13 @@ impl StatusArgs {
             let mut first = self.fetch(&client, true).await?;
             let chaos = self.fetch_chaos(&client).await;
             first.set_chaos(chaos.clone());
-            let complete = first.unseen.is_empty();
-            if !complete {
+            let is_empty =
+                first.runs.is_empty() && first.chaos.is_empty() && first.paused.is_empty();
+            if is_empty && self.live.team().is_none() {
+                Box::pin(require_namespace(&client, self.selected())).await?;
+            }
+            let complete = first.unseen.is_empty() && first.chaos_errors.is_empty();
+            if !first.unseen.is_empty() {
                 print_diagnostic(
                     "listing EmergencyStops is forbidden, so active stops cannot be shown",
                 );
@@ -296,8 +309,13 @@ impl StatusArgs {
         })
     }
 
+    /// Returns the only namespace to show.
+    fn selected(&self) -> Option<&str> {
+        self.namespace.as_deref().filter(|_| !self.all_namespaces)
+    }
+
     async fn fetch_chaos(&self, client: &Client) -> (ChaosOverview, WebhookState) {
-        let namespace = self.namespace.as_deref().filter(|_| !self.all_namespaces);
+        let namespace = self.selected();
         let dynamic = DynamicClient::new(client.clone());
         tokio::join!(
             Box::pin(chaos::fetch(client, namespace, self.live.team())),
@@ -309,17 +327,23 @@ impl StatusArgs {
     /// still gets the runs.
     async fn fetch(&self, client: &Client, allow_partial: bool) -> anyhow::Result<FullStatus> {
         let stops: Api<EmergencyStop> = Api::all(client.clone());
-        let selected = self.namespace.as_ref().filter(|_| !self.all_namespaces);
-        let runs: Api<ExperimentRun> = match selected {
+        let runs: Api<ExperimentRun> = match self.selected() {
             Some(namespace) => Api::namespaced(client.clone(), namespace),
             None => Api::all(client.clone()),
         };
         let params = ListParams::default();
-        let stops = match with_timeout(stops.list(&params)).await {
-            Err(error) if allow_partial && has_status(&error, &[403]) => None,
-            other => Some(other.map_err(explain_not_installed)?.items),
+        let (stops, installed) = match with_timeout(stops.list(&params)).await {
+            Err(error) if allow_partial && has_status(&error, &[403]) => (None, true),
+            Err(error) if has_status(&error, &[404]) => (Some(Vec::new()), false),
+            other => (Some(other?.items), true),
         };
-        let runs = with_timeout(runs.list(&params)).await.map_err(explain_not_installed)?;
+        let runs = if installed {
+            with_timeout(runs.list(&params)).await.map_err(explain_not_installed)?.items
+        } else {
+            Vec::new()
+        };
+        let cluster = self.live.describe().await?;
+        let namespace = self.selected().map(|name| format!("namespace {name} of "));
         let phases = runs.iter().filter_map(run::open_phase).collect();
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();
         runs.sort_by_key(|it| {
@@ -343,6 +367,8 @@ impl StatusArgs {
         Ok(FullStatus {
             stop_authors: stop_authors(stops.iter().flatten()),
             phases,
+            installed,
+            searched: namespace.unwrap_or_default() + &cluster,
             ..report.into()
         })
     }

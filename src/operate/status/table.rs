@@ -11,6 +11,7 @@ use jiff::Timestamp;
 use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::calendar::format_age;
 use crate::inputs::lookup::elapsed;
+use crate::inputs::webhook_state::NOT_INSTALLED;
 use crate::object::escape_to_one_line;
 use crate::operate::runs::render_objects;
 use crate::run::spec::recovery::BoundsStatus;
@@ -127,7 +128,11 @@ fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> Stri
     let unchanged = |stop: &&StopRow| {
         is_same_webhook && before.is_some_and(|it| it.emergency_stops.contains(stop))
     };
-    if report.emergency_stops.is_empty() && !is_same_webhook {
+    if !report.installed {
+        if before.is_none_or(|before| before.installed) {
+            let _ = writeln!(text, "{}", Paint::failure(NOT_INSTALLED));
+        }
+    } else if report.emergency_stops.is_empty() && !is_same_webhook {
         if report.webhook == WebhookState::NotResponding {
             let _ =
                 writeln!(text, "{}", Paint::failure(report.webhook.warning().unwrap_or_default()));
@@ -168,7 +173,8 @@ fn render_chaos(
         return String::new();
     }
     let mut text = match (report.chaos.as_slice(), report.chaos_errors.as_slice()) {
-        ([], []) => "no chaos is live\n".to_owned(),
+        ([], []) if report.searched.is_empty() => "no chaos is live\n".to_owned(),
+        ([], []) => format!("no chaos is live in {}\n", report.searched),
         ([], _) => String::new(),
         (rows, _) => chaos::render(rows, now, format) + "\n",
     };

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use crate::calendar::{ClosedReason, Windows};
 use crate::fault::{Fault, Lifetime};
 use crate::policy::context::{LimitContext, ReachedGroup, starts_later};
-use crate::policy::windows::{PolicyWindows, describe_start, reason};
+use crate::policy::windows::{PolicyWindows, WindowTime, describe_start, reason};
 use crate::policy::{ReasonCode, Violation};
 
 /// Checks whether the experiment is outside the allowed hours or in a blackout, now or before it
@@ -21,7 +21,7 @@ pub(super) fn windows(context: &LimitContext<'_>) -> Vec<Violation> {
     // A ChaosSchedule that starts a single engine has no recurrence.
     let starts = starts_later(experiment) || experiment.object.kind == "ChaosSchedule";
     let later = starts && experiment.tool.runs_are_objects();
-    if later || context.faults.is_empty() {
+    if later || context.faults.is_empty() || context.policy.window_time == WindowTime::Ignored {
         return Vec::new();
     }
     let parts = hours.parts().into_iter();
@@ -55,7 +55,10 @@ fn check_backup_blackouts(
 }
 
 fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violation> {
-    let now = context.case.now;
+    let now = match context.policy.window_time {
+        WindowTime::At(time) => time,
+        WindowTime::Now | WindowTime::Ignored => context.case.now,
+    };
     let format_time = |time: Timestamp| {
         let local = time.to_zoned(windows.zone.clone());
         local.strftime("%a %Y-%m-%d %H:%M %Z").to_string()

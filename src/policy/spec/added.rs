@@ -4,6 +4,7 @@ use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
+use super::values::ActionName;
 use super::{EXEMPTION, POLICY};
 
 pub(crate) const TEAMS: &str = "/teams";
@@ -83,8 +84,8 @@ pub(crate) struct TeamsSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     pub(crate) trusted_namespaces: Vec<String>,
-    /// Objects that a second user must approve: `Runs` on the protected pods, and `Exemptions` from
-    /// this policy.
+    /// Objects that a second user must approve: `Runs` that can hit the protected pods, and
+    /// `Exemptions` for those pods, from any policy.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 2))]
     pub(crate) second_person: Vec<Approvable>,
@@ -108,6 +109,9 @@ pub(crate) struct ExemptionScope {
     /// Defaults to all.
     #[schemars(length(min = 1))]
     pub(crate) targets: Option<Vec<String>>,
+    /// Actions that the exempt chaos may have, such as `PodKill`. Defaults to all.
+    #[schemars(length(min = 1))]
+    pub(crate) actions: Option<Vec<ActionName>>,
 }
 
 pub(super) fn add_to_policy(schema: &mut Schema) {

@@ -52,6 +52,7 @@ impl DatabasesArgs {
         Ok(DatabasesReport {
             version: super::VERSION,
             databases: groups.into_iter().filter_map(describe).collect(),
+            workloads: count_workloads(inventory, self.namespace.as_deref()),
         })
     }
 
@@ -60,7 +61,7 @@ impl DatabasesArgs {
         match (self.format, &self.name) {
             (TableFormat::Json, _) => super::write(out, &report)?,
             (TableFormat::Text | TableFormat::Wide, None) => {
-                write_sanitized(out, |out| text::list(out, &report.databases, self.format))?;
+                write_sanitized(out, |out| text::list(out, &report, self.format))?;
             }
             (TableFormat::Text | TableFormat::Wide, Some(_)) => {
                 write_sanitized(out, |it| text::explain(it, &report.databases))?;
@@ -68,6 +69,11 @@ impl DatabasesArgs {
         }
         Ok(Outcome::Fine)
     }
+}
+
+/// Counts the workloads and databases of a namespace, or of all.
+pub(crate) fn count_workloads(inventory: &Inventory, namespace: Option<&str>) -> usize {
+    namespace.map_or(inventory.groups().len(), |name| inventory.groups_in(name).count())
 }
 
 /// Returns the databases in a namespace that have a name, which may include the namespace.

@@ -10,6 +10,8 @@ use crate::inventory::{Database, Group, Inventory, LastBackup, PodId, Quorum, So
 pub(super) struct DatabasesReport {
     pub(super) version: &'static str,
     pub(super) databases: Vec<DatabaseReport>,
+    /// Number of workloads among which they were looked for.
+    pub(super) workloads: usize,
 }
 
 /// The facts about one database.

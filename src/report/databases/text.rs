@@ -2,7 +2,7 @@
 
 use std::io::{Result, Write};
 
-use super::report::{DatabaseReport, LeaderState, MemberReport, QuorumReport};
+use super::report::{DatabaseReport, DatabasesReport, LeaderState, MemberReport, QuorumReport};
 use crate::object::escape_to_one_line;
 use crate::terminal::columns::columns;
 use crate::terminal::output::TableFormat;
@@ -31,13 +31,14 @@ pub(super) fn header(format: TableFormat) -> [&'static str; 12] {
 /// Writes one row for each database.
 pub(super) fn list(
     out: &mut dyn Write,
-    databases: &[DatabaseReport],
+    report: &DatabasesReport,
     format: TableFormat,
 ) -> Result<()> {
+    let DatabasesReport { databases, workloads, .. } = report;
     if databases.is_empty() {
         return writeln!(
             out,
-            "No databases were recognized. `firebreak init profile` drafts a profile for a workload."
+            "No databases were recognized (workloads read: {workloads}). `firebreak init profile` drafts a profile for a workload."
         );
     }
     let rows = [header(format).map(str::to_owned)].into_iter();

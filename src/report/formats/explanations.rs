@@ -10,7 +10,14 @@ const CHECKS: &str = include_str!("../../../docs/checks.md");
 const REVIEW_SECTION: &str = "policy-tests.md#reviewing-a-policy-change";
 
 /// Findings that are not policy violations: reason, documentation page and explanation.
-const OTHER_REASONS: [(&str, &str, &str); 11] = [
+const OTHER_REASONS: [(&str, &str, &str); 12] = [
+    (
+        "NotEvaluated",
+        "inputs.md#without-a-cluster",
+        "The files do not define the pods that a chaos object targets, so only some limits were \
+         judged.\n\n*Why:* the object may still hit a primary or break a quorum. *Fix:* specify \
+         `--world` or `--context`. `--require-world` makes this a failure.",
+    ),
     (
         "NotRendered",
         "pipelines.md#repositories",

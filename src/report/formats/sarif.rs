@@ -29,6 +29,9 @@ pub(super) fn render(findings: &Findings) -> String {
         |it: &KeyedFinding<'_>| reasons.keys().position(|reason| *reason == it.finding.reason);
     let results: Vec<Value> = keyed.iter().map(|it| result(it, index(it))).collect();
     let all_readable = findings.entries.iter().all(ReportEntry::is_readable);
+    let remarks = findings.remarks.iter().chain([&findings.counts]).filter(|text| !text.is_empty());
+    let notifications: Vec<Value> =
+        remarks.map(|text| json!({"level": "note", "message": {"text": text}})).collect();
     let log = json!({
         "$schema": SCHEMA,
         "version": "2.1.0",
@@ -38,7 +41,7 @@ pub(super) fn render(findings: &Findings) -> String {
                 "semanticVersion": env!("CARGO_PKG_VERSION"),
                 "rules": rules,
             }},
-            "invocations": [{"executionSuccessful": all_readable}],
+            "invocations": [{"executionSuccessful": all_readable, "toolExecutionNotifications": notifications}],
             "columnKind": "unicodeCodePoints",
             "results": results,
         }],

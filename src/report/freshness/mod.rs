@@ -85,7 +85,8 @@ impl BackupsArgs {
             print_diagnostic(&format!("{reason}; restore tests are not shown"));
         }
         let describe = |it| DatabaseBackups::new(it, self.rule());
-        Ok(BackupsReport::new(databases.into_iter().map(describe).collect(), now))
+        let workloads = super::databases::count_workloads(&inventory, namespace);
+        Ok(BackupsReport::new(databases.into_iter().map(describe).collect(), now, workloads))
     }
 
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
@@ -112,7 +113,10 @@ impl BackupsArgs {
 
 impl HasInputs for BackupsArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
+        Inputs {
+            as_of: Some(&mut self.now),
+            ..Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
+        }
     }
 }
 

@@ -14,6 +14,8 @@ pub(super) struct BackupsReport {
     pub(super) now: Timestamp,
     pub(super) databases: Vec<DatabaseBackups>,
     pub(super) summary: Summary,
+    /// Number of workloads among which the databases were looked for.
+    pub(super) workloads: usize,
 }
 
 #[derive(Serialize)]
@@ -85,9 +87,10 @@ pub(super) struct Problem {
 }
 
 impl BackupsReport {
-    pub(super) fn new(databases: Vec<DatabaseBackups>, now: Timestamp) -> Self {
+    pub(super) fn new(databases: Vec<DatabaseBackups>, now: Timestamp, workloads: usize) -> Self {
         let with_problems = databases.iter().filter(|it| it.has_problems());
         Self {
+            workloads,
             version: crate::report::VERSION,
             now,
             summary: Summary { databases: databases.len(), with_problems: with_problems.count() },

@@ -38,7 +38,11 @@ pub(super) fn write(
     format: TableFormat,
 ) -> Result<()> {
     if report.databases.is_empty() {
-        return writeln!(out, "No databases were recognized.");
+        return writeln!(
+            out,
+            "No databases were recognized (workloads read: {}).",
+            report.workloads
+        );
     }
     let rows: Vec<_> =
         [header(format).map(str::to_owned)].into_iter().chain(rows(report, format)).collect();

@@ -54,7 +54,12 @@ impl RisksArgs {
         let is_world = !self.cluster.is_live()? && !self.cluster.world.is_empty();
         let mut input = if is_world {
             let world = read_world(&ManifestReader::default(), &self.cluster.world)?;
-            RiskInput::of_manifests(world, overrides.profiles())?
+            let input = RiskInput::of_manifests(world, overrides.profiles())?;
+            // Nodes without workloads are a valid question for maintenance.
+            if !self.is_maintenance() || input.inventory.nodes().len() == 0 {
+                self.cluster.require_workloads(&input.inventory)?;
+            }
+            input
         } else {
             self.read_live(&overrides)?
         };
@@ -129,6 +134,12 @@ impl RisksArgs {
             input.repeated.extend(repeated.map(|(key, _)| key.clone()));
             if index == 0 {
                 input.failures = objects.set.failures.len();
+                if input.failures == 0 && input.inventory.groups().len() == 0 {
+                    input.failures = 1;
+                    input
+                        .gaps
+                        .push(format!("{} has no workload or database", self.paths.join(", ")));
+                }
                 input.gaps.extend(objects.set.failures.iter().map(ToString::to_string));
                 input.gaps.extend(
                     objects

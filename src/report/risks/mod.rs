@@ -239,6 +239,9 @@ impl HasInputs for RisksArgs {
                 ..Inputs::default()
             };
         }
-        Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
+        Inputs {
+            as_of: Some(&mut self.now),
+            ..Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
+        }
     }
 }

@@ -303,6 +303,6 @@ impl ReportArgs {
 
 impl HasInputs for ReportArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs::of_cluster(&mut self.cluster, None)
+        Inputs { as_of: Some(&mut self.now), ..Inputs::of_cluster(&mut self.cluster, None) }
     }
 }

@@ -57,6 +57,7 @@ impl Period<'_> {
             "oldestRun": all.last().map(|it| it.time),
             "oldestDenial": self.records.first_denial(),
             "gaps": gaps,
+            "denialsKnown": !self.records.lacks_denials(),
             "totals": totals(&runs),
             "databases": self.databases(&runs),
             "risks": report_of(self.inventory, self.records, self.namespace, self.until, &[]),

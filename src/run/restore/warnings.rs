@@ -59,7 +59,7 @@ pub(crate) fn missing_roles(
     let record = Permission::new("create", GROUP, "restoretests", Some(namespace));
     if !is_granted_on(&account, &record, None, rbac)? {
         missing.push(format!(
-            "the ClusterRole firebreak-restores is not bound in namespace {namespace}; add the namespace to the chart value runs.restoreNamespaces"
+            "the ClusterRole firebreak-restores is not bound in namespace {namespace}; add the namespace to the chart value runs.enabledIn"
         ));
     }
     let login = login(restore, spec, namespace);
@@ -67,7 +67,7 @@ pub(crate) fn missing_roles(
         && !may_read_secret("get", namespace, secret, rbac)?
     {
         missing.push(format!(
-            "firebreak may not get Secret {secret} for the queries; add namespace {namespace} to the chart value runs.probeNamespaces"
+            "firebreak may not get Secret {secret} for the queries; add namespace {namespace} to the chart value runs.enabledIn"
         ));
     }
     Some(missing)

@@ -42,6 +42,7 @@ pub struct EmergencyStopSpec {
 /// Scope of an EmergencyStop. An experiment must match both fields.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
+#[schemars(transform = add_to_scope)]
 pub struct ScopeSpec {
     /// Selects experiments that hit pods in these namespaces: a list of names, or a label selector.
     /// If it is unset or invalid, all namespaces are selected.
@@ -52,6 +53,27 @@ pub struct ScopeSpec {
     /// Selects experiments that hit this database or workload. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub database: Option<SubjectSpec>,
+}
+
+/// Selects one chaos object, with its parent and siblings, in place of the other fields.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct ObjectScope {
+    /// Kind and API group, such as `PodChaos.chaos-mesh.org`.
+    pub(crate) kind: String,
+    /// Namespace, unless the kind is cluster-scoped.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub(crate) namespace: String,
+    /// Name of the object.
+    pub(crate) name: String,
+    /// If true, this stops nothing. It asks the server to restart the object once, if firebreak has paused
+    /// it. `firebreak resume` creates such a request and deletes it again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) resume: bool,
+}
+
+/// Callers construct a [`ScopeSpec`], so it cannot have this field itself.
+fn add_to_scope(schema: &mut schemars::Schema) {
+    crate::policy::spec::added::add::<ObjectScope>(schema, "/object");
 }
 
 /// Observed state of an EmergencyStop.

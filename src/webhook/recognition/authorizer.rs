@@ -37,7 +37,7 @@ pub(crate) struct Authorizer {
 }
 
 impl Authorizer {
-    pub(super) fn new(client: Client) -> Self {
+    pub(crate) fn new(client: Client) -> Self {
         Self { reviews: Api::all(client), cache: Mutex::default() }
     }
 

@@ -620,8 +620,8 @@ spec:
                     type: boolean
                   secondPerson:
                     description: |-
-                      Objects that a second user must approve: `Runs` on the protected pods, and `Exemptions` from
-                      this policy.
+                      Objects that a second user must approve: `Runs` that can hit the protected pods, and
+                      `Exemptions` for those pods, from any policy.
                     items:
                       description: Objects that can need approval.
                       enum:

@@ -126,6 +126,29 @@ spec:
                         description: Labels and their required values.
                         type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  object:
+                    description: >-
+                      Selects one chaos object, with its parent and siblings, in place of the other
+                      fields.
+                    properties:
+                      kind:
+                        description: Kind and API group, such as `PodChaos.chaos-mesh.org`.
+                        type: string
+                      name:
+                        description: Name of the object.
+                        type: string
+                      namespace:
+                        description: Namespace, unless the kind is cluster-scoped.
+                        type: string
+                      resume:
+                        description: |-
+                          If true, this stops nothing. It asks the server to restart the object once, if firebreak has paused
+                          it. `firebreak resume` creates such a request and deletes it again.
+                        type: boolean
+                    required:
+                    - kind
+                    - name
+                    type: object
                 type: object
             type: object
           status:

@@ -1,5 +1,7 @@
 //! `firebreak exempt`: prints the narrowest Exemption that admits an object.
 
+mod dry_run;
+
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::io::Write;
@@ -13,6 +15,7 @@ use crate::admit::{Context, admit};
 use crate::calendar::parse_own_duration;
 use crate::fault::{Experiment, Lifetime};
 use crate::identity::{APPROVER, AUTHOR};
+use crate::inputs::list_errors::ClusterForbidden;
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
@@ -82,10 +85,29 @@ struct Denial {
     sanctioned: Option<String>,
     /// Entries for `only.targets`.
     targets: BTreeSet<String>,
+    /// Entries for `only.actions`.
+    actions: BTreeSet<&'static str>,
     /// The faults, unless the object cannot be read or is a SanctionedExperiment.
     experiment: Option<Experiment>,
     /// Name of the user who submits the object; empty if unknown.
     user: String,
+}
+
+/// A violation, as far as an Exemption names it.
+struct Lifted {
+    policy: String,
+    permit: String,
+    message: String,
+}
+
+impl From<&Violation> for Lifted {
+    fn from(violation: &Violation) -> Self {
+        Self {
+            policy: violation.policy.clone(),
+            permit: permit::narrowest(violation).to_owned(),
+            message: describe(violation),
+        }
+    }
 }
 
 impl ExemptArgs {
@@ -94,8 +116,11 @@ impl ExemptArgs {
         let overrides = PolicyOverride::read(&self.policy)?;
         let user = self.submitter.user();
         let options = overrides.read_options();
-        let (mut loaded, extras) =
-            self.inputs.load_repository(&self.repository, &self.paths, &user, options)?;
+        let loaded = self.inputs.load_repository(&self.repository, &self.paths, &user, options);
+        let (mut loaded, extras) = match loaded {
+            Err(error) if error.is::<ClusterForbidden>() => return self.ask_webhook(error, out),
+            loaded => loaded?,
+        };
         if !loaded.failures.is_empty() {
             let failures: Vec<String> = loaded.failures.iter().map(ToString::to_string).collect();
             bail!("{}", failures.join("\n"));
@@ -116,7 +141,8 @@ impl ExemptArgs {
             denied += 1;
             let remaining = match denial {
                 Ok(denial) => {
-                    let text = self.exemption(&denial, &mut names, loaded.now)?;
+                    let lifted: Vec<Lifted> = denial.violations.iter().map(Lifted::from).collect();
+                    let text = self.exemption(&lifted, &denial, &mut names, loaded.now)?;
                     let remaining = verify(&text, &denial, context, &subject.request, loaded.now)?;
                     if remaining.is_empty() {
                         write!(out, "---\n{text}")?;
@@ -146,18 +172,19 @@ impl ExemptArgs {
     /// Returns the Exemption that lifts these violations, as YAML.
     fn exemption(
         &self,
+        lifted: &[Lifted],
         denial: &Denial,
         names: &mut UniqueNames,
         from: Timestamp,
     ) -> anyhow::Result<String> {
-        let Denial { violations, object, experiment, .. } = denial;
+        let Denial { object, experiment, .. } = denial;
         let until = from.checked_add(self.validity).context("--now is too late")?;
         let name =
             names.next(&object.name, &from.strftime("%Y%m%d-%H%M%S").to_string(), MAX_NAME_LEN);
-        let policies: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
-        let mut permits: BTreeSet<&str> = violations.iter().map(permit::narrowest).collect();
+        let policies: BTreeSet<&str> = lifted.iter().map(|one| one.policy.as_str()).collect();
+        let mut permits: BTreeSet<&str> = lifted.iter().map(|one| one.permit.as_str()).collect();
         let mut text = comment(&format!("Admits {object}, although:"));
-        let messages: BTreeSet<String> = violations.iter().map(describe).collect();
+        let messages: BTreeSet<&str> = lifted.iter().map(|one| one.message.as_str()).collect();
         text.extend(messages.iter().map(|it| comment(&format!("  {it}"))));
         let mut faults = experiment.iter().flat_map(|it| &it.faults);
         if faults.any(|it| it.lifetime == Lifetime::Forever)
@@ -194,7 +221,7 @@ impl Denial {
             writeln!(text, "    namespaces: {}", list([&object.namespace]))?;
         }
         writeln!(text, "    names: {}", list(&self.names))?;
-        if self.sanctioned.is_some() || !self.targets.is_empty() {
+        if self.sanctioned.is_some() || !self.targets.is_empty() || !self.actions.is_empty() {
             writeln!(text, "  only:")?;
         }
         if let Some(name) = &self.sanctioned {
@@ -202,6 +229,9 @@ impl Denial {
         }
         if !self.targets.is_empty() {
             writeln!(text, "    targets: {}", list(&self.targets))?;
+        }
+        if !self.actions.is_empty() {
+            writeln!(text, "    actions: {}", list(&self.actions))?;
         }
         // The runs of a schedule and the steps of a workflow are created by a controller.
         let is_direct = |experiment: &Experiment| {
@@ -237,6 +267,8 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
         .zip(verdict.assessment.iter().cycle())
         .flat_map(|(violation, assessed)| exemption_targets(violation, &assessed.blast, inventory))
         .collect();
+    let faults = verdict.assessment.iter().flat_map(|assessed| &assessed.experiment.faults);
+    let actions = faults.map(|fault| fault.action.name()).collect();
     let compiled = written.filter(|object| object.is(GROUP, sanctioned::KIND)).and_then(|object| {
         CompiledExperiment::compile(object, inventory.referenced_objects()).ok()
     });
@@ -245,6 +277,7 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
         Denial {
             violations,
             targets,
+            actions,
             sanctioned: Some(name.clone()),
             object: compiled.judged_object(&compiled.namespace, name),
             names: vec![name.clone(), format!("{name}-*")],
@@ -260,6 +293,7 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
         Denial {
             violations,
             targets,
+            actions,
             sanctioned: None,
             names: vec![format!("{}{}", object.name, prefix.map_or("", |_| "*"))],
             object,
@@ -313,6 +347,8 @@ impl HasInputs for ExemptArgs {
             paths: Some(&mut self.paths),
             needs_paths: true,
             policies: Some(&mut self.policy),
+            // An Exemption starts now, whatever time the project checks at.
+            now: None,
             ..Inputs::of_files(&mut self.inputs, &mut self.repository)
         }
     }

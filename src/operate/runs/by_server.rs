@@ -1,0 +1,102 @@
+//! Has the server stop or restart one chaos object for a user who may not patch it. The request is an
+//! EmergencyStop whose scope is that object.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+use serde_json::json;
+use tokio::time::{Instant, sleep};
+
+use super::progress::POLL_INTERVAL;
+use super::stop_all::SERVER_TIMEOUT;
+use crate::k8s::dynamic::{ApiError, DynamicClient};
+use crate::k8s::stored_runs::{self, firebreak_ref};
+use crate::object::{Object, ObjectRef};
+use crate::policy::spec::{GROUP, VERSION};
+use crate::run::spec::stop::{EmergencyStopStatus, ObjectScope};
+
+const KIND: &str = "EmergencyStop";
+/// Time for which the server is awaited to restart an object. It lists all chaos first.
+const RESUME_TIMEOUT: Duration = SERVER_TIMEOUT.saturating_mul(3);
+
+/// Whether the server may be allowed what the user was refused. It gets the same verdict from firebreak.
+pub(super) fn may_succeed(error: &ApiError) -> bool {
+    error.has_code(403) && !error.to_string().contains(".firebreak.dev\" denied")
+}
+
+fn stop_name(prefix: &str, object: &ObjectRef) -> String {
+    let parts = [prefix, &object.kind.to_lowercase(), &object.namespace, &object.name];
+    let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+    parts.join(".")
+}
+
+/// Creates the request, or finds it. Returns `None` if the user may not, or if the CRD is too old: it would
+/// drop the scope, and the stop would cover everything.
+async fn request(
+    client: &DynamicClient,
+    name: &str,
+    object: &ObjectRef,
+    reason: &str,
+    resume: bool,
+) -> Option<Object> {
+    let scope = ObjectScope {
+        kind: format!("{}.{}", object.kind, object.group),
+        namespace: object.namespace.clone(),
+        name: object.name.clone(),
+        resume,
+    };
+    let stop = json!({"apiVersion": format!("{GROUP}/{VERSION}"), "kind": KIND, "metadata": {"name": name},
+        "spec": {"reason": reason, "scope": {"object": scope}}});
+    let stop = Object::new(stop).ok()?;
+    let has_scope =
+        |stored: &Object| stored.value()["spec"]["scope"] == stop.value()["spec"]["scope"];
+    match client.create(&stop, true).await {
+        Ok(tried) if has_scope(&tried) => client.create(&stop, false).await.ok(),
+        Err(error) if error.is_conflict() => {
+            client.get(stop.reference()).await.ok()?.filter(has_scope)
+        }
+        Ok(_) | Err(_) => None,
+    }
+}
+
+/// Creates the EmergencyStop for one object.
+pub(super) async fn stop(
+    client: &DynamicClient,
+    object: &ObjectRef,
+    reason: &str,
+) -> Option<Object> {
+    request(client, &stop_name("stop", object), object, reason, false).await
+}
+
+/// Deletes the EmergencyStop for one object. Returns its name if there was one.
+pub(super) async fn release(client: &DynamicClient, object: &ObjectRef) -> Option<String> {
+    let name = stop_name("stop", object);
+    let stop = client.get(&firebreak_ref(KIND, "", &name)).await.ok()??;
+    client.delete(stop.reference(), stop.uid()?, None).await.ok().map(|()| name)
+}
+
+/// Has the server restart an object. Returns `None` if it cannot be asked, and otherwise why the object
+/// stays paused, if it does.
+pub(super) async fn resume(
+    client: &DynamicClient,
+    object: &ObjectRef,
+) -> Option<Result<(), String>> {
+    let name = stop_name(&format!("resume-{}", Timestamp::now().as_second()), object);
+    let reason = format!("not a stop, but a request to restart {object}");
+    let request = request(client, &name, object, &reason, true).await?;
+    let deadline = Instant::now() + RESUME_TIMEOUT;
+    let mut result = Err("firebreak's server has not responded; run `firebreak doctor`".to_owned());
+    while Instant::now() < deadline {
+        sleep(POLL_INTERVAL).await;
+        let stored = client.get(request.reference()).await.ok().flatten();
+        let status: EmergencyStopStatus =
+            stored.as_ref().map(stored_runs::status).unwrap_or_default();
+        if status.complete.is_some() {
+            result = status.objects.first().map_or(Ok(()), |paused| Err(paused.message.clone()));
+            break;
+        }
+    }
+    // A request that stays is harmless, because the server acts on it at most once, and only while it is new.
+    drop(client.delete(request.reference(), request.uid().unwrap_or_default(), None).await);
+    Some(result)
+}

@@ -1,0 +1,175 @@
+//! Runs the set-up commands of the guides, and then looks for what they left open.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use serde_json::{Value, json};
+
+use crate::harness::audit::ACCOUNT;
+use crate::harness::nodes::stateful_set;
+use crate::harness::{TestCluster, until};
+use crate::install::render_chart;
+use crate::support::installation::path;
+use crate::support::runbook::{commands, run_shell};
+use crate::support::runs::{RunFixture, text};
+use crate::support::sandbox::ensure;
+
+/// The guides that enable something for the namespace `shop`.
+const GUIDES: [&str; 5] =
+    ["quick-start", "sanctioned-experiments", "probes", "restore-drills", "suites"];
+
+/// What their command adds: the kind, the name, and the namespace.
+const ADDED: [&str; 7] = [
+    "NetworkPolicy firebreak-runs firebreak",
+    "Role firebreak-run-probes shop",
+    "RoleBinding firebreak-run-conditions shop",
+    "RoleBinding firebreak-run-injections shop",
+    "RoleBinding firebreak-run-probes shop",
+    "RoleBinding firebreak-run-restores shop",
+    "RoleBinding firebreak-run-suites shop",
+];
+
+fn page(name: &str) -> String {
+    fs::read_to_string(path(&format!("docs/{name}.md"))).unwrap()
+}
+
+fn shell(cluster: &TestCluster, command: &str) -> String {
+    run_shell(cluster, command).unwrap_or_else(|output| panic!("{output}"))
+}
+
+pub(crate) fn guides_leave_nothing_open(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
+        cluster.ensure_namespace("billing");
+        let runs = RunFixture::start(cluster, 1, Some("billing"));
+        cluster.kubectl(&["delete", "blastradiuspolicies", "--all"]).succeeds();
+        shell(cluster, "kubectl apply --filename docs/quick-start/shop.yaml");
+        enable_runs(cluster);
+        shell(cluster, commands(&page("teams").replace("# Teams", "\n## Teams"), "Teams")[0]);
+        shell(cluster, "kubectl create rolebinding edit --namespace shop --clusterrole edit --group shop-developers");
+        cluster.create_stateful_set("billing", "invoices", 3);
+        // Nothing isolates teams yet.
+        until("the experiment is stored", || write_experiment(cluster, "stored", "shop-developers"));
+        apply_starter_policy(cluster);
+        check_later_database(cluster);
+        check_other_namespace(&runs);
+    });
+}
+
+fn enable_runs(cluster: &TestCluster) {
+    let value_of = |name: &str| {
+        let page = page(name);
+        let command = page.lines().find(|line| line.starts_with("helm upgrade")).expect(name);
+        command.split_once("--set ").expect(name).1.trim_matches('\'').to_owned()
+    };
+    let values = BTreeSet::from(GUIDES.map(value_of));
+    assert_eq!(values.len(), 1, "{values:?}");
+    let default = render_chart(cluster, &[]);
+    let mut added = render_chart(cluster, &["--set", values.first().unwrap()]);
+    added.retain(|name, object| default.get(name) != Some(object));
+    let describe = |object: &Value| {
+        ["/kind", "/metadata/name", "/metadata/namespace"]
+            .map(|field| text(object, field))
+            .join(" ")
+    };
+    assert_eq!(added.values().map(describe).collect::<Vec<_>>(), ADDED);
+    let egress = &added.values().next().unwrap()["spec"]["egress"];
+    let is_shop =
+        json!({"key": "kubernetes.io/metadata.name", "operator": "In", "values": ["shop"]});
+    assert_eq!(*egress, json!([{"to": [{"namespaceSelector": {"matchExpressions": [is_shop]}}]}]));
+
+    let permissions = |namespace: &str| {
+        cluster
+            .kubectl(&["auth", "can-i", "--list", "--namespace", namespace])
+            .impersonate(ACCOUNT)
+            .succeeds()
+    };
+    let before = permissions("default");
+    cluster.apply_all(added.into_values());
+    until("the roles are bound", || {
+        ensure(permissions("shop").contains("pods/eviction"), "not yet")
+    });
+    assert_eq!(permissions("default"), before);
+    assert!(!before.contains("pods/eviction"), "{before}");
+}
+
+/// Follows the quick start from the draft to Deny.
+fn apply_starter_policy(cluster: &TestCluster) {
+    let page = page("quick-start");
+    let file = cluster.dir().join("policy.yaml").display().to_string();
+    let all = ["Apply a policy in Audit mode", "Deny"]
+        .into_iter()
+        .flat_map(|heading| commands(&page, heading));
+    let steps: Vec<&str> = all.filter(|command| command.contains("policy.yaml")).collect();
+    assert_eq!(steps.len(), 4, "{steps:?}");
+    for (index, command) in steps.into_iter().enumerate() {
+        shell(cluster, &command.replace("policy.yaml", &file));
+        if index == 1 {
+            assert!(doctor(cluster).contains("no policy denies chaos: violations on 0 databases"));
+        }
+    }
+}
+
+fn doctor(cluster: &TestCluster) -> String {
+    run_shell(cluster, "firebreak doctor").unwrap_or_else(|output| output)
+}
+
+fn check_later_database(cluster: &TestCluster) {
+    let mut database = stateful_set("shop", "ledger", 3);
+    database["metadata"]["annotations"] =
+        json!({"firebreak.dev/database": "postgresql", "firebreak.dev/role-label": "role=primary"});
+    cluster.apply(database.to_string());
+    cluster.wait_pods_ready("shop", "ledger", 3);
+    shell(cluster, "kubectl label pod ledger-0 --namespace shop role=primary");
+    let kill = "kubectl create --dry-run=server --filename tests/data/assurance/draft-policy-omits-databases/kill-primary.yaml";
+    until("the kill of the primary is denied", || {
+        let output = run_shell(cluster, kill).unwrap_or_else(|output| output);
+        ensure(
+            output.contains("denied the request") && output.contains("ledger-0, the primary"),
+            output,
+        )
+    });
+    let findings = doctor(cluster);
+    assert!(findings.contains("protected by baseline, baseline-databases"), "{findings}");
+    assert!(findings.contains("may inject faults only in billing, shop"), "{findings}");
+    shell(cluster, "kubectl delete blastradiuspolicy baseline-databases");
+    assert!(doctor(cluster).contains("no database limit covers it"));
+}
+
+/// Writes an experiment in `shop` on a workload in `billing`, as a member of a group.
+fn write_experiment(cluster: &TestCluster, name: &str, group: &str) -> Result<String, String> {
+    let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
+        "metadata": {"name": name, "namespace": "shop"},
+        "spec": {"hypothesis": "it recovers", "workload": {"kind": "StatefulSet", "name": "invoices", "namespace": "billing"},
+            "targets": "Any", "native": {"podDelete": {}}, "preflight": {"stableFor": "1s"}, "safety": {"minHealthy": 1},
+            "recovery": {"deadline": "2m", "stableFor": "1s"}}});
+    run_shell(
+        cluster,
+        &format!(
+            "echo '{experiment}' | kubectl create --as someone --as-group {group} --filename -"
+        ),
+    )
+}
+
+/// firebreak may inject in `billing` too, for the team there.
+fn check_other_namespace(runs: &RunFixture<'_>) {
+    let cluster = runs.cluster();
+    let pods = cluster.ready_pods("billing", "app=invoices");
+    let denial = write_experiment(cluster, "new", "shop-developers").unwrap_err();
+    assert!(denial.contains("teams are isolated"), "{denial}");
+    runs.create_run("shop", "stored", "stored");
+    let run = runs.assert_outcome("stored", "Skipped", "Denied");
+    assert!(
+        text(&run, "/status/message").contains("its author someone may not delete pods"),
+        "{run}"
+    );
+    assert_eq!(cluster.ready_pods("billing", "app=invoices"), pods);
+
+    // An author who has the permission only through a group still has it when the run starts.
+    shell(
+        cluster,
+        "kubectl create clusterrolebinding platform --clusterrole cluster-admin --group platform",
+    );
+    until("the role is bound", || write_experiment(cluster, "platform", "platform"));
+    runs.create_run("shop", "platform", "platform");
+    runs.assert_outcome("platform", "Passed", "Recovered");
+}
