@@ -9,7 +9,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 use jiff::Timestamp;
 
 use super::own_kinds;
-use super::verdicts::{CheckOutput, LocatedVerdict};
+use super::verdicts::{CheckOutput, LocatedVerdict, missing_namespace};
 use crate::admit::{Context, Ruling, admit};
 use crate::backup;
 use crate::inputs::location::InputFailure;
@@ -196,15 +196,16 @@ impl VerdictArgs {
         loaded.subjects.extend(extra_subjects);
         let policies = pending.iter().filter(|object| !object.is(GROUP, backup::KIND));
         let alongside: Vec<&Object> = rules.defaults.iter().chain(policies).collect();
-        let mut judged = judge_all(&mut loaded, &extras.overlays, |subject, loaded| {
-            let context = Context {
-                alongside: &alongside,
-                ..Context::preview(&loaded.inventory, &rules.set)
-            };
-            let mut ruling = judge(context, &subject.request, loaded.now);
-            ruling.verdict = checks.complete(ruling.verdict, subject, loaded, &rules.set);
-            ruling
-        });
+        let mut judged =
+            judge_all(&mut loaded, &extras.overlays, &mut remarks, |subject, loaded| {
+                let context = Context {
+                    alongside: &alongside,
+                    ..Context::preview(&loaded.inventory, &rules.set)
+                };
+                let mut ruling = judge(context, &subject.request, loaded.now);
+                ruling.verdict = checks.complete(ruling.verdict, subject, loaded, &rules.set);
+                ruling
+            });
         self.report_missing_pods(&mut judged, &mut loaded.failures);
         let summary = summary(&judged, &loaded);
         let outcome = Outcome::from_counts(summary.denied, summary.failed);
@@ -259,6 +260,7 @@ impl VerdictArgs {
 fn judge_all(
     loaded: &mut LoadedInputs,
     overlays: &OverlayInventories,
+    remarks: &mut Vec<String>,
     judge: impl Fn(&InputRequest, &LoadedInputs) -> Ruling,
 ) -> Vec<LocatedVerdict> {
     let bar = progress_bar(loaded.subjects.len());
@@ -270,6 +272,9 @@ fn judge_all(
         let ruling = judge(&subject, loaded);
         let lacks_pods = ruling.lacks_pods();
         let mut verdict = ruling.verdict;
+        if !lacks_pods {
+            remarks.extend(missing_namespace(&verdict, &loaded.inventory));
+        }
         // The assessment is large, and no report needs it.
         verdict.assessment = None;
         if let Some(common) = common {

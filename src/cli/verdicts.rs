@@ -6,12 +6,15 @@ use std::io::Write;
 use serde::Serialize;
 
 use super::check::NOT_EVALUATED;
+use crate::fault::{Fault, Namespaces};
 use crate::inputs::LoadedInputs;
 use crate::inputs::location::{PolicyOrigin, SourceLocation};
 use crate::inputs::policies::ActivePolicies;
 use crate::inputs::repository::unrendered::Unrendered;
+use crate::inventory::Inventory;
 use crate::judge::Verdict;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
+use crate::policy::{did_you_mean, nearest};
 use crate::report::backups::{self, BackupPreview};
 use crate::report::formats::entry::verdict_text;
 use crate::report::formats::location::RepoRoot;
@@ -25,6 +28,25 @@ pub(super) struct LocatedVerdict {
     pub(super) verdict: Verdict,
     /// Whether limits were not evaluated, because the files do not define the pods of the object.
     pub(super) lacks_pods: bool,
+}
+
+/// Says so if an object matches no pods, and selects a namespace that the cluster lacks. That is no
+/// error, because the same change may add the namespace.
+pub(super) fn missing_namespace(verdict: &Verdict, inventory: &Inventory) -> Option<String> {
+    let assessment = verdict.assessment.as_ref()?;
+    if !assessment.blast.candidates.is_empty() {
+        return None;
+    }
+    let targets = assessment.experiment.faults.iter().filter_map(Fault::pod_target);
+    let queries = targets.flat_map(|target| &target.selection.queries);
+    let mut named = queries.flat_map(|query| match &query.namespaces {
+        Namespaces::Named(names) => names.as_slice(),
+        Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { .. } => &[],
+    });
+    let missing = named.find(|name| inventory.namespace(name).is_none())?;
+    let hint = did_you_mean(nearest(missing, inventory.namespaces().map(|(name, _)| name)));
+    let subject = &verdict.subject;
+    Some(format!("warning: {subject} matches no pods: namespace {missing:?} not found{hint}"))
 }
 
 /// The JSON report. [`CheckReport`] is released, and so gets no new field.

@@ -96,7 +96,11 @@ fn emergency_stops(observed: &Observation) -> impl Iterator<Item = Finding> {
 
 fn teams(set: &PolicySet) -> Finding {
     if set.isolates_teams() {
-        return Check::Teams.finding(Status::Ok, "a policy isolates teams");
+        let except =
+            "Chaos Mesh's objects are left to its own authorization webhook, which was not checked";
+        return Check::Teams
+            .finding(Status::Ok, "a policy isolates teams")
+            .details([except.to_owned()]);
     }
     let message =
         "teams are not isolated: objects in one namespace can affect databases in another";

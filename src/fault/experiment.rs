@@ -110,6 +110,16 @@ pub struct Fault {
 }
 
 impl Fault {
+    /// Returns the pods that the fault is injected into, if a selector names them.
+    pub(crate) fn pod_target(&self) -> Option<&Target> {
+        match &self.aim {
+            FaultTarget::Pods(target)
+            | FaultTarget::Each { target, .. }
+            | FaultTarget::Cut { from: target, .. } => Some(target),
+            FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => None,
+        }
+    }
+
     /// Creates a fault at `field` whose behaviour cannot be determined in advance. It may do
     /// anything, indefinitely.
     pub(super) fn unresolved(field: impl Into<String>, description: impl Into<String>) -> Self {

@@ -173,9 +173,17 @@ impl Records {
             }
             match listed {
                 Ok(listed) => objects.extend(listed),
-                Err(error) if has_status(&error, &[403]) => gaps.push(format!(
-                    "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console, or pass your own --namespace"
-                )),
+                Err(error) if has_status(&error, &[403]) => {
+                    // The history is not namespaced.
+                    let other_way = if *kind == HISTORY_PAGE || !namespace.is_empty() {
+                        ""
+                    } else {
+                        ", or pass your own --namespace"
+                    };
+                    gaps.push(format!(
+                        "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console{other_way}"
+                    ));
+                }
                 Err(error) if has_status(&error, &[404]) => gaps.push(not_installed(kind)),
                 Err(error) => return Err(error),
             }

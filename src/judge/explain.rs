@@ -7,9 +7,7 @@ use super::render::MergedViolation;
 use super::{Assessment, Decision, ImpactSummary, JudgeContext, Verdict, merge_violations};
 use crate::blast::{BlastRadius, Impact};
 use crate::calendar::duration::format_duration;
-use crate::fault::{
-    self, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Note, Target,
-};
+use crate::fault::{self, EXTREME_LOSS, Effect, Experiment, Fault, Lifetime, Mode, Note};
 use crate::inventory::Inventory;
 use crate::operators::DatabaseOperator;
 use crate::policy::{self, Enforcement};
@@ -80,7 +78,7 @@ fn describe_impact(experiment: &Experiment, impact: &Impact, inventory: &Invento
     if let Some(lifetime) = faults.iter().map(|fault| fault.lifetime).max() {
         let _ = write!(text, " {}", describe_lifetime(lifetime));
     }
-    if let Some(target) = faults.first().and_then(|fault| target(fault)) {
+    if let Some(target) = faults.first().and_then(|fault| fault.pod_target()) {
         let _ = write!(text, " ({})", describe_mode(target.mode));
     }
     text
@@ -93,15 +91,6 @@ fn witness(impact: &Impact, inventory: &Inventory) -> String {
     match impact.witness.len().saturating_sub(MAX_WITNESS_PODS) {
         0 => names,
         more => format!("{names} and {more} more"),
-    }
-}
-
-fn target(fault: &Fault) -> Option<&Target> {
-    match &fault.aim {
-        FaultTarget::Pods(target)
-        | FaultTarget::Each { target, .. }
-        | FaultTarget::Cut { from: target, .. } => Some(target),
-        FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => None,
     }
 }
 

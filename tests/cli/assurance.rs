@@ -95,6 +95,17 @@ fn check_without_a_cluster_says_in_every_format_what_it_left_out() {
 }
 
 #[test]
+fn check_names_a_namespace_that_the_cluster_lacks() {
+    let chaos = "{apiVersion: chaos-mesh.org/v1alpha1, kind: PodChaos, metadata: {name: kill}, spec: {action: pod-failure, duration: 1m, mode: one, selector: {}}}";
+    let dir = TempDir::with(&[("kill.yaml", chaos)]);
+    let world = format!("--world={}/world.yaml", case("exemption-outlives-its-fault"));
+    for format in ["text", "json", "sarif", "junit"] {
+        let output = dir.run(&["check", "kill.yaml", &world, "-n=shoop", "-o", format]);
+        assert_output(&output, 0, &["shoop/kill matches no pods", "did you mean `shop`?"]);
+    }
+}
+
+#[test]
 fn snapshot_has_no_denials_to_report() {
     assert_output(
         &run("no-denials-from-a-snapshot", "denials --audit"),

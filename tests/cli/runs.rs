@@ -934,6 +934,8 @@ async fn chaos_is_listed_stopped_and_resumed_without_firebreak() {
     let stop = cluster.run(&["stop", "--all", "--timeout=0s"]);
     assert_output(&stop, 1, &["new chaos is not denied", "Stopping"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
+    assert_output(&cluster.run(&["stop", "team/outag"]), 2, &["not found", "team/outage"]);
+    assert_output(&cluster.run(&["resume", "team/outage"]), 2, &["as KIND/NAMESPACE/NAME"]);
     assert_output(&cluster.run(&["resume", "PodChaos/team/outage"]), 0, &["resumed"]);
 }
 

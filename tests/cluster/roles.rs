@@ -24,7 +24,7 @@ const ABORT: &str = r#"patch experimentrun NAME --type=merge --patch={"spec":{"a
 
 /// A kubectl command, and for each of `ROLES` where it is allowed: in the own namespace (`o`), in all
 /// (`a`) or nowhere (`-`). `NAME` is the namespace, and `create KIND` submits its `manifest`.
-const TABLE: [(&str, &str); 28] = [
+const TABLE: [(&str, &str); 30] = [
     ("get pods,podchaos", "oooaa"),
     ("get events,experimentruns", "oooa-"),
     ("get sanctionedexperiments", "oooaa"),
@@ -43,6 +43,11 @@ const TABLE: [(&str, &str); 28] = [
     (APPROVE, "--o--"),
     (ABORT, "-ooa-"),
     ("delete experimentrun NAME", "-----"),
+    ("label experimentrun NAME edited=yes", "-o---"),
+    (
+        r#"patch experimentrun NAME --type=merge --patch={"metadata":{"finalizers":["a.b/c"]}}"#,
+        "-o---",
+    ),
     ("create EmergencyStop", "---a-"),
     ("delete emergencystop unrelated", "---a-"),
     ("create PodChaos", "-----"),
@@ -290,8 +295,9 @@ fn check_one_object(teams: &Teams<'_>) {
         object["metadata"]["annotations"]["experiment.chaos-mesh.org/pause"] == "true"
     };
     until("chaos is admitted", || cluster.create(&chaos("live", 1), "podchaos"));
-    teams.run("on-call", "stop guarded/live", 0, "asks the server");
-    assert!(is_paused("live"));
+    // No Chaos Mesh confirms that the fault has ended, so this exits with 1.
+    teams.run("on-call", "stop guarded/live --timeout=2s", 1, "asks the server");
+    until("the server has paused it", || is_paused("live").then_some(()).ok_or("not yet"));
     // A stop of one object denies no other.
     let other = chaos("other", 1).to_string().replace(OWN, OTHER);
     cluster.kubectl(&["create", "--dry-run=server", "-f", "-"]).input(other).succeeds();
@@ -339,6 +345,7 @@ fn check_exempt(teams: &Teams<'_>) {
         0,
         "actions: [PodFailure]",
     );
+    assert!(output.contains("targets: [\"StatefulSet/guarded/ledger\"]"), "{output}");
     cluster.apply(output.split("firebreak: note").next().unwrap());
     until("the Exemption admits it", || containing(submit(), "created (server dry run)"));
     until("it has a state", || {

@@ -115,7 +115,8 @@ pub(crate) fn stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down(clus
         waiting.join().unwrap()
     });
     assert_eq!(printed_states(&output), expected_states(&foreign, true), "{output}");
-    assert!(output.contains(SCALE_COMMAND), "{output}");
+    let flag = format!("kubectl --kubeconfig {}", cluster.kubeconfig().display());
+    assert!(output.contains(&SCALE_COMMAND.replace("kubectl", &flag)), "{output}");
     assert_eq!(code, Some(1), "chaoskube is still live:\n{output}");
     check_order(cluster, before, "admin");
     check_ordinary_objects(&foreign);

@@ -111,7 +111,13 @@ impl ApproveArgs {
         let generation = experiment.generation().unwrap_or_default().to_string();
         let metadata = json!({"resourceVersion": resource_version(&experiment), "annotations": {APPROVED_ANNOTATION: generation}});
         api.patch(&reference, &json!({"metadata": metadata})).await.map_err(anyhow::Error::msg)?;
-        Ok(Some(format!("{shown}\n{reference} approved, until its spec changes")))
+        let user = whoami(api.client()).await.ok();
+        let caveat = if user.is_some() && user.as_deref() == experiment.annotation(AUTHOR) {
+            "\nwarning: you wrote it; where a policy requires a second person, its runs wait until another user approves"
+        } else {
+            ""
+        };
+        Ok(Some(format!("{shown}\n{reference} approved, until its spec changes{caveat}")))
     }
 
     async fn approve_exemption(&self, client: Client) -> anyhow::Result<String> {

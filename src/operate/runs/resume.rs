@@ -17,7 +17,7 @@ use super::stop_object::ChaosName;
 use crate::inputs::fleet::{Fleet, FleetCommand};
 use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::lookup::{
-    NamespacedName, NotFound, explain_not_installed, list_visible, with_timeout,
+    NamespacedName, NotFound, explain_not_installed, has_status, list_visible, with_timeout,
 };
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::{Inventory, Origin};
@@ -67,7 +67,7 @@ impl ResumeArgs {
     }
 
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        self.live.try_with_client(async |client| {
+        let resumed = self.live.try_with_client(async |client| {
             if let Some(name) = &self.experiment {
                 let name = ChaosName::parse(name, self.namespace.as_deref(), &client)?;
                 if name.kind.is_some() {
@@ -77,6 +77,12 @@ impl ResumeArgs {
             }
             self.release(Api::all(client.clone()), out).await?;
             Box::pin(self.handle_paused(&DynamicClient::new(client), out)).await
+        });
+        resumed.map_err(|error| {
+            if !has_status(&error, &[404]) {
+                return error;
+            }
+            error.context("name the paused chaos object as KIND/NAMESPACE/NAME")
         })
     }
 

@@ -12,7 +12,7 @@ use super::progress::{POLL_INTERVAL, Progress, Selection};
 use super::stop_all::Stopping;
 use super::{StopArgs, by_server, whoami};
 use crate::inputs::kubectl::ClusterFlags;
-use crate::inputs::lookup::{NamespacedName, NotFound};
+use crate::inputs::lookup::{NamespacedName, NotFound, has_status};
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
 use crate::k8s::dynamic::DynamicClient;
@@ -119,6 +119,9 @@ pub(super) async fn stop_object(
     let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
     let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
     let Some(named) = name.find(&existing)? else {
+        // Without firebreak's CRDs, the name cannot have been meant for a run.
+        let as_run =
+            as_run.filter(|error| !has_status(error, &[404]) || !listing.errors.is_empty());
         let error = as_run.unwrap_or_else(|| name.not_found(&existing, &listing.errors));
         return Err(NotFound::only_if(listing.errors.is_empty(), error));
     };

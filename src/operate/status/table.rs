@@ -168,11 +168,18 @@ fn render_chaos(
     now: Timestamp,
     format: TableFormat,
 ) -> String {
-    let current = (&report.chaos, &report.paused, &report.chaos_errors);
-    if before.is_some_and(|it| (&it.chaos, &it.paused, &it.chaos_errors) == current) {
+    let is_stopping =
+        |status: &FullStatus| status.emergency_stops.iter().any(|stop| stop.stopping > 0);
+    let current = (&report.chaos, &report.paused, &report.chaos_errors, is_stopping(report));
+    if before
+        .is_some_and(|it| (&it.chaos, &it.paused, &it.chaos_errors, is_stopping(it)) == current)
+    {
         return String::new();
     }
     let mut text = match (report.chaos.as_slice(), report.chaos_errors.as_slice()) {
+        ([], []) if is_stopping(report) => {
+            "no chaos is known to be live, but some is not yet confirmed as stopped\n".to_owned()
+        }
         ([], []) if report.searched.is_empty() => "no chaos is live\n".to_owned(),
         ([], []) => format!("no chaos is live in {}\n", report.searched),
         ([], _) => String::new(),
@@ -348,7 +355,7 @@ mod tests {
             plain(&Table::default().render_full(&status, now())),
             "EMERGENCY STOP incident: a fire\n\
              \x20 new chaos is denied until you run `firebreak resume --stop incident`; stopping: 1, stopped: 2\n\
-             no chaos is live\n\
+             no chaos is known to be live, but some is not yet confirmed as stopped\n\
              NAMESPACE/NAME  EXPERIMENT  PHASE   OUTCOME  REASON     TARGETS  RECOVERY  AGE\n\
              db/drill-2      drill       Active  -        -          pg-1     -         3m\n\
              db/drill-1      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
