@@ -305,7 +305,7 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
             "{flag}"
         );
         chart.retain(|(kind, _), _| kind.starts_with("ValidatingAdmissionPolicy"));
-        let text = Value::from_iter(chart.into_values()).to_string();
+        let text = chart.into_values().collect::<Value>().to_string();
         let accounts = text.matches("system:serviceaccount:").count();
         let own = format!("'system:serviceaccount:{}:firebreak'", namespace.unwrap_or(""));
         assert_eq!(
