@@ -133,15 +133,9 @@ fn check_impersonation(cluster: &TestCluster, world: &str) {
     assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
     let unprivileged = ["--read-as", "unprivileged", "--read-as-group", "system:authenticated"];
     let (code, out, err) = firebreak(&[&check[..], &unprivileged].concat());
-    assert_eq!(code, Some(1), "{out}{err}");
-    let expected = "missing RBAC permission to list blastradiuspolicies.firebreak.dev";
-    assert!(out.contains(expected), "{out}");
-    assert!(
-        err.contains(
-            "missing RBAC permission to list pods: pods is forbidden: User \"unprivileged\""
-        ),
-        "{err}"
-    );
+    assert_eq!((code, out.as_str()), (Some(2), ""), "{err}");
+    assert_eq!(err.lines().count(), 1, "{err}");
+    assert!(err.contains("ask for a ClusterRoleBinding to the role firebreak-viewer"), "{err}");
     let snapshot = ["snapshot", "--kubeconfig", &admin, "-o", &format!("{world}-unprivileged")];
     let (code, out, err) = firebreak(&[&snapshot[..], &unprivileged].concat());
     assert_eq!((code, out.as_str()), (Some(2), ""));

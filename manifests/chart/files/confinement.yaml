@@ -340,7 +340,8 @@ spec:
     parameterNotFoundAction: Allow
   validationActions: [Deny]
 ---
-# Limits the role firebreak-approver to approving an experiment, unless its holder may also create or update experiments.
+# Limits the role firebreak-approver to approving an experiment, and keeps it and firebreak-on-call from having a run deleted before its
+# fault is reverted. A user who may also create or update the object is not affected.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -352,7 +353,7 @@ spec:
   failurePolicy: Fail
   matchConditions:
     - name: approves
-      expression: authorizer.requestResource.check('approve').allowed()
+      expression: request.resource.resource == 'experimentruns' || authorizer.requestResource.check('approve').allowed()
     - name: cannot-write
       expression: "!authorizer.requestResource.check('update').allowed() && !authorizer.requestResource.check('create').allowed()"
   matchConstraints:
@@ -361,7 +362,7 @@ spec:
     objectSelector: {}
     resourceRules:
       - apiGroups: [firebreak.dev]
-        resources: [sanctionedexperiments]
+        resources: [experimentruns, sanctionedexperiments]
         operations: [UPDATE]
         apiVersions: ["*"]
         scope: "*"
@@ -369,9 +370,12 @@ spec:
     - name: annotations
       expression: "[oldObject, object].map(version, version.metadata.?annotations.orValue({}))"
   validations:
+    - expression: "['finalizers', 'labels', 'ownerReferences'].all(key, dyn(object.metadata)[?key] == dyn(oldObject.metadata)[?key])"
+      message: a user who may only approve or abort may not change finalizers, labels or owners
+      reason: Forbidden
     - expression: |-
+        request.resource.resource == 'experimentruns' ||
         object.spec == oldObject.spec &&
-        ['finalizers', 'labels', 'ownerReferences'].all(key, dyn(object.metadata)[?key] == dyn(oldObject.metadata)[?key]) &&
         variables.annotations.all(version, version.all(key,
           key in ['firebreak.dev/approved', 'firebreak.dev/approver'] || variables.annotations[0][?key] == variables.annotations[1][?key]))
       message: the role firebreak-approver may only approve an experiment, and not change it
