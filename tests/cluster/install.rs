@@ -310,7 +310,7 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
         let own = format!("'system:serviceaccount:{}:firebreak'", namespace.unwrap_or(""));
         assert_eq!(
             [accounts, text.matches(&own).count()],
-            [namespace.map_or(0, |_| 2); 2],
+            [namespace.map_or(0, |_| 3); 2],
             "{flag}"
         );
     }
