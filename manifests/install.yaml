@@ -2584,6 +2584,25 @@ spec:
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
+                  load:
+                    description: |-
+                      Additional writes of each `WriteThenRead` probe in `safety.probes`, from pre-flight until the run
+                      ends. They make it likely that a failover which can lose writes does so.
+                    properties:
+                      connections:
+                        description: Number of connections that are held open.
+                        maximum: 16.0
+                        minimum: 1.0
+                        type: integer
+                      writesPerSecond:
+                        description: Maximum rate of all these connections together.
+                        maximum: 100.0
+                        minimum: 1.0
+                        type: integer
+                    required:
+                    - connections
+                    - writesPerSecond
+                    type: object
                   minimumInterval:
                     description: |-
                       Minimum time between two runs on the same database, measured from a run's tick, or from its
@@ -2618,7 +2637,9 @@ spec:
                         - duration
                         type: object
                       partition:
-                        description: Isolates pods with a NetworkPolicy.
+                        description: |-
+                          Isolates pods with a NetworkPolicy. Many network plugins leave established connections alone;
+                          a run whose database goes on replicating is inconclusive.
                         properties:
                           count:
                             description: Number of pods. Defaults to 1.
@@ -2765,12 +2786,14 @@ spec:
                               credentialsSecret:
                                 description: |-
                                   Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                  the one that the operator creates.
+                                  the one that the database's resource names, or else that its operator creates.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                               database:
-                                description: Name of the database. Defaults to the one that the operator creates.
+                                description: |-
+                                  Name of the database. Defaults to the one that the database's resource names, or else that
+                                  its operator creates.
                                 maxLength: 63
                                 minLength: 1
                                 type: string
@@ -2919,6 +2942,28 @@ spec:
                         exactly one of podDelete, partition, stress, scale, drain and restore must be
                         set
                       rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain), has(self.restore)].filter(it, it).size() == 1"
+                  objectives:
+                    description: |-
+                      Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
+                      probes in `safety.probes` measure it. A run that misses an objective fails.
+                    properties:
+                      maxDowntime:
+                        description: Maximum total downtime.
+                        maxLength: 32
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                        type: string
+                      maxLatency:
+                        description: Maximum 99th percentile of latency.
+                        maxLength: 32
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                        type: string
+                      minAvailability:
+                        description: Minimum share of the time without downtime, as a percentage such as `99.9`.
+                        format: double
+                        maximum: 100.0
+                        minimum: 0.0
+                        type: number
+                    type: object
                   preflight:
                     default: {}
                     description: Checks that must pass before the fault is injected.
@@ -3276,12 +3321,14 @@ spec:
                                 credentialsSecret:
                                   description: |-
                                     Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                    the one that the operator creates.
+                                    the one that the database's resource names, or else that its operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database. Defaults to the one that the operator creates.
+                                  description: |-
+                                    Name of the database. Defaults to the one that the database's resource names, or else that
+                                    its operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -3765,12 +3812,14 @@ spec:
                                 credentialsSecret:
                                   description: |-
                                     Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                    the one that the operator creates.
+                                    the one that the database's resource names, or else that its operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database. Defaults to the one that the operator creates.
+                                  description: |-
+                                    Name of the database. Defaults to the one that the database's resource names, or else that
+                                    its operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -3885,7 +3934,9 @@ spec:
                     type: object
                   safety:
                     default: {}
-                    description: Conditions that must hold while the fault is in effect. A breach aborts the run.
+                    description: |-
+                      Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
+                      the run if the fault is over.
                     properties:
                       circuitBreakers:
                         description: Metrics that must stay within their bounds.
@@ -4020,7 +4071,9 @@ spec:
                         maxItems: 16
                         type: array
                       maxNoPrimary:
-                        description: Maximum time without a writable member. Defaults to `60s`.
+                        description: |-
+                          Maximum time without a writable member, or in which a `WriteThenRead` probe cannot write,
+                          from injection until recovery. Defaults to `60s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
@@ -4032,7 +4085,7 @@ spec:
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       probes:
-                        description: Probes that must succeed while the fault is in effect.
+                        description: Probes that must succeed from injection until recovery.
                         items:
                           description: |-
                             A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
@@ -4376,12 +4429,14 @@ spec:
                                 credentialsSecret:
                                   description: |-
                                     Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                    the one that the operator creates.
+                                    the one that the database's resource names, or else that its operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database. Defaults to the one that the operator creates.
+                                  description: |-
+                                    Name of the database. Defaults to the one that the database's resource names, or else that
+                                    its operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -4537,7 +4592,8 @@ spec:
                   template:
                     description: |-
                       Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
-                      selector with the pods that the run is pinned to.
+                      selector with the pods that the run is pinned to. A Job with `activeDeadlineSeconds` is run as
+                      it is.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   workload:
@@ -4717,6 +4773,87 @@ spec:
                   - seen
                   type: object
                 type: array
+              clients:
+                description: What the safety probes saw from injection until the run ended.
+                properties:
+                  availabilityPercent:
+                    description: Share of the time without that downtime, from 0 to 100.
+                    format: double
+                    type: number
+                  downtimeSeconds:
+                    description: Total downtime of the client that had the most.
+                    format: double
+                    type: number
+                  heldConnection:
+                    description: An SQL client that keeps its connection for as long as that works.
+                    properties:
+                      downtimeSeconds:
+                        description: Total time in which its statements failed or stalled.
+                        format: double
+                        type: number
+                      servedAgainSeconds:
+                        description: Seconds from injection until its longest outage ended.
+                        format: double
+                        type: number
+                    required:
+                    - downtimeSeconds
+                    type: object
+                  latencyP99Seconds:
+                    description: 99th percentile of latency.
+                    format: double
+                    type: number
+                  newConnections:
+                    description: An SQL client that connects for each statement.
+                    properties:
+                      downtimeSeconds:
+                        description: Total time in which its statements failed or stalled.
+                        format: double
+                        type: number
+                      servedAgainSeconds:
+                        description: Seconds from injection until its longest outage ended.
+                        format: double
+                        type: number
+                    required:
+                    - downtimeSeconds
+                    type: object
+                  starvedSeconds:
+                    default: 0.0
+                    description: >-
+                      Time for which firebreak itself did not get to run. The downtime may be too
+                      high by as much.
+                    format: double
+                    type: number
+                  writes:
+                    description: The rows that were written, if it is known whether they survived.
+                    properties:
+                      acknowledged:
+                        description: >-
+                          Number of writes that the database acknowledged, including those before the
+                          fault.
+                        minimum: 0.0
+                        type: integer
+                      lost:
+                        description: Number of those that are missing.
+                        minimum: 0.0
+                        type: integer
+                      lostSeconds:
+                        description: Time from the first acknowledgement of a lost write to the last.
+                        format: double
+                        type: number
+                      membersCompared:
+                        default: 0
+                        description: Number of members whose rows were compared after recovery.
+                        minimum: 0.0
+                        type: integer
+                    required:
+                    - acknowledged
+                    - lost
+                    - lostSeconds
+                    type: object
+                required:
+                - availabilityPercent
+                - downtimeSeconds
+                type: object
               endpoints:
                 additionalProperties:
                   type: string
@@ -4786,7 +4923,9 @@ spec:
                     description: Whether data was lost, duplicated or inconsistent between members.
                     type: boolean
                   dataLossBytes:
-                    description: Bytes of acknowledged data that were lost.
+                    description: >-
+                      Size of the probe's lost rows. `clients.writes` has their number, and the time
+                      that they span.
                     minimum: 0.0
                     type: integer
                   downtimeSeconds:
@@ -4812,9 +4951,9 @@ spec:
                     format: double
                     type: number
                   roleChangeSeconds:
-                    description: >-
-                      Upper bound of the seconds from injection until another member took over as
-                      primary.
+                    description: |-
+                      Upper bound of the seconds from injection until another member accepted a write. Without a
+                      write probe, until it was reported as the primary.
                     format: double
                     type: number
                   splitBrainEvents:
@@ -5093,7 +5232,7 @@ spec:
                 type: object
               score:
                 description: |-
-                  100 if the run passed. 50 if the target recovered in time with its data intact, but the run
+                  100 if the run passed, or 75 if it did so with over 30 seconds of downtime. 50 if the target recovered in time with its data intact, but the run
                   failed or breached a safety condition. 0 if it did not recover in time, lost data or had a
                   split brain. Absent if the run says nothing about the target.
                 minimum: 0.0
@@ -5385,6 +5524,9 @@ spec:
     - jsonPath: .status.cannotRun
       name: Cannot-Run
       type: integer
+    - jsonPath: .status.overdue
+      name: Overdue
+      type: integer
     - jsonPath: .status.conditions[?(@.type=='Ready')].reason
       name: State
       type: string
@@ -5429,6 +5571,12 @@ spec:
                       type: string
                     maxItems: 64
                     minItems: 1
+                    type: array
+                  except:
+                    description: Databases to leave out, each as `NAMESPACE/NAME`.
+                    items:
+                      type: string
+                    maxItems: 1000
                     type: array
                   labels:
                     description: Label selector for the database's custom resource or workloads.
@@ -5532,7 +5680,9 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     name:
-                      description: "`replica-loss`, `restore`, `failover`, `partition`, or any other name if `experiment` has a fault."
+                      description: |-
+                        `replica-loss`, `restore`, `failover`, `primary-shutdown`, `partition`, `chaos-mesh-partition`, or
+                        any other name if `experiment` has a fault.
                       maxLength: 20
                       minLength: 1
                       type: string
@@ -5629,6 +5779,9 @@ spec:
                     namespace:
                       description: Namespace of the database and of its experiments.
                       type: string
+                    overdue:
+                      description: Whether it counts as overdue.
+                      type: boolean
                     reason:
                       description: Machine-readable reason for the state.
                       type: string
@@ -5650,6 +5803,15 @@ spec:
                           experiment:
                             description: Name of its SanctionedExperiment.
                             type: string
+                          inVain:
+                            description: >-
+                              Creation times of the last runs in a row that neither passed nor failed, up to
+                              three.
+                            items:
+                              format: date-time
+                              maxLength: 40
+                              type: string
+                            type: array
                           name:
                             description: Name of the step.
                             type: string
@@ -5694,6 +5856,11 @@ spec:
                     unit:
                       description: Part of the resource, if that represents several databases.
                       type: string
+                    unprovenSince:
+                      description: Time since which the database has not been proven.
+                      format: date-time
+                      maxLength: 40
+                      type: string
                   required:
                   - kind
                   - name
@@ -5717,6 +5884,13 @@ spec:
                 type: string
               openRuns:
                 description: Number of runs that are not closed.
+                minimum: 0.0
+                type: integer
+              overdue:
+                default: 0
+                description: |-
+                  Number of databases that have been unproven for longer than `every`, or whose last three runs of a
+                  step proved nothing. They are among the three counts above.
                 minimum: 0.0
                 type: integer
               proven:
@@ -6190,6 +6364,10 @@ spec:
                         conclusive:
                           description: True if the outcome says whether the target recovers.
                           type: boolean
+                        downtimeSeconds:
+                          description: Total time in which clients were not served.
+                          format: double
+                          type: number
                         fault:
                           description: Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
                           type: string
@@ -6518,6 +6696,25 @@ spec:
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                 type: string
+              load:
+                description: |-
+                  Additional writes of each `WriteThenRead` probe in `safety.probes`, from pre-flight until the run
+                  ends. They make it likely that a failover which can lose writes does so.
+                properties:
+                  connections:
+                    description: Number of connections that are held open.
+                    maximum: 16.0
+                    minimum: 1.0
+                    type: integer
+                  writesPerSecond:
+                    description: Maximum rate of all these connections together.
+                    maximum: 100.0
+                    minimum: 1.0
+                    type: integer
+                required:
+                - connections
+                - writesPerSecond
+                type: object
               minimumInterval:
                 description: |-
                   Minimum time between two runs on the same database, measured from a run's tick, or from its
@@ -6552,7 +6749,9 @@ spec:
                     - duration
                     type: object
                   partition:
-                    description: Isolates pods with a NetworkPolicy.
+                    description: |-
+                      Isolates pods with a NetworkPolicy. Many network plugins leave established connections alone;
+                      a run whose database goes on replicating is inconclusive.
                     properties:
                       count:
                         description: Number of pods. Defaults to 1.
@@ -6699,12 +6898,14 @@ spec:
                           credentialsSecret:
                             description: |-
                               Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                              the one that the operator creates.
+                              the one that the database's resource names, or else that its operator creates.
                             maxLength: 253
                             minLength: 1
                             type: string
                           database:
-                            description: Name of the database. Defaults to the one that the operator creates.
+                            description: |-
+                              Name of the database. Defaults to the one that the database's resource names, or else that
+                              its operator creates.
                             maxLength: 63
                             minLength: 1
                             type: string
@@ -6853,6 +7054,28 @@ spec:
                     exactly one of podDelete, partition, stress, scale, drain and restore must be
                     set
                   rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain), has(self.restore)].filter(it, it).size() == 1"
+              objectives:
+                description: |-
+                  Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
+                  probes in `safety.probes` measure it. A run that misses an objective fails.
+                properties:
+                  maxDowntime:
+                    description: Maximum total downtime.
+                    maxLength: 32
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                    type: string
+                  maxLatency:
+                    description: Maximum 99th percentile of latency.
+                    maxLength: 32
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                    type: string
+                  minAvailability:
+                    description: Minimum share of the time without downtime, as a percentage such as `99.9`.
+                    format: double
+                    maximum: 100.0
+                    minimum: 0.0
+                    type: number
+                type: object
               preflight:
                 default: {}
                 description: Checks that must pass before the fault is injected.
@@ -7210,12 +7433,14 @@ spec:
                             credentialsSecret:
                               description: |-
                                 Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                the one that the operator creates.
+                                the one that the database's resource names, or else that its operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database. Defaults to the one that the operator creates.
+                              description: |-
+                                Name of the database. Defaults to the one that the database's resource names, or else that
+                                its operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -7699,12 +7924,14 @@ spec:
                             credentialsSecret:
                               description: |-
                                 Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                the one that the operator creates.
+                                the one that the database's resource names, or else that its operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database. Defaults to the one that the operator creates.
+                              description: |-
+                                Name of the database. Defaults to the one that the database's resource names, or else that
+                                its operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -7819,7 +8046,9 @@ spec:
                 type: object
               safety:
                 default: {}
-                description: Conditions that must hold while the fault is in effect. A breach aborts the run.
+                description: |-
+                  Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
+                  the run if the fault is over.
                 properties:
                   circuitBreakers:
                     description: Metrics that must stay within their bounds.
@@ -7954,7 +8183,9 @@ spec:
                     maxItems: 16
                     type: array
                   maxNoPrimary:
-                    description: Maximum time without a writable member. Defaults to `60s`.
+                    description: |-
+                      Maximum time without a writable member, or in which a `WriteThenRead` probe cannot write,
+                      from injection until recovery. Defaults to `60s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
@@ -7966,7 +8197,7 @@ spec:
                     pattern: ^([0-9]|[1-9][0-9]|100)%$
                     x-kubernetes-int-or-string: true
                   probes:
-                    description: Probes that must succeed while the fault is in effect.
+                    description: Probes that must succeed from injection until recovery.
                     items:
                       description: |-
                         A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
@@ -8310,12 +8541,14 @@ spec:
                             credentialsSecret:
                               description: |-
                                 Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                the one that the operator creates.
+                                the one that the database's resource names, or else that its operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database. Defaults to the one that the operator creates.
+                              description: |-
+                                Name of the database. Defaults to the one that the database's resource names, or else that
+                                its operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -8471,7 +8704,8 @@ spec:
               template:
                 description: |-
                   Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
-                  selector with the pods that the run is pinned to.
+                  selector with the pods that the run is pinned to. A Job with `activeDeadlineSeconds` is run as
+                  it is.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               workload:

@@ -241,6 +241,10 @@ spec:
                         conclusive:
                           description: True if the outcome says whether the target recovers.
                           type: boolean
+                        downtimeSeconds:
+                          description: Total time in which clients were not served.
+                          format: double
+                          type: number
                         fault:
                           description: Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
                           type: string

@@ -152,6 +152,25 @@ spec:
                 maxLength: 32
                 pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                 type: string
+              load:
+                description: |-
+                  Additional writes of each `WriteThenRead` probe in `safety.probes`, from pre-flight until the run
+                  ends. They make it likely that a failover which can lose writes does so.
+                properties:
+                  connections:
+                    description: Number of connections that are held open.
+                    maximum: 16.0
+                    minimum: 1.0
+                    type: integer
+                  writesPerSecond:
+                    description: Maximum rate of all these connections together.
+                    maximum: 100.0
+                    minimum: 1.0
+                    type: integer
+                required:
+                - connections
+                - writesPerSecond
+                type: object
               minimumInterval:
                 description: |-
                   Minimum time between two runs on the same database, measured from a run's tick, or from its
@@ -186,7 +205,9 @@ spec:
                     - duration
                     type: object
                   partition:
-                    description: Isolates pods with a NetworkPolicy.
+                    description: |-
+                      Isolates pods with a NetworkPolicy. Many network plugins leave established connections alone;
+                      a run whose database goes on replicating is inconclusive.
                     properties:
                       count:
                         description: Number of pods. Defaults to 1.
@@ -333,12 +354,14 @@ spec:
                           credentialsSecret:
                             description: |-
                               Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                              the one that the operator creates.
+                              the one that the database's resource names, or else that its operator creates.
                             maxLength: 253
                             minLength: 1
                             type: string
                           database:
-                            description: Name of the database. Defaults to the one that the operator creates.
+                            description: |-
+                              Name of the database. Defaults to the one that the database's resource names, or else that
+                              its operator creates.
                             maxLength: 63
                             minLength: 1
                             type: string
@@ -487,6 +510,28 @@ spec:
                     exactly one of podDelete, partition, stress, scale, drain and restore must be
                     set
                   rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain), has(self.restore)].filter(it, it).size() == 1"
+              objectives:
+                description: |-
+                  Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
+                  probes in `safety.probes` measure it. A run that misses an objective fails.
+                properties:
+                  maxDowntime:
+                    description: Maximum total downtime.
+                    maxLength: 32
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                    type: string
+                  maxLatency:
+                    description: Maximum 99th percentile of latency.
+                    maxLength: 32
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                    type: string
+                  minAvailability:
+                    description: Minimum share of the time without downtime, as a percentage such as `99.9`.
+                    format: double
+                    maximum: 100.0
+                    minimum: 0.0
+                    type: number
+                type: object
               preflight:
                 default: {}
                 description: Checks that must pass before the fault is injected.
@@ -844,12 +889,14 @@ spec:
                             credentialsSecret:
                               description: |-
                                 Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                the one that the operator creates.
+                                the one that the database's resource names, or else that its operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database. Defaults to the one that the operator creates.
+                              description: |-
+                                Name of the database. Defaults to the one that the database's resource names, or else that
+                                its operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1333,12 +1380,14 @@ spec:
                             credentialsSecret:
                               description: |-
                                 Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                the one that the operator creates.
+                                the one that the database's resource names, or else that its operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database. Defaults to the one that the operator creates.
+                              description: |-
+                                Name of the database. Defaults to the one that the database's resource names, or else that
+                                its operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -1453,7 +1502,9 @@ spec:
                 type: object
               safety:
                 default: {}
-                description: Conditions that must hold while the fault is in effect. A breach aborts the run.
+                description: |-
+                  Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
+                  the run if the fault is over.
                 properties:
                   circuitBreakers:
                     description: Metrics that must stay within their bounds.
@@ -1588,7 +1639,9 @@ spec:
                     maxItems: 16
                     type: array
                   maxNoPrimary:
-                    description: Maximum time without a writable member. Defaults to `60s`.
+                    description: |-
+                      Maximum time without a writable member, or in which a `WriteThenRead` probe cannot write,
+                      from injection until recovery. Defaults to `60s`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
@@ -1600,7 +1653,7 @@ spec:
                     pattern: ^([0-9]|[1-9][0-9]|100)%$
                     x-kubernetes-int-or-string: true
                   probes:
-                    description: Probes that must succeed while the fault is in effect.
+                    description: Probes that must succeed from injection until recovery.
                     items:
                       description: |-
                         A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
@@ -1944,12 +1997,14 @@ spec:
                             credentialsSecret:
                               description: |-
                                 Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                the one that the operator creates.
+                                the one that the database's resource names, or else that its operator creates.
                               maxLength: 253
                               minLength: 1
                               type: string
                             database:
-                              description: Name of the database. Defaults to the one that the operator creates.
+                              description: |-
+                                Name of the database. Defaults to the one that the database's resource names, or else that
+                                its operator creates.
                               maxLength: 63
                               minLength: 1
                               type: string
@@ -2105,7 +2160,8 @@ spec:
               template:
                 description: |-
                   Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
-                  selector with the pods that the run is pinned to.
+                  selector with the pods that the run is pinned to. A Job with `activeDeadlineSeconds` is run as
+                  it is.
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               workload:

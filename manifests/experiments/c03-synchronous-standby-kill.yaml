@@ -34,11 +34,7 @@ spec:
         interval: 1s
         maxFailedPercent: 50
         over: 60s
-        sql:
-          engine: PostgreSQL
-          host: pg-eu-rw.databases.svc.cluster.local
-          database: app
-          credentialsSecret: firebreak-probe
-          mode: WriteThenRead
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 30s}
   recovery:
     deadline: 180s

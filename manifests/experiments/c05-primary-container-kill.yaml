@@ -37,11 +37,8 @@ spec:
         interval: 1s
         maxFailedPercent: 100
         over: 60s
-        sql:
-          engine: PostgreSQL
-          host: pg-eu-rw.databases.svc.cluster.local
-          database: app
-          credentialsSecret: firebreak-probe
-          mode: WriteThenRead
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 60s}
+  load: {connections: 4, writesPerSecond: 40}
   recovery:
     deadline: 180s

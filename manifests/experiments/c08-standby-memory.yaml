@@ -29,5 +29,10 @@ spec:
   suspend: true
   safety:
     minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 180s

@@ -41,17 +41,13 @@ spec:
   backup: {before: IfStale, maxAge: 24h}
   safety:
     minHealthy: 2
-    maxNoPrimary: 60s
+    maxNoPrimary: 90s
     probes:
       - name: writes
         interval: 1s
         maxFailedPercent: 100
         over: 60s
-        sql:
-          engine: PostgreSQL
-          host: pg-eu-rw.databases.svc.cluster.local
-          database: app
-          credentialsSecret: firebreak-probe
-          mode: WriteThenRead
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 90s}
   recovery:
     deadline: 120s

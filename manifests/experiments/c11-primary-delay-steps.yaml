@@ -43,5 +43,11 @@ spec:
   backup: {before: IfStale, maxAge: 24h}
   safety:
     minHealthy: 2
+    probes:
+      - name: writes
+        interval: 5s
+        timeout: 5s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 120s

@@ -34,5 +34,10 @@ spec:
   backup: {before: IfStale, maxAge: 24h}
   safety:
     minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 120s

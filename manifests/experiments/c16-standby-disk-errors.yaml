@@ -37,5 +37,10 @@ spec:
   backup: {before: Always}
   safety:
     minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 600s

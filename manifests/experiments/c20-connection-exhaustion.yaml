@@ -1,35 +1,58 @@
-# This is a Job, not a SanctionedExperiment. firebreak allows it, because only the database can see load that arrives
-# over the network. To require approval, restrict the RBAC permissions on Jobs in this namespace.
-apiVersion: batch/v1
-kind: Job
+# The Job refuses your application's new connections too. Policies allow it, because only the database can see load that
+# arrives over the network. `status.clients` tells new connections from a held one.
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
 metadata:
   name: c20-connection-exhaustion
   namespace: databases
   labels:
     firebreak.dev/library: C20
     firebreak.dev/engine: CloudNativePG
-    chaos-experiment: c20-connection-exhaustion
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
-    firebreak.dev/hypothesis: While all unreserved connections are in use for two minutes, the reserved connections still work, and the database is back to normal a minute later.
-    firebreak.dev/deadline: 60s
 spec:
-  suspend: true
-  backoffLimit: 0
-  activeDeadlineSeconds: 600
+  hypothesis: While all unreserved connections are in use for two minutes, no member restarts, and new connections work again within half a minute.
+  database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
+  targets: Primary
   template:
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      labels: {chaos-experiment: c20-connection-exhaustion}
     spec:
-      restartPolicy: Never
-      containers:
-        - name: drill
-          image: cloudnative-pg/postgresql:17.6
-          command: [/bin/sh, -c]
-          args:
-            - pgbench --host=pg-eu-rw --username=app --client=200 --time=120 --select-only app
-          env:
-            - name: PGPASSWORD
-              valueFrom:
-                secretKeyRef: {name: pg-eu-app, key: password}
-          resources:
-            limits: {cpu: '1', memory: 256Mi}
+      backoffLimit: 0
+      activeDeadlineSeconds: 600
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: drill
+              image: cloudnative-pg/postgresql:17.6
+              command: [/bin/sh, -c]
+              args:
+                - |
+                  end=$(($(date +%s) + DURATION))
+                  while [ "$(date +%s)" -lt "$end" ]; do
+                    psql --host=pg-eu-rw --username=app --dbname=app --command='\! sleep 600' 2>/dev/null &
+                    sleep 0.1
+                  done
+              env:
+                - {name: DURATION, value: '120'}
+                - name: PGPASSWORD
+                  valueFrom:
+                    secretKeyRef: {name: pg-eu-app, key: password}
+              resources:
+                limits: {cpu: '1', memory: 512Mi}
+  suspend: true
+  safety:
+    minHealthy: 2
+    maxNoPrimary: 150s
+    probes:
+      - name: writes
+        interval: 1s
+        maxFailedPercent: 100
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 150s}
+  recovery:
+    deadline: 60s

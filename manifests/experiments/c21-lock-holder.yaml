@@ -1,7 +1,6 @@
-# Use a dedicated database named `drill` that has no other users. This is a Job, not a SanctionedExperiment. firebreak
-# treats a Job without a chaos label as an ordinary workload, so review its SQL before you apply it.
-apiVersion: batch/v1
-kind: Job
+# The Job locks only the probe's own table, so the probe's sessions are the ones that wait.
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
 metadata:
   name: c21-lock-holder
   namespace: databases
@@ -11,24 +10,41 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
-    firebreak.dev/hypothesis: After a transaction holds a table lock in a test database for a minute, blocked sessions continue within a minute.
-    firebreak.dev/deadline: 60s
 spec:
-  suspend: true
-  backoffLimit: 0
-  activeDeadlineSeconds: 600
+  hypothesis: After a transaction holds a table lock for a minute, blocked sessions continue within ten seconds.
+  database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
+  targets: Primary
   template:
+    apiVersion: batch/v1
+    kind: Job
     spec:
-      restartPolicy: Never
-      containers:
-        - name: drill
-          image: cloudnative-pg/postgresql:17.6
-          command: [/bin/sh, -c]
-          args:
-            - psql --host=pg-eu-rw --username=app --dbname=drill --command='begin; lock table drill in access exclusive mode; select pg_sleep(60); commit'
-          env:
-            - name: PGPASSWORD
-              valueFrom:
-                secretKeyRef: {name: pg-eu-app, key: password}
-          resources:
-            limits: {cpu: '1', memory: 256Mi}
+      backoffLimit: 0
+      activeDeadlineSeconds: 600
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: drill
+              image: cloudnative-pg/postgresql:17.6
+              command: [/bin/sh, -c]
+              args:
+                - psql --host=pg-eu-rw --username=app --dbname=app --set=ON_ERROR_STOP=1 --command='begin' --command='lock table firebreak_probe' --command="\! sleep $DURATION" --command='commit'
+              env:
+                - {name: DURATION, value: '60'}
+                - name: PGPASSWORD
+                  valueFrom:
+                    secretKeyRef: {name: pg-eu-app, key: password}
+              resources:
+                limits: {cpu: '1', memory: 256Mi}
+  suspend: true
+  safety:
+    minHealthy: 2
+    maxNoPrimary: 70s
+    probes:
+      - name: writes
+        interval: 1s
+        maxFailedPercent: 100
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 70s}
+  recovery:
+    deadline: 60s

@@ -41,5 +41,10 @@ spec:
           query: histogram_quantile(0.99, sum by (le) (rate(http_request_duration_seconds_bucket{app="pake-api"}[1m])))
           over: 0.8
           for: 30s
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 120s

@@ -113,7 +113,7 @@ spec:
   policies: [experiments, experiments-cnpg]
   permits: [ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached]
   primary: Allowed
-  objects: {kinds: [Job], namespaces: [databases], names: [c29-server-certificate-deleted, c30-application-secret-rotated]}
+  objects: {kinds: [Job], namespaces: [databases], names: ["c29-server-certificate-deleted*", "c30-application-secret-rotated*"]}
   from: 2026-11-21T00:00:00Z
   until: 2026-12-19T00:00:00Z
 ---

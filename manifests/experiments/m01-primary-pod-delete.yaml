@@ -51,5 +51,6 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+  objectives: {maxDowntime: 180s}
   recovery:
     deadline: 180s

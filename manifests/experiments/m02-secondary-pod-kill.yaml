@@ -19,5 +19,15 @@ spec:
   suspend: true
   safety:
     minHealthy: 1
+    probes:
+      - name: writes
+        interval: 1s
+        sql:
+          engine: MySQL
+          host: mysql-primary.default.svc.cluster.local
+          database: firebreak
+          credentialsSecret: firebreak-probe
+          mode: WriteThenRead
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 120s

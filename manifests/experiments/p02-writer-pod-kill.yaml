@@ -42,5 +42,7 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+  objectives: {maxDowntime: 30s}
+  load: {connections: 4, writesPerSecond: 40}
   recovery:
     deadline: 180s

@@ -48,5 +48,6 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+  objectives: {maxDowntime: 30s}
   recovery:
     deadline: 120s

@@ -39,5 +39,15 @@ spec:
   backup: {before: IfStale, maxAge: 24h}
   safety:
     minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql:
+          engine: MySQL
+          host: cluster1-haproxy.percona.svc.cluster.local
+          database: firebreak
+          credentialsSecret: firebreak-probe
+          mode: WriteThenRead
+  objectives: {maxDowntime: 30s}
   recovery:
     deadline: 600s

@@ -33,5 +33,10 @@ spec:
   backup: {before: Always}
   safety:
     minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 900s

@@ -270,6 +270,17 @@ spec:
             description: >-
               Experiment {{ $labels.experiment }} has had no passing run for more than two ticks of its schedule.
             runbook_url: docs/runbook/FirebreakScheduleStale.md
+        - alert: FirebreakSuiteOverdue
+          expr: |
+            count by (suite, namespace) (max by (suite, namespace, database) (firebreak_suite_database{overdue="true"}))
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "Suite {{ $labels.suite }} is not proving {{ $value }} of the databases in {{ $labels.namespace }}"
+            description: >-
+              They have been unproven for longer than the suite's period, or their last three runs proved nothing.
+            runbook_url: docs/runbook/FirebreakSuiteOverdue.md
         - alert: FirebreakEmergencyStopEngaged
           expr: |
             time() - min(firebreak_emergency_stop_timestamp_seconds) > 86400

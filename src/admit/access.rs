@@ -11,6 +11,7 @@ use crate::fault::Permission;
 use crate::object::Object;
 use crate::policy::{self, spec::GROUP};
 use crate::request::Request;
+use crate::run::logins;
 use crate::run::sanctioned::KIND;
 use crate::run::spec::native::{NativeSpec, PodRemoval};
 use crate::run::spec::probe::{HttpAuth, ProbeSpec};
@@ -21,7 +22,7 @@ use crate::run::sql_endpoint::{CaSource, SqlEndpoint};
 const DRILL_FIELDS: &[&str] = &["database", "native", "recovery"];
 
 /// Fields that decide what probes read, and where they send it.
-const PROBE_FIELDS: &[&str] = &["database", "workload", "preflight", "safety", "recovery"];
+const PROBE_FIELDS: &[&str] = &["database", "workload", "preflight", "safety", "recovery", "load"];
 
 /// Permissions of which the sender of a request needs one.
 #[derive(Debug, PartialEq, Eq)]
@@ -62,6 +63,13 @@ pub(crate) fn requirements(request: &Request, view: &View) -> Vec<Requirement> {
     }
 }
 
+/// Whether a request sets or changes what the probes of an experiment read.
+pub(crate) fn changes_probes(request: &Request) -> bool {
+    let [new, old] = [&request.object, &request.old_object]
+        .map(|object| object.as_ref().map_or(&Value::Null, |object| &object.value()["spec"]));
+    PROBE_FIELDS.iter().any(|field| new[field] != old[field])
+}
+
 /// Returns what the author of a new experiment needs under any policies.
 pub(crate) fn of_new_experiment(object: &Object) -> Vec<Requirement> {
     of_experiment(object, None, &object.reference().namespace, None)
@@ -98,7 +106,16 @@ fn of_experiment(
         ));
     }
     if changes(PROBE_FIELDS) {
-        required.extend(of_probes(&spec, own, target));
+        let filled = view.map(|view| logins::with_real_names(&spec, own, &view.inventory));
+        required.extend(of_probes(filled.as_ref().unwrap_or(&spec), own, target));
+    }
+    if new["template"]["kind"] == "Job" && !changed.is_empty() {
+        let needed = Permission::new("create", "batch", "jobs", Some(own));
+        required.extend(Requirement::each(
+            "spec.template",
+            "the runs create this Job for you",
+            [needed],
+        ));
     }
     let mut reached = remote_namespaces(&new["template"]);
     reached.insert(target);
@@ -199,6 +216,7 @@ fn of_native(
 fn of_template(template: &Value, own: &str, reached: &BTreeSet<&str>) -> Vec<Permission> {
     let (group, resource) = match template["kind"].as_str().unwrap_or_default() {
         "ChaosEngine" => ("litmuschaos.io", "chaosengines".to_owned()),
+        "Job" => ("batch", "jobs".to_owned()),
         kind => ("chaos-mesh.org", kind.to_lowercase()),
     };
     reached

@@ -10,8 +10,9 @@ use crate::backup::truncate_warning;
 use crate::fault::ReferencedObjects;
 use crate::judge::{ImpactSummary, PODS_NOT_IN_FILES, Verdict, merge_violations};
 use crate::object::Object;
-use crate::policy::{Enforcement, ReasonCode, Violation};
+use crate::policy::{Enforcement, REFRESH_ADVICE, ReasonCode, Violation};
 use crate::request::Request;
+use crate::run::logins;
 use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::restore::RestoreSpec;
@@ -57,9 +58,12 @@ pub(super) fn admit(
         let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
         return unjudged(request, problems.join("; "), false);
     }
+    // A run with an SQL probe asks the standbys themselves.
+    let trusting = (reads_members(&alone) && context.inventory.has_doubted_standbys())
+        .then(|| context.inventory.clone().trusting_standbys());
     let runs = PreviewContext {
         sanctioned: &resolved.unwrap_or(alone),
-        inventory: context.inventory,
+        inventory: trusting.as_ref().unwrap_or(context.inventory),
         policies: context.policies,
         user: context.account,
         now,
@@ -77,7 +81,16 @@ pub(super) fn admit(
         None => allowed(request, denied_run_warnings(request, runs)).into(),
     };
     ruling.verdict.warnings.splice(..0, obstacles.iter().map(Obstacle::warning));
+    let logins = logins::permission_warnings(object, context.inventory);
+    ruling.verdict.warnings.extend(logins.into_iter().map(truncate_warning));
     ruling
+}
+
+fn reads_members(experiment: &CompiledExperiment) -> bool {
+    let spec = &experiment.spec;
+    let lists = [&spec.preflight.probes, &spec.safety.probes, &spec.recovery.probes];
+    let mut logins = lists.into_iter().flatten().filter_map(|probe| probe.sql.as_ref());
+    logins.any(|sql| sql.member_health != Some(false))
 }
 
 fn allowed(request: &Request, warnings: Vec<String>) -> Verdict {
@@ -91,6 +104,7 @@ fn unjudged(request: &Request, cause: String, is_reported: bool) -> Ruling {
 
 fn drill(request: &Request, runs: PreviewContext<'_>, restore: &RestoreSpec) -> Verdict {
     let CompiledExperiment { spec, namespace, .. } = runs.sanctioned;
+    let spec = &logins::with_real_names(spec, namespace, runs.inventory);
     let mut warnings = drill_warnings(spec, namespace, runs.inventory.referenced_objects());
     if let Some(time) = restore.point_in_time.as_ref().filter(|time| time.0 > runs.now) {
         warnings.push(format!(
@@ -180,6 +194,9 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
 
 /// Points a violation of a run at the field of the experiment that resolves it.
 fn locate(mut violation: Violation, sanctioned: &CompiledExperiment) -> Violation {
+    if violation.remedy == REFRESH_ADVICE {
+        return violation;
+    }
     let is_about_role =
         [ReasonCode::PrimaryAtRisk, ReasonCode::StandbysTooFew].contains(&violation.code());
     if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {

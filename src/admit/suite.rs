@@ -18,6 +18,7 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::policy::{Enforcement, PolicySet, Violation};
 use crate::request::{Request, User};
+use crate::run::logins;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::suite::{ExperimentSuiteStatus, ProofState};
 use crate::run::suite::experiments::{SAMPLE_NAME, SAMPLE_NAMESPACE};
@@ -101,6 +102,14 @@ impl StepJudge<'_> {
                 continue;
             };
             let name = &step.name;
+            for warning in logins::permission_warnings(&experiment, self.context.inventory)
+                .into_iter()
+                .map(truncate_warning)
+            {
+                if !verdict.warnings.contains(&warning) {
+                    verdict.warnings.push(warning);
+                }
+            }
             let judged = self.violations(&experiment);
             if let Some((reason, message)) = first_obstacle(&judged) {
                 is_blocked = true;

@@ -10,7 +10,8 @@ use crate::run::sanctioned::CompiledExperiment;
 use crate::run::target;
 
 /// Returns the closed windows that keep a run created by `account` from starting at `at`, worst
-/// first: those that are closed for its target then, or that close before the run would end.
+/// first: those that are closed for its target then, or that close before the run would end. The
+/// windows of policies that only warn or audit count too.
 ///
 /// # Errors
 /// Fails if the target is not in the cluster or the inventory is unavailable.
@@ -29,5 +30,12 @@ pub fn closed_windows(
     let object = sanctioned.judged_object(namespace, &sanctioned.timetable.run_name(at));
     let requester = Requester { object: &object, user: &User::named(account) };
     let interval = (at, sanctioned.plan.max_duration());
-    Ok(policy::closed_windows(policies, requester, inventory, group, interval))
+    Ok(policy::closed_for(
+        policy::Starter::Schedule,
+        policies,
+        requester,
+        inventory,
+        group,
+        interval,
+    ))
 }

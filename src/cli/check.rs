@@ -19,12 +19,14 @@ use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::repository::overlays::OverlayInventories;
 use crate::inputs::time::FileTime;
 use crate::inputs::{Extras, InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
+use crate::k8s::probe_secrets;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::report::formats::arguments::{VerdictFormat, parse_base_url};
 use crate::report::formats::{CiFormat, ReportFormat};
 use crate::report::{Summary, backups};
 use crate::request::{Request, User};
+use crate::run::logins;
 use crate::supervise::stop::shell_quote;
 use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::terminal::{Format, Outcome};
@@ -204,6 +206,7 @@ impl VerdictArgs {
                 };
                 let mut ruling = judge(context, &subject.request, loaded.now);
                 ruling.verdict = checks.complete(ruling.verdict, subject, loaded, &rules.set);
+                ruling.verdict.warnings.extend(self.missing_secrets(&subject.request, loaded));
                 ruling
             });
         self.report_missing_pods(&mut judged, &mut loaded.failures);
@@ -222,6 +225,20 @@ impl VerdictArgs {
         };
         self.write(output, out)?;
         Ok(outcome)
+    }
+
+    /// Warns of the Secrets of an experiment's probes that a live cluster lacks.
+    fn missing_secrets(&self, request: &Request, loaded: &LoadedInputs) -> Vec<String> {
+        let cluster = &self.inputs.meant;
+        let is_live =
+            || cluster.world.is_empty() && cluster.is_absent().is_ok_and(|is_absent| !is_absent);
+        let has_logins = |object: &&Object| !logins::secrets(object, &loaded.inventory).is_empty();
+        let Some(object) = request.object.as_ref().filter(has_logins).filter(|_| is_live()) else {
+            return Vec::new();
+        };
+        let lookup =
+            async |client| probe_secrets::missing(&client, object, &loaded.inventory).await;
+        cluster.live.with_client(lookup).unwrap_or_default()
     }
 
     fn report_missing_pods(&self, judged: &mut [LocatedVerdict], failures: &mut Vec<InputFailure>) {

@@ -35,6 +35,8 @@ const KINDS: [(&str, &str, &str); 9] = [
     ("NotificationRoute", "notificationroutes", "would send nothing"),
 ];
 const STOP: &str = "EmergencyStop";
+/// The built-in steps of a suite that no release has. Its schema accepts any name.
+const ADDED_STEPS: [&str; 2] = ["primary-shutdown", "chaos-mesh-partition"];
 
 /// A release to roll back to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -200,6 +202,12 @@ impl Baseline {
     /// Describes each part of an object that the release does not understand.
     fn obstacles(&mut self, object: &Object) -> Vec<String> {
         let kind = object.reference().kind.as_str();
+        // A suite rewrites its experiments as its own release has them, and is checked itself.
+        if crate::run::suite::owner_of(object).is_some()
+            && self.schemas.contains_key(crate::run::suite::KIND)
+        {
+            return Vec::new();
+        }
         let Some(schema) = self.schemas.get(kind) else {
             return vec!["unknown kind".to_owned()];
         };
@@ -222,6 +230,23 @@ impl Baseline {
                 found.push(message);
             }
         }
+        let steps = spec.get("steps").items().unwrap_or_default();
+        let needs_built_in = |step: &&Field<'_>| {
+            let own = step.get("experiment");
+            !(own.get("native").is_set() || own.get("template").get("kind").is_set())
+        };
+        let names = steps.iter().filter(needs_built_in).map(|step| step.get("name"));
+        found.extend(
+            names
+                .filter(|name| ADDED_STEPS.contains(&text(name).as_str()))
+                .map(|name| unknown_value(&name)),
+        );
+        let own = steps
+            .iter()
+            .flat_map(|step| ["objectives", "load"].map(|name| step.get("experiment").get(name)));
+        found.extend(
+            own.filter(Field::is_set).map(|field| format!("unknown field {}", field.path())),
+        );
         if kind == STOP && !self.stops_all_chaos {
             found.push("a stop ends only runs, and denies no other chaos".to_owned());
         }

@@ -15,7 +15,7 @@ use crate::admit::windows::closed_windows;
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::Inventory;
 use crate::manifests::NAMESPACE;
-use crate::policy::{ClosedWindow, PolicySet, possibly_closed_windows};
+use crate::policy::{ClosedWindow, PolicySet, Starter, possibly_closed_for};
 use crate::run::sanctioned::CompiledExperiment;
 
 pub use crate::compat::cli_paths::cli_windows::*;
@@ -110,10 +110,11 @@ impl ClusterPolicies {
             closed_windows(it, &account(NAMESPACE), &self.inventory, &self.policies, tick)
         });
         let duration = sanctioned.map_or(Duration::ZERO, |it| it.plan.max_duration());
+        let starter = sanctioned.map_or(Starter::Anyone, |_| Starter::Schedule);
         let (windows, certain) = match resolved {
             Some(Ok(windows)) => (windows, true),
             Some(Err(_)) | None => {
-                (possibly_closed_windows(&self.policies, (tick, duration)), false)
+                (possibly_closed_for(starter, &self.policies, (tick, duration)), false)
             }
         };
         let convert = |window: ClosedWindow| BlockingWindow {

@@ -179,11 +179,29 @@ impl Inventory {
         inventory
     }
 
+    pub(crate) fn has_doubted_standbys(&self) -> bool {
+        let mut databases = self.groups().filter_map(|(_, group)| group.database.as_deref());
+        databases.any(|database| !database.replication.doubted.is_empty())
+    }
+
+    /// Returns the inventory as it will be once live chaos and the operators' work have ended.
+    pub(crate) fn at_rest(&self) -> Self {
+        let mut inventory = self.without_matching(|_| true).into_owned().trusting_standbys();
+        let groups = Arc::make_mut(&mut inventory.resources).groups.iter_mut();
+        for database in groups.filter_map(|group| group.database.as_deref_mut()) {
+            if database.busy.take().is_some() {
+                database.unhealthy = None;
+            }
+            database.lag = database.lag.map(|_| std::time::Duration::ZERO);
+        }
+        inventory
+    }
+
     /// Counts the replicas as standbys whose old timeline may be only a stale report. Every
     /// switchover leaves such replicas, so a drain that waited for them would never finish.
     pub(crate) fn trusting_standbys(mut self) -> Self {
         let is_doubted = |database: &super::Database| !database.replication.doubted.is_empty();
-        if !self.groups().any(|(_, group)| group.database.as_deref().is_some_and(is_doubted)) {
+        if !self.has_doubted_standbys() {
             return self;
         }
         let groups = Arc::make_mut(&mut self.resources).groups.iter_mut();

@@ -37,6 +37,8 @@ pub struct Group {
     pub(crate) labels: super::Labels,
     /// Their annotations that start with `firebreak.dev/`.
     pub(crate) annotations: super::Labels,
+    /// The names that a database's custom resource sets for its application's login.
+    pub(crate) login: Option<Box<crate::operators::LoginNames>>,
 }
 
 /// State of a database, other than its pods.

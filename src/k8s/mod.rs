@@ -25,6 +25,7 @@ pub(crate) mod history;
 pub(crate) mod chaos;
 pub(crate) mod resume;
 pub(crate) mod backup;
+pub(crate) mod probe_secrets;
 pub(crate) mod run_target;
 
 use std::future::Future;

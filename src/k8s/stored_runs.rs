@@ -16,6 +16,7 @@ use crate::run::native;
 use crate::run::plan::Plan;
 pub(crate) use crate::run::sanctioned::RUN_KIND;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::spec::clients::{CLIENTS, ClientFields, ClientsStatus};
 use crate::run::spec::history::{ReportedRun, RunSummary};
 use crate::run::spec::native::NativeSpec;
 use crate::run::spec::recovery::RecoveryStatus;
@@ -68,6 +69,8 @@ pub(crate) struct StoredRun {
     pub(crate) spec: ExperimentRunSpec,
     /// The parsed status.
     pub(crate) status: ExperimentRunStatus,
+    /// `status.clients`, which that struct lacks.
+    pub(crate) clients: Option<ClientsStatus>,
 }
 
 /// Returns the names of the Exemptions that a status records.
@@ -87,6 +90,7 @@ impl StoredRun {
                 None => ExperimentRunStatus::default(),
                 some => parse_field(some, "status")?,
             },
+            clients: status.and_then(|status| parse_field(status.get(CLIENTS), CLIENTS).ok()),
             object,
         })
     }
@@ -188,6 +192,11 @@ impl StoredRun {
         let is_pending = self.status.phase == RunPhase::Pending && !self.spec.abort;
         let is_missing = is_required && !self.spec.dry_run && self.spec.approved_by.is_none();
         is_pending && (is_missing || self.approval_request().is_some())
+    }
+
+    /// Returns the objectives and the load of the frozen experiment.
+    pub(crate) fn client_fields(&self) -> ClientFields {
+        ClientFields::of(&self.object.value()["spec"]["frozen"])
     }
 
     /// Returns the experiment spec that was frozen when the run was created.

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::settings::{BudgetSetting, Settings, SpreadSetting, has_hard_rule};
 use super::{
-    BackupResource, Completion, DatabaseOperator, DefaultLogin, FactSources, ProxyLabels,
-    SqlDefaults,
+    BackupResource, Completion, DatabaseOperator, DefaultLogin, FactSources, LoginNames,
+    ProxyLabels, SqlDefaults, name_in,
 };
 use crate::object::Object;
 
@@ -60,6 +60,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         secret: "{name}-app",
         login: DefaultLogin::Application("username"),
         ca_secrets: &["{name}-ca"],
+        own_names: login_names,
     }),
     backup: Some(BackupResource {
         kind: "Backup",
@@ -112,5 +113,15 @@ fn backup_spec(cluster: &Object) -> Option<Value> {
             Some(json!({"cluster": cluster, "method": "volumeSnapshot"}))
         }
         None => None,
+    }
+}
+
+/// Each method of `spec.bootstrap` can name the application's database and its owner's Secret.
+fn login_names(cluster: &Value) -> LoginNames {
+    let methods =
+        ["initdb", "recovery", "pg_basebackup"].map(|name| &cluster["spec"]["bootstrap"][name]);
+    LoginNames {
+        database: methods.iter().find_map(|method| name_in(&method["database"])),
+        secret: methods.iter().find_map(|method| name_in(&method["secret"]["name"])),
     }
 }

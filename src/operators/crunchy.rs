@@ -1,7 +1,11 @@
 //! Crunchy's PGO.
 
+use serde_json::Value;
+
 use super::settings::{BudgetSetting, Settings, SpreadSetting};
-use super::{DatabaseOperator, DefaultLogin, FactSources, ProxyLabels, SqlDefaults};
+use super::{
+    DatabaseOperator, DefaultLogin, FactSources, LoginNames, ProxyLabels, SqlDefaults, name_in,
+};
 
 pub(super) const PGBOUNCER: Option<ProxyLabels> = Some(ProxyLabels {
     database: "postgres-operator.crunchydata.com/cluster",
@@ -17,6 +21,7 @@ pub(super) const SQL: SqlDefaults = SqlDefaults {
     secret: "{name}-pguser-{name}",
     login: DefaultLogin::Application("user"),
     ca_secrets: &["{name}-cluster-cert"],
+    own_names: login_names,
 };
 
 pub(super) const SETTINGS: Settings = Settings {
@@ -51,3 +56,20 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     settings: SETTINGS,
     ..DatabaseOperator::PLAIN
 };
+
+/// With `spec.users`, the operator creates only those. The first that has a database is used, and the
+/// superuser only if no other has one. Percona's operator lets a user name its Secret.
+fn login_names(cluster: &Value) -> LoginNames {
+    let users = cluster["spec"]["users"].as_array().into_iter().flatten();
+    let with_database = users.filter(|user| user["databases"][0].is_string());
+    let Some(user) = with_database.min_by_key(|user| user["name"] == "postgres") else {
+        return LoginNames::default();
+    };
+    let generated = name_in(&cluster["metadata"]["name"])
+        .zip(name_in(&user["name"]))
+        .map(|(cluster, user)| format!("{cluster}-pguser-{user}"));
+    LoginNames {
+        database: name_in(&user["databases"][0]),
+        secret: name_in(&user["secretName"]).or(generated),
+    }
+}

@@ -78,6 +78,30 @@ pub(crate) struct SqlDefaults {
     pub(crate) login: DefaultLogin,
     /// Secrets with the CA, of which the first that exists is used.
     pub(crate) ca_secrets: &'static [&'static str],
+    /// Reads the names that a resource gives in place of `database` and `secret`.
+    pub(crate) own_names: fn(&Value) -> LoginNames,
+}
+
+/// The names that a database's resource sets for its application's login.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct LoginNames {
+    pub(crate) database: Option<String>,
+    pub(crate) secret: Option<String>,
+}
+
+impl LoginNames {
+    /// Returns those of a database's custom resource, if it sets any.
+    pub(crate) fn of(resource: &Object) -> Option<Self> {
+        let operator = DATABASE_OPERATORS
+            .iter()
+            .find(|operator| resource.is(operator.group, operator.kind))?;
+        Some((operator.sql.as_ref()?.own_names)(resource.value()))
+            .filter(|names| *names != Self::default())
+    }
+}
+
+fn name_in(value: &Value) -> Option<String> {
+    value.as_str().filter(|name| !name.is_empty()).map(str::to_owned)
 }
 
 /// The login in an operator's Secret.

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::settings::{BudgetSetting, Settings, SpreadSetting, has_hard_rule};
 use super::{
-    BackupResource, Completion, DatabaseOperator, DefaultLogin, FactSources, ProxyLabels,
-    SqlDefaults, crunchy,
+    BackupResource, Completion, DatabaseOperator, DefaultLogin, FactSources, LoginNames,
+    ProxyLabels, SqlDefaults, crunchy, name_in,
 };
 use crate::object::Object;
 
@@ -37,6 +37,10 @@ const XTRADB_SQL: SqlDefaults = SqlDefaults {
     login: DefaultLogin::ReadOnly("monitor"),
     // The proxy passes TLS through, and mysqld presents the internal certificate.
     ca_secrets: &["{name}-ssl-internal", "{name}-ssl"],
+    own_names: |cluster| LoginNames {
+        database: None,
+        secret: name_in(&cluster["spec"]["secretsName"]),
+    },
 };
 
 pub(super) const POSTGRESQL: DatabaseOperator = DatabaseOperator {

@@ -66,6 +66,27 @@ pub fn closed_windows(
     group: GroupId,
     when: (Timestamp, Duration),
 ) -> Vec<ClosedWindow> {
+    closed_for(Starter::Anyone, policies, requester, inventory, group, when)
+}
+
+/// Who starts chaos, which decides the policies whose windows count.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Starter {
+    /// Only policies that deny can stop it.
+    Anyone,
+    /// firebreak's own schedules and suites keep to those that only warn or audit too.
+    Schedule,
+}
+
+/// Like [`closed_windows`], for this starter.
+pub(crate) fn closed_for(
+    starter: Starter,
+    policies: &PolicySet,
+    requester: Requester<'_>,
+    inventory: &Inventory,
+    group: GroupId,
+    when: (Timestamp, Duration),
+) -> Vec<ClosedWindow> {
     let (start, duration) = when;
     let targets = [group];
     let group = inventory.group(group);
@@ -78,7 +99,7 @@ pub fn closed_windows(
         Err(cause.to_owned()),
         Err(cause.to_owned()),
     );
-    let protecting = denying_policies(policies).filter(|(it, _)| {
+    let protecting = binding_policies(starter, policies).filter(|(it, _)| {
         it.protects.covers(group, &[], inventory)
             && !RuleEvaluator::new(&it.rules, &facts).excludes_user()
     });
@@ -106,16 +127,33 @@ pub fn possibly_closed_windows(
     policies: &PolicySet,
     when: (Timestamp, Duration),
 ) -> Vec<ClosedWindow> {
+    possibly_closed_for(Starter::Anyone, policies, when)
+}
+
+/// Like [`possibly_closed_windows`], for this starter.
+pub(crate) fn possibly_closed_for(
+    starter: Starter,
+    policies: &PolicySet,
+    when: (Timestamp, Duration),
+) -> Vec<ClosedWindow> {
     let (start, duration) = when;
-    let each = denying_policies(policies)
+    let each = binding_policies(starter, policies)
         .flat_map(|(policy, windows)| closed_in_policy(policy, windows, start, duration));
     worst_first(each.collect())
 }
 
-fn denying_policies(policies: &PolicySet) -> impl Iterator<Item = (&Policy, &PolicyWindows)> {
-    let denying = policies.policies().iter();
-    let denying = denying.filter(|policy| policy.enforcement == Enforcement::Deny);
-    denying.filter_map(|policy| Some((policy, policy.windows.as_ref()?)))
+fn binding_policies(
+    starter: Starter,
+    policies: &PolicySet,
+) -> impl Iterator<Item = (&Policy, &PolicyWindows)> {
+    let binds = move |policy: &&Policy| {
+        starter == Starter::Schedule || policy.enforcement == Enforcement::Deny
+    };
+    policies
+        .policies()
+        .iter()
+        .filter(binds)
+        .filter_map(|policy| Some((policy, policy.windows.as_ref()?)))
 }
 
 fn closed_in_policy<'p>(

@@ -35,19 +35,20 @@ mod closed_windows;
 mod fixture;
 
 pub use closed_windows::{ClosedWindow, Requester, closed_windows, possibly_closed_windows};
+pub(crate) use closed_windows::{Starter, closed_for, possibly_closed_for};
 pub use compile::{Policy, PolicyError, PolicySet};
 pub(crate) use drains::STUCK_EVICTION;
 pub use exemption::Exemption;
 pub(crate) use exemption::{EXPERIMENT_ANNOTATION, MAX_VALIDITY, NOT_APPROVED, exemption_targets};
 pub(crate) use freshness::{BackupProblem, DEFAULT_BACKUP_MAX_AGE, Freshness, age_of};
-pub(crate) use limits::caveats;
 pub use limits::limit_names;
+pub(crate) use limits::{REFRESH_ADVICE, caveats};
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
 pub(crate) use profile::{profile_errors, profile_state};
 pub use protects::ProtectedSelector;
 pub(crate) use protects::WORKLOAD_KINDS;
 pub use read::read;
-pub(crate) use read::{compile_spec, schema_errors};
+pub(crate) use read::{compile_spec, read_added, schema_errors};
 #[allow(clippy::disallowed_types, reason = "callers of the library use it")]
 pub use reason::Reason;
 pub(crate) use reason::ReasonCode;

@@ -68,7 +68,7 @@ fn without_added<'v>(object: &Object, spec: &'v Value) -> Cow<'v, Value> {
 }
 
 /// Deserializes a field that the struct of an object's spec lacks. An invalid one adds to `errors`.
-pub(super) fn read_added<T: DeserializeOwned + Default>(
+pub(crate) fn read_added<T: DeserializeOwned + Default>(
     object: &Object,
     pointer: &'static str,
     errors: &mut Vec<Unreadable>,

@@ -11,13 +11,12 @@ use super::exec::{ExecProbe, Members};
 use super::secrets::SecretReader;
 use super::sql::SqlProbe;
 use super::window::{AttemptResult, ProbeError};
-use super::{http, promql, tcp};
+use super::{Measurements, http, promql, tcp};
 use crate::calendar::format_measured;
 use crate::k8s::Clock;
 use crate::run::spec::probe::{HttpSpec, ProbeSpec, QuerySpec, TcpSpec};
 use crate::run::spec::sanctioned::SubjectSpec;
 use crate::run::sql_endpoint::SqlEndpoint;
-use crate::telemetry::metrics::probes::ProbeTraffic;
 
 /// Clients and run identity that a probe needs.
 pub(super) struct ProbeContext {
@@ -106,7 +105,7 @@ impl ProbeKind {
         }
     }
 
-    fn sql(&self) -> Option<&SqlProbe> {
+    pub(super) fn sql(&self) -> Option<&SqlProbe> {
         match self {
             Self::Sql(sql) => Some(sql),
             Self::Http(..)
@@ -135,12 +134,15 @@ impl ProbeKind {
         self.sql()?.writes()?.data_error()
     }
 
-    pub(super) fn add_write_stats(&self, traffic: &mut ProbeTraffic) {
+    pub(super) fn add_write_stats(&self, measurements: &mut Measurements) {
         let Some((bytes, writes)) = self.sql().and_then(|it| Some((it.row_bytes(), it.writes()?)))
         else {
             return;
         };
         let anomalies = writes.anomalies();
+        measurements.acknowledged = writes.acknowledged();
+        measurements.lost_span = writes.lost_span();
+        let traffic = &mut measurements.traffic;
         traffic.lost = anomalies.lost;
         traffic.lost_bytes = anomalies.lost.saturating_mul(bytes);
         traffic.doubled = anomalies.duplicated;

@@ -8,6 +8,8 @@ const SUB_BUCKETS: u64 = 16;
 /// Number of powers of two above the first 16 microseconds. The last is more than a day.
 const MAX_DOUBLINGS: u64 = 33;
 const BUCKETS: usize = 16 * 34;
+/// Number of samples from which medians are compared.
+const MIN_SAMPLES: u64 = 5;
 
 /// Histogram of response times.
 #[derive(Debug, Clone, Default)]
@@ -47,6 +49,38 @@ impl LatencyHistogram {
             cumulative >= rank
         })?;
         Some(Duration::from_micros(upper_bound(index)))
+    }
+}
+
+/// Latencies before a fault, and from its injection on.
+#[derive(Debug, Clone, Default)]
+pub(super) struct LatencyShift {
+    before: LatencyHistogram,
+    during: Option<LatencyHistogram>,
+}
+
+impl LatencyShift {
+    pub(super) fn start_fault(&mut self) {
+        self.during.get_or_insert_default();
+    }
+
+    pub(super) fn record(&mut self, elapsed: Duration) {
+        self.during.as_mut().unwrap_or(&mut self.before).record(elapsed);
+    }
+
+    pub(super) fn during(&self) -> LatencyHistogram {
+        self.during.clone().unwrap_or_default()
+    }
+
+    /// Describes a median that has doubled, and grown by `margin` on top of that.
+    pub(super) fn slowdown(&self, margin: Duration) -> Option<String> {
+        let median = |histogram: &LatencyHistogram| {
+            histogram.quantile(50).filter(|_| histogram.counts.iter().sum::<u64>() >= MIN_SAMPLES)
+        };
+        let before = median(&self.before)?;
+        let during = median(self.during.as_ref()?)?;
+        (during >= before * 2 + margin)
+            .then(|| format!("rose from {}ms to {}ms", before.as_millis(), during.as_millis()))
     }
 }
 

@@ -5,6 +5,8 @@
 //! `kind` dispatches to one file per probe type: `http`, `tcp`, `exec`, `promql`, `condition`, and
 //! `sql`, which uses `postgres` or `mysql`. A write probe tracks its rows in `writes`.
 //!
+//! An SQL safety probe also has `clients`, which measure `downtime`. `served` gathers what they saw.
+//!
 //! `monitor` reads the replication state of each member, with `postgres_state` or `mysql_state`.
 //!
 //! Soundness: a probe that has not run is unknown, one that could not run has failed, and a missing
@@ -27,37 +29,49 @@ mod promql;
 mod condition;
 mod postgres;
 mod mysql;
+mod session;
 mod sql;
+mod downtime;
+mod clients;
+mod member_rows;
+mod starvation;
+mod attempts;
 mod postgres_state;
 mod mysql_state;
 mod monitor;
 mod queries;
 mod kind;
 mod runner;
+mod served;
 
 use std::collections::BTreeMap;
 use std::future::{Ready, ready};
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use jiff::Timestamp;
 use kube::Client;
+use tokio::time::Instant;
 
 use crate::k8s::Clock;
 use crate::run::observed::{Member, ProbeResult, RunSubject};
-use crate::run::replication::ReplicationHealth;
+use crate::run::replication::{FaultEffect, ReplicationHealth};
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
 use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::run::spec::series::RunSeries;
 use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
 use crate::run::sql_endpoint::{SqlEndpoint, may_serve};
 use crate::telemetry::metrics::probes::ProbeTraffic;
+use attempts::AttemptLog;
+pub(crate) use clients::ClientSettings;
 use exec::Members;
 use kind::ProbeContext;
 use latency::LatencyHistogram;
 use monitor::ReplicationMonitor;
 use queries::{Answers, Queries};
-use runner::{AttemptLog, ProbeRunner};
+use runner::ProbeRunner;
 use secrets::SecretReader;
+pub(crate) use served::{ExpectedEffect, FaultedRun, SafetyProbes};
 use throughput::Throughput;
 
 /// Maximum number of probes per run. It covers all that an experiment can declare.
@@ -112,6 +126,10 @@ struct RunState {
     series: Option<RunSeries>,
     /// Stage of the fault when this process first probed the run.
     first_stage: Option<FaultStage>,
+    /// Time at which this process first saw the fault begin or end.
+    faulted_at: Option<Instant>,
+    /// What the database has shown of the fault.
+    effect: Option<FaultEffect>,
     /// Measurements of stopped probes.
     stopped_measurements: Measurements,
     /// Throughput of stopped probes.
@@ -138,6 +156,10 @@ pub enum FaultStage {
 struct Measurements {
     traffic: ProbeTraffic,
     latency: LatencyHistogram,
+    /// Number of writes that were acknowledged.
+    acknowledged: u64,
+    /// Time over which the lost ones were.
+    lost_span: Duration,
 }
 
 impl Prober {
@@ -153,18 +175,30 @@ impl Prober {
     /// run is stopped and are still reported under their names, because their rows must exist at
     /// the end of the run. Other traffic continues, unreported, until its throughput is measured.
     pub fn results(&self, run: &RunProbes<'_>) -> Ready<Vec<ProbeResult>> {
+        self.results_with(run, &SafetyProbes::default())
+    }
+
+    /// Like `results`, and keeps the safety probes running whether or not they are listed.
+    pub(crate) fn results_with(
+        &self,
+        run: &RunProbes<'_>,
+        safety: &SafetyProbes,
+    ) -> Ready<Vec<ProbeResult>> {
         let specs = run.specs();
+        let wanted: Vec<&ProbeSpec> = safety.specs.iter().chain(&specs).collect();
         let mut runs = self.runs();
         let state = runs.entry(run.uid.to_owned()).or_default();
         state.members.set(run.members);
-        state.retain_runners(|it| specs.contains(it.spec()) || it.writes() || it.is_measuring());
-        for spec in &specs {
+        state.retain_runners(|it| wanted.contains(&it.spec()) || it.writes() || it.is_measuring());
+        for spec in wanted {
             if state.runner(spec).is_none() && state.runners.len() < MAX_PROBES_PER_RUN {
                 let context = self.context(run, &state.members);
+                let settings = safety.specs.contains(spec).then_some(safety.clients);
                 state.runners.push(ProbeRunner::start(
                     spec.clone(),
                     context,
                     state.attempts.clone(),
+                    settings,
                 ));
             }
         }
@@ -271,11 +305,8 @@ impl Prober {
         };
         let mut total = run.stopped_measurements.clone();
         run.runners.iter().for_each(|it| total.add(&it.measurements()));
-        // A replica that takes over a run does not know which rows were acknowledged to its
-        // predecessor.
-        let joined_late = run.first_stage.is_some_and(|it| it > FaultStage::Before);
         ProbeTraffic {
-            unseen: total.traffic.unseen || joined_late,
+            unseen: total.traffic.unseen || run.has_joined_late(),
             p50: total.latency.quantile(50),
             p99: total.latency.quantile(99),
             ..total.traffic
@@ -298,6 +329,10 @@ impl Prober {
         if let Some(run) = self.runs().get_mut(uid) {
             run.first_stage = run.first_stage.or(Some(stage));
             run.runners.iter().for_each(|it| it.enter_stage(stage));
+            if stage > FaultStage::Before {
+                run.faulted_at.get_or_insert_with(Instant::now);
+                run.monitor.iter().for_each(ReplicationMonitor::start_fault);
+            }
         }
     }
 
@@ -352,16 +387,20 @@ impl Prober {
     }
 }
 
+/// A circuit breaker is a Prometheus probe.
+fn as_probe(breaker: &BreakerSpec) -> ProbeSpec {
+    ProbeSpec {
+        name: breaker.name.clone(),
+        prometheus: Some(breaker.prometheus.clone()),
+        ..ProbeSpec::default()
+    }
+}
+
 impl RunProbes<'_> {
-    /// Returns the specs of all probes. A circuit breaker is a Prometheus probe.
+    /// Returns the specs of all probes and circuit breakers.
     fn specs(&self) -> Vec<ProbeSpec> {
-        let breaker = |it: &&BreakerSpec| ProbeSpec {
-            name: it.name.clone(),
-            prometheus: Some(it.prometheus.clone()),
-            ..ProbeSpec::default()
-        };
         let probes = self.probes.iter().map(|it| (*it).clone());
-        probes.chain(self.breakers.iter().map(breaker)).collect()
+        probes.chain(self.breakers.iter().copied().map(as_probe)).collect()
     }
 }
 
@@ -426,5 +465,7 @@ impl Measurements {
         // The write downtime of a run is that of its worst probe.
         to.write_downtime = to.write_downtime.max(from.write_downtime);
         self.latency.merge(&other.latency);
+        self.acknowledged = self.acknowledged.saturating_add(other.acknowledged);
+        self.lost_span = self.lost_span.max(other.lost_span);
     }
 }

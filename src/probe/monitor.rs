@@ -14,15 +14,18 @@ use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep_until, timeout};
 
+use super::latency::LatencyShift;
 use super::secrets::{Cached, Credentials, SecretReader};
-use super::sql::{Session, SqlError};
+use super::session::{Session, SqlError};
 use super::{mysql_state, postgres_state};
 use crate::k8s::Clock;
 use crate::run::observed::{Member, RunSubject};
 use crate::run::replication::{
-    History, Link, ReplicationHealth, Round, Sample, ServerState, assess, is_same_process,
+    FaultEffect, History, Link, ReplicationHealth, Round, Sample, ServerState, assess,
+    fault_effect, is_same_process,
 };
 use crate::run::spec::probe::SqlEngine;
+use crate::run::spec::status::PinnedPod;
 use crate::run::sql_endpoint::SqlEndpoint;
 
 /// Time between the starts of two rounds.
@@ -38,6 +41,9 @@ const MAX_MEMBERS: usize = 32;
 const MAX_UNREAD_PAUSE: Duration = Duration::from_mins(2);
 /// Maximum pause for a member that rejects logins, or accepts them and hangs.
 const MAX_PAUSE: Duration = Duration::from_secs(8);
+
+/// Time that a fault must add to a login and its queries, besides doubling it.
+const ADDED_LATENCY: Duration = Duration::from_millis(50);
 
 /// Handle of the background task. Dropping it stops the task.
 pub(super) struct ReplicationMonitor {
@@ -57,6 +63,8 @@ struct State {
     history: History,
     /// Start of the latest round.
     sampled_at: Option<Timestamp>,
+    /// Time that reading each member has taken, by name.
+    latencies: BTreeMap<String, LatencyShift>,
 }
 
 /// The login of one SQL probe.
@@ -111,6 +119,34 @@ impl ReplicationMonitor {
         ReplicationHealth { sampled_at: state.sampled_at.filter(|_| !health.sampling), ..health }
     }
 
+    /// Notes that the fault may be in effect from now on.
+    pub(super) fn start_fault(&self) {
+        let mut state = self.shared.state();
+        state.history.close_baseline();
+        state.latencies.values_mut().for_each(LatencyShift::start_fault);
+    }
+
+    pub(super) fn all_follow(&self) -> bool {
+        self.shared.state().history.all_follow()
+    }
+
+    pub(super) fn effect(
+        &self,
+        targets: &[PinnedPod],
+        active_for: Duration,
+    ) -> Option<FaultEffect> {
+        fault_effect(&self.shared.state().history, targets, active_for)
+    }
+
+    /// Describes a target that answers much more slowly than before the fault.
+    pub(super) fn slowdown(&self, targets: &[PinnedPod]) -> Option<String> {
+        let state = self.shared.state();
+        targets.iter().find_map(|target| {
+            let change = state.latencies.get(&target.name)?.slowdown(ADDED_LATENCY)?;
+            Some(format!("the median time to read {} {change}", target.name))
+        })
+    }
+
     /// Discards the current result and samples at once.
     pub(super) fn reset(&self) {
         let now = self.shared.origin.elapsed();
@@ -150,12 +186,17 @@ async fn sample_forever(
             let was_read = shared.state().history.has_answered(&member.name);
             let logins = &logins;
             let credentials = &credentials;
+            let shared = &shared;
             async move {
                 let state = if index < MAX_MEMBERS {
                     read_member(logins, credentials, &member, was_read).await
                 } else {
                     Err(format!("only {MAX_MEMBERS} members are read"))
                 };
+                if state.is_ok() {
+                    let latencies = &mut shared.state().latencies;
+                    latencies.entry(member.name.clone()).or_default().record(started.elapsed());
+                }
                 Sample { member, state }
             }
         });

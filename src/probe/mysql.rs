@@ -4,7 +4,7 @@ use mysql_async::prelude::Queryable as _;
 use mysql_async::{Conn, Error, OptsBuilder, SslOpts, Value};
 
 use super::secrets::Credentials;
-use super::sql::{Row, RowCounts, SqlError};
+use super::session::{Row, RowCounts, SqlError};
 use crate::run::spec::probe::SqlTlsMode;
 use crate::run::sql_endpoint::SqlEndpoint;
 

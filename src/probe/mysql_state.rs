@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use super::sql::{Row, Session, SqlError};
+use super::session::{Row, Session, SqlError};
 use crate::run::replication::{Link, Progress, ServerState, View};
 
 const VARIABLES: &str = "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'hostname', \

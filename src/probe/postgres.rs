@@ -10,7 +10,7 @@ use tokio_postgres::error::SqlState;
 use tokio_postgres::{Client, Config, Error, NoTls, SimpleQueryMessage, SimpleQueryRow};
 
 use super::secrets::Credentials;
-use super::sql::{Row, RowCounts, SqlError};
+use super::session::{Row, RowCounts, SqlError};
 use crate::run::spec::probe::SqlTlsMode;
 use crate::run::sql_endpoint::SqlEndpoint;
 use crate::tls;

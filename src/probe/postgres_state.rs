@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::sql::{Row, Session, SqlError};
+use super::session::{Row, Session, SqlError};
 use crate::run::replication::{Link, Progress, ServerState, Standbys};
 
 /// Query that any user may run. Without `pg_monitor`, the statistics views have their rows, but
@@ -15,6 +15,9 @@ const STATE: &str = "SELECT pg_is_in_recovery() AS standby, \
     CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END AS paused, \
     (SELECT coalesce(status, '') FROM pg_stat_wal_receiver) AS receiver, \
     (SELECT count(*) FROM pg_stat_replication) AS connected, \
+    (SELECT CASE WHEN count(*) >= (SELECT count(*) FROM pg_stat_replication) \
+        THEN min(restart_lsn - '0/0'::pg_lsn) END \
+        FROM pg_replication_slots WHERE active AND slot_type = 'physical') AS received, \
     CASE WHEN current_setting('synchronous_standby_names') <> '' \
         AND pg_has_role('pg_read_all_stats', 'USAGE') THEN (SELECT count(*) \
         FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')) END AS synchronous";
@@ -46,9 +49,11 @@ fn interpret(row: &Row, lineage: Option<&str>) -> ServerState {
         position,
         replay_age: replay_age.and_then(|it| Duration::try_from_secs_f64(it).ok()),
     });
-    let standbys = row
-        .parse("connected")
-        .map(|connected| Standbys { connected, synchronous: row.parse("synchronous") });
+    let standbys = row.parse("connected").map(|connected| Standbys {
+        connected,
+        synchronous: row.parse("synchronous"),
+        received: row.parse("received"),
+    });
     ServerState {
         instance: instance.to_owned(),
         lineage: lineage.unwrap_or(instance).to_owned(),

@@ -9,7 +9,7 @@ use tokio::time::{sleep, timeout};
 
 use super::rule::PREPARE_TIMEOUT;
 use super::secrets::{Credentials, SecretReader};
-use super::sql::{Session, SqlError};
+use super::session::{Session, SqlError};
 use crate::run::restore::checks::Answer;
 use crate::run::spec::probe::SqlEngine;
 use crate::run::sql_endpoint::SqlEndpoint;
@@ -100,7 +100,7 @@ async fn value(
         SqlEngine::MySQL => query,
     };
     let rows = session.rows(statement).await?;
-    let values: Vec<&str> = rows.iter().flat_map(super::sql::Row::values).collect();
+    let values: Vec<&str> = rows.iter().flat_map(super::session::Row::values).collect();
     if rows.len() > 1 || values.len() > 1 {
         return Err(SqlError::new("it returned more than one value".to_owned()));
     }

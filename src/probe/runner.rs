@@ -1,6 +1,7 @@
 //! Runs one probe repeatedly until it is stopped. Attempts never overlap.
 
 use std::collections::VecDeque;
+use std::future::pending;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -8,15 +9,21 @@ use jiff::Timestamp;
 use tokio::sync::{Notify, oneshot};
 use tokio::time::{Instant, sleep_until, timeout};
 
+use super::attempts::AttemptLog;
+use super::clients::{ClientSettings, Clients, Seen};
 use super::kind::{ProbeContext, ProbeKind};
 use super::latency::LatencyHistogram;
+use super::member_rows;
 use super::outage::Outage;
 use super::rule::{MAX_BACKOFF, ProbeRule};
+use super::sql::SqlProbe;
+use super::starvation::Starvation;
 use super::throughput::{Throughput, ThroughputMeter};
 use super::window::{AttemptResult, ResultWindow};
 use super::{FaultStage, Measurements};
 use crate::k8s::Clock;
-use crate::run::observed::ProbeResult;
+use crate::run::clients::RowComparison;
+use crate::run::observed::{Member, ProbeResult};
 use crate::run::series::Attempt;
 use crate::run::spec::probe::ProbeSpec;
 use crate::run::spec::status::CheckOutcome;
@@ -25,26 +32,8 @@ use crate::telemetry::metrics::probes::ProbeTraffic;
 /// Number of failure start times that are retained.
 const MAX_FAILURE_STARTS: usize = 64;
 
-/// Number of attempts that are retained until the controller takes them.
-const MAX_LOGGED_ATTEMPTS: usize = 4_096;
-
-/// The latest attempts of the probes of one run.
-#[derive(Clone, Default)]
-pub(super) struct AttemptLog(Arc<Mutex<VecDeque<Attempt>>>);
-
-impl AttemptLog {
-    fn push(&self, attempt: Attempt) {
-        let mut log = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if log.len() >= MAX_LOGGED_ATTEMPTS {
-            log.pop_front();
-        }
-        log.push_back(attempt);
-    }
-
-    pub(super) fn take(&self) -> VecDeque<Attempt> {
-        std::mem::take(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
-    }
-}
+/// Time that members get to agree on their rows, in addition to the lag that they may have.
+const ROW_PATIENCE: Duration = Duration::from_secs(10);
 
 /// Handle of a probe that runs in the background. Dropping it stops the probe.
 pub(super) struct ProbeRunner {
@@ -61,6 +50,10 @@ struct Worker {
     kind: ProbeKind,
     now: Clock,
     wake: Notify,
+    is_safety: bool,
+    /// Present for an SQL safety probe.
+    clients: Option<Clients>,
+    starvation: Starvation,
     state: Mutex<State>,
 }
 
@@ -79,6 +72,13 @@ struct State {
     /// Start of the latest failed attempt.
     failed_at: Option<Timestamp>,
     meter: ThroughputMeter,
+    /// A window that is never cleared, and its first breach after the fault has ended.
+    unbroken: ResultWindow,
+    late_breach: Option<String>,
+    is_fault_over: bool,
+    starved_before: Duration,
+    /// The comparison of the members' rows, and the recovery that it follows.
+    rows: Option<(Timestamp, RowComparison)>,
 }
 
 impl State {
@@ -99,8 +99,13 @@ pub(super) fn unknown_result(name: &str, detail: &str) -> ProbeResult {
 }
 
 impl ProbeRunner {
-    /// Spawns the background task.
-    pub(super) fn start(spec: ProbeSpec, context: ProbeContext, log: AttemptLog) -> Self {
+    /// Spawns the background task. A safety probe has `safety`.
+    pub(super) fn start(
+        spec: ProbeSpec,
+        context: ProbeContext,
+        log: AttemptLog,
+        safety: Option<ClientSettings>,
+    ) -> Self {
         let rule = ProbeRule::from_spec(&spec);
         let state = State {
             window: ResultWindow::new(rule.clone()),
@@ -113,10 +118,20 @@ impl ProbeRunner {
             failure_starts: VecDeque::new(),
             failed_at: None,
             meter: ThroughputMeter::default(),
+            unbroken: ResultWindow::new(rule.clone()),
+            late_breach: None,
+            is_fault_over: false,
+            starved_before: Duration::ZERO,
+            rows: None,
         };
         let worker = Arc::new(Worker {
             name: spec.name.clone(),
             log,
+            is_safety: safety.is_some(),
+            clients: safety
+                .filter(|_| spec.sql.is_some())
+                .map(|settings| Clients::new(settings, rule.timeout)),
+            starvation: Starvation::default(),
             rule,
             now: context.now.clone(),
             kind: ProbeKind::new(&spec, context),
@@ -134,6 +149,59 @@ impl ProbeRunner {
 
     pub(super) fn writes(&self) -> bool {
         self.worker.kind.writes()
+    }
+
+    pub(super) fn is_safety(&self) -> bool {
+        self.worker.is_safety
+    }
+
+    pub(super) fn writes_to_target(&self) -> bool {
+        self.writes() && self.worker.kind.sql().is_some_and(SqlProbe::is_of_target)
+    }
+
+    /// Returns what its clients have seen, if it has any.
+    pub(super) fn seen(&self) -> Option<Seen> {
+        Some(self.worker.clients.as_ref()?.seen().clone())
+    }
+
+    /// Returns the time since injection for which it did not get to run.
+    pub(super) fn starved(&self) -> Duration {
+        self.worker.starvation.total().saturating_sub(self.worker.state().starved_before)
+    }
+
+    /// Returns its name and its first breach after the fault has ended.
+    pub(super) fn late_breach(&self) -> Option<(String, String)> {
+        Some((self.spec.name.clone(), self.worker.state().late_breach.clone()?))
+    }
+
+    /// Returns the comparison of its rows after the recovery at this time, and starts it on the first call.
+    pub(super) fn compare_rows(
+        &self,
+        recovered_at: Timestamp,
+        members: &[Member],
+        max_lag: Duration,
+    ) -> RowComparison {
+        let mut state = self.worker.state();
+        if let Some((_, comparison)) = state.rows.as_ref().filter(|(time, _)| *time == recovered_at)
+        {
+            return comparison.clone();
+        }
+        state.rows = Some((recovered_at, RowComparison::Pending));
+        let worker = Arc::clone(&self.worker);
+        let members = members.to_vec();
+        tokio::spawn(async move {
+            let Some(probe) = worker.kind.sql() else {
+                return;
+            };
+            let result =
+                member_rows::compare(probe, &members, max_lag.saturating_add(ROW_PATIENCE)).await;
+            if let Some(rows) =
+                worker.state().rows.as_mut().filter(|(time, _)| *time == recovered_at)
+            {
+                rows.1 = result;
+            }
+        });
+        RowComparison::Pending
     }
 
     /// Returns the current result.
@@ -170,7 +238,12 @@ impl ProbeRunner {
             state.baseline = (state.requests, state.failed);
             state.latency = LatencyHistogram::default();
             state.outage.reset(Instant::now());
+            state.starved_before = self.worker.starvation.total();
             self.worker.kind.reset_downtime(Instant::now());
+        }
+        state.is_fault_over = stage == FaultStage::After;
+        if let Some(clients) = self.worker.clients.as_ref().filter(|_| stage > FaultStage::Before) {
+            clients.start_fault();
         }
         if entered && stage == FaultStage::After {
             self.worker.kind.require_recheck();
@@ -218,16 +291,26 @@ impl ProbeRunner {
         }
         let state = self.worker.state();
         let requests = state.requests.saturating_sub(state.baseline.0);
-        let mut traffic = ProbeTraffic {
+        let traffic = ProbeTraffic {
             asked: requests,
             failed: state.failed.saturating_sub(state.baseline.1),
             outage: (requests > 0).then(|| state.outage.total(Instant::now())),
             ..ProbeTraffic::default()
         };
-        let latency = state.latency.clone();
+        let mut measurements =
+            Measurements { traffic, latency: state.latency.clone(), ..Measurements::default() };
         drop(state);
-        kind.add_write_stats(&mut traffic);
-        Measurements { traffic, latency }
+        kind.add_write_stats(&mut measurements);
+        // Its clients send more often than it does, and notice stalls.
+        if let Some(seen) = self.seen() {
+            let now = Instant::now();
+            let downtime = seen.new_connections.total(now).max(seen.held_connection.total(now));
+            let traffic = &mut measurements.traffic;
+            traffic.outage = Some(downtime);
+            traffic.write_downtime = traffic.write_downtime.map(|_| downtime);
+            measurements.latency = seen.latency.during();
+        }
+        measurements
     }
 
     /// Stops the probe and deletes the rows that it wrote.
@@ -239,17 +322,26 @@ impl ProbeRunner {
 
 /// Probes until a stop is requested or the handle is dropped. Only a requested stop cleans up.
 async fn run_until_stopped(worker: Arc<Worker>, stop_rx: oneshot::Receiver<()>) {
-    tokio::select! {
-        result = stop_rx => {
-            if result.is_ok() {
-                worker.kind.clean_up().await;
-            }
-        }
-        () = worker.probe_loop() => {}
+    // The loops end before the cleanup, so that no row is written after it.
+    let is_stopped = tokio::select! {
+        result = stop_rx => result.is_ok(),
+        () = worker.probe_loop() => false,
+        () = worker.run_clients() => false,
+        () = worker.starvation.watch(), if worker.kind.is_traffic() => false,
+    };
+    if is_stopped {
+        worker.kind.clean_up().await;
     }
 }
 
 impl Worker {
+    async fn run_clients(&self) {
+        match self.clients.as_ref().zip(self.kind.sql()) {
+            Some((clients, probe)) => Box::pin(clients.run(probe)).await,
+            None => pending().await,
+        }
+    }
+
     async fn probe_loop(&self) {
         let mut hung_attempts = 0_u32;
         loop {
@@ -282,11 +374,15 @@ impl Worker {
             return false;
         }
         let started = Instant::now();
+        let starved_before = self.starvation.total();
         if let Ok(result) = timeout(self.rule.timeout, self.kind.probe()).await {
             self.record(result, Some(started.elapsed()));
             return false;
         }
-        self.record(Err(self.kind.timeout_error(self.rule.timeout)), None);
+        // An attempt that hardly got to run says nothing about the server.
+        if self.starvation.total().saturating_sub(starved_before) < self.rule.timeout / 2 {
+            self.record(Err(self.kind.timeout_error(self.rule.timeout)), None);
+        }
         self.kind.has_open_session()
     }
 
@@ -313,7 +409,14 @@ impl Worker {
         }
         state.failing = failed;
         state.outage.finish_attempt(failed, Instant::now());
+        state.unbroken.add(Instant::now(), result.clone());
         state.window.add(Instant::now(), result);
+        if state.is_fault_over
+            && state.late_breach.is_none()
+            && let (CheckOutcome::Bad, detail) = state.unbroken.evaluate(Instant::now())
+        {
+            state.late_breach = Some(detail);
+        }
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

@@ -11,6 +11,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
+use crate::calendar::format_measured;
+
 /// Number of most recent rows that are checked. Older rows were checked as many times before they
 /// were evicted.
 const MAX_TRACKED_ROWS: usize = 10_000;
@@ -28,6 +30,9 @@ pub(super) struct WriteLog {
     /// Whether the rows have been read; once the fault has ended, whether they were read after
     /// that.
     verified: bool,
+    acknowledged: u64,
+    /// Times at which the first and the last of the evicted lost rows were acknowledged.
+    evicted_losses: Vec<Instant>,
     /// Time of the last acknowledgement, or else of the first attempt.
     since: Option<Instant>,
     /// Whether an attempt has failed since then.
@@ -37,7 +42,7 @@ pub(super) struct WriteLog {
 
 #[derive(Debug, Default, Clone, Copy)]
 struct Row {
-    acknowledged: bool,
+    acknowledged_at: Option<Instant>,
     /// Number of copies found by the last read.
     copies: Option<u64>,
 }
@@ -52,7 +57,7 @@ pub(super) struct Anomalies {
 
 impl Row {
     fn is_lost(self) -> bool {
-        self.acknowledged && self.copies == Some(0)
+        self.acknowledged_at.is_some() && self.copies == Some(0)
     }
 
     fn is_duplicated(self) -> bool {
@@ -60,7 +65,7 @@ impl Row {
     }
 
     fn is_late(self) -> bool {
-        !self.acknowledged && self.copies.is_some_and(|copies| copies > 0)
+        self.acknowledged_at.is_none() && self.copies.is_some_and(|copies| copies > 0)
     }
 }
 
@@ -75,13 +80,17 @@ impl Anomalies {
 impl WriteLog {
     /// Starts an attempt and returns its unique sequence number.
     pub(super) fn start_attempt(&mut self, now: Instant) -> u64 {
-        self.missed |= self.rows.back().is_some_and(|row| !row.acknowledged);
+        self.missed |= self.rows.back().is_some_and(|row| row.acknowledged_at.is_none());
         self.since = self.since.or(Some(now));
         if self.rows.len() >= MAX_TRACKED_ROWS
             && let Some(row) = self.rows.pop_front()
         {
             self.evicted_anomalies.count(row);
             self.evicted += 1;
+            if row.is_lost() {
+                self.evicted_losses.truncate(1);
+                self.evicted_losses.extend(row.acknowledged_at);
+            }
         }
         self.rows.push_back(Row::default());
         self.last_seq()
@@ -92,8 +101,9 @@ impl WriteLog {
         let index = number.checked_sub(self.evicted + 1);
         let row = index.and_then(|it| self.rows.get_mut(usize::try_from(it).ok()?));
         if let Some(row) = row {
-            row.acknowledged = true;
+            row.acknowledged_at = Some(now);
         }
+        self.acknowledged += 1;
         self.past_downtime = self.downtime(now);
         self.missed = false;
         self.since = Some(now);
@@ -104,13 +114,27 @@ impl WriteLog {
         self.evicted + 1
     }
 
-    /// Records a read. `counts` must cover all sequence numbers from the first tracked to the
-    /// newest.
-    pub(super) fn record_read(&mut self, counts: &BTreeMap<u64, u64>) {
+    /// Records a read of the rows from `first_seq` on. Other connections write meanwhile, so a row that
+    /// it lacks is missing only if that was acknowledged by `settled`.
+    pub(super) fn record_read(&mut self, counts: &BTreeMap<u64, u64>, settled: Instant) {
         self.verified = true;
         for (number, row) in (self.evicted + 1..).zip(&mut self.rows) {
-            row.copies = Some(counts.get(&number).copied().unwrap_or(0));
+            let is_settled = row.acknowledged_at.is_some_and(|time| time <= settled);
+            row.copies = counts.get(&number).copied().or(is_settled.then_some(0));
         }
+    }
+
+    pub(super) fn acknowledged(&self) -> u64 {
+        self.acknowledged
+    }
+
+    /// Returns the time from the first acknowledgement of a lost row to the last.
+    pub(super) fn lost_span(&self) -> Duration {
+        let lost =
+            self.rows.iter().filter(|row| row.is_lost()).filter_map(|row| row.acknowledged_at);
+        let times = lost.chain(self.evicted_losses.iter().copied());
+        let span = times.clone().min().zip(times.max());
+        span.map_or(Duration::ZERO, |(first, last)| last - first)
     }
 
     /// Invalidates earlier reads when the fault ends, because they do not show its final effect.
@@ -128,8 +152,12 @@ impl WriteLog {
         let anomalies = self.anomalies();
         let lost = self.format_seqs(Row::is_lost);
         let duplicated = self.format_seqs(Row::is_duplicated);
+        let span = match self.lost_span() {
+            Duration::ZERO => String::new(),
+            span => format!(", written over {}", format_measured(span)),
+        };
         let messages = [
-            (anomalies.lost, format!("acknowledged rows lost: {}{lost}", anomalies.lost)),
+            (anomalies.lost, format!("acknowledged rows lost: {}{lost}{span}", anomalies.lost)),
             (anomalies.duplicated, format!("duplicate rows: {}{duplicated}", anomalies.duplicated)),
         ];
         let messages = messages.into_iter().filter(|(count, _)| *count > 0);
@@ -157,7 +185,7 @@ impl WriteLog {
         self.since = self.since.map(|_| now);
     }
 
-    fn last_seq(&self) -> u64 {
+    pub(super) fn last_seq(&self) -> u64 {
         let rows = u64::try_from(self.rows.len()).unwrap_or(u64::MAX);
         self.evicted.saturating_add(rows)
     }
@@ -185,6 +213,10 @@ mod tests {
         since + Duration::from_secs(seconds)
     }
 
+    fn later() -> Instant {
+        seconds(Instant::now(), 60)
+    }
+
     /// Builds a log with one attempt per second, acknowledged as given.
     fn write_log(start: Instant, acknowledged: &[bool]) -> WriteLog {
         let mut writes = WriteLog::default();
@@ -202,7 +234,7 @@ mod tests {
         let mut writes = write_log(Instant::now(), &[true, true, false, false, true]);
         assert_eq!(writes.anomalies(), Anomalies::default());
         assert_eq!(writes.data_error(), None);
-        writes.record_read(&BTreeMap::from([(1, 1), (3, 1), (5, 2)]));
+        writes.record_read(&BTreeMap::from([(1, 1), (3, 1), (5, 2)]), later());
         let anomalies = Anomalies { lost: 1, duplicated: 1, late: 1 };
         assert_eq!(writes.anomalies(), anomalies);
         let expected = "acknowledged rows lost: 1 (seq 2), duplicate rows: 1 (seq 5)";
@@ -210,12 +242,21 @@ mod tests {
     }
 
     #[test]
+    fn loss_is_given_in_writes_and_seconds_and_spares_rows_that_are_newer_than_the_read() {
+        let start = Instant::now();
+        let mut writes = write_log(start, &[true; 6]);
+        writes.record_read(&BTreeMap::from([(1, 1)]), seconds(start, 3));
+        let expected = "acknowledged rows lost: 3 (seq 2, 3, 4), written over 2s";
+        assert_eq!(writes.data_error().unwrap(), expected);
+    }
+
+    #[test]
     fn unacknowledged_row_is_never_lost() {
         let mut writes = write_log(Instant::now(), &[true, false, true]);
-        writes.record_read(&BTreeMap::from([(1, 1), (3, 1)]));
+        writes.record_read(&BTreeMap::from([(1, 1), (3, 1)]), later());
         assert_eq!(writes.anomalies(), Anomalies::default());
         // The row eventually arrives. It is late, which is not an error.
-        writes.record_read(&BTreeMap::from([(1, 1), (2, 1), (3, 1)]));
+        writes.record_read(&BTreeMap::from([(1, 1), (2, 1), (3, 1)]), later());
         assert_eq!(writes.anomalies().late, 1);
         assert_eq!(writes.data_error(), None);
     }
@@ -237,7 +278,7 @@ mod tests {
     #[test]
     fn long_run_evicts_old_rows_but_keeps_their_anomalies() {
         let mut writes = write_log(Instant::now(), &[true]);
-        writes.record_read(&BTreeMap::new());
+        writes.record_read(&BTreeMap::new(), later());
         for _ in 0..MAX_TRACKED_ROWS {
             let number = writes.start_attempt(Instant::now());
             writes.acknowledge(number, Instant::now());
@@ -252,7 +293,7 @@ mod tests {
     fn rows_must_be_read_again_after_the_fault() {
         let mut writes = write_log(Instant::now(), &[true]);
         assert!(!writes.is_verified());
-        writes.record_read(&BTreeMap::from([(1, 1)]));
+        writes.record_read(&BTreeMap::from([(1, 1)]), later());
         assert!(writes.is_verified());
         writes.require_recheck();
         assert!(!writes.is_verified());

@@ -274,6 +274,7 @@ impl Server {
             Arc::new(MutatingWebhook { outlook: Arc::clone(&views), injector: self.injector });
         let lookups = handlers::ClusterLookups {
             stops: StopCheck::new(client.clone()),
+            client: client.clone(),
             account: self.fence.account().to_owned(),
             controllers: ControllerRecognizer::new(client, self.denials.clone()),
         };

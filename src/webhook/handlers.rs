@@ -20,20 +20,23 @@ use super::recognition::ControllerRecognizer;
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::{Fence, access_denial};
 use super::stops::StopCheck;
-use crate::admit::access::requirements;
+use crate::admit::access::{changes_probes, requirements};
 use crate::admit::identities::{APPROVAL_FIELD, identities, is_from_suite};
 use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
 use crate::judge::{Decision, Verdict, deny_always};
 use crate::k8s::Clock;
 use crate::k8s::backup::Injector;
+use crate::k8s::probe_secrets;
 use crate::k8s::review;
 use crate::k8s::review::ReviewError;
 use crate::k8s::view::ViewSource;
+use crate::object::Object;
 use crate::policy::ReasonCode;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
+use crate::run::pin::STANDBYS_READ_ANNOTATION;
 use crate::telemetry::metrics::{Family, metrics};
 use crate::telemetry::traces::SpanContext;
 use crate::telemetry::{logging, metrics, traces};
@@ -119,6 +122,11 @@ impl ValidatingWebhook {
                 );
                 let denial = access_denial(request, &required, &lookups.controllers.authorizer);
                 verdict = Box::pin(denial).await.unwrap_or(verdict);
+                // Whoever changes the probes has just been found to be allowed to read their Secrets.
+                if verdict.decision != Decision::Deny && changes_probes(request) {
+                    let missing = probe_secrets::missing(&lookups.client, object, &view.inventory);
+                    verdict.warnings.extend(Box::pin(missing).await);
+                }
             }
             // A policy without warnings does not depend on the cluster, so its recording can be replayed.
             let is_policy = object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION);
@@ -137,6 +145,9 @@ impl ValidatingWebhook {
     ) -> (Verdict, VerdictInputs) {
         let now = (self.now)();
         let mut view = self.outlook.view(now);
+        if lookups.is_some_and(|lookups| has_read_standbys(request, &lookups.account)) {
+            view = view.trusting_standbys();
+        }
         let started = Instant::now();
         let mut verdict = match lookups {
             Some(it) => it.controllers.judge(&mut view, request, now).await,
@@ -195,6 +206,7 @@ impl<S: Sync> FromRequestParts<S> for TraceParent {
 pub(crate) struct ClusterLookups {
     pub(crate) controllers: ControllerRecognizer,
     pub(crate) stops: StopCheck,
+    pub(crate) client: kube::Client,
     /// User name of firebreak's ServiceAccount.
     pub(crate) account: String,
 }
@@ -202,6 +214,12 @@ pub(crate) struct ClusterLookups {
 /// The lookups that [`with_lookups`] adds. Without them, controllers are recognized as in `check`, and only cached stops
 /// count.
 type Lookups = Option<Extension<Arc<ClusterLookups>>>;
+
+/// Whether the request is for the chaos object of a run that has seen every standby follow its primary.
+fn has_read_standbys(request: &Request, account: &str) -> bool {
+    let is_marked = |object: &Object| object.annotation(STANDBYS_READ_ANNOTATION) == Some("true");
+    request.user.name == account && request.object.as_ref().is_some_and(is_marked)
+}
 
 /// Makes these routes use `lookups`.
 pub(crate) fn with_lookups(routes: Router, lookups: ClusterLookups) -> Router {

@@ -103,6 +103,28 @@ fn invalid_suite_is_denied_with_its_field() {
         (json!({"steps": []}), "1 to 8 steps"),
         (json!({"steps": [{"name": "failovr"}]}), "did you mean `failover`"),
         (json!({"steps": [{"name": "restore"}, {"name": "restore"}]}), "spec.steps[1].name"),
+        (json!({"selector": {"except": ["orders"]}}), "NAMESPACE/NAME"),
+        (step(json!({"objective": {}})), "did you mean `objectives`"),
+        (step(json!({"objectives": {"maxDowntime": 5}})), "experiment.objectives.maxDowntime"),
+        (step(json!({"objectives": {"minAvailability": 0.999}})), "not a fraction"),
+        (
+            step(json!({"objectives": {"minAvailability": 101}})),
+            "experiment.objectives.minAvailability",
+        ),
+        (
+            step(json!({"objectives": {"maxLatency": "1s"}, "safety": {"probes": []}})),
+            "which measures them",
+        ),
+        (
+            step(json!({"load": {"connections": 0, "writesPerSecond": 1}})),
+            "experiment.load.connections",
+        ),
+        (
+            step(
+                json!({"load": {"connections": 1, "writesPerSecond": 1}, "safety": {"probes": []}}),
+            ),
+            "which writes it",
+        ),
         (step(json!(3)), "spec.steps[0].experiment"),
         (step(json!({"database": {"namespace": "other"}})), "the suite decides this"),
         (step(json!({"schedules": [{"schedule": "@daily"}]})), "the suite decides this"),
@@ -135,6 +157,106 @@ fn init_writes_short_suites_that_the_policies_allow() {
         ),
         1,
         &["ProtectedTarget"],
+    );
+}
+
+/// Returns a healthy CloudNativePG Cluster in `shop` and its pods, with `change` merged into it.
+fn cnpg(name: &str, instances: usize, change: &Value) -> Vec<Value> {
+    let primary = format!("{name}-1");
+    let mut cluster = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
+        "metadata": {"name": name, "namespace": "shop"}, "spec": {"instances": instances},
+        "status": {"phase": "Cluster in healthy state", "readyInstances": instances, "currentPrimary": primary, "targetPrimary": primary,
+            "conditions": [{"type": "Ready", "status": "True"}]}});
+    json_patch::merge(&mut cluster, change);
+    let pods = (1..=instances).map(|number| {
+        let role = if number == 1 { "primary" } else { "replica" };
+        json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": format!("{name}-{number}"), "namespace": "shop",
+                "labels": {"cnpg.io/cluster": name, "cnpg.io/podRole": "instance", "cnpg.io/instanceRole": role}},
+            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+    });
+    pods.chain([cluster]).collect()
+}
+
+/// Runs a command at noon on a world of these objects, with a suite of these steps in `suite.json`.
+fn on_world(command: &str, objects: &[Value], policy: &Value, steps: &Value) -> CommandOutput {
+    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "ours"}, "spec": policy});
+    let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
+    let world = json!({"apiVersion": "v1", "kind": "List", "items": ([objects, &[policy, namespace]].concat())});
+    let noon = match command.split(' ').collect::<Vec<_>>()[..] {
+        ["init", "drill", ..] => "",
+        ["schedule", ..] => " --from=2026-10-01T12:00:00Z",
+        _ => " --now=2026-10-01T12:00:00Z",
+    };
+    let command = format!("{command} --world=world.json{noon}");
+    TempDir::with(&[
+        ("world.json", &world.to_string()),
+        ("suite.json", &suite(&json!({"steps": steps}))),
+    ])
+    .run(&command.split(' ').collect::<Vec<_>>())
+}
+
+#[test]
+fn init_leaves_out_single_databases_whatever_they_are_doing() {
+    let healthy = json!({"limits": {"database": {"state": "Healthy"}}});
+    let draft = |change: Value| {
+        let objects = [cnpg("orders", 3, &change), cnpg("dev", 1, &json!({}))].concat();
+        on_world("init suite", &objects, &healthy, &json!([]))
+    };
+    let idle = draft(json!({}));
+    assert_has(&idle, 0, &["namespaces: [shop]", "except: [", "shop/dev]", "- name: replica-loss"]);
+    assert_eq!(draft(json!({"status": {"phase": "Applying configuration"}})).out, idle.out);
+}
+
+#[test]
+fn scheduled_run_waits_for_the_window_of_a_policy_that_only_audits() {
+    let checked = |from: &str, to: &str| {
+        let policy =
+            json!({"enforcement": "Audit", "windows": {"allow": [{"from": from, "to": to}]}});
+        let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
+            "metadata": {"name": "noon", "namespace": "shop"},
+            "spec": {"hypothesis": "it holds", "database": {"kind": "Cluster", "name": "orders"},
+                "native": {"podDelete": {}}, "schedules": [{"schedule": "30 12 * * *"}]}});
+        let objects = [cnpg("orders", 3, &json!({})), vec![experiment]].concat();
+        on_world("schedule next world.json", &objects, &policy, &json!([])).out
+    };
+    assert!(checked("02:00", "04:00").contains("policy ours"), "{}", checked("02:00", "04:00"));
+    assert!(!checked("10:00", "16:00").contains("policy ours"));
+}
+
+#[test]
+fn check_names_the_secret_that_firebreak_may_not_read() {
+    let installed = json!({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding",
+        "metadata": {"name": "firebreak"}, "roleRef": {"kind": "ClusterRole", "name": "firebreak"},
+        "subjects": [{"kind": "ServiceAccount", "namespace": "firebreak", "name": "firebreak"}]});
+    let role = json!({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "firebreak"}, "rules": []});
+    let own_login = json!({"spec": {"bootstrap": {"initdb": {"database": "sales", "secret": {"name": "owner-login"}}}}});
+    let objects = [cnpg("orders", 3, &own_login), vec![installed, role]].concat();
+    let checked = on_world(
+        "check suite.json",
+        &objects,
+        &spares_primaries(),
+        &json!([{"name": "replica-loss"}]),
+    );
+    assert_has(&checked, 0, &["may not get Secret shop/owner-login", "runs.enabledIn"]);
+    let drill = on_world("init drill shop/orders", &objects, &spares_primaries(), &json!([]));
+    assert_has(&drill, 0, &["Secret shop/owner-login"]);
+    assert!(!drill.describe().contains("orders-app"), "{}", drill.describe());
+}
+
+#[test]
+fn old_timeline_stops_only_a_step_that_cannot_ask_the_standbys() {
+    let stale = json!({"status": {"timelineID": 2, "instancesReportedState": {
+        "orders-1": {"timeLineID": 2}, "orders-2": {"timeLineID": 1}, "orders-3": {"timeLineID": 1}}}});
+    let policy = json!({"limits": {"database": {"primary": "WithHealthyStandby"}}});
+    let checked = |experiment: Value| {
+        let steps = json!([{"name": "failover", "experiment": experiment}]);
+        on_world("check suite.json", &cnpg("orders", 3, &stale), &policy, &steps)
+    };
+    assert_has(&checked(json!({})), 0, &["0 cannot start"]);
+    assert_has(
+        &checked(json!({"safety": {"probes": []}})),
+        1,
+        &["StandbysTooFew", "run CHECKPOINT"],
     );
 }
 

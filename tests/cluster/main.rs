@@ -187,6 +187,7 @@ const TESTS: &[Test] = tests! {
     native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed;
     suites: thirty_databases_climb_through_a_change_of_leader,
         failures_stop_a_database_and_then_the_suite,
+        suite_whose_runs_are_skipped_is_overdue_and_says_so,
         suite_acts_for_its_author_and_follows_its_selection;
     fleet: frozen_cluster_is_reported_and_delays_no_other;
     upgrade_nodes: printed_steps_cause_no_outage_that_they_do_not_announce;

@@ -145,7 +145,7 @@ pub(crate) fn thirty_databases_climb_through_a_change_of_leader(cluster: &TestCl
         requests.retain(|request| request.contains("experiment"));
         assert!(requests.is_empty(), "{requests:?}");
         let table = kubectl(cluster, "get suites").split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(table.contains("PROVEN DUE FAILING CANNOT-RUN STATE REASONS AGE estate 30 30 0 0 0 Active"), "{table}");
+        assert!(table.contains("PROVEN DUE FAILING CANNOT-RUN OVERDUE STATE REASONS AGE estate 30 30 0 0 0 0 Active"), "{table}");
     });
 }
 
@@ -207,6 +207,15 @@ pub(crate) fn failures_stop_a_database_and_then_the_suite(cluster: &TestCluster)
         }
         assert_eq!(fixture.watcher.all().len(), 2);
 
+        // Neither suspending nor editing a failed experiment changes its result.
+        let path = format!("{GROUP}/namespaces/{}", failed.replace('/', "/sanctionedexperiments/"));
+        patch(cluster, &path, &json!({"spec": {"suspend": true, "hypothesis": "edited"}}));
+        soon("the edit is undone", || ensure(cluster.get(&path)["spec"]["hypothesis"] != "edited", "it is not"));
+        sleep(Duration::from_secs(5));
+        wait_for(cluster, &json!({"failing": 2, "state": "StoppedAfterFailures"}));
+        assert_eq!(fixture.watcher.all().len(), 2);
+        patch(cluster, &path, &json!({"spec": {"suspend": false}}));
+
         kubectl(cluster, "label namespace broken pod-security.kubernetes.io/enforce-");
         kubectl(cluster, "annotate statefulsets --all -n broken retry=now");
         cluster.wait_pods_ready("broken", "pg0", 3);
@@ -225,6 +234,30 @@ pub(crate) fn failures_stop_a_database_and_then_the_suite(cluster: &TestCluster)
         cli(cluster, &["resume"]);
         wait_for(cluster, &json!({"proven": 2}));
         assert_eq!(cluster.list(&format!("{GROUP}/namespaces/sound/experimentruns")).len(), 1);
+    });
+}
+
+pub(crate) fn suite_whose_runs_are_skipped_is_overdue_and_says_so(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
+        let fixture = RunFixture::start(cluster, 1, None);
+        let receiver = Receiver::start(cluster, "never busy");
+        allow_suites(cluster);
+        kubectl(cluster, &format!("create secret generic firebreak-notifications -n firebreak --from-literal=url={}/slack", receiver.url));
+        create(cluster, &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute", "metadata": {"name": "team"},
+            "spec": {"format": "Slack", "url": {"key": "url"}, "events": ["ScheduleStopped"]}}));
+        create_databases(cluster, "shop", 0..1);
+        // No backup exists, so each run is skipped at once. The default rest after a run is the whole period.
+        let skipped = json!({"backup": {"maxAge": "1h"}, "minimumInterval": null});
+        create(cluster, &suite(&json!({"every": "10m"}), &skipped));
+
+        wait_for(cluster, &json!({"overdue": 1, "proven": 0, "summary": "1 BackupStale"}));
+        assert!(fixture.watcher.all().len() >= 3);
+        soon("the notification", || ensure(receiver.requests("/slack", "shop/pg0 is overdue").len() == 1, "not sent once"));
+        soon("the metric", || {
+            let text = fixture.guarded.guards.all[0].probe("/metrics").unwrap_or_default();
+            let is_overdue = |line: &str| line.starts_with("firebreak_suite_database{") && line.contains("overdue=\"true\"");
+            ensure(text.lines().any(is_overdue), "it is missing")
+        });
     });
 }
 

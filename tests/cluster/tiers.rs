@@ -37,6 +37,7 @@ const LONG_TESTS: &[&str] = &[
     "set_up::",
     "storage::",
     "suites::failures_stop",
+    "suites::suite_whose_runs",
     "suites::thirty_databases",
     "fleet::",
     "risks::server_exports",

@@ -109,7 +109,8 @@ fn every_run_outcome_and_reason_is_documented() {
 }
 
 /// firebreak resources that the runbook reads: the kubectl arguments, and the name of the CRD file.
-const RUNBOOK_RESOURCES: [(&str, &str); 3] = [
+const RUNBOOK_RESOURCES: [(&str, &str); 4] = [
+    ("get suite ", "experimentsuites"),
     ("get run ", "experimentruns"),
     ("get sanctionedexperiment ", "sanctionedexperiments"),
     ("get emergencystops ", "emergencystops"),

@@ -45,6 +45,8 @@ def test_primary_failover_reports_the_downtime_that_the_client_saw(
     assert seen.failed > 0
     assert metrics["downtimeSeconds"] > 0
     assert metrics["downtimeSeconds"] == pytest.approx(seen.longest_gap, abs=2 * PROBE_INTERVAL)
+    assert status["clients"]["heldConnection"]["downtimeSeconds"] > 0
+    assert status["clients"]["writes"]["membersCompared"] == 3
     assert (metrics["dataLossBytes"], metrics["dataInconsistent"], seen.lost) == (0, False, 0)
 
     # `make screenshots` copies this report to the documentation.

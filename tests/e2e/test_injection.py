@@ -13,7 +13,7 @@ from harness.runs import Run, outcome, target
 from harness.system import until
 
 
-def test_enforced_partition_passes_with_evidence(
+def test_enforced_partition_that_leaves_replication_connected_is_inconclusive(
     node: Node, firebreak: Firebreak, postgres: Postgres, client: Client, results: Results
 ) -> None:
     start = client.next_write()
@@ -25,9 +25,8 @@ def test_enforced_partition_passes_with_evidence(
     results.add("Partition, enforced", describe(status), f"the standby {connections(reachable)}; {seen}")
     assert not reachable
     assert postgres.accepts_connections(target(status))
-    assert outcome(status) == "Passed (Recovered)"
-    assert status["injection"]["verified"]
-    assert target(status) in status["injection"]["evidence"]
+    assert outcome(status) == "Inconclusive (InjectionUnconfirmed)"
+    assert "replication went on" in status["injection"]["evidence"]
     assert seen.lost == 0
 
 

@@ -62,6 +62,10 @@ def test_runs_survive_an_upgrade_and_a_rollback(
         run = firebreak.start("standby-is-cut-off-for-long")
         standby = target(run.reach("Active"))
         [partition] = node.get("networkpolicies", "--namespace=shop")["items"]
+        # The network plugin leaves established connections alone, and a partition that cuts nothing is ended.
+        postgres.query(
+            f"SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = '{standby}'"
+        )
 
         denials = []
         with ThreadPoolExecutor() as pool:

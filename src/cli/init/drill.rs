@@ -7,6 +7,7 @@ use clap::Args;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
 use crate::inventory::{Group, LastBackup};
+use crate::run::logins::with_real_names;
 use crate::run::restore::warnings::{login, missing_roles};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
 use crate::run::spec::restore::RestoreMethod;
@@ -50,13 +51,14 @@ impl DrillArgs {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
             anyhow!("failed to write a drill for {group}: {}", errors.join("; "))
         })?;
-        let mut steps = missing_roles(&compiled.spec, namespace, rbac).unwrap_or_else(|| {
+        let spec = with_real_names(&compiled.spec, namespace, &inventory);
+        let mut steps = missing_roles(&spec, namespace, rbac).unwrap_or_else(|| {
             vec![format!(
                 "check that the chart value runs.enabledIn lists {namespace}: found no RBAC objects of firebreak"
             )]
         });
-        let restore = compiled.spec.restore();
-        match restore.and_then(|restore| login(restore, &compiled.spec, namespace)) {
+        let restore = spec.restore();
+        match restore.and_then(|restore| login(restore, &spec, namespace)) {
             Some(login) => {
                 let username = login.username.is_none().then_some(login.username_key.as_str());
                 let keys: Vec<&str> = username.into_iter().chain([&*login.password_key]).collect();

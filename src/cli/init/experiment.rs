@@ -66,7 +66,7 @@ const PROPOSALS: [Proposal; 2] = [
     },
     Proposal {
         suffix: "partition",
-        native: "{partition: {count: 1, duration: 1m}}",
+        native: "{partition: {count: 1, duration: 1m}}  # Inconclusive if the network plugin leaves replication connected",
         event: "is cut off from the network",
         only_databases: true,
     },
@@ -165,9 +165,11 @@ fn with_probe(experiment: &str, group: &Group) -> String {
     let candidates = SQL_PROBES.map(|(probe, comment)| {
         format!(
             "{experiment}  # {comment}\n  \
-             # It uses the operator's default Service and Secret. To let firebreak read that Secret, add\n  \
+             # It uses the database's own Service and Secret. To let firebreak read that Secret, add\n  \
              # this namespace to the chart value runs.enabledIn.\n  \
-             safety:\n    probes:\n      - {probe}\n"
+             safety:\n    probes:\n      - {probe}\n  \
+             # The run also fails if clients are not served for longer than this in total.\n  \
+             objectives: {{maxDowntime: 10s}}\n"
         )
     });
     let is_valid = |text: &String| {

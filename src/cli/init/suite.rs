@@ -12,25 +12,32 @@ use crate::admit::Context;
 use crate::admit::suite::StepJudge;
 use crate::inventory::Group;
 use crate::run::spec::suite::StepSpec;
-use crate::run::suite::experiments::BUILT_IN_STEPS;
+use crate::run::suite::experiments::CHAOS_MESH_PARTITION;
 use crate::run::suite::{SKIP_ANNOTATION, Suite, join_errors};
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::print_diagnostic;
 use crate::terminal::yaml_text::{UniqueNames, list, scalar};
 
 const INTRODUCTION: &str = "\
-# No run of these steps violates a policy, even one in Audit mode. Runs start as soon as you apply this.
+# No run of these steps violates a policy, even one in Audit mode. Runs start as soon as you apply this,
+# within the windows of all policies.
 # It needs its namespaces in the chart value runs.enabledIn.
 ";
+
+/// The steps to propose. The last needs Chaos Mesh.
+const STEPS: [&str; 4] = ["replica-loss", "restore", "failover", CHAOS_MESH_PARTITION];
 
 impl JudgeArgs {
     pub(super) fn print_suites(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let (inventory, policies) = self.read()?;
+        let inventory = inventory.at_rest();
         let judge = StepJudge {
             context: Context::preview(&inventory, &policies),
             now: self.now.unwrap_or_else(Timestamp::now),
         };
-        let all = Suite::compile(&parse(&suite("all", " {}", &BUILT_IN_STEPS))?)
+        let has_chaos_mesh = inventory.pods().any(|(_, pod)| pod.is_chaos_mesh_controller());
+        let steps = &STEPS[..STEPS.len() - usize::from(!has_chaos_mesh)];
+        let all = Suite::compile(&parse(&suite("all", " {}", steps))?)
             .map_err(|errors| anyhow!(join_errors(&errors)))?;
         let mut engines = BTreeMap::<&str, Vec<&Group>>::new();
         for (_, group) in all.select(&inventory) {
@@ -45,16 +52,19 @@ impl JudgeArgs {
         let mut suites = Vec::new();
         let mut omitted = Vec::new();
         for (engine, mut groups) in engines {
+            let mut unable = groups.clone();
             let steps = allowed_steps(&judge, &all, &mut groups, &mut omitted);
-            let namespaces: BTreeSet<&str> = groups.iter().map(|group| &*group.namespace).collect();
-            if !namespaces.is_empty() {
-                let selector = format!(
-                    "\n    namespaces: {}\n    engines: {}",
-                    list(namespaces),
-                    list([engine])
-                );
-                suites.push(suite(&names.next(engine, "monthly", 63), &selector, &steps));
+            unable.retain(|group| !groups.contains(group));
+            if !groups.is_empty() {
+                suites.push(suite(
+                    &names.next(engine, "monthly", 63),
+                    &selector(engine, &groups, &unable),
+                    &steps,
+                ));
             }
+        }
+        if !has_chaos_mesh {
+            omitted.push(format!("{CHAOS_MESH_PARTITION}: Chaos Mesh is not installed, and the step partition cuts replication only with some network plugins"));
         }
         if suites.is_empty() {
             print_diagnostic(&format!("no suite can run:\n  {}", omitted.join("\n  ")));
@@ -75,7 +85,22 @@ impl JudgeArgs {
     }
 }
 
-/// Drops the namespaces in which a database cannot take the first step, and returns the steps that all
+/// Returns the fields of a selector for `groups`, which are all of an engine but the `unable` ones.
+fn selector(engine: &str, groups: &[&Group], unable: &[&Group]) -> String {
+    let namespaces: BTreeSet<&str> = groups.iter().map(|group| &*group.namespace).collect();
+    let except: BTreeSet<String> = unable
+        .iter()
+        .filter(|group| namespaces.contains(&*group.namespace))
+        .map(|group| format!("{}/{}", group.namespace, group.name))
+        .collect();
+    let fields = format!("\n    namespaces: {}\n    engines: {}", list(namespaces), list([engine]));
+    if except.is_empty() {
+        return fields;
+    }
+    format!("{fields}\n    except: {}", list(except.iter().map(String::as_str)))
+}
+
+/// Drops the databases that cannot take the first step, and returns the steps that all
 /// remaining databases can take.
 fn allowed_steps<'s>(
     judge: &StepJudge<'_>,
@@ -93,7 +118,8 @@ fn allowed_steps<'s>(
     for group in groups.clone() {
         if let Some(problem) = all.spec.steps.first().and_then(|step| problem(group, step)) {
             omitted.push(problem);
-            groups.retain(|other| other.namespace != group.namespace);
+            groups
+                .retain(|other| (&other.namespace, &other.name) != (&group.namespace, &group.name));
         }
     }
     let mut steps = Vec::new();

@@ -56,7 +56,7 @@ pub(super) fn of_run(run: &StoredRun, now: Timestamp) -> [Option<Notification>; 
             describe_outcome(run, &summary),
             accountability(run)
         );
-        with_result(new(NotificationEvent::RunFinished, since, message), &summary)
+        with_result(new(NotificationEvent::RunFinished, since, message), run, &summary)
     });
     [approval, breach, finished]
 }
@@ -93,7 +93,11 @@ fn describe_outcome(run: &StoredRun, summary: &ReportedRun) -> String {
     format!("{} ({}): {message}{doubt}", outcome.unwrap_or_default(), summary.reason)
 }
 
-fn with_result(mut notification: Notification, summary: &ReportedRun) -> Notification {
+fn with_result(
+    mut notification: Notification,
+    stored: &StoredRun,
+    summary: &ReportedRun,
+) -> Notification {
     let took = summary.recovery_milliseconds.map(Duration::from_millis);
     notification.outcome = summary.outcome;
     notification.run = notification.run.map(|run| NotifiedRun {
@@ -101,6 +105,11 @@ fn with_result(mut notification: Notification, summary: &ReportedRun) -> Notific
         conclusive: Some(summary.conclusive),
         recovered: (took.is_some() || summary.not_recovered).then_some(took.is_some()),
         recovery_seconds: took.map(|took| took.div_duration_f64(Duration::from_secs(1))),
+        downtime_seconds: stored
+            .status
+            .metrics
+            .as_ref()
+            .and_then(|metrics| metrics.downtime_seconds),
         restore_seconds: summary.restore_seconds,
         availability_not_measured: Some(summary.availability_not_measured),
         ..run

@@ -28,6 +28,8 @@ pub(super) struct SelectionContext<'a> {
     pub(super) group: GroupId,
     pub(super) now: jiff::Timestamp,
     pub(super) account: &'a str,
+    /// Whether SQL has shown that every standby follows the primary.
+    pub(super) has_read_standbys: bool,
 }
 
 /// Chooses the targets of a run, and checks with dry runs that the fault would be admitted.
@@ -105,7 +107,13 @@ fn pin_template(
     let victims = as_victims(members);
     let pinned_object =
         pin::pin_template(template, &victims, run, inventory, inventory.referenced_objects());
-    pinned_object.map_err(|error| refused(error.to_string()))
+    let pinned_object = pinned_object.map_err(|error| refused(error.to_string()))?;
+    if !(context.has_read_standbys && inventory.has_doubted_standbys()) {
+        return Ok(pinned_object);
+    }
+    let mut value = pinned_object.value().clone();
+    value["metadata"]["annotations"][pin::STANDBYS_READ_ANNOTATION] = "true".into();
+    Object::new(value).map_err(|error| refused(error.to_string()))
 }
 
 fn chaos_object(object: &Object) -> ChaosObject {
@@ -155,6 +163,10 @@ async fn dry_run_create(
             "a mutating webhook removes the label {RUN_UID_LABEL} or the annotation {FENCE_ANNOTATION} from {it}; configure the webhook to preserve both, because firebreak needs them to find and stop the object"
         );
         return Err(TargetingError { reason: TargetingErrorReason::Denied, message });
+    }
+    // The API server derives a Job's selector from its UID, and rejects that of another Job.
+    if desired.is("batch", "Job") {
+        return Ok(desired.clone());
     }
     Ok(with_spec(desired, &defaulted))
 }

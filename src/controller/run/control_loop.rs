@@ -109,6 +109,7 @@ impl Scheduler {
             self.last_failure.forget(&uid);
             self.unacked_writes.forget(&uid);
             self.recovery_samples.forget(&uid);
+            self.logins.forget(&uid);
             self.prober.stop_run(&uid);
         }
     }

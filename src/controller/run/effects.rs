@@ -60,7 +60,7 @@ impl Scheduler {
             RunEffect::BackUp(name) => self.back_up(loaded, name).await,
             RunEffect::Reserve => {
                 let now = (self.now)();
-                let view = self.views.view(now);
+                let view = self.view_for(&loaded.run.uid, now);
                 Ok(self.reservations.reserve(loaded, &view, now).await?)
             }
             RunEffect::Release => Ok(self.reservations.release(loaded).await?),

@@ -21,6 +21,8 @@ use crate::run::spec::status::RunPhase;
 /// Long enough for one lost SYN to be sent again.
 pub(super) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
+const REPLICATION_NOT_SEEN: &str = "new connections fail, but a NetworkPolicy may leave replication connected, and no sql probe has seen it stop";
+
 async fn accepts(address: SocketAddr) -> bool {
     let connected = timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await;
     matches!(connected, Ok(Ok(_)))
@@ -77,6 +79,13 @@ async fn confirm(
     // The state machine first records the object's UID.
     let object = status.chaos_object.as_ref().filter(|it| it.uid.is_some())?;
     let targets = status.pinned.as_deref()?;
+    if object.kind == "Job" && loaded.spec.native.is_none() {
+        return Some(if *state == ToolState::Beginning {
+            Confirmation::Pending("the pod of the Job is not ready".to_owned())
+        } else {
+            Confirmation::Unobservable("the Job ran, but no sql probe saw an effect".to_owned())
+        });
+    }
     if object.kind == "Job" {
         let kind = kind_ref("", "v1", "Pod", &object.namespace);
         let label = format!("{RUN_UID_LABEL}={}", loaded.run.uid);
@@ -96,5 +105,11 @@ async fn confirm(
         (!blocked).then_some(name.as_str())
     });
     let reachable: Vec<&str> = join_all(reachable).await.into_iter().flatten().collect();
-    Some(partition.confirm(targets, &status.endpoints, &reachable))
+    let replicates = loaded.spec.database.is_some() && status.before.len() > 1;
+    let confirmation = partition.confirm(targets, &status.endpoints, &reachable);
+    let is_confirmed = matches!(confirmation, Confirmation::Confirmed(_));
+    if is_confirmed && replicates && partition == Partition::Ingress {
+        return Some(Confirmation::Unobservable(REPLICATION_NOT_SEEN.to_owned()));
+    }
+    Some(confirmation)
 }

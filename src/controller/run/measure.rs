@@ -8,7 +8,10 @@ use jiff::Timestamp;
 use super::Scheduler;
 use crate::admit::view::View;
 use crate::k8s::stored_runs::LoadedRun;
+use crate::run::Step;
+use crate::run::clients::{ClientView, RowComparison};
 use crate::run::observed::Observed;
+use crate::run::plan::InjectionEvidence;
 use crate::run::spec::recovery::ResilienceMetrics;
 use crate::run::spec::series::RunSeries;
 use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
@@ -16,6 +19,43 @@ use crate::run::target;
 use crate::telemetry::metrics::probes::ProbeTraffic;
 
 impl Scheduler {
+    /// Adds the resilience metrics to a run that enters `Closing`.
+    pub(super) fn add_metrics(
+        &self,
+        loaded: &mut LoadedRun,
+        step: &mut Step,
+        clients: &ClientView,
+    ) {
+        let before = loaded.run.status.phase;
+        let closes = step.status.phase == RunPhase::Closing && before != RunPhase::Closing;
+        if !closes || step.status.injected_at.is_none() {
+            return;
+        }
+        let uid = &loaded.run.uid;
+        let since = step.status.asked_at.map(|it| it.0);
+        let failed = since.and_then(|since| self.prober.first_failure_since(uid, since));
+        // With pod evidence, the fault was detected when its pods were seen to be hit.
+        let by_pods = loaded.run.plan.evidence == InjectionEvidence::Pods;
+        let pods_hit_at = step.status.injected_at.filter(|_| by_pods).map(|it| it.0);
+        let detected = failed.into_iter().chain(pods_hit_at).min();
+        let traffic = self.prober.traffic(uid);
+        let drop = self.prober.throughput_drop(uid);
+        let mut metrics = resilience_metrics(&step.status, &traffic, detected, drop);
+        if let Some(measured) = &clients.measured {
+            // A new primary counts from the first write that it accepts.
+            let client =
+                measured.new_connections.filter(|_| clients.longest_write_outage.is_some());
+            let served_again = client.and_then(|client| client.served_again_seconds);
+            metrics.role_change_seconds =
+                metrics.role_change_seconds.map(|reported| served_again.unwrap_or(reported));
+            if matches!(clients.rows, RowComparison::Different(_)) {
+                metrics.data_inconsistent = Some(true);
+            }
+            loaded.stored.clients = Some(measured.clone());
+        }
+        step.status.metrics = Some(metrics);
+    }
+
     /// Samples a run whose target is being observed, and returns its series.
     pub(super) fn series(&self, loaded: &LoadedRun, observed: &Observed) -> Option<RunSeries> {
         let run = &loaded.run;
@@ -51,7 +91,7 @@ pub(super) fn annotate(
 }
 
 /// Returns the metrics of a run that is closing.
-pub(super) fn resilience_metrics(
+fn resilience_metrics(
     status: &ExperimentRunStatus,
     traffic: &ProbeTraffic,
     detected: Option<Timestamp>,

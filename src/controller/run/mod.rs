@@ -16,9 +16,11 @@ mod history;
 mod reconcile;
 mod recovery;
 mod replication;
+mod clients;
 mod sweep;
 
 // ExperimentSuites.
+mod suite_alerts;
 mod suite_facts;
 mod suites;
 
@@ -109,6 +111,7 @@ pub struct Scheduler {
     events: OnceEmitter,
     caches: Arc<RunCaches>,
     recovery_samples: recovery::RecoverySamples,
+    logins: clients::KnownLogins,
     /// Started on first use, because it needs a runtime.
     exemption_usage: OnceLock<ExemptionUsage>,
 }
@@ -144,6 +147,7 @@ impl Scheduler {
             backup_errors: RunErrors::default(),
             last_failure: RunErrors::default(),
             unacked_writes: UnackedWrites::default(),
+            logins: clients::KnownLogins::default(),
             events: OnceEmitter::new(client.clone(), Arc::clone(&now)),
             caches: Arc::new(RunCaches::new(&client)),
             client: DynamicClient::new(client),

@@ -18,7 +18,7 @@ use crate::k8s::dynamic::{ApiError, Consistency, kind_ref};
 use crate::k8s::run_target;
 use crate::k8s::stored_runs::{LoadedRun, chaos_object_ref};
 use crate::object::{Object, ObjectRef};
-use crate::policy::{Requester, closed_windows};
+use crate::policy::{Requester, Starter, closed_for};
 use crate::probe::{FaultStage, RunProbes};
 use crate::request::User;
 use crate::run::evidence::Confirmation;
@@ -50,7 +50,7 @@ impl Scheduler {
             return unobserved();
         }
         let spec = &loaded.spec;
-        let view = self.views.view(now);
+        let view = self.view_for(&loaded.run.uid, now);
         let inventory = &view.inventory;
         let namespace = &loaded.run.namespace;
         let before = &loaded.run.status.before;
@@ -247,7 +247,9 @@ impl Scheduler {
             Err(_) => loaded.stored.object.reference().clone(),
         };
         let requester = Requester { object: &object, user: &User::named(&self.account) };
-        let found = closed_windows(
+        let is_scheduled = starting && loaded.run.spec.tick.is_some();
+        let found = closed_for(
+            if is_scheduled { Starter::Schedule } else { Starter::Anyone },
             &view.policies,
             requester,
             &view.inventory,
@@ -283,7 +285,7 @@ impl Scheduler {
             members: &members,
             database: loaded.spec.database.as_ref(),
         };
-        self.prober.results(&probed).await
+        self.prober.results_with(&probed, &super::clients::safety_probes(loaded)).await
     }
 
     async fn choose_targets(
@@ -297,8 +299,13 @@ impl Scheduler {
         if status.phase != RunPhase::Reserving || status.pinned.is_some() {
             return None;
         }
-        let context =
-            SelectionContext { view, group: group?, now: (self.now)(), account: &self.account };
+        let context = SelectionContext {
+            view,
+            group: group?,
+            now: (self.now)(),
+            account: &self.account,
+            has_read_standbys: self.prober.has_read_standbys(&loaded.run.uid),
+        };
         Some(choose::choose(&self.client, loaded, subject.value()?, context).await)
     }
 }

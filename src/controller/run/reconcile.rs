@@ -16,7 +16,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::emergency_stop::Stops;
-use super::measure::{annotate, resilience_metrics};
+use super::measure::annotate;
 use super::metrics::record_transition;
 use super::recovery;
 use super::{ReplicaRole, Scheduler};
@@ -27,10 +27,11 @@ use crate::k8s::dynamic::ApiError;
 use crate::k8s::stored_runs::{LoadedRun, RUN_KIND, StoredRun, firebreak_ref};
 use crate::object::Object;
 use crate::policy::spec::values::Rfc3339Time;
-use crate::run::advance::DURATION_OVER;
+use crate::run::advance::{DURATION_OVER, advance_with};
+use crate::run::clients::ClientView;
 use crate::run::effect::RunEffect;
 use crate::run::observed::Observed;
-use crate::run::plan::InjectionEvidence;
+use crate::run::spec::clients::CLIENTS;
 use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use crate::run::target;
 use crate::run::{Step, advance};
@@ -121,7 +122,7 @@ impl Scheduler {
         if role == ReplicaRole::Any && !IN_EFFECT_PHASES.contains(&stored.status.phase) {
             return Ok(immediately);
         }
-        let view = self.views.view((self.now)());
+        let view = self.view_for(stored.uid(), (self.now)());
         let referenced = view.inventory.referenced_objects();
         let Some(mut loaded) = LoadedRun::load(stored.clone(), referenced) else {
             return Ok(self.requeue_at(self.freeze(&stored).await?));
@@ -136,6 +137,7 @@ impl Scheduler {
             self.write_status(&stored, &status).await?;
             return Ok(immediately);
         }
+        self.logins.fill(&mut loaded, &view.inventory);
         if loaded.spec.restore().is_some() || loaded.run.status.restore.is_some() {
             return Box::pin(self.reconcile_drill(loaded, stops, role)).await;
         }
@@ -152,8 +154,9 @@ impl Scheduler {
         self.recovery_samples.restore(&mut loaded);
         let observed = Box::pin(self.observe(&loaded, stops, role)).await;
         self.record_probes(&loaded, &observed, role);
-        let mut step = self.decide(&loaded, &observed);
-        self.add_metrics(&loaded, &mut step);
+        let clients = self.client_view(&loaded, &observed, role);
+        let mut step = self.decide(&loaded, &observed, clients.clone());
+        self.add_metrics(&mut loaded, &mut step, &clients);
         let ends = step.status.phase == RunPhase::Reverting;
         let series = (role == ReplicaRole::Leader).then(|| self.series(&loaded, &observed));
         if self.recovery_samples.defer(&loaded, &step) {
@@ -200,31 +203,12 @@ impl Scheduler {
 
     /// Computes the next step. A decision to end a fault early holds until it is stored, because
     /// the evidence for it may disappear with the fault.
-    fn decide(&self, loaded: &LoadedRun, observed: &Observed) -> Step {
+    fn decide(&self, loaded: &LoadedRun, observed: &Observed, clients: ClientView) -> Step {
         let now = (self.now)();
         match self.unacked_writes.pending_abort(&loaded.stored) {
             Some(status) => Step { status, effects: Vec::new(), wake: Some(now) },
-            None => advance(&loaded.run, observed, now),
+            None => advance_with(&loaded.run, observed, clients, now),
         }
-    }
-
-    /// Adds the resilience metrics to a run that enters `Closing`.
-    fn add_metrics(&self, loaded: &LoadedRun, step: &mut Step) {
-        let before = loaded.run.status.phase;
-        let closes = step.status.phase == RunPhase::Closing && before != RunPhase::Closing;
-        if !closes || step.status.injected_at.is_none() {
-            return;
-        }
-        let uid = &loaded.run.uid;
-        let since = step.status.asked_at.map(|it| it.0);
-        let failed = since.and_then(|since| self.prober.first_failure_since(uid, since));
-        // With pod evidence, the fault was detected when its pods were seen to be hit.
-        let by_pods = loaded.run.plan.evidence == InjectionEvidence::Pods;
-        let pods_hit_at = step.status.injected_at.filter(|_| by_pods).map(|it| it.0);
-        let detected = failed.into_iter().chain(pods_hit_at).min();
-        let traffic = self.prober.traffic(uid);
-        let drop = self.prober.throughput_drop(uid);
-        step.status.metrics = Some(resilience_metrics(&step.status, &traffic, detected, drop));
     }
 
     /// Stores the next status. Returns false on a conflict.
@@ -277,7 +261,10 @@ impl Scheduler {
         stored: &StoredRun,
         after: &ExperimentRunStatus,
     ) -> Result<Option<Object>, ApiError> {
-        let status = status_json(after)?;
+        let mut status = status_json(after)?;
+        if let Some(clients) = &stored.clients {
+            status[CLIENTS] = serde_json::json!(clients);
+        }
         match self.client.write_status(&stored.object, &status).await {
             Ok(written) => {
                 self.unacked_writes.forget(stored.uid());

@@ -14,6 +14,7 @@ use crate::object::Object;
 use crate::policy;
 use crate::policy::spec::GROUP;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::spec::clients::ClientFields;
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::spec::status::RunPhase;
 
@@ -53,7 +54,7 @@ impl Scheduler {
         }
         let name = run.spec.experiment.as_str();
         let found = self.client.get(&firebreak_ref(KIND, &run.namespace, name)).await?;
-        let same = found.is_some_and(|found| matches_frozen(&found, &loaded.spec));
+        let same = found.is_some_and(|found| matches_frozen(&found, &loaded.stored));
         let message = || format!("spec.frozen does not match {KIND} {name:?}; create a new run");
         Ok((!same).then(message))
     }
@@ -66,7 +67,8 @@ fn freeze_patch(
     sanctioned: &CompiledExperiment,
 ) -> Result<Value, ApiError> {
     let spec = serde_json::to_value(&sanctioned.spec);
-    let spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+    let mut spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+    ClientFields::copy(&experiment.value()["spec"], &mut spec);
     let mut patch = json!({
         "metadata": {"resourceVersion": stored.resource_version(),
             "annotations": {GENERATION: sanctioned.timetable.generation.to_string(),
@@ -84,11 +86,13 @@ fn freeze_patch(
 const SCHEDULING_FIELDS: [&str; 6] =
     ["concurrency", "history", "minimumInterval", "schedules", "stopAfterFailures", "suspend"];
 
-/// Whether the spec of an experiment matches a frozen spec.
-fn matches_frozen(experiment: &Object, frozen: &SanctionedExperimentSpec) -> bool {
+/// Whether the spec of an experiment matches the one that is frozen in a run.
+pub(super) fn matches_frozen(experiment: &Object, run: &StoredRun) -> bool {
     let current = policy::read::<SanctionedExperimentSpec>(experiment).ok();
     let current = current.as_ref().and_then(comparable_spec);
-    current.is_some() && current == comparable_spec(frozen)
+    current.is_some()
+        && current == run.experiment().and_then(comparable_spec)
+        && ClientFields::of(&experiment.value()["spec"]) == run.client_fields()
 }
 
 /// Returns the part of a spec that affects runs, normalized for comparison.
@@ -130,7 +134,9 @@ mod tests {
         let is_match = |mut frozen: Value| {
             let map = frozen["template"]["spec"].as_object_mut().unwrap();
             map.retain(|_, it| !it.is_null());
-            matches_frozen(&experiment, &serde_json::from_value(frozen).unwrap())
+            let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+                "metadata": {"name": "now"}, "spec": {"experiment": "drill", "frozen": frozen}});
+            matches_frozen(&experiment, &StoredRun::read(Object::new(run).unwrap()).unwrap())
         };
         assert!(is_match(spec(&Value::Null)));
         assert!(!is_match(spec(&json!("2"))));
@@ -141,5 +147,8 @@ mod tests {
         let mut elsewhere = spec(&Value::Null);
         elsewhere["workload"]["namespace"] = json!("other");
         assert!(!is_match(elsewhere));
+        let mut loaded = spec(&Value::Null);
+        loaded["load"] = json!({"connections": 16, "writesPerSecond": 100});
+        assert!(!is_match(loaded));
     }
 }

@@ -7,9 +7,11 @@ use jiff::Timestamp;
 
 use super::caches::RunSnapshot;
 use super::history::{RunClass, classify, since_resume};
+use super::sanction::matches_frozen;
 use crate::inventory::{ActiveStop, Inventory};
-use crate::k8s::stored_runs::{GENERATION, StoredRun, created};
+use crate::k8s::stored_runs::{StoredRun, created};
 use crate::object::Object;
+use crate::run::spec::status::RunOutcome;
 use crate::run::spec::suite::{ExperimentSuiteStatus, ProofState};
 use crate::run::suite::progress::{Observed, RunFact, RunResult, key_of};
 use crate::run::target;
@@ -28,7 +30,9 @@ pub(super) fn observe<'a>(
         (key_of(experiment), (&**experiment, runs.map(|run| fact(run, experiment)).collect()))
     });
     let mut last_runs = BTreeMap::new();
-    for run in snapshot.runs.iter().filter(|run| !run.spec.dry_run) {
+    let was_skipped =
+        |run: &StoredRun| run.is_finished() && run.status.outcome == Some(RunOutcome::Skipped);
+    for run in snapshot.runs.iter().filter(|run| !run.spec.dry_run && !was_skipped(run)) {
         if let Some(Ok(id)) =
             run.experiment().map(|spec| target::find(spec, run.namespace(), inventory))
         {
@@ -48,13 +52,13 @@ pub(super) fn observe<'a>(
 fn fact(run: &StoredRun, experiment: &Object) -> RunFact {
     let summary = run.summary();
     let status = &run.status;
-    let is_current = run.object.annotation(GENERATION).and_then(|text| text.parse().ok())
-        == experiment.generation()
-        && Some(run.created()) >= created(experiment)
-        && !since_resume(&[run], experiment).is_empty();
+    let counts =
+        Some(run.created()) >= created(experiment) && !since_resume(&[run], experiment).is_empty();
+    let is_current = counts && matches_frozen(experiment, run);
     let mut cause = (summary.reason.clone(), status.message.clone().unwrap_or_default());
     let result = match classify(run) {
         _ if !run.is_finished() => RunResult::Open,
+        RunClass::Failure if counts && !is_current => RunResult::FailedEarlier,
         _ if !is_current => RunResult::Outdated,
         RunClass::Failure => RunResult::Failed,
         RunClass::Success if summary.conclusive => RunResult::Passed,

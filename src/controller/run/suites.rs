@@ -13,6 +13,7 @@ use tokio::time::Instant;
 
 use super::Scheduler;
 use super::caches::RunSnapshot;
+use super::suite_alerts;
 use super::suite_facts::{observe, surplus_runs};
 use crate::admit::Context;
 use crate::admit::suite::StepJudge;
@@ -24,10 +25,8 @@ use crate::k8s::dynamic::ApiError;
 use crate::k8s::stored_runs::{self, resource_version};
 use crate::k8s::watch::{Mirror, Objects};
 use crate::object::Object;
-use crate::run::spec::notification::NotificationEvent::ScheduleStopped;
-use crate::run::spec::outbox::Notification;
-use crate::run::spec::suite::{ExperimentSuiteStatus, ProofState};
-use crate::run::suite::plan::{SUSPENDED, SuitePlan};
+use crate::run::spec::suite::ExperimentSuiteStatus;
+use crate::run::suite::plan::SuitePlan;
 use crate::run::suite::progress::{Cause, ExperimentKey, Observed, key_of};
 use crate::run::suite::{KIND, Suite, join_errors, owner_of};
 
@@ -134,6 +133,7 @@ impl SuiteController {
                 }
             }
         }
+        suite_alerts::export(&self.suites.last_known().unwrap_or_default());
         if has_failed { Requeue::Backoff } else { Requeue::After(delay) }
     }
 
@@ -161,7 +161,7 @@ impl SuiteController {
             let written = client.write_status(suite, &json!(plan.status)).await?;
             self.suites.written(written, Some(resource_version(suite)));
         }
-        self.announce(suite, &plan.status);
+        suite_alerts::announce(&self.announcements, suite, &plan.status, now());
         self.start_and_delete(&plan, owned).await?;
         self.scheduler.archive_and_delete(surplus_runs(&plan.status, &snapshot)).await;
         if self.write(plan.writes, rejections).await? {
@@ -295,44 +295,6 @@ impl SuiteController {
         match experiment.uid() {
             Some(_) => client.replace(experiment).await,
             None => client.create(experiment, false).await.map(drop),
-        }
-    }
-
-    /// Announces each failing database, and a suite that has stopped or paused by itself.
-    fn announce(&self, suite: &Object, status: &ExperimentSuiteStatus) {
-        let new = |cause: String, message: String| {
-            Notification::new(
-                ScheduleStopped,
-                suite.reference(),
-                cause,
-                (self.scheduler.now)(),
-                message,
-            )
-        };
-        for row in &status.databases {
-            if let Some(cell) = row.steps.iter().find(|cell| cell.state == ProofState::Failing) {
-                let [reason, message] =
-                    [&row.reason, &row.message].map(|text| text.as_deref().unwrap_or_default());
-                let message = format!(
-                    "No more runs start on {} {}/{} ({reason}): {message}",
-                    row.kind, row.namespace, row.name
-                );
-                let cause = format!("{} {}", cell.experiment, json!(cell.tried_at));
-                self.announcements.add(new(cause, message).in_namespaces([&*row.namespace]));
-            }
-        }
-        for halt in status
-            .conditions
-            .iter()
-            .filter(|ready| ready.status != "True" && ready.reason != SUSPENDED)
-        {
-            let cause = format!("{} {}", halt.reason, halt.last_transition_time.0);
-            let message =
-                format!("The suite starts no more runs ({}): {}", halt.reason, halt.message);
-            self.announcements.add(
-                new(cause, message)
-                    .in_namespaces(status.databases.iter().map(|row| &*row.namespace)),
-            );
         }
     }
 }

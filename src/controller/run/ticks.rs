@@ -34,6 +34,7 @@ use crate::policy::spec::values::Rfc3339Time;
 use crate::run::availability;
 use crate::run::sanctioned::RESUMED_AFTER;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::spec::clients::ClientFields;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 use crate::run::spec::status::RunPhase;
@@ -375,6 +376,7 @@ fn run_manifest(
             }]},
         "spec": spec,
     });
+    ClientFields::copy(&object.value()["spec"], &mut run["spec"]["frozen"]);
     if let Some(suite) = object.label(SUITE_LABEL) {
         run["metadata"]["labels"] = json!({SUITE_LABEL: suite});
     }

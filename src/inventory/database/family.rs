@@ -154,6 +154,7 @@ impl Family {
             identity: resource.and_then(DatabaseIdentity::of).map(Box::new),
             labels: Labels::merged([], resource, "/metadata/labels", ""),
             annotations: Labels::merged([], resource, "/metadata/annotations", ANNOTATION_PREFIX),
+            login: resource.and_then(crate::operators::LoginNames::of).map(Box::new),
             is_scratch: resource.is_some_and(|it| it.label(RESTORE_DRILL_LABEL).is_some()),
             members: evidence.members,
             unit: unit.into(),

@@ -157,6 +157,7 @@ impl<'s> DatabaseRelease<'s> {
                 "/metadata/annotations",
                 ANNOTATION_PREFIX,
             ),
+            login: None,
             is_scratch: !set.label(RESTORE_DRILL_LABEL).is_empty(),
             members,
         })

@@ -26,7 +26,9 @@ use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::resume::unpause;
 use crate::object::Object;
 use crate::run::sanctioned::RESUMED_AFTER;
+use crate::run::spec::status::RunOutcome;
 use crate::run::spec::{EmergencyStop, ExperimentRun, SanctionedExperiment};
+use crate::run::suite::SUITE_LABEL;
 use crate::supervise::existing::ExistingChaos;
 use crate::supervise::stop::{STOPPED_BY_STOP, restart_patch};
 use crate::terminal::Outcome;
@@ -224,7 +226,15 @@ async fn restart_schedule(
         runs.iter().filter(|it| it.spec.experiment == name.name && super::is_finished(it));
     let latest =
         finished.filter_map(|it| it.metadata.creation_timestamp.as_ref()).map(|it| it.0).max();
-    let has_failures = found.status.iter().any(|it| it.consecutive_failures > 0);
+    // A suite remembers a failure when the experiment is suspended or edited, and its status does not.
+    let is_of_suite = found.metadata.labels.iter().any(|labels| labels.contains_key(SUITE_LABEL));
+    let has_not_passed = |run: &ExperimentRun| {
+        let outcome = run.status.as_ref().and_then(|status| status.outcome);
+        run.spec.experiment == name.name
+            && !matches!(outcome, None | Some(RunOutcome::Passed | RunOutcome::Skipped))
+    };
+    let has_failures = found.status.iter().any(|it| it.consecutive_failures > 0)
+        || is_of_suite && runs.iter().any(has_not_passed);
     if let Some(latest) = latest.filter(|_| has_failures) {
         let patch = Patch::Merge(json!({"metadata": {"annotations": {RESUMED_AFTER: latest}}}));
         with_timeout(experiments.patch(&name.name, &PatchParams::default(), &patch)).await?;

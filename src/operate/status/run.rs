@@ -2,20 +2,21 @@
 
 use std::io::Write;
 
+use kube::Client;
 use kube::ResourceExt as _;
-use kube::{Api, Client};
 use serde::Serialize;
 
 use super::RunRow;
 use crate::identity::{self, APPROVER, REQUESTER};
-use crate::inputs::lookup::{NamespacedName, explain_not_installed, list_visible, with_timeout};
+use crate::inputs::lookup::{NamespacedName, list_visible};
 use crate::k8s::stored_runs::{StoredRun, approval_request};
-use crate::object::Object;
 use crate::report::runs::figures::{figures, not_measured};
+use crate::report::runs::find_run;
 use crate::report::{self, VERSION};
 use crate::run::availability;
 use crate::run::narrative::{Narrative, is_remark};
 use crate::run::spec::ExperimentRun;
+use crate::run::spec::clients::ClientsStatus;
 use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
 use crate::terminal::Format;
@@ -33,6 +34,8 @@ struct RunReport<'a> {
     requester: Option<&'a str>,
     approver: Option<&'a str>,
     exemptions: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    clients: Option<&'a ClientsStatus>,
     #[serde(skip)]
     stored: &'a StoredRun,
 }
@@ -69,14 +72,11 @@ pub(super) async fn show(
     format: Format,
     out: &mut dyn Write,
 ) -> anyhow::Result<()> {
-    let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
-    let Some(run) = with_timeout(runs.get_opt(&name.name)).await.map_err(explain_not_installed)?
-    else {
+    let Some(stored) = find_run(client, name).await? else {
         let existing: Vec<ExperimentRun> = list_visible(client, &name.namespace).await?;
         return Err(name.not_found("run", existing.iter().map(NamespacedName::from_object)));
     };
-    let stored =
-        StoredRun::read(Object::new(serde_json::to_value(&run)?)?).map_err(anyhow::Error::msg)?;
+    let run: ExperimentRun = serde_json::from_value(stored.object.value().clone())?;
     let report = RunReport {
         version: VERSION,
         cluster,
@@ -86,6 +86,7 @@ pub(super) async fn show(
         approver: run.annotations().get(APPROVER).map(String::as_str),
         status: &stored.status,
         exemptions: stored.exemptions(),
+        clients: stored.clients.as_ref(),
         stored: &stored,
     };
     match format {

@@ -215,8 +215,18 @@ fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
     let other = db.context.wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
     match other.filter(|_| !is_primary_at_risk(db)) {
         Some(remedy) => Violation { remedy, ..db.violation(reason, limit) },
-        None => db.spare_primary_violation(reason, limit),
+        None => match refresh_advice(db) {
+            Some(remedy) => Violation { remedy, ..db.violation(reason, limit) },
+            None => db.spare_primary_violation(reason, limit),
+        },
     }
+}
+
+/// Says how to refresh the state of replicas that do not count only because of an old timeline.
+pub(crate) const REFRESH_ADVICE: &str = "the operator reports an old timeline for a replica, which may be out of date after a failover; run CHECKPOINT on the primary and then on each replica, change any annotation of the Cluster, and retry";
+
+fn refresh_advice(db: DatabaseContext<'_>) -> Option<String> {
+    (!db.database.replication.doubted.is_empty()).then(|| REFRESH_ADVICE.to_owned())
 }
 
 pub(super) fn quorum(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -240,6 +250,7 @@ fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
         remedy.unwrap_or_default()
     };
     let other = db.context.wait_for_other_remedy(impact, impact.size.saturating_sub(needs));
+    let other = other.or_else(|| refresh_advice(db).filter(|_| impact.voters_lost.is_some()));
     let remedy = other.map_or_else(fewer, |advice| Remedy { advice, ..Remedy::default() });
     Violation {
         measured: remaining.to_string(),

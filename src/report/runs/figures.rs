@@ -4,7 +4,9 @@ use serde::Serialize;
 
 use super::chart::to_f64;
 use crate::k8s::stored_runs::StoredRun;
+use crate::policy::spec::values::DurationString;
 use crate::report::templates::duration;
+use crate::run::spec::clients::ConnectionStatus;
 use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
 use crate::run::spec::restore::RestoreSpec;
 use crate::run::spec::status::ExperimentRunStatus;
@@ -14,8 +16,10 @@ const PROBE: &str = "a probe in safety.probes";
 const SQL_PROBE: &str = "an SQL probe";
 const WRITE_PROBE: &str = "an SQL probe that writes and reads back, with mode WriteThenRead";
 
+const LATENCY_P99: &str = "99th percentile of probe latency";
+
 /// A measurement and its target.
-#[derive(Serialize)]
+#[derive(Clone, Serialize)]
 pub(crate) struct Figure {
     key: &'static str,
     pub(crate) name: &'static str,
@@ -91,7 +95,7 @@ impl Figure {
 pub(crate) fn figures(run: &StoredRun) -> Vec<Figure> {
     match run.experiment().and_then(|frozen| frozen.restore()) {
         Some(spec) => drill_figures(spec, &run.status),
-        None => fault_figures(&run.status),
+        None => with_clients(fault_figures(&run.status), run),
     }
 }
 
@@ -157,8 +161,72 @@ fn fault_figures(status: &ExperimentRunStatus) -> Vec<Figure> {
         Ratio.figure("successRate", "Probe success rate", metrics.success_rate),
         Ratio.figure("throughputDrop", "Drop in throughput", metrics.throughput_drop_ratio),
         Seconds.figure("latencyP50", "Median probe latency", metrics.latency_p50_seconds),
-        Seconds.figure("latencyP99", "99th percentile of probe latency", metrics.latency_p99_seconds),
+        Seconds.figure("latencyP99", LATENCY_P99, metrics.latency_p99_seconds),
     ]
+}
+
+/// Adds the objectives of a run, and what its clients saw. Runs of earlier releases have neither.
+fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
+    let Some(clients) = &run.clients else {
+        return figures;
+    };
+    let objectives = run.client_fields().objectives;
+    let seconds = |limit: Option<DurationString>| Some(limit?.0.as_secs_f64());
+    let writes = clients.writes.map(|writes| match writes.lost {
+        0 => format!("0 of {} writes", writes.acknowledged),
+        lost => format!(
+            "{lost} of {} writes, over {}",
+            writes.acknowledged,
+            duration(writes.lost_seconds)
+        ),
+    });
+    let downtime = Unit::Seconds.figure("downtime", "Downtime", Some(clients.downtime_seconds));
+    let latency = Unit::Seconds.figure("latencyP99", LATENCY_P99, clients.latency_p99_seconds);
+    let limited = [
+        downtime.at_most(seconds(objectives.max_downtime)),
+        latency.at_most(seconds(objectives.max_latency)),
+    ];
+    for figure in &mut figures {
+        if let Some(limited) = limited.iter().find(|limited| limited.key == figure.key) {
+            figure.clone_from(limited);
+        } else if figure.key == "dataLoss" && writes.is_some() {
+            figure.text.clone_from(&writes);
+            figure.target = Some("0 writes".to_owned());
+        }
+    }
+    let percent = clients.availability_percent;
+    let availability = Figure {
+        text: Some(format!("{percent}%")),
+        met: objectives.min_availability.map(|minimum| percent >= minimum),
+        target: objectives.min_availability.map(|minimum| format!("at least {minimum}%")),
+        ..Unit::Ratio.figure("availability", "Availability", Some(percent / 100.0))
+    };
+    let of = |client: Option<ConnectionStatus>| client.map(|client| client.downtime_seconds);
+    let added = [
+        Unit::Seconds.figure(
+            "newConnectionDowntime",
+            "Downtime of new connections",
+            of(clients.new_connections),
+        ),
+        Unit::Seconds.figure(
+            "heldConnectionDowntime",
+            "Downtime of a held connection",
+            of(clients.held_connection),
+        ),
+        availability,
+        Unit::Seconds.figure(
+            "starved",
+            "Probes starved of CPU",
+            Some(clients.starved_seconds).filter(|seconds| *seconds > 0.0),
+        ),
+    ];
+    let after_downtime =
+        figures.iter().position(|figure| figure.key == "downtime").map_or(0, |index| index + 1);
+    figures.splice(
+        after_downtime..after_downtime,
+        added.into_iter().filter(|figure| figure.value.is_some()),
+    );
+    figures
 }
 
 fn drill_figures(spec: &RestoreSpec, status: &ExperimentRunStatus) -> Vec<Figure> {

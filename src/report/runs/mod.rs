@@ -14,6 +14,7 @@ use std::time::Duration;
 use anyhow::{Context as _, anyhow, bail};
 use clap::{ArgGroup, Args, ValueEnum};
 use jiff::Timestamp;
+use kube::api::{ApiResource, DynamicObject};
 use kube::{Api, Client};
 use serde_json::{Value, json};
 
@@ -185,14 +186,27 @@ fn save(file: &Path, text: &str) -> anyhow::Result<()> {
 
 /// Gets a run from the API server.
 pub(crate) async fn get_run(client: &Client, name: &NamespacedName) -> anyhow::Result<StoredRun> {
-    let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
-    let Some(run) = with_timeout(runs.get_opt(&name.name)).await.map_err(explain_not_installed)?
-    else {
+    let Some(run) = find_run(client, name).await? else {
         let existing: Vec<ExperimentRun> = list_visible(client, &name.namespace).await?;
         return Err(run_not_found(name, existing.iter().map(NamespacedName::from_object)));
     };
-    StoredRun::read(Object::new(serde_json::to_value(run)?)?)
-        .map_err(|error| anyhow!("{name}: {error}"))
+    Ok(run)
+}
+
+/// Gets a run with all its fields, including those that its public struct lacks.
+pub(crate) async fn find_run(
+    client: &Client,
+    name: &NamespacedName,
+) -> anyhow::Result<Option<StoredRun>> {
+    let resource = ApiResource::erase::<ExperimentRun>(&());
+    let runs: Api<DynamicObject> = Api::namespaced_with(client.clone(), &name.namespace, &resource);
+    let found = with_timeout(runs.get_opt(&name.name)).await.map_err(explain_not_installed)?;
+    let read = |mut run: DynamicObject| {
+        run.types.get_or_insert_with(kube::core::TypeMeta::resource::<ExperimentRun>);
+        StoredRun::read(Object::new(serde_json::to_value(run)?)?)
+            .map_err(|error| anyhow!("{name}: {error}"))
+    };
+    found.map(read).transpose()
 }
 
 fn run_not_found(

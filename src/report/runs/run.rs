@@ -27,7 +27,7 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
     let phase_names: Value =
         phases.map(|phase| (format!("{phase:?}"), narrative.phase_name(phase))).collect();
     let chaos = status.chaos_object.as_ref();
-    json!({
+    let mut report = json!({
         "version": VERSION,
         "generated": now,
         "cluster": null,
@@ -57,5 +57,9 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
         "checks": checks.collect::<Vec<_>>(),
         "timeline": timeline.collect::<Vec<_>>(),
         "series": status.series,
-    })
+    });
+    if let Some(clients) = &run.clients {
+        report["clients"] = json!(clients);
+    }
+    report
 }

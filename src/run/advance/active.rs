@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use super::clients::{self, NO_PRIMARY_MESSAGE, NO_WRITABLE_MEMBER, PROBE_BREACH};
 use super::engine;
 use super::members::{changed_members, hit_targets, is_target, promoted_target, targets};
 use super::preflight::{SPLIT_BRAIN, UNRELATED_FAILURE};
@@ -39,6 +40,9 @@ impl Breach {
 }
 
 pub(super) fn step(transition: &mut Transition<'_>) {
+    if clients::weigh_effect(transition) {
+        return;
+    }
     let current = breaches(transition);
     let mut watch = transition.run.status.watch.clone().unwrap_or_default();
     let last = watch.last_sample.or(transition.run.status.injected_at);
@@ -215,13 +219,11 @@ fn replication_breaches(transition: &Transition<'_>, subject: &RunSubject) -> Ve
             ..Breach::after(SPLIT_BRAIN, message, transition.plan.watch)
         });
     }
-    if transition.writers(subject) == Some(0) || subject.is_read_only() {
+    if let Some(message) = clients::write_outage(transition) {
+        breaches.push(Breach::immediate(NO_WRITABLE_MEMBER, message));
+    } else if transition.writers(subject) == Some(0) || subject.is_read_only() {
         let tolerance = transition.plan.max_no_primary;
-        breaches.push(Breach::after(
-            "NoWritableMember",
-            "no ready member is the primary",
-            tolerance,
-        ));
+        breaches.push(Breach::after(NO_WRITABLE_MEMBER, NO_PRIMARY_MESSAGE, tolerance));
     }
     if let Some((message, tolerance)) = broken_bystanders(transition) {
         breaches.push(Breach::after(NOT_REPLICATING, message, tolerance));
@@ -240,7 +242,7 @@ fn probe_breaches(transition: &Transition<'_>) -> Vec<Breach> {
         if let Some(inconsistency) = &probe.data {
             breaches.push(Breach::immediate("DataInconsistency", inconsistency));
         }
-        let reason = format!("ProbeBreach:{}", probe.name);
+        let reason = format!("{PROBE_BREACH}{}", probe.name);
         match probe.result {
             CheckOutcome::Bad => breaches.push(Breach::immediate(&reason, &probe.seen)),
             CheckOutcome::Unknown => {

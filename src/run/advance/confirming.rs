@@ -118,7 +118,7 @@ pub(super) fn await_effect(transition: &mut Transition<'_>, cause: Option<&str>)
     revert_unconfirmed(transition, &message);
 }
 
-fn revert_unconfirmed(transition: &mut Transition<'_>, message: &str) {
+pub(super) fn revert_unconfirmed(transition: &mut Transition<'_>, message: &str) {
     transition.next.injection =
         Some(InjectionStatus { verified: false, evidence: message.to_owned() });
     transition.revert(UNCONFIRMED, message);

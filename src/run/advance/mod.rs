@@ -17,6 +17,7 @@ mod verifying;
 mod closing;
 mod drill;
 
+mod clients;
 mod engine;
 mod members;
 mod replication;
@@ -28,6 +29,7 @@ mod fixture;
 
 use jiff::Timestamp;
 
+use super::clients::ClientView;
 use super::effect::RunEffect;
 use super::observed::Observed;
 use super::spec::status::{ExperimentRunStatus, RunPhase};
@@ -50,7 +52,18 @@ pub struct Step {
 /// Computes the next step of a run. Deterministic: the same arguments always give the same step.
 #[must_use]
 pub fn advance(run: &Run, observed: &Observed, now: Timestamp) -> Step {
+    advance_with(run, observed, ClientView::default(), now)
+}
+
+/// Like [`advance`], with what the target's clients have seen.
+pub(crate) fn advance_with(
+    run: &Run,
+    observed: &Observed,
+    clients: ClientView,
+    now: Timestamp,
+) -> Step {
     let mut transition = Transition::new(run, observed, now);
+    transition.clients = clients;
     if !tampered::repair(&mut transition)
         && !transition.abort_if_required()
         && !confirming::revert_if_tool_failed(&mut transition)

@@ -10,6 +10,7 @@ use super::preflight::SPLIT_BRAIN;
 use crate::object::escape_to_one_line;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::availability;
+use crate::run::clients::ClientView;
 use crate::run::effect::RunEffect;
 use crate::run::observed::{ChaosObjectState, Observed, RunSubject};
 use crate::run::plan::Plan;
@@ -36,6 +37,7 @@ pub(super) struct Transition<'a> {
     pub(super) run: &'a Run,
     pub(super) plan: &'a Plan,
     pub(super) observed: &'a Observed,
+    pub(super) clients: ClientView,
     pub(super) now: Timestamp,
     pub(super) next: ExperimentRunStatus,
     effects: Vec<RunEffect>,
@@ -48,6 +50,7 @@ impl<'a> Transition<'a> {
             run,
             plan: &run.plan,
             observed,
+            clients: ClientView::default(),
             now,
             next: run.status.clone(),
             effects: Vec::new(),
@@ -147,7 +150,10 @@ impl<'a> Transition<'a> {
         let writers = subject.members.iter().filter(|it| it.primary && it.ready);
         let now = only(writers.filter(|_| subject.has_primary))?;
         let moved = (&before.namespace, &before.name) != (&now.namespace, &now.name);
-        moved.then(|| self.since(Some(injected.0)).as_secs_f64())
+        // An operator names the next primary well before that accepts writes.
+        let is_promoted = subject.ready() >= subject.size
+            || subject.replication.iter().all(|health| health.writers.contains(&now.name));
+        (moved && is_promoted).then(|| self.since(Some(injected.0)).as_secs_f64())
     }
 
     /// Returns the number of ready, writable members, or `None` if roles were never reported. A

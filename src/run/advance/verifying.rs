@@ -6,6 +6,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::active::EXCESS_KILLS;
+use super::clients;
 use super::engine;
 use super::preflight::{BUSY, SPLIT_BRAIN, subject_checks};
 use super::reverting;
@@ -15,6 +16,8 @@ use crate::policy::spec::values::Rfc3339Time;
 use crate::run::outcome::score;
 use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
 use crate::run::spec::status::{CheckOutcome, RunOutcome};
+
+const ROW_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 pub(super) fn step(transition: &mut Transition<'_>) {
     let Some(before) = transition.run.status.recovery.clone() else {
@@ -32,6 +35,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         missing.get_or_insert_default().push(again);
     }
     transition.track_replacements();
+    clients::watch_recovery(transition);
     // Two consecutive samples, some time apart, rule out a failover that was observed halfway.
     let split = |list: &[String]| list.iter().any(|it| it.starts_with(SPLIT_BRAIN));
     let gap = transition.distance(before.last_sample.map(|it| it.0));
@@ -59,6 +63,8 @@ pub(super) fn step(transition: &mut Transition<'_>) {
         reverting::wait_for_end(transition);
     } else if unobserved && !given_up {
         transition.wait(transition.plan.poll);
+    } else if stable && clients::awaits_rows(transition) {
+        transition.wait(ROW_POLL_INTERVAL);
     } else if stable && !engine::awaits_verdict(transition) || late || unobserved {
         conclude(transition, stable && !late);
     } else {
@@ -183,59 +189,75 @@ fn outcome_after_early_stop(reason: &str) -> RunOutcome {
 
 /// Determines the outcome and closes the run.
 fn conclude(transition: &mut Transition<'_>, recovered: bool) {
+    let summary = summary(transition, recovered);
+    let data = transition.observed.probes.iter().find_map(|probe| probe.data.clone());
+    let data = data.or_else(|| clients::different_rows(transition));
+    let survived = recovered && data.is_none() && !had_split_brain(transition);
+    let (outcome, reason, detail) = match data {
+        Some(inconsistency) => (RunOutcome::Failed, "DataInconsistency".to_owned(), inconsistency),
+        None => outcome(transition, recovered),
+    };
+    let message = match detail.as_str() {
+        "" => summary,
+        UNOBSERVED => detail,
+        _ => format!("{detail}; {summary}"),
+    };
+    transition.close(outcome, &reason, &message);
+    transition.next.score = score(outcome, &reason, survived, transition.clients.downtime());
+}
+
+const UNOBSERVED: &str = "the target could not be observed for too long during recovery";
+
+/// Returns the outcome of a run that has lost no data, its reason, and what the summary does not say.
+fn outcome(transition: &mut Transition<'_>, recovered: bool) -> (RunOutcome, String, String) {
+    let failed =
+        |reason: &str, detail: &str| (RunOutcome::Failed, reason.to_owned(), detail.to_owned());
+    let disturbance = side_effect(transition);
+    if had_split_brain(transition) {
+        return failed(SPLIT_BRAIN, "more than one member accepted writes");
+    }
     let revert = transition.run.status.revert.as_ref();
-    let revert_reason = revert.map_or(DURATION_OVER, |it| it.reason.as_str()).to_owned();
-    let recovery = transition.next.recovery.clone();
-    let recovery = recovery.as_ref();
-    let gap = recovery.and_then(|it| it.blind_seconds);
-    let missing = recovery.map_or_else(String::new, |it| it.missing.join("; "));
-    let took = recovery.and_then(|it| it.took.clone()).unwrap_or_default();
-    let summary = if recovered {
+    if let Some(revert) = revert.filter(|revert| revert.reason != DURATION_OVER) {
+        let detail = transition.next.message.clone().unwrap_or_default();
+        return (outcome_after_early_stop(&revert.reason), revert.reason.clone(), detail);
+    }
+    let is_observed = transition.next.recovery.as_ref().is_some_and(|recovery| {
+        recovery.blind_seconds.is_none()
+            && recovery.last_sample == Some(Rfc3339Time(transition.now))
+    });
+    let breach = clients::late_breach(transition);
+    if is_observed && !recovered {
+        let detail = breach.map(|(_, detail)| detail).unwrap_or_default();
+        failed("RecoveryDeadlineExceeded", &detail)
+    } else if let Some((reason, detail)) = breach {
+        failed(&reason, &detail)
+    } else if !is_observed {
+        (RunOutcome::Inconclusive, "ObservationGap".to_owned(), UNOBSERVED.to_owned())
+    } else if let Some((reason, detail)) = disturbance {
+        failed(reason, &detail)
+    } else if let Some((outcome, reason, detail)) = clients::unmet_objective(transition) {
+        (outcome, reason.to_owned(), detail)
+    } else {
+        (RunOutcome::Passed, "Recovered".to_owned(), String::new())
+    }
+}
+
+/// Describes the recovery, what clients saw, and any doubt about the fault.
+fn summary(transition: &Transition<'_>, recovered: bool) -> String {
+    let recovery = transition.next.recovery.as_ref();
+    let missing = recovery.map_or_else(String::new, |recovery| recovery.missing.join("; "));
+    let took = recovery.and_then(|recovery| recovery.took.clone()).unwrap_or_default();
+    let mut parts = vec![if recovered {
         format!("recovered in {took}")
     } else if missing.is_empty() && !took.is_empty() {
         let deadline = format_duration(transition.plan.recovery);
         format!("did not recover in time: it took {took}, and the deadline is {deadline}")
     } else {
         format!("did not recover in time: {missing}")
-    };
-    let summary = summary + &not_verified(transition).unwrap_or_default();
-    let data = transition.observed.probes.iter().find_map(|it| it.data.clone());
-    let unobserved = recovery.and_then(|it| it.last_sample) != Some(Rfc3339Time(transition.now));
-    let disturbance = side_effect(transition);
-    let survived = recovered && data.is_none() && !had_split_brain(transition);
-    match (data, revert_reason.as_str()) {
-        (Some(inconsistency), _) => {
-            transition.close(RunOutcome::Failed, "DataInconsistency", &inconsistency);
-        }
-        (None, _) if had_split_brain(transition) => {
-            let message = format!("more than one member accepted writes; {summary}");
-            transition.close(RunOutcome::Failed, SPLIT_BRAIN, &message);
-        }
-        (None, reason) if reason != DURATION_OVER => {
-            let detail = transition.next.message.clone().unwrap_or_default();
-            transition.close(
-                outcome_after_early_stop(reason),
-                reason,
-                &format!("{detail}; {summary}"),
-            );
-        }
-        (None, _) if gap.is_some() || unobserved => {
-            let message = "the target could not be observed for too long during recovery";
-            transition.close(RunOutcome::Inconclusive, "ObservationGap", message);
-        }
-        (None, _) if !recovered => {
-            transition.close(RunOutcome::Failed, "RecoveryDeadlineExceeded", &summary);
-        }
-        (None, _) => match disturbance {
-            Some((reason, detail)) => {
-                transition.close(RunOutcome::Failed, reason, &format!("{detail}; {summary}"));
-            }
-            None => transition.close(RunOutcome::Passed, "Recovered", &summary),
-        },
-    }
-    let next = &mut transition.next;
-    let reason = next.reason.as_deref().unwrap_or_default();
-    next.score = next.outcome.and_then(|it| score(it, reason, survived));
+    }];
+    parts.extend(transition.clients.remarks());
+    parts.extend(not_verified(transition));
+    parts.join("; ")
 }
 
 /// Returns the remark for a fault that counts as injected although firebreak did not observe it.
@@ -244,7 +266,7 @@ fn not_verified(transition: &Transition<'_>) -> Option<String> {
     let reason = status.revert.as_ref().map(|it| it.reason.as_str());
     let injection = status.injection.as_ref().filter(|it| !it.verified)?;
     (reason != Some("InjectionUnconfirmed"))
-        .then(|| format!("; injection not verified: {}", injection.evidence))
+        .then(|| format!("injection not verified: {}", injection.evidence))
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@
 //! another pod.
 
 mod chaos_mesh;
+mod job;
 mod litmus;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,6 +27,8 @@ pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 pub const RUN_UID_LABEL: &str = "firebreak.dev/run-uid";
 /// Annotation with the run's fence.
 pub const FENCE_ANNOTATION: &str = "firebreak.dev/fence";
+/// Annotation of a chaos object whose run has seen every standby follow the primary.
+pub(crate) const STANDBYS_READ_ANNOTATION: &str = "firebreak.dev/standbys-read";
 /// Label set on every object that firebreak creates.
 pub const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
@@ -61,7 +64,7 @@ pub enum PinError {
     Unreadable(#[from] Unreadable),
     /// The kind does not support selecting pods by name.
     #[error(
-        "{kind} cannot be pinned to specific pods; use a Chaos Mesh kind that selects pods, a ChaosEngine, or spec.native"
+        "{kind} cannot be pinned to specific pods; use a Chaos Mesh kind that selects pods, a ChaosEngine, a Job, or spec.native"
     )]
     Kind {
         /// The unsupported kind.
@@ -136,6 +139,9 @@ pub(super) fn with_experiment_name(template: Object) -> Object {
 /// # Errors
 /// Fails if the template is unreadable, is not a chaos object, or cannot be pinned.
 pub fn experiment(object: &Object, referenced: &ReferencedObjects) -> Result<Experiment, PinError> {
+    if job::is_job(object) {
+        return Ok(job::experiment(object)?);
+    }
     pinner_for(object)?;
     let read = fault::read(object, referenced)?;
     read.ok_or_else(|| PinError::Kind { kind: object.reference().kind.clone() })
@@ -199,13 +205,20 @@ pub fn pin_template(
     inventory: &Inventory,
     referenced: &ReferencedObjects,
 ) -> Result<Object, PinError> {
-    let pinner = pinner_for(template)?;
     let mut value = template.value().clone();
-    (pinner.pin)(&mut value, victims, &experiment(template, referenced)?)?;
+    let unpinned = experiment(template, referenced)?;
+    if job::is_job(template) {
+        job::prepare(&mut value, run);
+    } else {
+        (pinner_for(template)?.pin)(&mut value, victims, &unpinned)?;
+    }
     mark(&mut value, run);
     let object = Object::new(value).map_err(|error| {
         PinError::Unreadable(Unreadable::new("spec.template", error.to_string(), "an object"))
     })?;
+    if job::is_job(&object) {
+        return Ok(object);
+    }
     let experiment = experiment(&object, referenced)?;
     match find_unpinned_target(&experiment, victims, inventory) {
         Some(other) => Err(PinError::Loose(other)),
@@ -222,6 +235,10 @@ fn mark(value: &mut Value, run: RunRef<'_>) {
     metadata["labels"][RUN_UID_LABEL] = json!(run.uid);
     metadata["labels"][MANAGED_BY.0] = json!(MANAGED_BY.1);
     metadata["annotations"][FENCE_ANNOTATION] = json!(run.fence);
+    // Only the run may say so, and not its template.
+    if let Some(annotations) = metadata["annotations"].as_object_mut() {
+        annotations.remove(STANDBYS_READ_ANNOTATION);
+    }
 }
 
 /// Whether the target is the remote end of the traffic that Chaos Mesh disrupts. The template

@@ -42,6 +42,20 @@ pub(crate) struct History {
     pub(super) had_single_writer: bool,
     /// Time at which each log position of the primary was first seen, by lineage.
     positions: BTreeMap<String, VecDeque<(Duration, u64)>>,
+    pub(super) baseline: Baseline,
+}
+
+/// The highest values before the fault.
+#[derive(Debug, Default)]
+pub(super) struct Baseline {
+    is_closed: bool,
+    pub(super) lag: Duration,
+    /// Standbys that were connected to the primary.
+    pub(super) connected: u64,
+    /// Members of a Galera or Group Replication cluster.
+    pub(super) view_size: usize,
+    /// Whether the last round showed one writer, and a replication source on every other member.
+    all_follow: bool,
 }
 
 /// Whether two observations of a member show the same process in the same state.
@@ -91,10 +105,59 @@ impl History {
                 self.record_position(&state.lineage, round.started, position);
             }
         }
+        if !self.baseline.is_closed {
+            self.add_to_baseline(&round);
+        }
         if self.rounds.len() == CONFIRMING_ROUNDS {
             self.rounds.pop_front();
         }
         self.rounds.push_back(round);
+    }
+
+    fn add_to_baseline(&mut self, round: &Round) {
+        let states = round.states().map(|(_, state)| state);
+        for state in states.clone() {
+            let lag = self.lag(state, round.started).max(self.slot_lag(state, round.started));
+            let connected = state.standbys.map_or(0, |standbys| standbys.connected);
+            let view_size = state.view.as_ref().map_or(0, |view| view.size);
+            let baseline = &mut self.baseline;
+            baseline.lag = baseline.lag.max(lag.unwrap_or_default());
+            baseline.connected = baseline.connected.max(connected);
+            baseline.view_size = baseline.view_size.max(view_size);
+        }
+        let writers = states.clone().filter(|state| state.writable).count();
+        let has_source =
+            |state: &&ServerState| matches!(state.link, Link::Streaming | Link::NeedsGrant(_));
+        let replicas = states.filter(has_source).count();
+        self.baseline.all_follow = writers == 1 && writers + replicas == round.samples.len();
+    }
+
+    /// Notes that the fault may be in effect from now on.
+    pub(crate) fn close_baseline(&mut self) {
+        self.baseline.is_closed = true;
+    }
+
+    /// Whether every member was seen to follow the one primary just before the fault.
+    pub(crate) fn all_follow(&self) -> bool {
+        self.baseline.all_follow
+    }
+
+    /// Returns the time for which a primary has been ahead of what all its standbys have received.
+    pub(super) fn slot_lag(&self, primary: &ServerState, at: Duration) -> Option<Duration> {
+        self.behind(&primary.lineage, primary.standbys?.received?, at)
+    }
+
+    /// Whether the log of a primary has grown in a round that started at or after `since`.
+    pub(super) fn has_written_since(&self, primary: &ServerState, since: Duration) -> bool {
+        let positions = self.positions.get(&primary.lineage);
+        positions.and_then(VecDeque::back).is_some_and(|(seen, _)| *seen >= since)
+    }
+
+    /// Returns the time since the primary was first seen ahead of a position.
+    fn behind(&self, lineage: &str, position: u64, at: Duration) -> Option<Duration> {
+        let mut positions = self.positions.get(lineage)?.iter();
+        let ahead = positions.find(|(_, primary)| *primary > position);
+        Some(ahead.map_or(Duration::ZERO, |(since, _)| at.saturating_sub(*since)))
     }
 
     /// Marks the rounds that started before `now` as outdated.
@@ -128,11 +191,7 @@ impl History {
     /// no lag and the servers' clocks do not matter. If a PostgreSQL standby was behind from the
     /// start, the age of its last transaction is all that is known.
     pub(super) fn lag(&self, state: &ServerState, at: Duration) -> Option<Duration> {
-        let behind = |position: u64| {
-            let mut positions = self.positions.get(&state.lineage)?.iter();
-            let ahead = positions.find(|(_, primary)| *primary > position);
-            Some(ahead.map_or(Duration::ZERO, |(since, _)| at.saturating_sub(*since)))
-        };
+        let behind = |position: u64| self.behind(&state.lineage, position, at);
         match state.progress {
             Progress::Lag(lag) => Some(lag),
             Progress::Unknown => None,

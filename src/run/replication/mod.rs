@@ -1,7 +1,8 @@
 //! Health of a database according to its own servers.
 //!
 //! The prober samples all members in rounds. `history` retains the rounds, `split_brain` finds
-//! members that write independently of each other, and `assess` derives the health.
+//! members that write independently of each other, and `assess` derives the health. `effect` looks for
+//! what a fault does to replication.
 //!
 //! Soundness: a member that could not be read is unknown. It is never counted as broken for that
 //! alone, and never as a writer.
@@ -10,6 +11,7 @@ mod server;
 mod history;
 mod split_brain;
 mod assess;
+mod effect;
 
 #[cfg(test)]
 mod tests;
@@ -19,6 +21,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 pub(crate) use assess::assess;
+pub(crate) use effect::{FaultEffect, fault_effect};
 pub(crate) use history::{History, Round, Sample, is_same_process};
 pub(crate) use server::{Link, Progress, ServerState, Standbys, View};
 

@@ -70,4 +70,6 @@ pub(crate) struct Standbys {
     pub(crate) connected: u64,
     /// Number of synchronous standbys, if the primary requires any and the user may see them.
     pub(crate) synchronous: Option<u64>,
+    /// WAL position that all of them have received, if each has a replication slot.
+    pub(crate) received: Option<u64>,
 }

@@ -29,7 +29,8 @@ fn state(text: &str, instance: usize) -> State {
         lineage: lineage.to_owned(),
         ..ServerState::default()
     };
-    let standbys = |connected, synchronous| Some(Standbys { connected, synchronous });
+    let standbys =
+        |connected, synchronous| Some(Standbys { connected, synchronous, received: None });
     match name.split(':').collect::<Vec<_>>()[..] {
         ["down"] => return Err("timed out".to_owned()),
         ["primary"] => (it.writable, it.progress) = (true, wal(10)),
@@ -127,6 +128,49 @@ fn check(has_primary: bool, rows: &[(&str, &str)]) {
         let found = findings(&health(&subject(has_primary), rounds));
         assert_eq!(found, *expected, "{rounds}");
     }
+}
+
+/// Returns what a partition of `db-1` shows after this many seconds. The primary writes throughout, and
+/// its slots have received up to `received`, as a function of its own position.
+fn partition_effect(seconds: u64, received: fn(u64) -> u64) -> Option<FaultEffect> {
+    const FAULT: u64 = 5;
+    let mut history = History::default();
+    for second in 0..=FAULT + seconds {
+        let primary = ServerState {
+            writable: true,
+            progress: Progress::Wal { position: second, replay_age: None },
+            standbys: Some(Standbys {
+                connected: 1,
+                synchronous: None,
+                received: Some(received(second)),
+            }),
+            ..ServerState::default()
+        };
+        let sample = |name: &str, state| Sample {
+            member: Member { name: name.to_owned(), ..Member::default() },
+            state,
+        };
+        let at = Duration::from_secs(second);
+        let samples =
+            vec![sample("db-0", Ok(primary)), sample("db-1", Err("timed out".to_owned()))];
+        history.record(Round { started: at, finished: at, samples });
+        if second == FAULT {
+            history.close_baseline();
+        }
+    }
+    let target = serde_json::json!({"namespace": "shop", "name": "db-1", "uid": ""});
+    fault_effect(&history, &[serde_json::from_value(target).unwrap()], Duration::from_secs(seconds))
+}
+
+#[test]
+fn partition_of_a_standby_that_cannot_be_read_shows_in_its_slot() {
+    let seen = FaultEffect::Seen("a standby has received nothing from db-0 for 4s".to_owned());
+    assert_eq!(partition_effect(5, |position| position.min(5)), Some(seen));
+    let absent = FaultEffect::Absent("replication went on without lag".to_owned());
+    assert_eq!(partition_effect(10, |position| position), Some(absent));
+    assert_eq!(partition_effect(5, |position| position), None);
+    // A slot that was behind before the fault shows nothing.
+    assert_eq!(partition_effect(10, |_| 0), None);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //! starting, being pinned or ending is reported, with the field path, when it is applied.
 
 mod approval;
+mod clients;
 mod http_auth;
 mod probes;
 mod restore;
@@ -89,6 +90,7 @@ impl CompiledExperiment {
             Some(drill) => restore::validate(object, &spec, drill),
             None => probes::validate(&field, &spec, &object.reference().namespace),
         });
+        errors.extend(clients::validate(object, &spec));
         let plan = experiment.map(|experiment| Plan::new(&spec, &experiment));
         let Some(plan) = plan.filter(|_| errors.is_empty()) else {
             return Err(errors);

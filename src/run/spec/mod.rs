@@ -1,5 +1,6 @@
 //! The custom resources of scheduled experiments. Everything that is serialized here is stable API.
 
+pub(crate) mod clients;
 pub mod history;
 pub mod native;
 pub mod notification;

@@ -19,7 +19,8 @@ pub struct NativeSpec {
     /// Deletes or evicts pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pod_delete: Option<PodDeleteSpec>,
-    /// Isolates pods with a NetworkPolicy.
+    /// Isolates pods with a NetworkPolicy. Many network plugins leave established connections alone;
+    /// a run whose database goes on replicating is inconclusive.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub partition: Option<PartitionSpec>,
     /// Runs a Job that consumes CPU or memory on the nodes of the pods.

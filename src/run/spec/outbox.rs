@@ -58,6 +58,8 @@ pub(crate) struct NotifiedRun {
     pub(crate) recovered: Option<bool>,
     /// Upper bound of the recovery time.
     pub(crate) recovery_seconds: Option<f64>,
+    /// Total time in which clients were not served.
+    pub(crate) downtime_seconds: Option<f64>,
     /// Duration of a drill's restore.
     pub(crate) restore_seconds: Option<u64>,
     /// True if no probe watched the fault.

@@ -118,7 +118,7 @@ pub struct ResilienceMetrics {
     /// Upper bound of the seconds from `recovery.clockStart` until recovery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_to_recovery_seconds: Option<f64>,
-    /// Bytes of acknowledged data that were lost.
+    /// Size of the probe's lost rows. `clients.writes` has their number, and the time that they span.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub data_loss_bytes: Option<u64>,
     /// Seconds during which no write was possible, or a probe had no successful response.
@@ -147,7 +147,8 @@ pub struct ResilienceMetrics {
     /// Number of times that more than one member accepted writes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub split_brain_events: Option<u64>,
-    /// Upper bound of the seconds from injection until another member took over as primary.
+    /// Upper bound of the seconds from injection until another member accepted a write. Without a
+    /// write probe, until it was reported as the primary.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role_change_seconds: Option<f64>,
     /// Whether data was lost, duplicated or inconsistent between members.

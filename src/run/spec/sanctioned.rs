@@ -36,7 +36,10 @@ use crate::policy::spec::values::{Count, DurationString, Rfc3339Time};
     printcolumn = r#"{"name": "Availability", "type": "string", "jsonPath": ".status.conditions[?(@.type=='AvailabilityNotMeasured')].message"}"#,
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+// Unknown fields are accepted here, so that it can be read with those in `clients`. Compiling it
+// rejects all others.
+#[serde(rename_all = "camelCase")]
+#[schemars(transform = super::clients::add_to_experiment)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "has(self.database) != has(self.workload)",
     "message": "exactly one of database and workload must be set",
@@ -55,7 +58,8 @@ pub struct SanctionedExperimentSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub workload: Option<SubjectSpec>,
     /// Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
-    /// selector with the pods that the run is pinned to.
+    /// selector with the pods that the run is pinned to. A Job with `activeDeadlineSeconds` is run as
+    /// it is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(schema_with = "verbatim")]
     pub template: Option<Value>,
@@ -100,7 +104,8 @@ pub struct SanctionedExperimentSpec {
     /// Backup requirements before injection. Only for databases.
     #[serde(default)]
     pub backup: BackupSpec,
-    /// Conditions that must hold while the fault is in effect. A breach aborts the run.
+    /// Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
+    /// the run if the fault is over.
     #[serde(default)]
     pub safety: SafetySpec,
     /// Criteria and deadline for recovery.
@@ -263,10 +268,11 @@ pub struct SafetySpec {
     /// of a database, and to 1 for a workload.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_healthy: Option<Count>,
-    /// Maximum time without a writable member. Defaults to `60s`.
+    /// Maximum time without a writable member, or in which a `WriteThenRead` probe cannot write,
+    /// from injection until recovery. Defaults to `60s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_no_primary: Option<DurationString>,
-    /// Probes that must succeed while the fault is in effect.
+    /// Probes that must succeed from injection until recovery.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
     pub probes: Vec<ProbeSpec>,

@@ -24,12 +24,13 @@ pub(super) struct SqlFields {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1, max = 65535))]
     port: Option<u16>,
-    /// Name of the database. Defaults to the one that the operator creates.
+    /// Name of the database. Defaults to the one that the database's resource names, or else that
+    /// its operator creates.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     #[schemars(length(min = 1, max = 63))]
     database: String,
     /// Name of a Secret in the experiment's namespace with the username and password. Defaults to
-    /// the one that the operator creates.
+    /// the one that the database's resource names, or else that its operator creates.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     #[schemars(length(min = 1, max = 253))]
     credentials_secret: String,

@@ -27,6 +27,7 @@ use crate::policy::spec::{Selector, namespaces};
     printcolumn = r#"{"name": "Due", "type": "integer", "jsonPath": ".status.due"}"#,
     printcolumn = r#"{"name": "Failing", "type": "integer", "jsonPath": ".status.failing"}"#,
     printcolumn = r#"{"name": "Cannot-Run", "type": "integer", "jsonPath": ".status.cannotRun"}"#,
+    printcolumn = r#"{"name": "Overdue", "type": "integer", "jsonPath": ".status.overdue"}"#,
     printcolumn = r#"{"name": "State", "type": "string", "jsonPath": ".status.conditions[?(@.type=='Ready')].reason"}"#,
     printcolumn = r#"{"name": "Reasons", "type": "string", "jsonPath": ".status.summary"}"#,
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
@@ -76,13 +77,18 @@ pub(crate) struct DatabaseSelector {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub(crate) engines: Option<Vec<String>>,
+    /// Databases to leave out, each as `NAMESPACE/NAME`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 1000))]
+    pub(crate) except: Vec<String>,
 }
 
 /// One experiment for each database.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct StepSpec {
-    /// `replica-loss`, `restore`, `failover`, `partition`, or any other name if `experiment` has a fault.
+    /// `replica-loss`, `restore`, `failover`, `primary-shutdown`, `partition`, `chaos-mesh-partition`, or
+    /// any other name if `experiment` has a fault.
     #[schemars(length(min = 1, max = 20))]
     pub(crate) name: String,
     /// Fields of a SanctionedExperiment's spec, merged over those of the step. In values,
@@ -106,6 +112,10 @@ pub(crate) struct ExperimentSuiteStatus {
     pub(crate) failing: usize,
     /// Number of databases whose next step cannot run.
     pub(crate) cannot_run: usize,
+    /// Number of databases that have been unproven for longer than `every`, or whose last three runs of a
+    /// step proved nothing. They are among the three counts above.
+    #[serde(default)]
+    pub(crate) overdue: usize,
     /// Number of runs that are not closed.
     pub(crate) open_runs: usize,
     /// The most common reasons why databases are not proven.
@@ -150,6 +160,12 @@ pub(crate) struct DatabaseProgress {
     /// Time since which the database has not been found.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) missing_since: Option<Rfc3339Time>,
+    /// Time since which the database has not been proven.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) unproven_since: Option<Rfc3339Time>,
+    /// Whether it counts as overdue.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) overdue: bool,
     /// Progress of each step.
     pub(crate) steps: Vec<StepProgress>,
 }
@@ -178,6 +194,9 @@ pub(crate) struct StepProgress {
     /// Time before which a step that neither passed nor failed is not started again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) retry_at: Option<Rfc3339Time>,
+    /// Creation times of the last runs in a row that neither passed nor failed, up to three.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) in_vain: Vec<Rfc3339Time>,
 }
 
 /// State of a step or a database.

@@ -15,7 +15,13 @@ use crate::run::spec::suite::StepSpec;
 use crate::run::sql_endpoint::SqlEndpoint;
 
 /// The steps that need no `experiment`, in their usual order.
-pub(crate) const BUILT_IN_STEPS: [&str; 4] = ["replica-loss", "restore", "failover", "partition"];
+pub(crate) const BUILT_IN_STEPS: [&str; 6] =
+    ["replica-loss", "restore", "failover", "primary-shutdown", "partition", CHAOS_MESH_PARTITION];
+pub(crate) const CHAOS_MESH_PARTITION: &str = "chaos-mesh-partition";
+/// Downtime that a step allows unless it hits only replicas, as `safety.maxNoPrimary` does by default.
+const FAILOVER_DOWNTIME: &str = "1m";
+/// Downtime that the loss of a replica may cause. It lets a synchronous standby be replaced.
+const REPLICA_DOWNTIME: &str = "10s";
 pub(crate) const POSTGRES_TABLES: &str = "SELECT count(*) FROM pg_stat_user_tables";
 pub(crate) const MYSQL_TABLES: &str = "SELECT count(*) FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')";
 /// Stand for the name and the namespace of any database.
@@ -90,22 +96,58 @@ impl Suite {
     }
 }
 
-fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
-    let (claim, mut spec) = match step.name.as_str() {
+/// Returns what a step claims, and its fault.
+fn claim_and_fault(step: &StepSpec, namespace: &str) -> (&'static str, Value) {
+    // A suite may have given these two names to faults of its own before they were built in.
+    let has_own_fault = step
+        .experiment
+        .iter()
+        .any(|own| !own["native"].is_null() || own["template"]["kind"].is_string());
+    let cut_off = "stays available when one replica is cut off";
+    match step.name.as_str() {
         "replica-loss" => {
             ("stays available when one replica is deleted", json!({"native": {"podDelete": {}}}))
         }
         "restore" => ("can be restored from its latest backup", json!({"native": {"restore": {}}})),
+        // Without any grace period, the pod's replacement could start while it still runs.
         "failover" => (
-            "fails over without data loss when its primary is deleted",
+            "fails over without data loss when its primary crashes",
+            json!({"native": {"podDelete": {"grace": "1s"}}, "targets": "Primary"}),
+        ),
+        "primary-shutdown" if !has_own_fault => (
+            "fails over without data loss when its primary shuts down",
             json!({"native": {"podDelete": {}}, "targets": "Primary"}),
         ),
-        "partition" => (
-            "stays available when one replica is cut off",
-            json!({"native": {"partition": {"duration": "1m"}}}),
+        "partition" => (cut_off, json!({"native": {"partition": {"duration": "1m"}}})),
+        CHAOS_MESH_PARTITION if !has_own_fault => (
+            cut_off,
+            json!({"template": {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "NetworkChaos",
+                "spec": {"action": "partition", "direction": "to", "duration": "1m", "mode": "one",
+                    "selector": {"namespaces": [namespace]}}}}),
         ),
         _ => ("recovers from the fault", json!({})),
+    }
+}
+
+/// Returns the downtime objective of a step with this spec, if a probe measures it.
+fn default_objectives(step: &StepSpec, spec: &Value) -> Option<Value> {
+    let mut probes = spec["safety"]["probes"].as_array()?.iter();
+    probes.find(|probe| ["http", "tcp", "sql"].iter().any(|kind| probe[kind].is_object()))?;
+    let spares_primary = BUILT_IN_STEPS.contains(&step.name.as_str()) && !hits_primary(spec);
+    let limit = if spares_primary {
+        REPLICA_DOWNTIME
+    } else {
+        spec["safety"]["maxNoPrimary"].as_str().unwrap_or(FAILOVER_DOWNTIME)
     };
+    Some(json!({"objectives": {"maxDowntime": limit}}))
+}
+
+fn hits_primary(spec: &Value) -> bool {
+    spec["targets"] == "Primary" || spec["targets"] == "Any"
+}
+
+fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
+    let (claim, mut spec) = claim_and_fault(step, namespace);
     spec["hypothesis"] = json!(format!("{} {claim}", subject.name));
     spec["recovery"] = json!({"deadline": "5m"});
     if let Some(mut own) = step.experiment.clone() {
@@ -115,16 +157,14 @@ fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
     let mut defaults = match spec.pointer("/native/restore") {
         Some(restore) if restore["job"].is_null() => default_assertions(subject),
         Some(_) => None,
-        None => default_probes(
-            subject,
-            namespace,
-            spec["targets"] == "Primary" || spec["targets"] == "Any",
-        ),
+        None => default_probes(subject, namespace, hits_primary(&spec)),
     }
     .unwrap_or_default();
     json_patch::merge(&mut defaults, &spec);
     json_patch::merge(&mut defaults, &json!({"database": subject}));
-    defaults
+    let mut complete = default_objectives(step, &defaults).unwrap_or_default();
+    json_patch::merge(&mut complete, &defaults);
+    complete
 }
 
 /// Returns the best SQL probe that needs only the operator's default Service and Secret.

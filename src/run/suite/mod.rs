@@ -83,6 +83,15 @@ impl Suite {
                 !spec.selector.engines.iter().any(Vec::is_empty),
                 "at least one engine; omit the field to select all",
             ),
+            (
+                field.get("selector").get("except"),
+                spec.selector.except.iter().all(|entry| {
+                    entry.split_once('/').is_some_and(|(namespace, name)| {
+                        is_dns_label(namespace) && !name.is_empty() && !name.contains('/')
+                    })
+                }),
+                "entries of the form NAMESPACE/NAME",
+            ),
         ];
         let mut errors: Vec<Unreadable> = rules
             .into_iter()
@@ -147,6 +156,11 @@ impl Suite {
         self.spec.max_open_runs.unwrap_or(1)
     }
 
+    fn is_excepted(&self, group: &Group) -> bool {
+        let mut entries = self.spec.selector.except.iter();
+        entries.any(|entry| entry.split_once('/') == Some((&group.namespace, &group.name)))
+    }
+
     /// Returns the selected databases that have not opted out.
     pub(crate) fn select<'i>(&self, inventory: &'i Inventory) -> Vec<(GroupId, &'i Group)> {
         let is_selected = |group: &Group| {
@@ -161,6 +175,7 @@ impl Suite {
             ];
             database.holds_data()
                 && !group.is_scratch
+                && !self.is_excepted(group)
                 && is_readable(group, inventory)
                 && skips.into_iter().flatten().all(|value| value == "false")
                 && self.namespaces.matches(&namespace.labels)

@@ -63,10 +63,10 @@ impl Planner<'_> {
         let mut rows = Vec::new();
         let mut candidates = Vec::new();
         for (id, group) in selected {
-            let steps = match known.remove(&key(group)) {
-                Some(row) => row.steps.clone(),
+            let (steps, unproven_since) = match known.remove(&key(group)) {
+                Some(row) => (row.steps.clone(), row.unproven_since),
                 None if pause.is_some() => continue,
-                None => Vec::new(),
+                None => (Vec::new(), None),
             };
             let [namespace, name, kind, unit] = key(group).map(str::to_owned);
             let mut row = DatabaseProgress {
@@ -74,6 +74,7 @@ impl Planner<'_> {
                 name,
                 kind,
                 unit,
+                unproven_since,
                 steps,
                 ..DatabaseProgress::default()
             };
@@ -83,16 +84,11 @@ impl Planner<'_> {
             rows.push(row);
         }
         rows.extend(known.into_values().filter_map(|row| self.missing(row)));
-        let wanted: BTreeSet<(&String, &String)> = rows
-            .iter()
-            .flat_map(|row| row.steps.iter().map(|cell| (&row.namespace, &cell.experiment)))
-            .collect();
+        for row in &mut rows {
+            row.check_overdue(self.suite.spec.every.0, self.now);
+        }
+        plan.deletions = self.unwanted(&rows);
         let owned = &self.observed.experiments;
-        plan.deletions = owned
-            .keys()
-            .filter(|(namespace, name)| !wanted.contains(&(namespace, name)))
-            .cloned()
-            .collect();
         plan.status.databases = rows;
         plan.status.open_runs = owned
             .values()
@@ -106,6 +102,16 @@ impl Planner<'_> {
         }
         plan.status.set_ready(halt, self.suite.generation, self.now);
         plan
+    }
+
+    /// Returns the suite's experiments that belong to no step of these databases.
+    fn unwanted(&self, rows: &[DatabaseProgress]) -> Vec<ExperimentKey> {
+        let wanted: BTreeSet<(&String, &String)> = rows
+            .iter()
+            .flat_map(|row| row.steps.iter().map(|cell| (&row.namespace, &cell.experiment)))
+            .collect();
+        let owned = self.observed.experiments.keys();
+        owned.filter(|(namespace, name)| !wanted.contains(&(namespace, name))).cloned().collect()
     }
 
     /// Pauses a suite that selects too many databases, or else moves its baseline, once a day.
@@ -243,6 +249,7 @@ impl ExperimentSuiteStatus {
         self.due = count(ProofState::Due) + count(ProofState::Running);
         self.failing = count(ProofState::Failing);
         self.cannot_run = count(ProofState::CannotRun);
+        self.overdue = self.databases.iter().filter(|row| row.overdue).count();
         let mut reasons = BTreeMap::<&str, usize>::new();
         for reason in self.databases.iter().filter_map(|row| row.reason.as_deref()) {
             *reasons.entry(reason).or_default() += 1;

@@ -14,8 +14,12 @@ use crate::inventory::{Group, GroupId, Inventory};
 use crate::object::Object;
 use crate::policy::{self, spec::values::Rfc3339Time};
 use crate::run::sanctioned::{CompiledExperiment, approval_command};
+use crate::run::spec::clients::ClientFields;
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::spec::suite::{DatabaseProgress, ProofState, StepProgress, StepSpec};
+
+/// Number of runs in a row without a result that make a database overdue.
+const MAX_RUNS_IN_VAIN: usize = 3;
 
 /// A reason and its message.
 pub(crate) type Cause = (String, String);
@@ -40,6 +44,8 @@ pub(crate) enum RunResult {
     Skipped,
     /// It injected a fault, but proves nothing.
     Inconclusive,
+    /// It failed, and the experiment has changed since.
+    FailedEarlier,
     /// The experiment has changed or was resumed since.
     Outdated,
 }
@@ -56,7 +62,8 @@ pub(crate) struct RunFact {
 pub(crate) struct Observed<'a> {
     /// The experiments that the suite owns, each with its runs, oldest first.
     pub(crate) experiments: BTreeMap<ExperimentKey, (&'a Object, Vec<RunFact>)>,
-    /// Creation time of the last run of any experiment on a database, or the end of time while one is open.
+    /// Creation time of the last run of any experiment on a database that was not skipped, or
+    /// the end of time while one is open.
     pub(crate) last_runs: BTreeMap<GroupId, Timestamp>,
     pub(crate) stops: Vec<crate::inventory::ActiveStop>,
     /// The reasons why experiments could not be written.
@@ -98,7 +105,28 @@ impl Suite {
     }
 }
 
+impl StepProgress {
+    /// Counts a run that proved nothing, once. One with a result ends the count of those before it.
+    fn note_result(&mut self, created: Rfc3339Time, is_conclusive: bool) {
+        if is_conclusive {
+            self.in_vain.retain(|earlier| *earlier > created);
+        } else if self.in_vain.last().is_none_or(|last| *last < created) {
+            self.in_vain.push(created);
+            self.in_vain.drain(..self.in_vain.len().saturating_sub(MAX_RUNS_IN_VAIN));
+        }
+    }
+}
+
 impl DatabaseProgress {
+    /// Updates the time since which it is unproven, and whether that is too long.
+    pub(crate) fn check_overdue(&mut self, every: Duration, now: Timestamp) {
+        let is_proven = self.state == ProofState::Proven;
+        self.unproven_since = (!is_proven).then(|| self.unproven_since.unwrap_or(Rfc3339Time(now)));
+        let is_stuck = self.steps.iter().any(|cell| cell.in_vain.len() >= MAX_RUNS_IN_VAIN);
+        self.overdue =
+            self.unproven_since.is_some_and(|since| is_stuck || after(since.0, every) < now);
+    }
+
     /// Sets the state of a database that a failure or an open run holds back. Returns whether one does.
     pub(super) fn hold(&mut self) -> bool {
         if let Some(cell) = self.steps.iter().find(|cell| cell.state == ProofState::Failing) {
@@ -169,7 +197,13 @@ impl Planner<'_> {
         experiment: &Object,
         id: GroupId,
     ) -> Option<Candidate> {
-        let last_tried = row.steps.iter().filter_map(|cell| cell.tried_at).max();
+        // A run without a result has its own delay, and needs a rest only if it injected a fault.
+        let last_tried = row
+            .steps
+            .iter()
+            .filter(|cell| cell.in_vain.is_empty())
+            .filter_map(|cell| cell.tried_at)
+            .max();
         let experiment = match self.runnable(experiment, self.inventory.group(id)) {
             Ok(experiment) => experiment,
             Err(cause) => {
@@ -201,9 +235,19 @@ impl Planner<'_> {
     pub(super) fn record_runs(&self, namespace: &str, cell: &mut StepProgress, is_current: bool) {
         let runs = self.runs(namespace, cell);
         let mut has_failed = false;
-        for run in runs.iter().take(if is_current { runs.len() } else { 0 }) {
+        for run in runs {
+            let created = Rfc3339Time(run.created);
+            // Only a change to the suite's step, which resets the cell, makes a failure void.
+            let is_known = cell.state == ProofState::Failing
+                || cell.state == ProofState::Running && cell.tried_at == Some(created);
+            let is_failure = [RunResult::Failed, RunResult::FailedEarlier].contains(&run.result);
+            let result = match (is_failure && is_known, is_current) {
+                (true, _) => RunResult::Failed,
+                (false, true) => run.result,
+                (false, false) => continue,
+            };
             let retry_at = |delay| cell.retry_at.max(Some(Rfc3339Time(after(run.closed, delay))));
-            match run.result {
+            match result {
                 RunResult::Passed => {
                     (cell.passed_at, has_failed) =
                         (cell.passed_at.max(Some(Rfc3339Time(run.closed))), false);
@@ -213,10 +257,11 @@ impl Planner<'_> {
                 }
                 RunResult::Skipped => cell.retry_at = retry_at(self.suite.retry_delay()),
                 RunResult::Inconclusive => cell.retry_at = retry_at(self.suite.spec.every.0 / 4),
-                RunResult::Open | RunResult::Outdated => continue,
+                RunResult::Open | RunResult::FailedEarlier | RunResult::Outdated => continue,
             }
-            if !has_failed || run.result == RunResult::Failed {
-                cell.reason = (run.result != RunResult::Passed).then(|| run.cause.0.clone());
+            cell.note_result(created, [RunResult::Passed, RunResult::Failed].contains(&result));
+            if !has_failed || result == RunResult::Failed {
+                cell.reason = (result != RunResult::Passed).then(|| run.cause.0.clone());
             }
         }
         cell.tried_at = cell.tried_at.max(runs.last().map(|run| Rfc3339Time(run.created)));
@@ -297,7 +342,8 @@ fn has_spec_of(stored: &Object, desired: &Object) -> bool {
     let read = |object| {
         policy::read(object).map(|spec| SanctionedExperimentSpec { suspend: false, ..spec }).ok()
     };
-    read(stored) == read(desired)
+    let clients = |object: &Object| ClientFields::of(&object.value()["spec"]);
+    read(stored) == read(desired) && clients(stored) == clients(desired)
 }
 
 /// Returns the experiment to create, or the stored one with the suite's fields restored.

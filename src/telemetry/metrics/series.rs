@@ -70,7 +70,10 @@ impl FamilySeries {
         if let Some((_, metric)) = series.get(&hash) {
             metric.record(value);
         } else if series.len() < MAX_SERIES
-            || self.info.name == AddedFamily::DatabaseRisk.name() && series.len() < MAX_RISK_SERIES
+            || [AddedFamily::DatabaseRisk, AddedFamily::SuiteDatabase]
+                .map(AddedFamily::name)
+                .contains(&self.info.name)
+                && series.len() < MAX_RISK_SERIES
         {
             let metric = vector.get_or_create(labels);
             metric.record(value);

@@ -317,7 +317,7 @@ families! {
     /// Resilience score of the last run.
     Score => "firebreak_resilience_score_ratio", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
-        "Score of the last non-skipped run: 1 if it passed, 0.5 if the target recovered with its data but the run failed or breached a safety condition, 0 if it did not.";
+        "Score of the last non-skipped run: 1 if it passed, 0.75 if it did so with over 30 seconds of downtime, 0.5 if the target recovered with its data but the run failed or breached a safety condition, 0 if it did not.";
     /// Downtime in the last run.
     LastDowntime => "firebreak_last_downtime_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
@@ -408,4 +408,7 @@ families! {
     DatabaseRisk => "firebreak_database_risk", MetricKind::ByLeader,
         ["namespace", "database", "reason", "severity", "accepted"],
         "1 for each finding of firebreak risks, up to the worst 10,000. Absent while the cluster state is unavailable.";
+    SuiteDatabase => "firebreak_suite_database", MetricKind::ByLeader,
+        ["suite", "namespace", "database", "state", "overdue"],
+        "1 for each database of an ExperimentSuite, with its state. It is overdue if it has been unproven for longer than the suite's period, or three runs of a step in a row proved nothing.";
 }

@@ -39,15 +39,20 @@ const OUTCOME_REASONS: &[(&str, &[&str])] = &[
     (
         "Failed",
         &[
+            "AvailabilityMissed",
             "DataInconsistency",
+            "DowntimeExceeded",
             "ExcessKills",
             "InvariantChanged",
+            "LatencyExceeded",
+            "NoWritableMember",
+            "ProbeBreach",
             "RecoveryDeadlineExceeded",
             "SplitBrain",
         ],
     ),
     ("Aborted", ABORT_REASONS),
-    ("Inconclusive", &["InjectionUnconfirmed", "ObservationGap"]),
+    ("Inconclusive", &["InjectionUnconfirmed", "ObservationGap", "ProbeStarved"]),
     (
         "Skipped",
         &[

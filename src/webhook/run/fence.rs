@@ -175,7 +175,8 @@ fn check_against_run(object: &Object, run: &StoredRun) -> FenceResult {
     if chaos_object_ref(recorded) != *object.reference() {
         return deny("creates a different chaos object");
     }
-    if !is_native_kind(object) {
+    let is_template = run.experiment().is_some_and(|frozen| frozen.template.is_some());
+    if is_template || !is_native_kind(object) {
         return FenceResult::Matches;
     }
     let [actual, expected] = [object.value(), &recorded.object].map(|it| it.get("spec"));

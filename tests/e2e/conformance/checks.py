@@ -2,14 +2,12 @@
 
 import math
 from collections import defaultdict
-from itertools import pairwise
 
 from conformance.audit import seconds
-from conformance.sandbox import Sandbox
+from conformance.sandbox import CONNECTIONS, Sandbox
 from conformance.witness import FAULTS, FIREBREAK, is_tool
+from harness import client
 
-# Two intervals of the write probe.
-DOWNTIME_TOLERANCE = 2
 # The clock may start a little after the witnessed end of the fault, and the status has it in whole seconds.
 CLOCK_TOLERANCE = 2
 # A database member that is Ready has yet to get its role label and to replicate.
@@ -104,14 +102,13 @@ def _compare_downtime(box: Sandbox) -> None:
     assert box.run
     if not box.run["spec"]["frozen"].get("safety", {}).get("probes"):
         return
-    start = box.witness.hits()[0].time - DOWNTIME_TOLERANCE
-    times = [write.time for write in box.client_writes() if write.acknowledged and write.time > start]
-    # The probe writes once a second, so it need not notice a shorter gap.
-    gaps = {earlier: later - earlier for earlier, later in pairwise(times) if later - earlier > 1}
-    witnessed = sum(gaps.values())
-    box.measurements.append(f"the client could not write for {witnessed:.1f} s")
-    metrics = box.run["status"]["metrics"]
-    assert abs(metrics["downtimeSeconds"] - witnessed) <= DOWNTIME_TOLERANCE, f"{metrics}; gaps by their start: {gaps}"
+    status = box.run["status"]
+    start, end = seconds(status["askedAt"]), seconds(status["since"])
+    for kind, suffix in CONNECTIONS.items():
+        witnessed = client.downtime(box.client_writes(suffix=suffix), start, end)
+        reported = status["clients"][kind]["downtimeSeconds"]
+        box.measurements.append(f"{kind} could not write for {witnessed:.1f} s (reported {reported:.1f} s)")
+        assert client.is_close(reported, witnessed), f"{kind}: {status['clients']}; witnessed {witnessed}"
 
 
 CHECKS = [

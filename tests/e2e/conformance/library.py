@@ -26,13 +26,15 @@ CANNOT_RUN = {
     "needs FUSE and a privileged daemon": "P19 C15 C16 M09",
     "needs a privileged helper pod": "P20 C17 M10",
     "needs several nodes or zones": "P14 P15 P16 C18 C19 X04",
-    "needs the database's operator or proxy": "P12 P13 P22 C14 C23 C24 C25 C29 C30",
+    "needs the database's operator or proxy": "P12 P13 P22",
+    "aims at the operator, which other tests share": "C23 C24",
     "needs an object store or a backup Job": "P21 C22 M12",
     "needs a network plugin that enforces NetworkPolicies; test_injection.py covers the fault": "M05",
     "needs Chaos Mesh's DNS server": "X01",
     "changes a clock": "X02",
     "aims at kube-system": "C28 X03",
-    "is a plain Job that only generates load": "C20 C21 C26",
+    "is a plain Job, which no run measures": "C14 C25 C26",
+    "needs an image with kubectl, and changes a Secret that other tests share": "C29 C30",
     "is a restore drill with an operator or image of its own": "R01 R02 R03 R04 R05 R06",
 }
 SKIPPED = {key: reason for reason, keys in CANNOT_RUN.items() for key in keys.split()}
@@ -123,4 +125,7 @@ def scenario(experiment: Object) -> Scenario:
 
 
 FILES = sorted(LIBRARY.glob("[a-z][0-9][0-9]-*.yaml"))
-SCENARIOS = [scenario(documents(file)[0]) for file in FILES if file.name[:3].upper() not in SKIPPED]
+RUNNABLE = [documents(file)[0] for file in FILES if file.name[:3].upper() not in SKIPPED]
+# test_results.py runs these against the operator.
+CLOUDNATIVE_PG = [it for it in RUNNABLE if it["spec"].get("database", {}).get("kind") == "Cluster.postgresql.cnpg.io"]
+SCENARIOS = [scenario(experiment) for experiment in RUNNABLE if experiment not in CLOUDNATIVE_PG]

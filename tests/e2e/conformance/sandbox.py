@@ -30,6 +30,10 @@ STATUS_INTERVAL = 6
 # runs, deletes again within this time.
 LINGER = 12
 CANCELLED = threading.Event()
+# For each client in a run's `status.clients`, the end of the name of its witness's pod.
+CONNECTIONS = {"heldConnection": "client", "newConnections": "new-client"}
+# Keeps the rows of the second client apart from those of the first.
+SECOND_CLIENT_ROWS = "1000000"
 
 
 @dataclass(frozen=True)
@@ -215,6 +219,8 @@ class Sandbox:
         """Applies a SanctionedExperiment, with short waits around its fault, and starts a run. Returns its name."""
         self.bind("firebreak-injections", "firebreak", "firebreak")
         self.apply(*documents(REPOSITORY / "manifests/probes.yaml"))
+        if spec.get("safety", {}).get("probes"):
+            self._add_reconnecting_client()
         target = "database" if self.workload.kind == "StatefulSet" else "workload"
         spec = {"hypothesis": "it recovers", **spec, target: {"kind": self.workload.kind, "name": self.workload.name}}
         spec["preflight"] = {"stableFor": "3s"}
@@ -255,8 +261,16 @@ class Sandbox:
         """Notes that the scenario is about to break something, after which a breach is no longer false."""
         self.disturbed_at = time.time()
 
-    def client_writes(self, database: Workload | None = None) -> list[client.Write]:
-        return client.parse(self.kubectl("logs", f"{(database or self.workload).name}-client"))
+    def client_writes(self, database: Workload | None = None, suffix: str = "client") -> list[client.Write]:
+        return client.parse(self.kubectl("logs", f"{(database or self.workload).name}-{suffix}"))
+
+    def _add_reconnecting_client(self) -> None:
+        """Starts a second client, which connects for each write."""
+        pod = yaml.safe_load(self._relocate((E2E / self.workload.manifests[-1]).read_text()))
+        pod["metadata"]["name"] = f"{self.workload.name}-new-client"
+        pod["spec"]["containers"][0]["command"] += [SECOND_CLIENT_ROWS, "new"]
+        self.apply(pod)
+        until("the client to write", lambda: any(it.acknowledged for it in self.client_writes(suffix="new-client")))
 
     def reachable_at(self, member: str, timeout: float) -> float | None:
         """Returns the time at which the client's pod could connect to a PostgreSQL member, if it could."""

@@ -8,6 +8,9 @@ from typing import Protocol
 from harness.node import Node
 from harness.system import until
 
+# A second for the write, and the pause before it.
+STALL = 1.2
+
 
 class Database(Protocol):
     name: str
@@ -39,6 +42,26 @@ class Observation:
 def parse(log: str) -> list[Write]:
     lines = (line.split() for line in log.split("\n")[:-1])
     return [Write(float(at), int(row), result == "ok") for at, row, result, *_ in lines]
+
+
+def outages(writes: list[Write], start: float, end: float) -> list[tuple[float, float]]:
+    """Returns the spans between two acknowledgements in which a write failed, or took more than a second."""
+    acknowledged = [write for write in writes if write.acknowledged]
+    return [
+        (earlier.time, later.time)
+        for earlier, later in pairwise(acknowledged)
+        if later.time > start and earlier.time < end
+        if later.row > earlier.row + 1 or later.time - earlier.time > STALL
+    ]
+
+
+def downtime(writes: list[Write], start: float, end: float) -> float:
+    return sum(later - earlier for earlier, later in outages(writes, start, end))
+
+
+def is_close(reported: float, witnessed: float) -> bool:
+    """Returns whether a time is within a second, or a tenth, of what a client saw."""
+    return abs(reported - witnessed) <= max(1, witnessed / 10)
 
 
 class Client:

@@ -1,15 +1,19 @@
 """An independent client: commits a numbered row about every 100 ms, and logs `TIME ID ok` or `TIME ID failed ERROR`.
 
-Usage: writer.py postgres|mariadb HOST
+Usage: writer.py postgres|mariadb HOST [FIRST_ID [new]]
+
+It holds its connection for as long as that works. With `new`, it connects for each row, about every 200 ms.
 """
 
 import itertools
+import os
 import sys
 import time
 from contextlib import suppress
 from typing import Any
 
 INTERVAL = 0.1
+DATABASE = os.environ.get("PGDATABASE", "app")
 
 
 def connect(engine: str, host: str) -> Any:
@@ -19,7 +23,7 @@ def connect(engine: str, host: str) -> Any:
 
         # The timeout applies to unacknowledged packets, so a dead server is noticed and a slow one is not.
         connection = psycopg2.connect(
-            host=host, user="app", password="app", dbname="app", connect_timeout=5, tcp_user_timeout=300
+            host=host, user="app", password="app", dbname=DATABASE, connect_timeout=5, tcp_user_timeout=300
         )
         connection.autocommit = True
         return connection
@@ -30,20 +34,22 @@ def connect(engine: str, host: str) -> Any:
     )
 
 
-def main(engine: str, host: str) -> None:
+def main(engine: str, host: str, first: str = "1", mode: str = "held") -> None:
     connection = None
-    for row in itertools.count(1):
+    for row in itertools.count(int(first)):
+        keeps_connection = mode == "held"
         try:
             connection = connection or connect(engine, host)
             connection.cursor().execute("INSERT INTO client_writes VALUES (%s)", (row,))
             print(time.time(), row, "ok", flush=True)
         except Exception as error:
             print(time.time(), row, "failed", *str(error).split(), flush=True)
-            if connection:
-                with suppress(Exception):
-                    connection.close()
+            keeps_connection = False
+        if connection and not keeps_connection:
+            with suppress(Exception):
+                connection.close()
             connection = None
-        time.sleep(INTERVAL)
+        time.sleep(INTERVAL if mode == "held" else 2 * INTERVAL)
 
 
 if __name__ == "__main__":

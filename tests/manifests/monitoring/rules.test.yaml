@@ -514,6 +514,28 @@ tests:
               summary: 'shop/kill has not passed for 35m 0s'
               description: 'Experiment kill has had no passing run for more than two ticks of its schedule.'
               runbook_url: 'docs/runbook/FirebreakScheduleStale.md'
+  - name: SuiteOverdue counts the overdue databases of a namespace
+    interval: 1m
+    input_series:
+      - series: 'firebreak_suite_database{suite="monthly", namespace="shop", database="Cluster shop/orders", state="Due", overdue="true"}'
+        values: '1x20'
+      - series: 'firebreak_suite_database{suite="monthly", namespace="shop", database="Cluster shop/carts", state="Due", overdue="false"}'
+        values: '1x20'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: FirebreakSuiteOverdue
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: FirebreakSuiteOverdue
+        exp_alerts:
+          - exp_labels:
+              suite: 'monthly'
+              namespace: 'shop'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'Suite monthly is not proving 1 of the databases in shop'
+              description: "They have been unproven for longer than the suite's period, or their last three runs proved nothing."
+              runbook_url: 'docs/runbook/FirebreakSuiteOverdue.md'
   - name: ScheduleStale fires for an experiment that has never passed
     interval: 1m
     input_series:

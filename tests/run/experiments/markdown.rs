@@ -13,7 +13,8 @@ const INTRO: &str = "\
 the target, the conditions that must hold meanwhile, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
 
 The scenarios target `percona/cluster1`, `databases/pg-eu`, `default/mysql` and related objects; replace these names with your own.
-Probes read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
+Each run on a database has a write probe and a [downtime objective](probes.md#objectives). On CloudNativePG the probe uses the application's login. The others
+read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
 also be applied on its own. A run is pinned by name to members that the selector matches and `targets` permits. Six files declare in
 `firebreak.dev/scenario` which [disaster-recovery scenario](runs.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
 
@@ -31,8 +32,8 @@ restarting its node needs an Exemption that permits `WritesCanStall`.
   The run needs a backup and an approval.
 - **Deny**: denied for the listed reasons, and no Exemption admits it. These files demonstrate the denial.
 
-Faults named `…Chaos` need Chaos Mesh, and firebreak injects those marked `native` itself. Files marked `Job` are plain Jobs rather than runs, because
-none of the tools that firebreak drives can inject the fault. A comment in each explains what it does and does not do.
+Faults named `…Chaos` need Chaos Mesh, and firebreak injects those marked `native` itself. A run whose fault is `Job` starts one. Files marked `(Job)` are
+plain Jobs rather than runs, so no probe measures them. A comment in each explains what it does and does not do.
 ";
 
 const COLUMNS: &str = "\

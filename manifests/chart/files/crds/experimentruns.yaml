@@ -180,6 +180,25 @@ spec:
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
+                  load:
+                    description: |-
+                      Additional writes of each `WriteThenRead` probe in `safety.probes`, from pre-flight until the run
+                      ends. They make it likely that a failover which can lose writes does so.
+                    properties:
+                      connections:
+                        description: Number of connections that are held open.
+                        maximum: 16.0
+                        minimum: 1.0
+                        type: integer
+                      writesPerSecond:
+                        description: Maximum rate of all these connections together.
+                        maximum: 100.0
+                        minimum: 1.0
+                        type: integer
+                    required:
+                    - connections
+                    - writesPerSecond
+                    type: object
                   minimumInterval:
                     description: |-
                       Minimum time between two runs on the same database, measured from a run's tick, or from its
@@ -214,7 +233,9 @@ spec:
                         - duration
                         type: object
                       partition:
-                        description: Isolates pods with a NetworkPolicy.
+                        description: |-
+                          Isolates pods with a NetworkPolicy. Many network plugins leave established connections alone;
+                          a run whose database goes on replicating is inconclusive.
                         properties:
                           count:
                             description: Number of pods. Defaults to 1.
@@ -361,12 +382,14 @@ spec:
                               credentialsSecret:
                                 description: |-
                                   Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                  the one that the operator creates.
+                                  the one that the database's resource names, or else that its operator creates.
                                 maxLength: 253
                                 minLength: 1
                                 type: string
                               database:
-                                description: Name of the database. Defaults to the one that the operator creates.
+                                description: |-
+                                  Name of the database. Defaults to the one that the database's resource names, or else that
+                                  its operator creates.
                                 maxLength: 63
                                 minLength: 1
                                 type: string
@@ -515,6 +538,28 @@ spec:
                         exactly one of podDelete, partition, stress, scale, drain and restore must be
                         set
                       rule: "[has(self.podDelete), has(self.partition), has(self.stress), has(self.scale), has(self.drain), has(self.restore)].filter(it, it).size() == 1"
+                  objectives:
+                    description: |-
+                      Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
+                      probes in `safety.probes` measure it. A run that misses an objective fails.
+                    properties:
+                      maxDowntime:
+                        description: Maximum total downtime.
+                        maxLength: 32
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                        type: string
+                      maxLatency:
+                        description: Maximum 99th percentile of latency.
+                        maxLength: 32
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                        type: string
+                      minAvailability:
+                        description: Minimum share of the time without downtime, as a percentage such as `99.9`.
+                        format: double
+                        maximum: 100.0
+                        minimum: 0.0
+                        type: number
+                    type: object
                   preflight:
                     default: {}
                     description: Checks that must pass before the fault is injected.
@@ -872,12 +917,14 @@ spec:
                                 credentialsSecret:
                                   description: |-
                                     Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                    the one that the operator creates.
+                                    the one that the database's resource names, or else that its operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database. Defaults to the one that the operator creates.
+                                  description: |-
+                                    Name of the database. Defaults to the one that the database's resource names, or else that
+                                    its operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -1361,12 +1408,14 @@ spec:
                                 credentialsSecret:
                                   description: |-
                                     Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                    the one that the operator creates.
+                                    the one that the database's resource names, or else that its operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database. Defaults to the one that the operator creates.
+                                  description: |-
+                                    Name of the database. Defaults to the one that the database's resource names, or else that
+                                    its operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -1481,7 +1530,9 @@ spec:
                     type: object
                   safety:
                     default: {}
-                    description: Conditions that must hold while the fault is in effect. A breach aborts the run.
+                    description: |-
+                      Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
+                      the run if the fault is over.
                     properties:
                       circuitBreakers:
                         description: Metrics that must stay within their bounds.
@@ -1616,7 +1667,9 @@ spec:
                         maxItems: 16
                         type: array
                       maxNoPrimary:
-                        description: Maximum time without a writable member. Defaults to `60s`.
+                        description: |-
+                          Maximum time without a writable member, or in which a `WriteThenRead` probe cannot write,
+                          from injection until recovery. Defaults to `60s`.
                         maxLength: 32
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
@@ -1628,7 +1681,7 @@ spec:
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       probes:
-                        description: Probes that must succeed while the fault is in effect.
+                        description: Probes that must succeed from injection until recovery.
                         items:
                           description: |-
                             A periodic check that succeeds or fails. Exactly one of `http`, `tcp`, `exec`, `sql`,
@@ -1972,12 +2025,14 @@ spec:
                                 credentialsSecret:
                                   description: |-
                                     Name of a Secret in the experiment's namespace with the username and password. Defaults to
-                                    the one that the operator creates.
+                                    the one that the database's resource names, or else that its operator creates.
                                   maxLength: 253
                                   minLength: 1
                                   type: string
                                 database:
-                                  description: Name of the database. Defaults to the one that the operator creates.
+                                  description: |-
+                                    Name of the database. Defaults to the one that the database's resource names, or else that
+                                    its operator creates.
                                   maxLength: 63
                                   minLength: 1
                                   type: string
@@ -2133,7 +2188,8 @@ spec:
                   template:
                     description: |-
                       Chaos object of a chaos tool, with `apiVersion`, `kind` and `spec`. Each run replaces its
-                      selector with the pods that the run is pinned to.
+                      selector with the pods that the run is pinned to. A Job with `activeDeadlineSeconds` is run as
+                      it is.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   workload:
@@ -2313,6 +2369,87 @@ spec:
                   - seen
                   type: object
                 type: array
+              clients:
+                description: What the safety probes saw from injection until the run ended.
+                properties:
+                  availabilityPercent:
+                    description: Share of the time without that downtime, from 0 to 100.
+                    format: double
+                    type: number
+                  downtimeSeconds:
+                    description: Total downtime of the client that had the most.
+                    format: double
+                    type: number
+                  heldConnection:
+                    description: An SQL client that keeps its connection for as long as that works.
+                    properties:
+                      downtimeSeconds:
+                        description: Total time in which its statements failed or stalled.
+                        format: double
+                        type: number
+                      servedAgainSeconds:
+                        description: Seconds from injection until its longest outage ended.
+                        format: double
+                        type: number
+                    required:
+                    - downtimeSeconds
+                    type: object
+                  latencyP99Seconds:
+                    description: 99th percentile of latency.
+                    format: double
+                    type: number
+                  newConnections:
+                    description: An SQL client that connects for each statement.
+                    properties:
+                      downtimeSeconds:
+                        description: Total time in which its statements failed or stalled.
+                        format: double
+                        type: number
+                      servedAgainSeconds:
+                        description: Seconds from injection until its longest outage ended.
+                        format: double
+                        type: number
+                    required:
+                    - downtimeSeconds
+                    type: object
+                  starvedSeconds:
+                    default: 0.0
+                    description: >-
+                      Time for which firebreak itself did not get to run. The downtime may be too
+                      high by as much.
+                    format: double
+                    type: number
+                  writes:
+                    description: The rows that were written, if it is known whether they survived.
+                    properties:
+                      acknowledged:
+                        description: >-
+                          Number of writes that the database acknowledged, including those before the
+                          fault.
+                        minimum: 0.0
+                        type: integer
+                      lost:
+                        description: Number of those that are missing.
+                        minimum: 0.0
+                        type: integer
+                      lostSeconds:
+                        description: Time from the first acknowledgement of a lost write to the last.
+                        format: double
+                        type: number
+                      membersCompared:
+                        default: 0
+                        description: Number of members whose rows were compared after recovery.
+                        minimum: 0.0
+                        type: integer
+                    required:
+                    - acknowledged
+                    - lost
+                    - lostSeconds
+                    type: object
+                required:
+                - availabilityPercent
+                - downtimeSeconds
+                type: object
               endpoints:
                 additionalProperties:
                   type: string
@@ -2382,7 +2519,9 @@ spec:
                     description: Whether data was lost, duplicated or inconsistent between members.
                     type: boolean
                   dataLossBytes:
-                    description: Bytes of acknowledged data that were lost.
+                    description: >-
+                      Size of the probe's lost rows. `clients.writes` has their number, and the time
+                      that they span.
                     minimum: 0.0
                     type: integer
                   downtimeSeconds:
@@ -2408,9 +2547,9 @@ spec:
                     format: double
                     type: number
                   roleChangeSeconds:
-                    description: >-
-                      Upper bound of the seconds from injection until another member took over as
-                      primary.
+                    description: |-
+                      Upper bound of the seconds from injection until another member accepted a write. Without a
+                      write probe, until it was reported as the primary.
                     format: double
                     type: number
                   splitBrainEvents:
@@ -2689,7 +2828,7 @@ spec:
                 type: object
               score:
                 description: |-
-                  100 if the run passed. 50 if the target recovered in time with its data intact, but the run
+                  100 if the run passed, or 75 if it did so with over 30 seconds of downtime. 50 if the target recovered in time with its data intact, but the run
                   failed or breached a safety condition. 0 if it did not recover in time, lost data or had a
                   split brain. Absent if the run says nothing about the target.
                 minimum: 0.0

@@ -32,6 +32,9 @@ spec:
     - jsonPath: .status.cannotRun
       name: Cannot-Run
       type: integer
+    - jsonPath: .status.overdue
+      name: Overdue
+      type: integer
     - jsonPath: .status.conditions[?(@.type=='Ready')].reason
       name: State
       type: string
@@ -76,6 +79,12 @@ spec:
                       type: string
                     maxItems: 64
                     minItems: 1
+                    type: array
+                  except:
+                    description: Databases to leave out, each as `NAMESPACE/NAME`.
+                    items:
+                      type: string
+                    maxItems: 1000
                     type: array
                   labels:
                     description: Label selector for the database's custom resource or workloads.
@@ -179,7 +188,9 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     name:
-                      description: "`replica-loss`, `restore`, `failover`, `partition`, or any other name if `experiment` has a fault."
+                      description: |-
+                        `replica-loss`, `restore`, `failover`, `primary-shutdown`, `partition`, `chaos-mesh-partition`, or
+                        any other name if `experiment` has a fault.
                       maxLength: 20
                       minLength: 1
                       type: string
@@ -276,6 +287,9 @@ spec:
                     namespace:
                       description: Namespace of the database and of its experiments.
                       type: string
+                    overdue:
+                      description: Whether it counts as overdue.
+                      type: boolean
                     reason:
                       description: Machine-readable reason for the state.
                       type: string
@@ -297,6 +311,15 @@ spec:
                           experiment:
                             description: Name of its SanctionedExperiment.
                             type: string
+                          inVain:
+                            description: >-
+                              Creation times of the last runs in a row that neither passed nor failed, up to
+                              three.
+                            items:
+                              format: date-time
+                              maxLength: 40
+                              type: string
+                            type: array
                           name:
                             description: Name of the step.
                             type: string
@@ -341,6 +364,11 @@ spec:
                     unit:
                       description: Part of the resource, if that represents several databases.
                       type: string
+                    unprovenSince:
+                      description: Time since which the database has not been proven.
+                      format: date-time
+                      maxLength: 40
+                      type: string
                   required:
                   - kind
                   - name
@@ -364,6 +392,13 @@ spec:
                 type: string
               openRuns:
                 description: Number of runs that are not closed.
+                minimum: 0.0
+                type: integer
+              overdue:
+                default: 0
+                description: |-
+                  Number of databases that have been unproven for longer than `every`, or whose last three runs of a
+                  step proved nothing. They are among the three counts above.
                 minimum: 0.0
                 type: integer
               proven:

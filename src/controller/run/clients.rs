@@ -1,0 +1,104 @@
+//! Connects a run to what its probes know: the names with which they log in, the state of the standbys,
+//! and what clients have seen.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use jiff::Timestamp;
+
+use super::{ReplicaRole, Scheduler};
+use crate::admit::view::View;
+use crate::fault::Action;
+use crate::inventory::Inventory;
+use crate::k8s::stored_runs::LoadedRun;
+use crate::operators::LoginNames;
+use crate::probe::{ClientSettings, ExpectedEffect, FaultedRun, SafetyProbes};
+use crate::run::clients::ClientView;
+use crate::run::history::first_action;
+use crate::run::logins;
+use crate::run::observed::Observed;
+
+const SLOWING_ACTIONS: [Action; 7] = [
+    Action::NetworkDelay,
+    Action::NetworkLoss,
+    Action::NetworkCorrupt,
+    Action::NetworkBandwidth,
+    Action::IoDelay,
+    Action::IoFault,
+    Action::IoStress,
+];
+
+/// The login names of each run's database, by run UID. A run keeps the first that it sees, because a
+/// probe with other names would be another probe.
+#[derive(Default)]
+pub(super) struct KnownLogins(Mutex<BTreeMap<String, LoginNames>>);
+
+impl KnownLogins {
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<String, LoginNames>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn fill(&self, loaded: &mut LoadedRun, inventory: &Inventory) {
+        let run = &loaded.run;
+        let mut known = self.lock();
+        if let Some(names) = logins::names_of(&loaded.spec, &run.namespace, inventory) {
+            known.entry(run.uid.clone()).or_insert(names);
+        }
+        if let Some(names) = known.get(&run.uid) {
+            logins::fill(&mut loaded.spec, &run.namespace, names);
+        }
+    }
+
+    pub(super) fn forget(&self, uid: &str) {
+        self.lock().remove(uid);
+    }
+}
+
+pub(super) fn safety_probes(loaded: &LoadedRun) -> SafetyProbes {
+    let settings = ClientSettings {
+        load: loaded.stored.client_fields().load,
+        patience: loaded.run.plan.max_no_primary,
+    };
+    SafetyProbes::new(&loaded.spec.safety, settings)
+}
+
+fn expected_effect(loaded: &LoadedRun) -> Option<ExpectedEffect> {
+    let action = first_action(&loaded.spec)?;
+    if loaded.spec.template.as_ref().is_some_and(|template| template["kind"] == "Job") {
+        return Some(ExpectedEffect::ClientsWait);
+    }
+    if action == Action::NetworkPartition.name() {
+        return (loaded.run.status.before.len() > 1).then_some(ExpectedEffect::ReplicationStops);
+    }
+    SLOWING_ACTIONS
+        .iter()
+        .any(|slowing| slowing.name() == action)
+        .then_some(ExpectedEffect::LagOrLatency)
+}
+
+impl Scheduler {
+    /// Returns the view with which a run is judged. What its database says outranks its operator's status.
+    pub(super) fn view_for(&self, uid: &str, now: Timestamp) -> View {
+        let view = self.views.view(now);
+        if self.prober.has_read_standbys(uid) { view.trusting_standbys() } else { view }
+    }
+
+    pub(super) fn client_view(
+        &self,
+        loaded: &LoadedRun,
+        observed: &Observed,
+        role: ReplicaRole,
+    ) -> ClientView {
+        if role == ReplicaRole::Any {
+            return ClientView::default();
+        }
+        let view = self.prober.client_view(&FaultedRun {
+            uid: &loaded.run.uid,
+            status: &loaded.run.status,
+            members: observed.subject.value().map_or(&[], |subject| &subject.members),
+            expected: expected_effect(loaded),
+            max_lag: loaded.run.plan.max_lag,
+        });
+        ClientView { objectives: loaded.stored.client_fields().objectives, ..view }
+    }
+}

@@ -1,0 +1,271 @@
+//! Judges a run by what the clients of its target, and the database itself, have seen.
+
+use super::confirming::revert_unconfirmed;
+use super::members::hit_targets;
+use super::transition::{DURATION_OVER, Transition};
+use crate::calendar::{format_duration, format_measured};
+use crate::policy::spec::values::Rfc3339Time;
+use crate::run::clients::RowComparison;
+use crate::run::evidence::Partition;
+use crate::run::replication::FaultEffect;
+use crate::run::spec::clients::ObjectivesSpec;
+use crate::run::spec::status::{BreachStatus, InjectionStatus, RunOutcome};
+
+pub(super) const NO_WRITABLE_MEMBER: &str = "NoWritableMember";
+pub(super) const NO_PRIMARY_MESSAGE: &str = "no ready member is the primary";
+pub(super) const PROBE_BREACH: &str = "ProbeBreach:";
+
+const USE_CHAOS_MESH: &str = "the network plugin leaves established connections alone, so use a NetworkChaos of Chaos Mesh with action: partition, or the suite step chaos-mesh-partition";
+
+/// Describes an outage of writes that has lasted longer than `safety.maxNoPrimary`.
+pub(super) fn write_outage(transition: &Transition<'_>) -> Option<String> {
+    let outage = transition.clients.longest_write_outage?;
+    let limit = transition.plan.max_no_primary;
+    (outage.saturating_sub(transition.clients.starved()) > limit).then(|| {
+        format!(
+            "a client could not write for longer than {} (safety.maxNoPrimary)",
+            format_duration(limit)
+        )
+    })
+}
+
+/// Updates the evidence of a fault that is in effect. Returns whether it was ended, because it was
+/// meant to cut replication and has not.
+pub(super) fn weigh_effect(transition: &mut Transition<'_>) -> bool {
+    let status = &transition.run.status;
+    let manifest = status.chaos_object.as_ref().map(|object| &object.object);
+    let partition = manifest.and_then(Partition::of);
+    let is_verified = status.injection.as_ref().is_some_and(|injection| injection.verified);
+    match (transition.clients.effect.clone(), partition) {
+        (Some(FaultEffect::Seen(evidence)), _) => verify(transition, evidence),
+        (Some(FaultEffect::Absent(flow)), Some(Partition::Ingress | Partition::Egress)) => {
+            revert_unconfirmed(transition, &format!("{flow}; {USE_CHAOS_MESH}"));
+            return true;
+        }
+        (Some(FaultEffect::Absent(flow)), Some(Partition::Tool)) => {
+            transition.next.injection = Some(InjectionStatus { verified: false, evidence: flow });
+        }
+        (None, Some(Partition::Ingress | Partition::Egress)) if !is_verified => {
+            // A member that loses its peers may say so by its readiness.
+            let hit = hit_targets(transition);
+            if !hit.is_empty() {
+                verify(transition, format!("observed on {}", hit.join(", ")));
+            }
+        }
+        (None | Some(FaultEffect::Absent(_)), _) => {}
+    }
+    false
+}
+
+fn verify(transition: &mut Transition<'_>, evidence: String) {
+    if !transition.next.injection.as_ref().is_some_and(|injection| injection.verified) {
+        transition.record(&format!("verified: {evidence}"));
+    }
+    transition.next.injection = Some(InjectionStatus { verified: true, evidence });
+}
+
+/// Records the first breach of a safety condition after a fault has ended by itself. There is nothing
+/// left to abort, so the run fails once its target has recovered.
+pub(super) fn watch_recovery(transition: &mut Transition<'_>) {
+    let revert = transition.run.status.revert.as_ref();
+    if revert.is_some_and(|revert| revert.reason != DURATION_OVER)
+        || late_breach(transition).is_some()
+    {
+        return;
+    }
+    let no_primary = match transition.clients.longest_write_outage {
+        Some(_) => write_outage(transition),
+        None => time_without_primary(transition),
+    };
+    let probe = transition.clients.breach.clone();
+    let breach = no_primary
+        .map(|message| (NO_WRITABLE_MEMBER.to_owned(), message))
+        .or_else(|| probe.map(|(name, detail)| (format!("{PROBE_BREACH}{name}"), detail)));
+    if let Some((reason, message)) = breach {
+        transition.record(&format!("{reason}: {message}"));
+        transition.next.reason = Some(reason);
+        transition.next.message = Some(message);
+    }
+}
+
+/// Follows the members' roles, and describes a time without a primary that is too long.
+fn time_without_primary(transition: &mut Transition<'_>) -> Option<String> {
+    let subject = transition.subject()?;
+    let has_none = transition.writers(subject) == Some(0) || subject.is_read_only();
+    let now = transition.now;
+    let breaches = &mut transition.next.watch.as_mut()?.breaches;
+    let known = breaches.iter().position(|breach| breach.reason == NO_WRITABLE_MEMBER);
+    let since = match (has_none, known) {
+        (true, Some(index)) => breaches[index].since,
+        (true, None) => {
+            breaches.push(BreachStatus {
+                reason: NO_WRITABLE_MEMBER.to_owned(),
+                since: Rfc3339Time(now),
+                samples: 1,
+                seen: NO_PRIMARY_MESSAGE.to_owned(),
+            });
+            return None;
+        }
+        (false, _) => {
+            breaches.retain(|breach| breach.reason != NO_WRITABLE_MEMBER);
+            return None;
+        }
+    };
+    let limit = transition.plan.max_no_primary;
+    (transition.since(Some(since.0)) > limit).then(|| {
+        format!(
+            "no ready member was the primary for longer than {} (safety.maxNoPrimary)",
+            format_duration(limit)
+        )
+    })
+}
+
+/// Returns the reason and message that [`watch_recovery`] has recorded.
+pub(super) fn late_breach(transition: &Transition<'_>) -> Option<(String, String)> {
+    let is_breach =
+        |reason: &&String| *reason == NO_WRITABLE_MEMBER || reason.starts_with(PROBE_BREACH);
+    let reason = transition.next.reason.as_ref().filter(is_breach)?;
+    Some((reason.clone(), transition.next.message.clone()?))
+}
+
+/// Whether the members' rows are still being compared.
+pub(super) fn awaits_rows(transition: &Transition<'_>) -> bool {
+    transition.clients.rows == RowComparison::Pending
+}
+
+/// Describes members whose rows differ.
+pub(super) fn different_rows(transition: &Transition<'_>) -> Option<String> {
+    match &transition.clients.rows {
+        RowComparison::Different(description) => Some(description.clone()),
+        RowComparison::NotStarted | RowComparison::Pending | RowComparison::Same { .. } => None,
+    }
+}
+
+/// Returns the outcome, reason and message of a run that has recovered, unless it met its objectives.
+pub(super) fn unmet_objective(
+    transition: &Transition<'_>,
+) -> Option<(RunOutcome, &'static str, String)> {
+    let clients = &transition.clients;
+    let is_unmeasured = clients.is_partial || clients.measured.is_none();
+    match clients.miss() {
+        Some(miss) if miss.is_certain => Some((RunOutcome::Failed, miss.reason, miss.message)),
+        Some(miss) => {
+            let starved = format_measured(clients.starved());
+            let message = format!(
+                "{}, but firebreak did not get to run for {starved}; give it more CPU, and run again",
+                miss.message
+            );
+            Some((RunOutcome::Inconclusive, "ProbeStarved", message))
+        }
+        None if is_unmeasured && clients.objectives != ObjectivesSpec::default() => {
+            let message = "the objectives were not measured throughout; run again".to_owned();
+            Some((RunOutcome::Inconclusive, "ObservationGap", message))
+        }
+        None => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use jiff::Timestamp;
+    use serde_json::{Value, json};
+
+    use super::super::advance_with;
+    use super::super::fixture::{created_object, object_state, observed, run};
+    use super::*;
+    use crate::run::clients::ClientView;
+    use crate::run::observed::{Observation, ToolState};
+    use crate::run::spec::clients::ClientsStatus;
+    use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, RunPhase};
+
+    const NOW: Timestamp = Timestamp::UNIX_EPOCH;
+
+    /// Returns the status of a run whose target has just recovered.
+    fn conclude(clients: ClientView) -> ExperimentRunStatus {
+        let mut run = run(false, NOW);
+        run.plan.stable_after = Duration::ZERO;
+        run.status.phase = RunPhase::Verifying;
+        let parse = |value: Value| serde_json::from_value::<ExperimentRunStatus>(value).unwrap();
+        let times = parse(json!({"revert": {"reason": DURATION_OVER, "requestedAt": NOW},
+            "recovery": {"clockStart": NOW, "deadline": NOW}}));
+        run.status.revert = times.revert;
+        run.status.recovery = times.recovery;
+        run.status.injected_at = Some(Rfc3339Time(NOW));
+        advance_with(&run, &observed(Observation::Seen(true)), clients, NOW).status
+    }
+
+    fn with_downtime(downtime_seconds: f64, objectives: &Value) -> ClientView {
+        ClientView {
+            objectives: serde_json::from_value(objectives.clone()).unwrap(),
+            measured: Some(ClientsStatus { downtime_seconds, ..ClientsStatus::default() }),
+            ..ClientView::default()
+        }
+    }
+
+    #[test]
+    fn clients_decide_a_run_whose_pods_have_recovered() {
+        use RunOutcome::{Failed, Inconclusive, Passed};
+        let minute = json!({"maxDowntime": "1m"});
+        let brief = || with_downtime(2.0, &minute);
+        let mut starved = with_downtime(65.0, &minute);
+        starved.measured.as_mut().unwrap().starved_seconds = 10.0;
+        let outage = Some(Duration::from_secs(87));
+        let breach = Some(("shop".to_owned(), "too many failed".to_owned()));
+        let rows = RowComparison::Different("pg-1 has 3 rows".to_owned());
+        for (clients, outcome, reason, score) in [
+            (brief(), Passed, "Recovered", Some(100)),
+            (with_downtime(245.0, &json!({})), Passed, "Recovered", Some(75)),
+            (with_downtime(245.0, &minute), Failed, "DowntimeExceeded", Some(50)),
+            (starved, Inconclusive, "ProbeStarved", None),
+            (ClientView { is_partial: true, ..brief() }, Inconclusive, "ObservationGap", None),
+            (
+                ClientView { longest_write_outage: outage, ..brief() },
+                Failed,
+                NO_WRITABLE_MEMBER,
+                Some(50),
+            ),
+            (ClientView { breach, ..brief() }, Failed, "ProbeBreach:shop", Some(50)),
+            (ClientView { rows, ..brief() }, Failed, "DataInconsistency", Some(0)),
+        ] {
+            let status = conclude(clients);
+            let found = (status.outcome, status.reason.as_deref(), status.score);
+            assert_eq!(found, (Some(outcome), Some(reason), score));
+            assert!(status.message.unwrap().contains("downtime "), "{reason}");
+        }
+        assert_eq!(conclude(ClientView { rows: RowComparison::Pending, ..brief() }).outcome, None);
+    }
+
+    #[test]
+    fn partition_is_verified_by_replication_and_ended_if_it_cuts_nothing() {
+        let policy = json!({"kind": "NetworkPolicy", "spec": {"policyTypes": ["Ingress"]}});
+        let chaos = json!({"kind": "NetworkChaos", "spec": {"action": "partition"}});
+        let seen = FaultEffect::Seen("pg-1 fell 3s behind".to_owned());
+        let absent = FaultEffect::Absent("replication went on without lag".to_owned());
+        for (manifest, effect, was_verified, expected) in [
+            (&policy, &seen, false, (RunPhase::Active, true)),
+            (&chaos, &seen, false, (RunPhase::Active, true)),
+            (&policy, &absent, false, (RunPhase::Reverting, false)),
+            (&chaos, &absent, true, (RunPhase::Active, false)),
+        ] {
+            let mut run = run(false, NOW);
+            run.status.phase = RunPhase::Active;
+            run.status.injected_at = Some(Rfc3339Time(NOW));
+            run.status.fault_ends_at = Some(Rfc3339Time(NOW + Duration::from_mins(1)));
+            run.status.injection =
+                Some(InjectionStatus { verified: was_verified, evidence: String::new() });
+            run.status.chaos_object =
+                Some(ChaosObject { object: manifest.clone(), ..created_object() });
+            let mut observed = observed(Observation::Seen(false));
+            observed.object = Observation::Seen(Some(object_state("it", ToolState::InEffect)));
+            let clients = ClientView { effect: Some(effect.clone()), ..ClientView::default() };
+            let status = advance_with(&run, &observed, clients, NOW).status;
+            assert_eq!(
+                (status.phase, status.injection.unwrap().verified),
+                expected,
+                "{manifest} {effect:?}"
+            );
+        }
+    }
+}

@@ -1,0 +1,154 @@
+//! Gives SQL probes and drills the names that their database's resource sets, and finds what keeps a
+//! probe from logging in.
+
+use std::collections::BTreeSet;
+
+use super::restore::warnings::may_read_secret;
+use super::spec::probe::SqlSpec;
+use super::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
+use super::sql_endpoint::SqlEndpoint;
+use super::target;
+use crate::inventory::Inventory;
+use crate::object::Object;
+use crate::operators::LoginNames;
+use crate::policy::{self, spec::GROUP};
+
+/// Returns the spec of an experiment in `namespace`, with the names of its database filled in.
+pub(crate) fn with_real_names(
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    inventory: &Inventory,
+) -> SanctionedExperimentSpec {
+    let mut spec = spec.clone();
+    if let Some(names) = names_of(&spec, namespace, inventory) {
+        fill(&mut spec, namespace, &names);
+    }
+    spec
+}
+
+/// Returns the names that an experiment's target sets, or `None` if that is not found.
+pub(crate) fn names_of(
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    inventory: &Inventory,
+) -> Option<LoginNames> {
+    let group = inventory.group(target::find(spec, namespace, inventory).ok()?);
+    Some(group.login.as_deref().cloned().unwrap_or_default())
+}
+
+/// Puts `names` in place of the operator's defaults.
+pub(crate) fn fill(spec: &mut SanctionedExperimentSpec, namespace: &str, names: &LoginNames) {
+    let Some(database) = spec.database.clone().filter(|_| *names != LoginNames::default()) else {
+        return;
+    };
+    let lists = [&mut spec.preflight.probes, &mut spec.safety.probes, &mut spec.recovery.probes];
+    let probes = lists.into_iter().flatten().filter_map(|probe| probe.sql.as_mut());
+    let drill = spec.native.as_mut().and_then(|native| native.restore.as_mut());
+    let queries = drill.map(|drill| drill.sql.get_or_insert_default());
+    for sql in probes.chain(queries) {
+        fill_login(sql, &database, namespace, names);
+    }
+}
+
+fn fill_login(sql: &mut SqlSpec, database: &SubjectSpec, namespace: &str, names: &LoginNames) {
+    // A login that omits a field and resolves all the same is one of the target.
+    let Ok(SqlEndpoint { login, .. }) = SqlEndpoint::resolve(sql, Some(database), namespace) else {
+        return;
+    };
+    if let Some(name) = names.database.as_ref().filter(|_| sql.database.is_empty()) {
+        sql.database.clone_from(name);
+    }
+    if let Some(name) = names.secret.as_ref().filter(|_| sql.credentials_secret.is_empty()) {
+        sql.credentials_secret.clone_from(name);
+        // The Secret has the keys of the operator's default one.
+        sql.username_key = login.username.is_none().then_some(login.username_key);
+        sql.username = login.username;
+        sql.password_key = Some(login.password_key);
+    }
+}
+
+/// Returns the names of the Secrets with which an experiment's SQL probes log in. Any other object
+/// has none.
+pub(crate) fn secrets(object: &Object, inventory: &Inventory) -> BTreeSet<String> {
+    let namespace = &object.reference().namespace;
+    let spec = object.is(GROUP, super::sanctioned::KIND).then(|| policy::read(object).ok());
+    let Some(spec) = spec.flatten().map(|spec| with_real_names(&spec, namespace, inventory)) else {
+        return BTreeSet::new();
+    };
+    let lists = [&spec.preflight.probes, &spec.safety.probes, &spec.recovery.probes];
+    let logins = lists.into_iter().flatten().filter_map(|probe| probe.sql.as_ref());
+    let endpoints =
+        logins.flat_map(|sql| SqlEndpoint::resolve(sql, spec.database.as_ref(), namespace));
+    endpoints.map(|endpoint| endpoint.login.secret).collect()
+}
+
+/// Warns of each Secret of an experiment's SQL probes that RBAC does not let firebreak read.
+pub(crate) fn permission_warnings(object: &Object, inventory: &Inventory) -> Vec<String> {
+    let namespace = &object.reference().namespace;
+    let is_forbidden = |name: &String| {
+        may_read_secret("get", namespace, name, inventory.referenced_objects()) == Some(false)
+    };
+    let forbidden = secrets(object, inventory).into_iter().filter(is_forbidden);
+    forbidden
+        .map(|name| format!(
+            "runs will be skipped, because firebreak may not get Secret {namespace}/{name} for a probe; add {namespace} to the chart value runs.enabledIn"
+        ))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+    use crate::inventory::Origin;
+
+    /// Returns the database, the Secret and its key of the password that a default probe uses.
+    fn login(api_version: &str, kind: &str, spec: &Value) -> [String; 3] {
+        let resource = json!({"apiVersion": api_version, "kind": kind, "spec": spec,
+            "metadata": {"name": "orders", "namespace": "shop"}});
+        let inventory =
+            Inventory::from_objects(&[Object::new(resource).unwrap()], Origin::Recorded);
+        let experiment = json!({"hypothesis": "it holds", "database": {"kind": kind, "name": "orders"},
+            "safety": {"probes": [{"name": "reads", "sql": {}}]}});
+        let filled =
+            with_real_names(&serde_json::from_value(experiment).unwrap(), "shop", &inventory);
+        let sql = filled.safety.probes[0].sql.as_ref().unwrap();
+        let endpoint = SqlEndpoint::resolve(sql, filled.database.as_ref(), "shop").unwrap();
+        let user = endpoint.login.username.unwrap_or(endpoint.login.username_key);
+        [
+            endpoint.database,
+            endpoint.login.secret,
+            format!("{user}/{}", endpoint.login.password_key),
+        ]
+    }
+
+    #[test]
+    fn default_probe_uses_the_names_in_the_resource() {
+        let cnpg = |spec: Value| login("postgresql.cnpg.io/v1", "Cluster", &spec);
+        assert_eq!(cnpg(json!({"instances": 3})), ["app", "orders-app", "username/password"]);
+        let own = json!({"database": "sales", "secret": {"name": "owner"}});
+        for method in ["initdb", "recovery"] {
+            assert_eq!(
+                cnpg(json!({"bootstrap": {method: own}})),
+                ["sales", "owner", "username/password"]
+            );
+        }
+        let users = json!({"users": [{"name": "postgres", "databases": ["postgres"]}, {"name": "audit"},
+            {"name": "till", "databases": ["sales"]}]});
+        assert_eq!(
+            login("postgres-operator.crunchydata.com/v1beta1", "PostgresCluster", &users),
+            ["sales", "orders-pguser-till", "user/password"]
+        );
+        let users =
+            json!({"users": [{"name": "till", "databases": ["sales"], "secretName": "till"}]});
+        assert_eq!(
+            login("pgv2.percona.com/v2", "PerconaPGCluster", &users),
+            ["sales", "till", "user/password"]
+        );
+        assert_eq!(
+            login("pxc.percona.com/v1", "PerconaXtraDBCluster", &json!({"secretsName": "system"})),
+            ["mysql", "system", "monitor/monitor"]
+        );
+    }
+}

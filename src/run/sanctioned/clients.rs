@@ -1,0 +1,71 @@
+//! Static validation of objectives and load.
+
+use crate::object::{Object, Unreadable};
+use crate::policy::spec::crds::spec_schema;
+use crate::policy::{read_added, schema_errors};
+use crate::run::spec::clients::{LOAD, LoadSpec, OBJECTIVES, ObjectivesSpec};
+use crate::run::spec::probe::{ProbeSpec, SqlProbeMode};
+use crate::run::spec::sanctioned::SanctionedExperimentSpec;
+
+/// Returns the errors in the fields that the struct of the spec lacks.
+pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<Unreadable> {
+    if has_unknown_field(object) {
+        return schema_errors(object);
+    }
+    let mut errors = Vec::new();
+    let objectives: ObjectivesSpec = read_added(object, OBJECTIVES, &mut errors);
+    let load: Option<LoadSpec> = read_added(object, LOAD, &mut errors);
+    let [objectives_field, load_field] = ["objectives", "load"].map(|name| object.spec().get(name));
+    let probes = &spec.safety.probes;
+    let rules = [
+        (
+            objectives_field.clone(),
+            objectives == ObjectivesSpec::default() || probes.iter().any(is_client),
+            "an http, tcp or sql probe in spec.safety.probes, which measures them",
+        ),
+        (
+            objectives_field.get("minAvailability"),
+            objectives.min_availability.is_none_or(|percent| (0.0..=100.0).contains(&percent)),
+            "a percentage from 0 to 100",
+        ),
+        (
+            objectives_field.get("minAvailability"),
+            objectives.min_availability.is_none_or(|percent| percent <= 0.0 || percent > 1.0),
+            "a percentage such as 99.9, and not a fraction",
+        ),
+        (
+            load_field.clone(),
+            load.is_none() || probes.iter().any(writes),
+            "an sql probe with mode WriteThenRead in spec.safety.probes, which writes it",
+        ),
+        (
+            load_field.get("connections"),
+            load.is_none_or(|load| (1..=16).contains(&load.connections)),
+            "1 to 16",
+        ),
+        (
+            load_field.get("writesPerSecond"),
+            load.is_none_or(|load| (1..=100).contains(&load.writes_per_second)),
+            "1 to 100",
+        ),
+    ];
+    let broken = rules.into_iter().filter(|(_, holds, _)| !holds);
+    errors.extend(broken.map(|(field, _, expected)| field.unreadable(expected)));
+    errors
+}
+
+fn has_unknown_field(object: &Object) -> bool {
+    let Some((schema, fields)) = spec_schema(super::KIND).zip(object.value()["spec"].as_object())
+    else {
+        return false;
+    };
+    fields.keys().any(|name| schema["properties"].get(name).is_none())
+}
+
+fn is_client(probe: &ProbeSpec) -> bool {
+    probe.http.is_some() || probe.tcp.is_some() || probe.sql.is_some()
+}
+
+fn writes(probe: &ProbeSpec) -> bool {
+    probe.sql.as_ref().is_some_and(|sql| sql.mode == SqlProbeMode::WriteThenRead)
+}
