@@ -254,12 +254,23 @@ pub(super) fn read_experiment(spec: &SanctionedExperimentSpec) -> Option<Experim
         return Some(native::experiment(native, &ObjectRef::default(), &[]));
     }
     let object = pin::template_object(spec.template.as_ref()?, "unknown", "unknown").ok()?;
-    fault::read(&object, ReferencedObjects::NONE).ok()?
+    // The readers know only some commands of a Job, and not every kind that they know can be pinned.
+    let pinnable = pin::experiment(&object, ReferencedObjects::NONE).ok();
+    pinnable.or_else(|| fault::read(&object, ReferencedObjects::NONE).ok()?)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn job_is_a_fault_whatever_its_command() {
+        let pod = serde_json::json!({"spec": {"containers": [{"name": "lock", "args": ["psql"]}]}});
+        let spec = serde_json::json!({"hypothesis": "it holds",
+            "template": {"apiVersion": "batch/v1", "kind": "Job", "spec": {"template": pod}}});
+        let action = first_action(&serde_json::from_value(spec).unwrap());
+        assert_eq!(action, Some(fault::Action::ArbitraryCode.name()));
+    }
 
     fn denial(user: &str, name: &str, second: i64) -> DenialRecord {
         let at = Rfc3339Time(Timestamp::from_second(second).unwrap());

@@ -19,6 +19,8 @@ metadata: {name: pg-eu}
 spec:
   instances: 3
   storage: {size: 1Gi, storageClass: databases}
+  # Without a limit, memory stress is judged to hit the whole node.
+  resources: {limits: {memory: 1Gi}}
   postgresql:
     synchronous: {method: any, number: 1}
   bootstrap:

@@ -190,6 +190,8 @@ def test_library(experiment: Object, estate: Estate, results: Results) -> None:
         fault["duration"] = "15s"
     for container in fault.get("template", {}).get("spec", {}).get("containers", []):
         container["image"] = estate.get("pod", "pg-eu-1")["spec"]["containers"][0]["image"]
+        # The lock must hold up the independent clients too.
+        container["args"] = [script.replace("firebreak_probe", "firebreak_probe, client_writes") for script in container["args"]]
         duration, password = container["env"]
         duration["value"], password["valueFrom"]["secretKeyRef"]["name"] = "30", "app"
     if memory := fault.get("stressors", {}).get("memory"):
