@@ -1,5 +1,7 @@
 //! Validates a SanctionedExperiment, and judges it like the chaos that its runs will create.
 
+use std::time::Duration;
+
 use jiff::Timestamp;
 
 use super::configuration::validated;
@@ -15,11 +17,15 @@ use crate::request::Request;
 use crate::run::logins;
 use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
+use crate::run::spec::clients::ClientFields;
 use crate::run::spec::restore::RestoreSpec;
-use crate::run::spec::sanctioned::TargetRole;
+use crate::run::spec::sanctioned::{SanctionedExperimentSpec, TargetRole};
 
 /// Maximum number of possible runs that are judged during admission, which has a deadline.
 const MAX_RUNS_ON_APPLY: usize = 32;
+
+/// Outage that breaches a probe with its defaults: a quarter of a minute.
+const DEFAULT_OUTAGE_LIMIT: Duration = Duration::from_secs(15);
 
 /// Headline of the verdict on a restore drill.
 const RESTORE_DRILL: &str = "a restore drill, which injects no fault";
@@ -82,8 +88,26 @@ pub(super) fn admit(
     };
     ruling.verdict.warnings.splice(..0, obstacles.iter().map(Obstacle::warning));
     let logins = logins::permission_warnings(object, context.inventory);
-    ruling.verdict.warnings.extend(logins.into_iter().map(truncate_warning));
+    let CompiledExperiment { spec, namespace, .. } = runs.sanctioned;
+    let probes =
+        [logins::wrong_database(spec, namespace, context.inventory), impatient_probe(object, spec)];
+    let warnings = logins.into_iter().chain(probes.into_iter().flatten());
+    ruling.verdict.warnings.extend(warnings.map(truncate_warning));
     ruling
+}
+
+/// Warns of a probe whose default limit fails a run for an outage that the objective allows.
+fn impatient_probe(object: &Object, spec: &SanctionedExperimentSpec) -> Option<String> {
+    let allowed = ClientFields::of(&object.value()["spec"]).objectives.max_downtime?.0;
+    let probe = spec.safety.probes.iter().find(|probe| {
+        probe.sql.is_some() && probe.max_failed_percent.is_none() && probe.over.is_none()
+    })?;
+    (spec.targets == TargetRole::Primary && allowed > DEFAULT_OUTAGE_LIMIT).then(|| {
+        format!(
+            "the probe {} fails a run after an outage of about 15s, whatever maxDowntime allows; give it maxFailedPercent: 100",
+            probe.name
+        )
+    })
 }
 
 fn reads_members(experiment: &CompiledExperiment) -> bool {

@@ -203,7 +203,7 @@ fn secrets(observed: &Observation, granted: &Granted) -> Option<Finding> {
     if missing.is_empty() {
         return Some(
             Check::Probes
-                .finding(Status::Ok, "firebreak may read the credentials that probes name"),
+                .finding(Status::Ok, "RBAC lets firebreak read the credentials that probes name; whether they exist was not checked"),
         );
     }
     let fix =

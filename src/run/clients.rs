@@ -17,6 +17,8 @@ pub(crate) struct ClientView {
     pub(crate) measured: Option<ClientsStatus>,
     /// Whether the measurements lack the start of the fault, as after a change of leader.
     pub(crate) is_partial: bool,
+    /// Describes probes that measure another database than the target.
+    pub(crate) wrong_database: Option<String>,
     /// Longest time in which a client could not write to the target, if one tries.
     pub(crate) longest_write_outage: Option<Duration>,
     /// Name and detail of a safety probe that was breached after the fault had ended.
@@ -115,6 +117,9 @@ impl ClientView {
 
     /// Returns the remarks that follow the recovery time in a run's message.
     pub(crate) fn remarks(&self) -> Vec<String> {
+        if let Some(mistake) = &self.wrong_database {
+            return vec![format!("downtime not measured: {mistake}")];
+        }
         let mut remarks = Vec::new();
         remarks.extend(self.downtime().map(|downtime| match downtime {
             _ if self.is_partial => {

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::restore::warnings::may_read_secret;
-use super::spec::probe::SqlSpec;
+use super::spec::probe::{ProbeSpec, SqlSpec};
 use super::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use super::sql_endpoint::SqlEndpoint;
 use super::target;
@@ -80,6 +80,29 @@ pub(crate) fn secrets(object: &Object, inventory: &Inventory) -> BTreeSet<String
     let endpoints =
         logins.flat_map(|sql| SqlEndpoint::resolve(sql, spec.database.as_ref(), namespace));
     endpoints.map(|endpoint| endpoint.login.secret).collect()
+}
+
+/// Describes the safety probes if they all measure other databases than the experiment's target.
+pub(crate) fn wrong_database(
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    inventory: &Inventory,
+) -> Option<String> {
+    let target = inventory.group(target::find(spec, namespace, inventory).ok()?);
+    target.database.as_ref()?;
+    let describe = |probe: &ProbeSpec| {
+        let backends = inventory.backends_of_url(&probe.sql.as_ref()?.host, namespace)?;
+        let other = inventory.group(inventory.pod(*backends.first()?).group);
+        // The units of one resource, such as its shards, have its name.
+        let is_other = other.database.is_some()
+            && (&other.namespace, &other.name) != (&target.namespace, &target.name)
+            && !backends.iter().any(|pod| target.members.contains(pod));
+        is_other.then(|| format!("the probe {} measures {other}, and not {target}", probe.name))
+    };
+    let probes = spec.safety.probes.iter();
+    let clients =
+        probes.filter(|probe| probe.sql.is_some() || probe.http.is_some() || probe.tcp.is_some());
+    clients.map(describe).collect::<Option<Vec<_>>>()?.into_iter().next()
 }
 
 /// Warns of each Secret of an experiment's SQL probes that RBAC does not let firebreak read.

@@ -203,7 +203,7 @@ fn init_leaves_out_single_databases_whatever_they_are_doing() {
         on_world("init suite", &objects, &healthy, &json!([]))
     };
     let idle = draft(json!({}));
-    assert_has(&idle, 0, &["namespaces: [shop]", "except: [", "shop/dev]", "- name: replica-loss"]);
+    assert_has(&idle, 0, &["namespaces: [shop]", "except: [\"shop/dev\"]", "- name: replica-loss"]);
     assert_eq!(draft(json!({"status": {"phase": "Applying configuration"}})).out, idle.out);
 }
 
@@ -258,6 +258,30 @@ fn old_timeline_stops_only_a_step_that_cannot_ask_the_standbys() {
         1,
         &["StandbysTooFew", "run CHECKPOINT"],
     );
+}
+
+#[test]
+fn check_warns_of_a_probe_that_cannot_measure_the_objective() {
+    let service = |name: &str| {
+        json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": format!("{name}-rw"), "namespace": "shop"},
+            "spec": {"selector": {"cnpg.io/cluster": name, "cnpg.io/instanceRole": "primary"}}})
+    };
+    let warnings = |host: &str, max_failed_percent: Option<u8>| {
+        let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
+            "metadata": {"name": "crash", "namespace": "shop"},
+            "spec": {"hypothesis": "it holds", "database": {"kind": "Cluster", "name": "orders"},
+                "native": {"podDelete": {}}, "targets": "Primary", "objectives": {"maxDowntime": "1m"},
+                "safety": {"probes": [{"name": "writes", "maxFailedPercent": max_failed_percent, "sql": {"host": host}}]}}});
+        let others = vec![service("orders"), service("dev"), experiment];
+        let objects = [cnpg("orders", 3, &json!({})), cnpg("dev", 1, &json!({})), others].concat();
+        let policy = json!({"limits": {"minHealthy": 1}});
+        let checked = on_world("check world.json", &objects, &policy, &json!([]));
+        ["measures Cluster shop/dev, and not Cluster shop/orders", "maxFailedPercent: 100"]
+            .map(|warning| checked.out.contains(warning))
+    };
+    assert_eq!(warnings("orders-rw.shop", Some(100)), [false, false]);
+    assert_eq!(warnings("dev-rw.shop.svc", Some(100)), [true, false]);
+    assert_eq!(warnings("orders-rw.shop", None), [false, true]);
 }
 
 #[test]

@@ -99,6 +99,16 @@ impl Scheduler {
             expected: expected_effect(loaded),
             max_lag: loaded.run.plan.max_lag,
         });
-        ClientView { objectives: loaded.stored.client_fields().objectives, ..view }
+        let view = ClientView { objectives: loaded.stored.client_fields().objectives, ..view };
+        let inventory = self.views.view((self.now)()).inventory;
+        match logins::wrong_database(&loaded.spec, &loaded.run.namespace, &inventory) {
+            None => view,
+            wrong_database => ClientView {
+                wrong_database,
+                objectives: view.objectives,
+                breach: view.breach,
+                ..ClientView::default()
+            },
+        }
     }
 }

@@ -37,9 +37,14 @@ impl Scheduler {
         // With pod evidence, the fault was detected when its pods were seen to be hit.
         let by_pods = loaded.run.plan.evidence == InjectionEvidence::Pods;
         let pods_hit_at = step.status.injected_at.filter(|_| by_pods).map(|it| it.0);
+        // A failure after a lasting fault was reverted did not show that fault.
+        let reverted_at = step.status.revert.as_ref().and_then(|revert| revert.reverted_at);
+        let failed =
+            failed.filter(|failed| by_pods || reverted_at.is_none_or(|end| *failed <= end.0));
         let detected = failed.into_iter().chain(pods_hit_at).min();
-        let traffic = self.prober.traffic(uid);
-        let drop = self.prober.throughput_drop(uid);
+        let is_of_target = clients.wrong_database.is_none();
+        let traffic = if is_of_target { self.prober.traffic(uid) } else { ProbeTraffic::default() };
+        let drop = self.prober.throughput_drop(uid).filter(|_| is_of_target);
         let mut metrics = resilience_metrics(&step.status, &traffic, detected, drop);
         if let Some(measured) = &clients.measured {
             // A new primary counts from the first write that it accepts.

@@ -130,6 +130,7 @@ impl Scheduler {
         if let Some(message) = self.unsanctioned_reason(&loaded).await? {
             return Ok(self.requeue_at(self.close_as_invalid(&stored, &message).await?));
         }
+        loaded.run.spec.abort |= self.has_lost_its_experiment(&loaded).await?;
         if blocks_namespace_deletion(&stored, &view.inventory, (self.now)()) {
             return Ok(self.requeue_at(self.close_with_namespace(&stored).await?));
         }

@@ -58,6 +58,20 @@ impl Scheduler {
         let message = || format!("spec.frozen does not match {KIND} {name:?}; create a new run");
         Ok((!same).then(message))
     }
+
+    /// Whether the experiment of a run in pre-flight has been deleted. The garbage collector ends only
+    /// the runs that it owns, and not those that a user has started.
+    pub(super) async fn has_lost_its_experiment(
+        &self,
+        loaded: &LoadedRun,
+    ) -> Result<bool, ApiError> {
+        let run = &loaded.run;
+        if run.status.phase != RunPhase::Preflight || run.deleting || run.spec.abort {
+            return Ok(false);
+        }
+        let experiment = firebreak_ref(KIND, &run.namespace, &run.spec.experiment);
+        Ok(self.client.get(&experiment).await?.is_none_or(|found| found.is_terminating()))
+    }
 }
 
 /// Returns the patch that freezes the current spec of the experiment in a run.

@@ -73,9 +73,11 @@ pub(super) fn watch_recovery(transition: &mut Transition<'_>) {
     {
         return;
     }
+    // This also withdraws the breach that was noted while there was no primary.
+    let by_roles = time_without_primary(transition);
     let no_primary = match transition.clients.longest_write_outage {
         Some(_) => write_outage(transition),
-        None => time_without_primary(transition),
+        None => by_roles,
     };
     let probe = transition.clients.breach.clone();
     let breach = no_primary
@@ -158,7 +160,9 @@ pub(super) fn unmet_objective(
             Some((RunOutcome::Inconclusive, "ProbeStarved", message))
         }
         None if is_unmeasured && clients.objectives != ObjectivesSpec::default() => {
-            let message = "the objectives were not measured throughout; run again".to_owned();
+            let remedy =
+                if clients.wrong_database.is_some() { "correct the probe" } else { "run again" };
+            let message = format!("the objectives were not measured throughout; {remedy}");
             Some((RunOutcome::Inconclusive, "ObservationGap", message))
         }
         None => None,
@@ -196,6 +200,18 @@ mod tests {
         advance_with(&run, &observed(Observation::Seen(true)), clients, NOW).status
     }
 
+    #[test]
+    fn probe_of_another_database_meets_no_objective() {
+        let status = conclude(ClientView {
+            measured: None,
+            wrong_database: Some("the probe writes measures another".to_owned()),
+            ..with_downtime(0.0, &json!({"maxDowntime": "5s"}))
+        });
+        assert_eq!(status.outcome, Some(RunOutcome::Inconclusive));
+        let message = status.message.unwrap();
+        assert!(message.contains("correct the probe") && message.contains("downtime not measured"));
+    }
+
     fn with_downtime(downtime_seconds: f64, objectives: &Value) -> ClientView {
         ClientView {
             objectives: serde_json::from_value(objectives.clone()).unwrap(),
@@ -218,6 +234,13 @@ mod tests {
             (brief(), Passed, "Recovered", Some(100)),
             (with_downtime(245.0, &json!({})), Passed, "Recovered", Some(75)),
             (with_downtime(245.0, &minute), Failed, "DowntimeExceeded", Some(50)),
+            (
+                with_downtime(2.0, &json!({"minAvailability": 99})),
+                Failed,
+                "AvailabilityMissed",
+                Some(50),
+            ),
+            (with_downtime(0.0, &json!({"maxLatency": "1s"})), Failed, "LatencyExceeded", Some(50)),
             (starved, Inconclusive, "ProbeStarved", None),
             (ClientView { is_partial: true, ..brief() }, Inconclusive, "ObservationGap", None),
             (

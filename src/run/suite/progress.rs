@@ -220,6 +220,14 @@ impl Planner<'_> {
         row.set(ProofState::Due, self.last_cause(&row.namespace, &row.steps[index]));
         let last_run = last_tried.map(|time| time.0).max(self.observed.last_runs.get(&id).copied());
         let rested = last_run.map(|time| after(time, experiment.timetable.minimum_interval));
+        if let Some(until) = rested.filter(|until| *until > self.now && row.reason.is_none()) {
+            let message = if until == Timestamp::MAX {
+                "another run on it is open".to_owned()
+            } else {
+                format!("it rests until {until:.0}, for the minimumInterval after its last run")
+            };
+            row.set(ProofState::Due, Some(("TooSoon".to_owned(), message)));
+        }
         let not_before =
             rested.max(row.steps[index].retry_at.map(|time| time.0)).unwrap_or(self.now);
         Some(Candidate { step: index, not_before, experiment })

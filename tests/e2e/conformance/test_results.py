@@ -136,6 +136,30 @@ def test_slow_failover_fails(estate: Estate, results: Results) -> None:
 
 
 @pytest.mark.usefixtures("failovers_allowed")
+def test_probe_of_another_database_is_inconclusive(estate: Estate, results: Results) -> None:
+    probe = WRITES | {"sql": {"mode": "WriteThenRead", "host": f"pg-eu-rw.{NAMESPACE}", "caSecret": "pg-eu-ca"}}
+    spec = crash("plain", safety={"probes": [probe]}, objectives={"maxDowntime": "5s"})
+    with estate.clients("plain"):
+        status = estate.finish(estate.begin("wrong-database", spec))
+        writes = estate.writes("plain", "newConnections")
+    downtime = client.downtime(writes, writes[0].time, writes[-1].time)
+    results.add("Control: probe of another database", f"{outcome(status)}; {status['message']}", f"down {downtime:.1f} s")
+    assert downtime > 5
+    assert outcome(status) == "Inconclusive (ObservationGap)"
+    assert "downtimeSeconds" not in status["metrics"]
+
+
+@pytest.mark.usefixtures("failovers_allowed")
+def test_run_is_skipped_when_its_experiment_is_deleted(estate: Estate, results: Results) -> None:
+    run = estate.begin("withdrawn", crash("plain", preflight={"stableFor": "30s"}))
+    estate.reach(run, "phase", "Preflight")
+    estate.kubectl("delete", "sanctionedexperiment", "withdrawn")
+    status = estate.finish(run)
+    results.add("Experiment deleted in pre-flight", outcome(status), "no fault was requested")
+    assert (outcome(status), status.get("askedAt")) == ("Skipped (UserAbort)", None)
+
+
+@pytest.mark.usefixtures("failovers_allowed")
 def test_partition_that_cuts_nothing_is_inconclusive(estate: Estate, results: Results) -> None:
     spec = crash("plain", native={"partition": {"duration": "1m"}}, targets="Replicas")
     estate.settle("plain")
