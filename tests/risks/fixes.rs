@@ -244,7 +244,11 @@ fn every_fix_ends_its_finding_and_brings_none_as_severe() {
         assert_eq!(cluster.reconcile(rng), Ok(()), "{finding}");
         assert_eq!(finding["restartsMembers"], cluster.rule().is_some(), "{finding}");
         for after in cluster.findings() {
-            let is_new = before.iter().all(|other| other["reason"] != after["reason"]);
+            // A loss that took all members took their quorum too, and is reported only as the former.
+            let worse = after["reason"].as_str().unwrap().replace("TakesQuorum", "TakesAllMembers");
+            let is_new = before
+                .iter()
+                .all(|other| other["reason"] != after["reason"] && other["reason"] != worse);
             assert!(after["reason"] != finding["reason"], "not fixed: {finding}");
             assert!(!is_new || severity(&after) > severity(finding), "{finding}\nbrings {after}");
         }
