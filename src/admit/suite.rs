@@ -12,7 +12,7 @@ use super::{Context, Gap, Occasion, Ruling, experiment};
 use crate::backup::truncate_warning;
 use crate::calendar::duration::format_duration;
 use crate::fault::Permission;
-use crate::inventory::{Group, Inventory, LastBackup};
+use crate::inventory::{Group, Inventory};
 use crate::judge::{ImpactSummary, Verdict};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
@@ -58,7 +58,7 @@ impl StepJudge<'_> {
                     .group(id)
                     .database
                     .iter()
-                    .any(|database| database.backup == LastBackup::Never)
+                    .any(|database| database.has_nothing_to_restore())
             };
             if compiled.spec.restore().is_some_and(|restore| restore.job.is_none())
                 && target::find(&compiled.spec, &compiled.namespace, inventory)

@@ -11,8 +11,10 @@ use super::policies::{ReadOptions, WorldPolicies, is_policy_kind};
 use super::policy_files::{PolicyFiles, valid_profiles};
 use super::team;
 use crate::inventory::{ClusterCache, Inventory, Origin, PROFILE, RESTORE_TEST};
+use crate::k8s::stored_runs::StoredRun;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
+use crate::run::restore::diagnosis::failure_record;
 use crate::terminal::sanitize::print_diagnostic;
 
 pub use crate::compat::cli_paths::cli_inputs_cluster::*;
@@ -266,13 +268,25 @@ pub fn inventory(manifest_set: &ManifestSet, origin: Origin) -> Inventory {
     inventory_with_profiles(manifest_set, origin, &[])
 }
 
+/// Returns what the server records about a drill that found a backup unusable. Earlier releases recorded nothing.
+fn restore_test_of_failed_drill(object: &Object) -> Option<Object> {
+    let run = object.is(GROUP, "ExperimentRun").then(|| StoredRun::read(object.clone()))?.ok()?;
+    let reference = object.reference();
+    let record = serde_json::json!({"apiVersion": reference.api_version(), "kind": RESTORE_TEST,
+        "metadata": {"name": reference.name, "namespace": reference.namespace},
+        "spec": failure_record(&reference.name, &run.status)?});
+    Object::new(record).ok()
+}
+
 fn inventory_with_profiles(
     manifest_set: &ManifestSet,
     origin: Origin,
     profiles: &[Object],
 ) -> Inventory {
     let objects = manifest_set.manifests.iter().map(|it| &it.object);
+    let failed_drills = objects.clone().filter_map(restore_test_of_failed_drill);
     let objects = objects.filter(|it| is_cluster_state(it)).chain(profiles).cloned();
+    let objects = objects.chain(failed_drills);
     match origin {
         Origin::Manifests => Inventory::from_objects(&objects.collect::<Vec<_>>(), origin),
         Origin::Recorded => {

@@ -20,7 +20,8 @@ use crate::selector::LabelSelector;
 
 pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventory {
     let (mut pods, nodes) = pods_and_nodes(world);
-    let groups = groups(world, &mut pods);
+    let mut groups = groups(world, &mut pods);
+    super::restore_test::discard_failed_backups(world, &mut groups);
     let profiles = world.store.profiles.values();
     let resources = Resources {
         namespaces: namespaces(world, &pods),

@@ -84,7 +84,7 @@ pub use object_version::ObjectVersion;
 pub use pod::{Owner, Pod, PodFacts, is_dropped_annotation};
 pub use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
-pub(crate) use recovery::{LogArchive, Recovery};
+pub(crate) use recovery::{LogArchive, Recovery, Unusable};
 pub use restore_test::DatabaseIdentity;
 pub(crate) use restore_test::{
     PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, UNCHECKED_ANNOTATION,

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::LastBackup;
+use super::{Database, LastBackup};
 
 /// The facts that point-in-time recovery depends on.
 #[derive(Debug, Clone, PartialEq)]
@@ -10,6 +10,19 @@ pub(crate) struct Recovery {
     /// Completion time of the oldest backup on record that the log can be replayed on.
     pub(crate) earliest: Option<Timestamp>,
     pub(crate) log: LogArchive,
+    /// Why the latest backup on record does not count.
+    pub(crate) unusable: Option<Unusable>,
+    /// Whether only its operator has taken backups, and no schedule will take another.
+    pub(crate) is_unscheduled: bool,
+    /// Whether another tool may back it up, as its unknown backup explains.
+    pub(crate) may_be_dumped: bool,
+}
+
+/// Evidence against a backup that its operator records as a success.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Unusable {
+    pub(crate) cause: String,
+    pub(crate) remedy: &'static str,
 }
 
 /// State of the archive of a database's WAL, binary log or oplog.
@@ -48,7 +61,7 @@ impl Recovery {
         } else {
             log
         };
-        Self { earliest, log }
+        Self { earliest, log, ..Self::unreported() }
     }
 
     /// Returns the facts of a database whose log archive nothing reports on.
@@ -56,6 +69,9 @@ impl Recovery {
         Self {
             earliest: None,
             log: LogArchive::unknown("nothing in the cluster reports on its log archive"),
+            unusable: None,
+            is_unscheduled: false,
+            may_be_dumped: false,
         }
     }
 
@@ -77,5 +93,22 @@ impl Recovery {
             | LogArchive::Unknown(_)
             | LogArchive::Working => None,
         }
+    }
+}
+
+impl Database {
+    /// Discards its backups, so that they satisfy no limit.
+    pub(super) fn discard_backups(&mut self, unusable: Unusable) {
+        self.backup = LastBackup::Never;
+        if self.recovery.log != LogArchive::Off {
+            self.recovery.log = LogArchive::broken(&unusable.cause);
+            self.point_in_time = Some(false);
+        }
+        self.recovery.unusable = Some(unusable);
+    }
+
+    /// Whether there is no backup that a restore drill could try.
+    pub(crate) fn has_nothing_to_restore(&self) -> bool {
+        self.backup == LastBackup::Never && self.recovery.unusable.is_none()
     }
 }

@@ -1,13 +1,14 @@
-//! Restore drills that passed, and the identity of the database that each belongs to.
+//! Restore drills that passed or found a backup unusable, and the identity of the database that each belongs to.
 
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
+use serde_json::Value;
 
 use super::kinds;
 use super::lenient::{count, text, timestamp};
 use super::world::{World, namespace};
-use super::{Group, Inventory};
+use super::{Group, Inventory, LastBackup, Unusable};
 use crate::object::Object;
 
 /// Kind of the object that records a restore drill.
@@ -79,6 +80,39 @@ pub(super) fn passed_drills(world: &World<'_>) -> PassedDrills {
         });
     }
     found
+}
+
+/// Discards the backups on which a drill has failed, unless there is a newer one or a later drill has passed.
+pub(super) fn discard_failed_backups(world: &World<'_>, groups: &mut [Group]) {
+    for group in groups {
+        let Some(identity) = group.identity() else {
+            continue;
+        };
+        let records: Vec<&Value> = world
+            .in_namespace(kinds::RESTORE_TEST, &group.namespace)
+            .map(|record| &record.value()["spec"])
+            .filter(|spec| text(spec, "/database/uid") == identity.uid)
+            .collect();
+        let passed = records.iter().filter_map(|spec| timestamp(spec, "/restoredAt")).max();
+        let failed = records
+            .iter()
+            .filter_map(|spec| Some((timestamp(spec, "/failure/startedAt")?, &spec["failure"])))
+            .filter(|(started, _)| Some(*started) > passed)
+            .max_by_key(|(started, _)| *started);
+        if let Some((started, failure)) = failed
+            && let Some(database) = &mut group.database
+            && matches!(database.backup, LastBackup::At(finished) if finished <= started)
+        {
+            database.discard_backups(Unusable {
+                cause: format!(
+                    "the drill {} found that {}",
+                    text(failure, "/run"),
+                    text(failure, "/message")
+                ),
+                remedy: "take a new backup, and run the restore drill again",
+            });
+        }
+    }
 }
 
 impl Inventory {

@@ -306,6 +306,7 @@ fn redact(object: &Object, value: &mut Value) {
 /// Returns a copy of an object without the fields that no reader uses.
 pub(super) fn strip_unused(object: &Object) -> Object {
     let mut value = object.value().clone();
+    database::note_dumped_hosts(object, &mut value);
     if fault::is_workload(object) && !fault::may_be_live(object) {
         redact(object, &mut value);
     }

@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::database::VolumeCopies;
+use super::database::{ArchiveWriters, VolumeCopies};
 use super::foreign::Claim;
 use super::kinds::Kind;
 use super::pod::PodFacts;
@@ -25,6 +25,7 @@ pub(super) struct World<'a> {
     /// Lookups of kinds that cannot be listed.
     pub(super) unlistable_lookups: UnlistableLookups<'a>,
     volume_copies: OnceCell<VolumeCopies>,
+    archive_writers: OnceCell<ArchiveWriters>,
     /// The claims across namespaces that were counted.
     pub(super) claims: RefCell<BTreeSet<Claim>>,
     pub(super) rejected_claims: BTreeSet<Claim>,
@@ -38,6 +39,7 @@ impl<'a> World<'a> {
             unlistable,
             unlistable_lookups: UnlistableLookups::new(unlistable),
             volume_copies: OnceCell::new(),
+            archive_writers: OnceCell::new(),
             claims: RefCell::default(),
             rejected_claims: BTreeSet::new(),
         }
@@ -45,6 +47,14 @@ impl<'a> World<'a> {
 
     pub(super) fn volume_copies(&self) -> &VolumeCopies {
         self.volume_copies.get_or_init(|| VolumeCopies::of(self.store))
+    }
+
+    pub(super) fn archive_writers(&self) -> &ArchiveWriters {
+        self.archive_writers.get_or_init(|| {
+            // One Cluster's ObjectStore says nothing about the backups of the Cluster that asks first.
+            let world = World::new(self.store, self.origin, self.unlistable);
+            ArchiveWriters::of(&world)
+        })
     }
 
     /// Returns all objects of a kind, sorted by namespace and name.

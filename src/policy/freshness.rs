@@ -9,7 +9,7 @@ use super::ReasonCode;
 use super::spec::limits::BackupRule;
 use super::spec::values::DurationString;
 use crate::calendar::format_duration;
-use crate::inventory::{Database, Group, Inventory, LastBackup, LogArchive, PassedDrill};
+use crate::inventory::{Database, Group, Inventory, LastBackup, LogArchive, PassedDrill, Unusable};
 
 /// Age at which a daily backup is overdue, where no policy sets a limit.
 pub(crate) const DEFAULT_BACKUP_MAX_AGE: Duration = Duration::from_hours(26);
@@ -102,6 +102,16 @@ impl<'a> Freshness<'a> {
         let DurationString(limit) = rule.max_age?;
         let group = self.group;
         let permitted = format_duration(limit);
+        if let Some(Unusable { cause, remedy }) = &self.database.recovery.unusable {
+            return Some(BackupProblem {
+                reason: ReasonCode::BackupStale,
+                limit: "database.backup.maxAge",
+                measured: "none".to_owned(),
+                permitted,
+                message: format!("the latest backup of {group} does not count: {cause}"),
+                remedy,
+            });
+        }
         let (measured, message) = match (&self.database.backup, self.last_backup()) {
             (_, Some((_, age))) if age <= limit => return None,
             (_, Some((_, age))) => {

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::finding::{Findings, Proof};
 use super::{Domain, Limits, Reason, Subject};
 use crate::calendar::format_duration;
-use crate::inventory::{LastBackup, LogArchive, PodId};
+use crate::inventory::{LastBackup, LogArchive, PodId, Unusable};
 use crate::operators::values_at;
 use crate::policy::spec::limits::BackupRule;
 use crate::policy::spec::values::DurationString;
@@ -23,7 +23,13 @@ pub(super) fn check(subject: &Subject<'_>, limits: Limits, findings: &mut Findin
     };
 
     let stores = stores(subject);
-    check_age(subject, freshness, limits, !stores.is_empty(), findings);
+    if let Some(Unusable { cause, remedy }) = &subject.database.recovery.unusable {
+        let evidence = format!("its latest backup does not count: {cause}");
+        findings.add(Reason::BackupStale, evidence).proof(Proof::Restore).fix(*remedy);
+    } else {
+        check_age(subject, freshness, limits, !stores.is_empty(), findings);
+    }
+    check_schedule(subject, !stores.is_empty(), findings);
     if freshness.last_backup().is_some() {
         if let LogArchive::Broken(cause) = &subject.database.recovery.log {
             let evidence = format!("its log archive does not work: {cause}");
@@ -48,6 +54,26 @@ pub(super) fn check(subject: &Subject<'_>, limits: Limits, findings: &mut Findin
     check_stores(subject, &stores, findings);
 }
 
+fn check_schedule(subject: &Subject<'_>, has_store: bool, findings: &mut Findings) {
+    let database = subject.database;
+    let is_missing_in_manifests = subject.is_assumed
+        && has_store
+        && database.backup_schedules.is_empty()
+        && !database.recovery.may_be_dumped;
+    if (is_missing_in_manifests || database.recovery.is_unscheduled) && !database.paused {
+        let evidence = if subject.is_assumed {
+            "it has a store and no active backup schedule, not counting BackupDefaults"
+        } else {
+            "it has no active backup schedule"
+        };
+        findings
+            .add(Reason::BackupStale, evidence)
+            .about("schedule")
+            .proof(Proof::Restore)
+            .fix("resume its backup schedule, or add one that uses its store");
+    }
+}
+
 fn check_age(
     subject: &Subject<'_>,
     freshness: Freshness<'_>,
@@ -67,6 +93,7 @@ fn check_age(
     let is_unconfigured = subject.is_assumed
         && !subject.settings().stores.is_empty()
         && !has_store
+        && !database.recovery.may_be_dumped
         && database.backup_schedules.is_empty()
         && freshness.last_backup().is_none();
     if is_unconfigured || database.backup == LastBackup::Never {
@@ -158,11 +185,24 @@ fn holders(subject: &Subject<'_>, store: &Value) -> Option<Vec<PodId>> {
             inventory.find_pod(&group.namespace, &format!("{}-repo-host-0", group.name));
         return Some(repo_host.into_iter().collect());
     }
-    let url = ENDPOINTS.iter().flat_map(|path| values_at(store, path)).find_map(Value::as_str)?;
-    inventory.backends_of_url(url, &group.namespace)
+    inventory.backends_of_url(endpoint(store)?, &group.namespace)
+}
+
+fn endpoint(store: &Value) -> Option<&str> {
+    ENDPOINTS.iter().flat_map(|path| values_at(store, path)).find_map(Value::as_str)
 }
 
 fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut Findings) {
+    let mut endpoints = stores.iter().filter_map(|(_, store)| endpoint(store));
+    if let Some(variable) = endpoints.find(|url| url.contains(['$', '{'])) {
+        return findings
+            .add(
+                Reason::BackupUnknown,
+                format!("the endpoint of its store has a variable: {variable}"),
+            )
+            .about("store")
+            .fix("read the rendered manifests, or the live cluster");
+    }
     let holders: Option<Vec<Vec<PodId>>> =
         stores.iter().map(|(_, store)| holders(subject, store)).collect();
     let (Some(holders), Some((path, _))) = (holders, stores.first()) else {

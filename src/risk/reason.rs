@@ -78,7 +78,7 @@ reasons! {
     NodeSpreadNotEnforced, Medium, "Nothing makes the scheduler keep the members on different nodes.";
     ZoneSpreadNotEnforced, Medium, "Nothing makes the scheduler keep the members in different zones.";
     NoBackup, Critical, "The database has no backup.";
-    BackupStale, High, "The latest backup is too old, or the log archive does not work.";
+    BackupStale, High, "The latest backup is too old or cannot be restored, none is scheduled, or the log archive does not work.";
     BackupNeverRestored, Medium, "No backup has been restored.";
     RestoreNotRecent, Low, "No backup has been restored recently.";
     BackupLostWithDatabase, High, "One node or zone holds all members and every backup store.";

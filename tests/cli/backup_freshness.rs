@@ -43,9 +43,10 @@ fn pod(labels: &Value, ready: &str) -> Value {
 fn percona([api_version, kind, ..]: Operator) -> Value {
     let backup = json!({"enabled": true, "storages": {"s3": {"type": "s3"}},
         "pitr": {"enabled": true, "storageName": "s3", "binlogServer": {}},
-        "schedule": [{"schedule": "0 2 * * *"}]});
+        "schedule": [{"schedule": "0 2 * * *"}],
+        "tasks": [{"schedule": "0 2 * * *", "enabled": true}]});
     let spec = json!({"backup": backup, "replsets": [{"name": "rs0", "size": 1}],
-        "backups": {"pgbackrest": {"repos": [{"name": "repo1"}]}}});
+        "backups": {"pgbackrest": {"repos": [{"name": "repo1", "schedules": {"full": "0 2 * * *"}}]}}});
     let status = json!({"state": "ready", "binlogServer": {"state": "ready"}});
     object(api_version, kind, &spec, &status)
 }
@@ -65,7 +66,7 @@ fn backup(operator: Operator, completed: &str, restorable: Option<&str>) -> Valu
 }
 
 fn crunchy(status: &Value) -> Value {
-    let spec = json!({"backups": {"pgbackrest": {"repos": [{"name": "repo1"}]}}});
+    let spec = json!({"backups": {"pgbackrest": {"repos": [{"name": "repo1", "schedules": {"full": "0 2 * * *"}}]}}});
     let repos = json!({"repos": [{"name": "repo1", "stanzaCreated": true}]});
     let api_version = "postgres-operator.crunchydata.com/v1beta1";
     object(api_version, "PostgresCluster", &spec, &json!({"pgbackrest": with(repos, status)}))

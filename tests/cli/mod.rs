@@ -3,6 +3,7 @@
 mod agreement;
 mod assurance;
 pub(crate) mod authoring;
+mod backup_evidence;
 pub(crate) mod backup_freshness;
 pub(crate) mod backups;
 pub(crate) mod commands;

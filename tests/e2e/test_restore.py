@@ -191,9 +191,14 @@ def test_damaged_backup_fails_the_drill_and_chaos_is_denied_once_the_proof_is_ol
 
     assert outcome(status) == "Failed (RestoreFailed)"
     assert "checksum invalid: 1" in verified
-    assert node.get("restoretests", "--namespace=shop")["items"] == [proof]
+    [record] = node.get("restoretests", "--namespace=shop")["items"]
+    assert "damaged" in record["spec"].pop("failure")["message"]
+    assert record["spec"] == proof["spec"]
     assert denials == firebreak.kill_denials(standby) == {"RestoreTestStale"}
     assert MAX_AGE <= age < MAX_AGE + MAX_DELAY
+    assert outcome(firebreak.start("postgres-restores").close()) == "Passed (Restored)"
+    [record] = node.get("restoretests", "--namespace=shop")["items"]
+    assert "failure" not in record["spec"]
     results.add(
         f"One byte of a backup damaged; `maxRestoreTestAge: {MAX_AGE}s`",
         f"{outcome(status)}; chaos admitted after the good drill, and RestoreTestStale {age:.1f} s after it",

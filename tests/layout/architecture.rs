@@ -212,7 +212,9 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         "json_patch",
         &[
             "src/backup/merge.rs",
+            "src/inventory/database/dumps.rs",
             "src/run/suite/",
+            "src/controller/run/drill.rs",
             "src/controller/run/changes.rs",
             "src/run/restore/fields.rs",
             "src/risk/fix/edits.rs",

@@ -132,8 +132,11 @@ fn each_definition_in_a_repository_is_assessed_at_its_file() {
         ("dev.yaml", &cluster("{instances: 1}")),
         (
             "prod.yaml",
-            &cluster(
-                "{instances: 3, affinity: {podAntiAffinityType: required}, backup: {barmanObjectStore: {}}}",
+            &format!(
+                "{}---\napiVersion: {CNPG}\nkind: ScheduledBackup\nmetadata: {{name: pg}}\nspec: {{cluster: {{name: pg}}, schedule: '@daily'}}\n",
+                cluster(
+                    "{instances: 3, affinity: {podAntiAffinityType: required}, backup: {barmanObjectStore: {}}}",
+                )
             ),
         ),
         ("test.yaml", &cluster("{instances: 3}")),

@@ -128,6 +128,8 @@ impl World {
     fn backup(&mut self, time: &str) {
         let backup = json!({"spec": {"cluster": {"name": "pg"}}, "status": {"phase": "completed", "stoppedAt": time}});
         self.add(CNPG, "Backup", "nightly", backup);
+        let schedule = json!({"spec": {"cluster": {"name": "pg"}, "schedule": "0 0 2 * * *"}});
+        self.add(CNPG, "ScheduledBackup", "schedule", schedule);
     }
 
     /// Applies a merge patch to the first object with this name.

@@ -6,7 +6,7 @@ use anyhow::anyhow;
 use clap::Args;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
-use crate::inventory::{Group, LastBackup};
+use crate::inventory::Group;
 use crate::run::logins::with_real_names;
 use crate::run::restore::warnings::{login, missing_roles};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
@@ -68,7 +68,7 @@ impl DrillArgs {
                 "replace the Job's command: firebreak cannot restore {group} by itself"
             )),
         }
-        if group.database.iter().any(|database| database.backup == LastBackup::Never) {
+        if group.database.iter().any(|database| database.has_nothing_to_restore()) {
             steps.push(format!("take a backup: {group} has none"));
         }
         write_with_steps(out, &text, steps)?;

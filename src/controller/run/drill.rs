@@ -1,7 +1,7 @@
 //! Reconciles a restore drill in the same order as any other run: observe, decide, store the status,
 //! and only then act.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::checks::preflight_checks;
 use super::drill_observe::{restore_test_ref, scratch_of};
@@ -17,6 +17,7 @@ use crate::policy::spec::restore_test::{RestoreTestSpec, TestedDatabase};
 use crate::run::advance::{DrillEffect, advance_drill};
 use crate::run::observed::{Observation, Observed};
 use crate::run::restore::Scratch;
+use crate::run::restore::diagnosis::failure_record;
 use crate::run::restore::warnings::checks_nothing;
 use crate::run::spec::status::RunPhase;
 
@@ -95,28 +96,31 @@ impl Scheduler {
         let (Some(restore), Some(source), Some(revert)) = (restore, source, &status.revert) else {
             return Ok(());
         };
-        let spec = RestoreTestSpec {
-            database: TestedDatabase { name: source.name.clone(), uid: source.uid.clone() },
-            restored_at: revert.requested_at,
-            run: run.name.clone(),
-            restore_seconds: restore.restore_seconds,
-            data_age_seconds: restore.data_age_seconds,
+        let target = restore_test_ref(&run.namespace, source);
+        let patch = if let Some(spec) = failure_record(&run.name, status) {
+            json!({"spec": spec})
+        } else {
+            let spec = RestoreTestSpec {
+                database: TestedDatabase { name: source.name.clone(), uid: source.uid.clone() },
+                restored_at: revert.requested_at,
+                run: run.name.clone(),
+                restore_seconds: restore.restore_seconds,
+                data_age_seconds: restore.data_age_seconds,
+            };
+            let unchecked = checks_nothing(&loaded.spec).then_some("true");
+            let mut patch = json!({"metadata": {"annotations": {UNCHECKED_ANNOTATION: unchecked}}, "spec": spec});
+            // Null removes what an earlier drill found.
+            patch["spec"]["dataAgeSeconds"] = json!(spec.data_age_seconds);
+            patch["spec"]["failure"] = Value::Null;
+            patch
         };
-        let it = restore_test_ref(&run.namespace, source);
-        let unchecked = checks_nothing(&loaded.spec).then_some("true");
-        let annotations = json!({UNCHECKED_ANNOTATION: unchecked});
-        let object = Object::new(json!({"apiVersion": it.api_version(), "kind": it.kind,
-            "metadata": {"name": it.name, "namespace": it.namespace, "ownerReferences": [source],
-                "annotations": unchecked.map(|_| &annotations)},
-            "spec": spec}));
-        let object = object.map_err(|error| ApiError::Unavailable(error.to_string()))?;
+        let mut object = json!({"apiVersion": target.api_version(), "kind": target.kind,
+            "metadata": {"name": target.name, "namespace": target.namespace, "ownerReferences": [source]}});
+        json_patch::merge(&mut object, &patch);
+        let object =
+            Object::new(object).map_err(|error| ApiError::Unavailable(error.to_string()))?;
         match self.client.create(&object, false).await {
-            Err(exists) if exists.is_conflict() => {
-                let mut patch = json!({"metadata": {"annotations": annotations}, "spec": spec});
-                // Null removes the age that an earlier drill measured.
-                patch["spec"]["dataAgeSeconds"] = json!(spec.data_age_seconds);
-                self.client.patch(&it, &patch).await
-            }
+            Err(exists) if exists.is_conflict() => self.client.patch(&target, &patch).await,
             other => other.map(drop),
         }
     }

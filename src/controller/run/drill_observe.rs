@@ -23,7 +23,7 @@ use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::Ending;
 use crate::run::restore::{CLAIM, Kind, Scratch};
 use crate::run::spec::restore::{RestoreMethod, RestoreSource, RestoreSpec};
-use crate::run::spec::status::{CheckOutcome, RunPhase};
+use crate::run::spec::status::{CheckOutcome, RunOutcome, RunPhase};
 use crate::run::sql_endpoint::SqlEndpoint;
 
 const POD: Kind = ("", "v1", "Pod");
@@ -252,6 +252,12 @@ impl Scheduler {
         };
         let it = restore_test_ref(&loaded.run.namespace, source);
         let found = self.client.get(&it).await?;
+        if status.outcome == Some(RunOutcome::Failed) {
+            let name = &loaded.run.name;
+            return Ok(
+                found.is_some_and(|record| record.value()["spec"]["failure"]["run"] == *name)
+            );
+        }
         let at = found.and_then(|it| it.at(&["spec", "restoredAt"])?.as_str()?.parse().ok());
         let valid = revert.requested_at.0.as_second()..=(self.now)().as_second();
         Ok(at.is_some_and(|it: Timestamp| valid.contains(&it.as_second())))

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::Scheduler;
 use super::drill_observe::scratch_of;
-use crate::inventory::{DatabaseIdentity, Inventory, LastBackup};
+use crate::inventory::{DatabaseIdentity, Inventory};
 use crate::k8s::dynamic::{ApiError, named_ref};
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::Object;
@@ -110,7 +110,10 @@ impl Scheduler {
                 name: &group.name,
                 resource: resource.as_ref().map_or(&Value::Null, Object::value),
                 members: group.members.iter().map(|id| inventory.pod(*id)).collect(),
-                never_backed_up: group.database.iter().any(|it| it.backup == LastBackup::Never),
+                never_backed_up: group
+                    .database
+                    .iter()
+                    .any(|database| database.has_nothing_to_restore()),
                 backups: &backups,
                 services: &self.list(SERVICE, scratch, "").await?,
                 network_policies: &self.all_network_policies(scratch.namespace).await?,

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::cnpg_backup::{ARCHIVING, BACKUPS, backup, recovery, schedules, warning};
+use super::cnpg_backup::{ARCHIVING, BACKUPS, backup, check_archive, recovery, schedules, warning};
 use super::cnpg_pods::expand;
 use super::cnpg_replica::Topology;
 use super::cnpg_restore::{HEALTHY, restored};
@@ -94,6 +94,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         profile: None,
         backup_schedules: schedules(evidence),
     };
+    check_archive(evidence, &mut database);
     database.replication.topology = Topology::of(evidence).map(Box::new);
     let outdated = on_old_timeline(evidence);
     database.replication.doubted =

@@ -1,12 +1,14 @@
 //! The archives in which a CloudNativePG Cluster stores its backups and WAL.
 
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 
-use super::cnpg_backup::{IN_TREE, enabled};
+use super::cnpg_backup::{ARCHIVING, IN_TREE, enabled};
 use crate::inventory::kinds::{CNPG, OBJECT_STORE};
-use crate::inventory::lenient::{list, text};
+use crate::inventory::lenient::{condition, list, text};
 use crate::inventory::world::{World, namespace};
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
 
 /// Location of a server's backups and WAL.
 pub(super) struct Archive<'w> {
@@ -73,6 +75,13 @@ impl<'w> Archive<'w> {
         }
     }
 
+    fn key(&self, cluster: &'w Object, world: &World<'w>) -> Option<ArchiveKey> {
+        let [endpoint, path] = self.location(world)?;
+        let is_local_service = !endpoint.is_empty() && !endpoint.contains('.');
+        let scope = if is_local_service { namespace(cluster) } else { "" };
+        Some([scope, endpoint, path, self.server].map(str::to_owned))
+    }
+
     /// Whether another archive may be the same, as far as the Clusters alone show.
     fn may_be(&self, other: &Self) -> bool {
         self.server == other.server
@@ -84,6 +93,40 @@ impl<'w> Archive<'w> {
                     true
                 }
             }
+    }
+}
+
+/// The namespace in which the endpoint resolves, if that matters; the endpoint, path and server name.
+type ArchiveKey = [String; 4];
+
+/// The Clusters that write to each archive. One whose archiving fails writes nothing, as when the
+/// operator has found the archive in use.
+#[derive(Default)]
+pub(in crate::inventory) struct ArchiveWriters(BTreeMap<ArchiveKey, Vec<ObjectRef>>);
+
+impl ArchiveWriters {
+    pub(in crate::inventory) fn of(world: &World<'_>) -> Self {
+        let mut writers = Self::default();
+        for cluster in world.all(CNPG) {
+            if condition(cluster.value(), ARCHIVING) != Some("True") {
+                continue;
+            }
+            for archive in Archive::all_of(cluster) {
+                if let Some(key) = archive.key(cluster, world) {
+                    writers.0.entry(key).or_default().push(cluster.reference().clone());
+                }
+            }
+        }
+        writers
+    }
+
+    /// Returns another Cluster that writes to an archive of this one.
+    pub(super) fn other<'w>(&self, cluster: &'w Object, world: &World<'w>) -> Option<&ObjectRef> {
+        Archive::all_of(cluster)
+            .iter()
+            .filter_map(|archive| self.0.get(&archive.key(cluster, world)?))
+            .flatten()
+            .find(|other| *other != cluster.reference())
     }
 }
 

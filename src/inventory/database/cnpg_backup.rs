@@ -11,7 +11,7 @@ use super::backup::{CompletedOperation, OperationSchema, latest, newest, oldest}
 use super::cnpg_archive::{Archive, Store};
 use crate::inventory::kinds::{CNPG_BACKUP, CNPG_SCHEDULE, OBJECT_STORE};
 use crate::inventory::lenient::{condition, is_set, is_true, list, text, timestamp};
-use crate::inventory::{LastBackup, LogArchive, Recovery};
+use crate::inventory::{Database, LastBackup, LogArchive, Recovery, Unusable};
 use crate::object::Object;
 
 pub(super) const BACKUPS: OperationSchema = OperationSchema {
@@ -24,6 +24,8 @@ pub(super) const BACKUPS: OperationSchema = OperationSchema {
 };
 
 pub(super) const ARCHIVING: &str = "ContinuousArchiving";
+
+const SNAPSHOT: &str = "volumeSnapshot";
 
 /// Pointer to the in-tree object store for backups and WAL, which needs no plugin.
 pub(super) const IN_TREE: &str = "/spec/backup/barmanObjectStore";
@@ -50,6 +52,49 @@ fn has_wal(evidence: &Evidence<'_>) -> bool {
     archives_wal(evidence) || evidence.resource.is_some_and(has_archive) && !skips_wal(evidence)
 }
 
+fn is_archive_failing(evidence: &Evidence<'_>) -> bool {
+    has_wal(evidence) && condition(evidence.value(), ARCHIVING) == Some("False")
+}
+
+/// Overrides the operator's record of a backup whose WAL is not safe in the archive. A volume
+/// snapshot needs none from there.
+pub(super) fn check_archive(evidence: &Evidence<'_>, database: &mut Database) {
+    let (Some(cluster), LastBackup::At(newest)) = (evidence.resource, recorded_backup(evidence))
+    else {
+        return;
+    };
+    let is_snapshot = BACKUPS.succeeded(evidence).any(|backup| {
+        method(backup) == SNAPSHOT && BACKUPS.completed(backup).finished_at == Some(newest)
+    });
+    let other = evidence.world.archive_writers().other(cluster, evidence.world);
+    if let Some(other) = other.filter(|_| has_wal(evidence)) {
+        let cause = format!("{other} writes its WAL to the same archive");
+        if is_snapshot {
+            database.recovery.log = LogArchive::Broken(cause);
+            database.point_in_time = Some(false);
+        } else {
+            let remedy =
+                "give each of the two Clusters a new serverName, and then take a backup of each";
+            database.discard_backups(Unusable { cause, remedy });
+        }
+    } else if is_archive_failing(evidence) && !is_snapshot {
+        database.backup = unarchived();
+        database.recovery.unusable = Some(Unusable {
+            cause: "its WAL archiving fails".to_owned(),
+            remedy: "repair what the Cluster's ContinuousArchiving condition reports",
+        });
+    }
+}
+
+fn unarchived() -> LastBackup {
+    LastBackup::Unknown("the WAL that the backup needs is not known to be archived".to_owned())
+}
+
+fn method(backup: &Object) -> &str {
+    let methods = ["/status/method", "/spec/method"].map(|field| text(backup.value(), field));
+    methods.into_iter().find(|method| !method.is_empty()).unwrap_or_default()
+}
+
 /// Whether a plugin is enabled, which is the default.
 pub(super) fn enabled(plugin: &Value) -> bool {
     plugin.pointer("/enabled") != Some(&Value::Bool(false))
@@ -60,7 +105,7 @@ pub(super) fn enabled(plugin: &Value) -> bool {
 pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery {
     let (usable, former) = completed_backups(evidence);
     let log = match condition(evidence.value(), ARCHIVING) {
-        _ if !archives_wal(evidence) => LogArchive::Off,
+        _ if !archives_wal(evidence) && !is_archive_failing(evidence) => LogArchive::Off,
         _ if *newest == LastBackup::Never && !former.is_empty() => LogArchive::broken(
             "its backups are not in the archive that it uses now; take a new one",
         ),
@@ -69,13 +114,28 @@ pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery
         None => LogArchive::unknown("it has no ContinuousArchiving condition"),
     };
     let first = "/firstRecoverabilityPoint";
-    let reported = reported_times(evidence, first, first, &former).into_iter().min();
+    // An earlier point belongs to an earlier database that used the same archive.
+    let reported = reported_times(evidence, first, first, &former)
+        .into_iter()
+        .filter(|point| Some(*point) >= evidence.created())
+        .min();
     let earliest = reported.or_else(|| oldest(evidence.created(), &usable));
     evidence.recovery(log, newest, earliest)
 }
 
 /// Returns the newest backup. It is usable only together with the WAL written while it was taken.
 pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
+    match recorded_backup(evidence) {
+        LastBackup::At(_)
+            if archives_wal(evidence) && condition(evidence.value(), ARCHIVING) != Some("True") =>
+        {
+            unarchived()
+        }
+        newest @ (LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_)) => newest,
+    }
+}
+
+fn recorded_backup(evidence: &Evidence<'_>) -> LastBackup {
     let (mut backups, former) = completed_backups(evidence);
     if has_wal(evidence) {
         let in_status = "/lastSuccessfulBackup";
@@ -86,16 +146,7 @@ pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
             finished_at: Some(at),
         }));
     }
-    match newest(evidence, &backups, &[]) {
-        LastBackup::At(_)
-            if archives_wal(evidence) && condition(evidence.value(), ARCHIVING) != Some("True") =>
-        {
-            LastBackup::Unknown(
-                "the WAL that the backup needs is not known to be archived".to_owned(),
-            )
-        }
-        newest @ (LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_)) => newest,
-    }
+    newest(evidence, &backups, &[])
 }
 
 /// Returns why a completed Backup does not count, if there is no other.
@@ -122,10 +173,7 @@ fn completed_backups(
     let mut usable = Vec::new();
     let mut former = Vec::new();
     for backup in BACKUPS.succeeded(evidence) {
-        let mut methods =
-            ["/status/method", "/spec/method"].map(|field| text(backup.value(), field)).into_iter();
-        let method = methods.find(|method| !method.is_empty()).unwrap_or_default();
-        let is_usable = method == "volumeSnapshot"
+        let is_usable = method(backup) == SNAPSHOT
             || evidence.resource.is_none()
             || has_wal(evidence) && is_in(&archives, backup, evidence);
         let list = if is_usable { &mut usable } else { &mut former };

@@ -6,6 +6,7 @@ use super::Evidence;
 use super::attest::{LAST_BACKUP, attested, attested_by_resource};
 use super::backup::{CompletedOperation, latest, newest_since, unknown_in_manifests};
 use super::cron_job::{BACKS_UP, BackupCronJobs, ChartSelector, NamedDatabase, namespaced_name};
+use super::dumps::{K8upDumps, dump_job};
 use super::engine::SENTINEL;
 use super::pod_set::{NAME_LABELS, PodSet};
 use super::release::DatabaseRelease;
@@ -15,7 +16,8 @@ use super::volumes::DataVolumes;
 use crate::inventory::TRUSTED_NAMESPACES;
 use crate::inventory::kinds::VOLUME_SNAPSHOT;
 use crate::inventory::world::World;
-use crate::inventory::{Database, LastBackup, Origin};
+use crate::inventory::{Database, LastBackup, Origin, Pod};
+use crate::operators::DatabaseOperator;
 
 /// Backup and restore state of a database without an operator.
 pub(super) struct ExternalBackups<'o> {
@@ -24,6 +26,8 @@ pub(super) struct ExternalBackups<'o> {
     velero: VeleroOperations<'o>,
     /// All successful backups: from CronJobs, Velero, copies of volumes and user annotations.
     backups: Vec<CompletedOperation>,
+    /// Describes something that may back it up.
+    possible_dump: Option<String>,
     created: Option<Timestamp>,
     origin: Origin,
 }
@@ -58,7 +62,11 @@ impl<'o> ExternalBackups<'o> {
         backups.extend(volumes.copied(world));
         backups.extend(cron_jobs.successes());
         backups.extend(velero.successes());
+        let members: Vec<&Pod> = release.members().map(|member| member.pod).collect();
+        let dumps = K8upDumps::of(world, &members);
+        backups.extend(dumps.own);
         Self {
+            possible_dump: dumps.ambiguous.or_else(|| dump_job(world, &named)),
             cron_jobs,
             restore_jobs,
             velero,
@@ -82,7 +90,8 @@ impl<'o> ExternalBackups<'o> {
                 let hint = || format!(
                 "no backup CronJob was found; annotate the CronJob that backs it up with {BACKS_UP}"
             );
-            LastBackup::Unknown(self.velero.without_volume_data().unwrap_or_else(hint))
+            let found = self.velero.without_volume_data().or_else(|| self.possible_dump.clone());
+            LastBackup::Unknown(found.unwrap_or_else(hint))
             }
             Origin::Recorded => LastBackup::Never,
         })
@@ -137,6 +146,18 @@ pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database)
     backups.extend(volumes.copied(world));
     backups.extend(cron_jobs.successes());
     backups.extend(velero.successes());
+    let members: Vec<&Pod> = evidence.members().map(|(_, pod)| pod).collect();
+    let dumps = K8upDumps::of(world, &members);
+    backups.extend(dumps.own);
+    database.backup_schedules.extend(cron_jobs.schedules());
+    database.recovery.is_unscheduled = matches!(database.backup, LastBackup::At(_))
+        && backups.is_empty()
+        && database.backup_schedules.is_empty()
+        && evidence.resource.is_some_and(|resource| {
+            // The others are configured outside their resources.
+            DatabaseOperator::of(&resource.reference().group)
+                .is_some_and(|operator| !operator.settings.stores.is_empty())
+        });
     let since = evidence.created().max(database.restored);
     let is_newer = |at: Timestamp| !matches!(database.backup, LastBackup::At(own) if own >= at);
     if let Some(LastBackup::At(at)) = newest_since(since, &backups, &velero.restores())
@@ -144,8 +165,15 @@ pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database)
         && is_newer(at)
     {
         database.backup = LastBackup::At(at);
+        database.recovery.unusable = None;
     }
-    database.backup_schedules.extend(cron_jobs.schedules());
+    if (database.has_nothing_to_restore() || database.backup == unknown_in_manifests())
+        && cron_jobs.is_empty()
+        && let Some(dump) = dumps.ambiguous.or_else(|| dump_job(world, &named))
+    {
+        database.backup = LastBackup::Unknown(dump);
+        database.recovery.may_be_dumped = true;
+    }
     if database.backed_up_by.is_none() {
         database.backed_up_by = cron_jobs.first().map(namespaced_name);
     }

@@ -67,6 +67,8 @@ mod backup;
 mod restored_copy;
 mod volumes;
 mod velero;
+mod velero_filters;
+mod dumps;
 
 mod explain;
 
@@ -79,8 +81,10 @@ use super::workload;
 use super::world::World;
 use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
 use crate::object::Object;
+pub(super) use cnpg_archive::ArchiveWriters;
 pub(crate) use cnpg_archive::changes_archive;
 pub(super) use container_summary::ContainerSummary;
+pub(super) use dumps::note_dumped_hosts;
 pub(crate) use engine::default_ports;
 pub use engine::engines;
 pub(super) use engine::{SENTINEL, engine_assumptions};

@@ -3,50 +3,42 @@
 use serde_json::Value;
 
 use super::backup::{CompletedOperation, kind_and_name};
+use super::velero_filters::{includes_namespace, includes_volumes, may_include_volumes};
 use super::volumes::DataVolumes;
 use crate::inventory::Pod;
 use crate::inventory::kinds::{VELERO_BACKUP, VELERO_RESTORE};
-use crate::inventory::lenient::{count, is_true, list, text, timestamp};
-use crate::inventory::world::World;
+use crate::inventory::lenient::{count, is_true, text, timestamp};
+use crate::inventory::world::{World, namespace};
 use crate::object::Object;
 
 /// Terminal phases.
 const TERMINAL_PHASES: &[&str] =
     &["Completed", "Deleting", "Failed", "FailedValidation", "PartiallyFailed"];
-/// Phases in which a restore has modified the cluster.
-const RESTORED_PHASES: &[&str] = &["Completed", "PartiallyFailed"];
-/// Pointers to the included and the excluded namespaces.
-const NAMESPACES: [&str; 2] = ["/spec/includedNamespaces", "/spec/excludedNamespaces"];
-/// Resources that must be included for data to be backed up.
-const VOLUMES: [&str; 2] = ["persistentvolumeclaims", "persistentvolumes"];
-/// Include filters, each with the resources that it must list. The exclude filters below must not
-/// list them.
-const INCLUDED: &[(&str, &[&str])] = &[
-    ("/spec/includedResources", &VOLUMES),
-    ("/spec/includedNamespaceScopedResources", &["persistentvolumeclaims"]),
-    ("/spec/includedClusterScopedResources", &["persistentvolumes"]),
-];
-const EXCLUDED: &[&str] = &[
-    "/spec/excludedResources",
-    "/spec/excludedNamespaceScopedResources",
-    "/spec/excludedClusterScopedResources",
-];
-/// Fields that may exclude some volumes, with no way to determine which.
-const SELECTORS: &[&str] =
-    &["/spec/labelSelector", "/spec/orLabelSelectors", "/spec/resourcePolicy"];
+/// Phases in which a backup or restore has done at least a part of its work.
+const FINISHED_PHASES: &[&str] = &["Completed", "PartiallyFailed"];
 const COMPLETED_AT: &str = "/status/completionTimestamp";
 /// Pod annotation that lists the volumes to leave out of file system backups.
 const FILE_COPY_OPT_OUT: &str = "backup.velero.io/backup-volumes-excludes";
 
-/// Velero backups and restores that may affect a namespace. A pattern in a namespace list counts as
-/// a possible match.
+/// How a finished backup holds a database's volumes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Coverage {
+    Incomplete,
+    /// It has enough snapshots for the volumes that it has no copy of.
+    Snapshots,
+    Copies,
+}
+
+/// Velero backups and restores that may affect a database.
 pub(super) struct VeleroOperations<'v> {
-    namespace: String,
+    /// The backups of its namespace.
     backups: Vec<&'v Object>,
-    /// The completed backups that are certain to include the namespace, each with whether it holds
-    /// the database's volumes.
-    completed: Vec<(&'v Object, bool)>,
-    restores: Vec<&'v Object>,
+    /// Those that have finished.
+    finished: Vec<(&'v Object, Coverage)>,
+    /// The restores that may write to volumes in its namespace.
+    inbound: Vec<&'v Object>,
+    /// The restores that have restored its volumes, wherever to.
+    confirmed: Vec<&'v Object>,
 }
 
 impl<'v> VeleroOperations<'v> {
@@ -56,35 +48,59 @@ impl<'v> VeleroOperations<'v> {
         mut members: impl Iterator<Item = &'p Pod>,
     ) -> Self {
         let ns = volumes.namespace.as_str();
-        let touched =
-            |it: &&Object| may_include_namespace(it.value(), ns) || is_mapped_to(it.value(), ns);
         let backups: Vec<&Object> = world
             .all(VELERO_BACKUP)
-            .filter(|backup| may_include_namespace(backup.value(), ns))
+            .filter(|backup| includes_namespace(backup.value(), ns) && !is_synced(backup.value()))
             .collect();
         let opts_out = members.any(|pod| pod.annotations.get(FILE_COPY_OPT_OUT).is_some());
-        let completed = backups
+        let coverage = |backup: &Object| match volumes.missing_from(world, &backup.reference().name)
+        {
+            Some(0) => Coverage::Copies,
+            Some(missing)
+                if phase(backup) == "Completed"
+                    && missing <= snapshots(backup.value(), opts_out) =>
+            {
+                Coverage::Snapshots
+            }
+            Some(_) | None => Coverage::Incomplete,
+        };
+        let finished: Vec<(&Object, Coverage)> = backups
             .iter()
-            .filter(|backup| phase(backup) == "Completed" && !backup.is_terminating())
-            .filter(|backup| includes_namespace(backup.value(), ns))
-            .map(|backup| {
-                let missing = volumes.missing_from(world, &backup.reference().name);
-                let snapshots = snapshots(backup.value(), opts_out);
-                (*backup, missing.is_some_and(|missing| missing <= snapshots))
+            .filter(|backup| FINISHED_PHASES.contains(&phase(backup)) && !backup.is_terminating())
+            .map(|backup| (*backup, coverage(backup)))
+            .collect();
+        let proves = |restore: &&Object| {
+            let mut finished = finished.iter();
+            let source = backup_of(restore, world).map(Object::reference);
+            let is_held = finished.any(|(backup, coverage)| {
+                Some(backup.reference()) == source
+                    && match coverage {
+                        Coverage::Incomplete => false,
+                        Coverage::Snapshots => restores_snapshots(restore.value()),
+                        Coverage::Copies => true,
+                    }
             });
+            is_held
+                && phase(restore) == "Completed"
+                && includes_namespace(restore.value(), ns)
+                && includes_volumes(restore.value())
+        };
         Self {
-            namespace: ns.to_owned(),
-            completed: completed.collect(),
+            inbound: world
+                .all(VELERO_RESTORE)
+                .filter(|restore| writes_to(restore, ns, world))
+                .collect(),
+            confirmed: world.all(VELERO_RESTORE).filter(proves).collect(),
             backups,
-            restores: world.all(VELERO_RESTORE).filter(touched).collect(),
+            finished,
         }
     }
 
     /// Returns the backups that hold the database's volumes.
     pub(super) fn successes(&self) -> Vec<CompletedOperation> {
-        self.completed
+        self.finished
             .iter()
-            .filter(|(_, has_data)| *has_data)
+            .filter(|(_, coverage)| *coverage != Coverage::Incomplete)
             .map(|(backup, _)| CompletedOperation {
                 description: format!("Velero {}", kind_and_name(backup)),
                 finished_at: timestamp(backup.value(), COMPLETED_AT),
@@ -92,50 +108,38 @@ impl<'v> VeleroOperations<'v> {
             .collect()
     }
 
-    /// Describes a backup of the namespace that completed without the database's volumes, as Velero
+    /// Describes a backup of the namespace that finished without the database's volumes, as Velero
     /// does if it skips them.
     pub(super) fn without_volume_data(&self) -> Option<String> {
-        let mut completed = self.completed.iter();
-        let (backup, _) =
-            completed.find(|(backup, has_data)| !has_data && includes_volumes(backup.value()))?;
+        let (backup, _) = self.finished.iter().find(|(backup, coverage)| {
+            *coverage == Coverage::Incomplete && includes_volumes(backup.value())
+        })?;
+        let ending = if phase(backup) == "Completed" {
+            "completed without a volume snapshot or"
+        } else {
+            "partially failed, and has no data upload or"
+        };
         Some(format!(
-            "Velero {} completed without a volume snapshot or a file system backup of each data volume",
+            "Velero {} {ending} a file system backup of each data volume",
             kind_and_name(backup)
         ))
     }
 
-    /// Returns the restores that may write to the namespace, unlike those that map it to another.
-    fn inbound(&self) -> impl Iterator<Item = &'v Object> {
-        let is_mapped_away = |it: &Value| {
-            let target = it["spec"]["namespaceMapping"][&self.namespace].as_str();
-            target.is_some_and(|it| !it.is_empty()) && !is_mapped_to(it, &self.namespace)
-        };
-        let restores = self.restores.iter().copied();
-        restores.filter(move |it| !is_mapped_away(it.value()))
-    }
-
     /// Returns the restores that may have changed the namespace's data.
     pub(super) fn restores(&self) -> Vec<CompletedOperation> {
-        let inbound = self.inbound();
-        let done = inbound.filter(|it| RESTORED_PHASES.contains(&phase(it)));
-        done.map(restore).collect()
+        let done = self.inbound.iter().filter(|object| FINISHED_PHASES.contains(&phase(object)));
+        done.copied().map(restore).collect()
     }
 
-    /// Returns the restores that are certain to have restored the namespace's volumes.
+    /// Returns the restores that are certain to have restored the database's volumes.
     pub(super) fn confirmed_restores(&self) -> Vec<CompletedOperation> {
-        let certain = |it: &&&Object| {
-            includes_namespace(it.value(), &self.namespace)
-                || is_mapped_to(it.value(), &self.namespace)
-        };
-        let restores = self.restores.iter().filter(certain);
-        let completed = restores.filter(|it| is_completed_with_volumes(it));
-        completed.map(|it| restore(it)).collect()
+        self.confirmed.iter().copied().map(restore).collect()
     }
 
     /// Describes a backup or restore that is in progress.
     pub(super) fn running(&self) -> Option<String> {
-        let mut all = self.inbound().chain(self.backups.iter().copied());
-        let running = all.find(|it| !TERMINAL_PHASES.contains(&phase(it)))?;
+        let mut all = self.inbound.iter().chain(&self.backups);
+        let running = all.find(|object| !TERMINAL_PHASES.contains(&phase(object)))?;
         Some(match phase(running) {
             "" => format!("Velero {} has not started", kind_and_name(running)),
             phase => format!("Velero {} is \"{phase}\"", kind_and_name(running)),
@@ -143,8 +147,31 @@ impl<'v> VeleroOperations<'v> {
     }
 }
 
-fn is_completed_with_volumes(object: &Object) -> bool {
-    phase(object) == "Completed" && includes_volumes(object.value())
+/// Whether Velero found a backup in its bucket, where any cluster may have put it. It then creates
+/// the object for a backup that has already completed.
+fn is_synced(backup: &Value) -> bool {
+    timestamp(backup, COMPLETED_AT)
+        .is_some_and(|completed| timestamp(backup, "/metadata/creationTimestamp") > Some(completed))
+}
+
+fn backup_of<'v>(restore: &Object, world: &World<'v>) -> Option<&'v Object> {
+    world.find(VELERO_BACKUP, namespace(restore), text(restore.value(), "/spec/backupName"))
+}
+
+fn restores_snapshots(restore: &Value) -> bool {
+    restore["spec"]["restorePVs"] != false
+}
+
+/// Whether a restore may write to volumes in a namespace. A Backup that is gone may have held anything.
+fn writes_to(restore: &Object, target: &str, world: &World<'_>) -> bool {
+    let mapping = &restore.value()["spec"]["namespaceMapping"];
+    let mapped = mapping.as_object().into_iter().flatten();
+    let sources = mapped.filter(|(_, to)| *to == target).map(|(from, _)| from.as_str());
+    let is_mapped_away = mapping[target].as_str().is_some_and(|to| !to.is_empty());
+    let mut sources = sources.chain((!is_mapped_away).then_some(target));
+    let filters = || std::iter::once(restore).chain(backup_of(restore, world)).map(Object::value);
+    filters().all(may_include_volumes)
+        && sources.any(|source| filters().all(|filter| includes_namespace(filter, source)))
 }
 
 fn restore(object: &Object) -> CompletedOperation {
@@ -170,135 +197,4 @@ fn snapshots(backup: &Value, opts_out: bool) -> usize {
 
 fn phase(object: &Object) -> &str {
     text(object.value(), "/status/phase")
-}
-
-/// Returns the strings in the list at `pointer`.
-fn strings<'v>(object: &'v Value, pointer: &str) -> Vec<&'v str> {
-    list(object, pointer).iter().filter_map(Value::as_str).collect()
-}
-
-/// Whether a backup or restore is certain to include a namespace.
-fn includes_namespace(object: &Value, ns: &str) -> bool {
-    let [included, excluded] = NAMESPACES.map(|pointer| strings(object, pointer));
-    (included.is_empty() || lists_namespace(&included, ns)) && !may_list_namespace(&excluded, ns)
-}
-
-/// Whether a backup or restore may include a namespace.
-fn may_include_namespace(object: &Value, ns: &str) -> bool {
-    let [included, excluded] = NAMESPACES.map(|pointer| strings(object, pointer));
-    (included.is_empty() || may_list_namespace(&included, ns)) && !lists_namespace(&excluded, ns)
-}
-
-/// Whether a list contains a namespace or `*`.
-fn lists_namespace(list: &[&str], ns: &str) -> bool {
-    list.iter().any(|it| *it == ns || *it == "*")
-}
-
-/// Whether a list contains a namespace, or a pattern that may match it.
-fn may_list_namespace(list: &[&str], ns: &str) -> bool {
-    list.iter().any(|it| *it == ns || it.contains('*'))
-}
-
-/// Whether a restore's `namespaceMapping` targets a namespace.
-fn is_mapped_to(restore: &Value, ns: &str) -> bool {
-    let mapping = restore.pointer("/spec/namespaceMapping");
-    let mapping = mapping.and_then(Value::as_object).into_iter().flatten();
-    mapping.into_iter().any(|(_, to)| to.as_str() == Some(ns))
-}
-
-/// Whether the spec of a backup or restore has no filter that may leave out volumes.
-fn includes_volumes(backup: &Value) -> bool {
-    let included = INCLUDED.iter().all(|(pointer, required)| {
-        let listed = strings(backup, pointer);
-        let all = listed.is_empty() || listed.contains(&"*");
-        all || required.iter().all(|it| listed.contains(it))
-    });
-    let excluded = EXCLUDED.iter().flat_map(|pointer| strings(backup, pointer));
-    let mut excluded = excluded.filter(|it| *it == "*" || *it == "pods" || VOLUMES.contains(it));
-    let selected = SELECTORS.iter().any(|pointer| has_selector(backup, pointer));
-    included && excluded.next().is_none() && !selected
-}
-
-fn has_selector(backup: &Value, pointer: &str) -> bool {
-    match backup.pointer(pointer) {
-        None | Some(Value::Null) => false,
-        Some(Value::Object(selector)) => !selector.is_empty(),
-        Some(Value::Array(selectors)) => !selectors.is_empty(),
-        Some(Value::Bool(_) | Value::Number(_) | Value::String(_)) => true,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-    use crate::inventory::{Inventory, Origin};
-
-    #[test]
-    fn only_completed_restore_counts_as_tested() {
-        let set = json!({
-            "apiVersion": "apps/v1", "kind": "StatefulSet",
-            "metadata": {"name": "etcd", "namespace": "db"},
-            "spec": {"template": {"metadata": {"labels": {"app": "etcd"}}},
-                "volumeClaimTemplates": [{"metadata": {"name": "data"}}]}
-        });
-        let proves = |spec: &Value, phase: &str| {
-            let restore = json!({
-                "apiVersion": "velero.io/v1", "kind": "Restore",
-                "metadata": {"name": "r", "namespace": "velero"}, "spec": spec,
-                "status": {"phase": phase, "completionTimestamp": "2026-11-24T08:00:00Z"}
-            });
-            let objects = [set.clone(), restore].map(|it| Object::new(it).unwrap());
-            let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-            let databases = inventory.groups().filter_map(|(_, it)| it.database.as_ref());
-            databases.filter_map(|it| it.restored).count() == 1
-        };
-        let same_namespace = json!({"includedNamespaces": ["db"]});
-        assert!(proves(&same_namespace, "Completed"));
-        assert!(!proves(&same_namespace, "PartiallyFailed"));
-        let secrets = json!({"includedNamespaces": ["db"], "includedResources": ["secrets"]});
-        assert!(!proves(&secrets, "Completed"));
-        assert!(!proves(&json!({"includedNamespaces": ["d*"]}), "Completed"));
-    }
-
-    #[test]
-    fn namespace_pattern_is_a_possible_but_not_certain_match() {
-        let rows = [
-            (json!({}), true, true),
-            (json!({"includedNamespaces": ["*"]}), true, true),
-            (json!({"includedNamespaces": ["a", "db"]}), true, true),
-            (json!({"includedNamespaces": ["a"]}), false, false),
-            (json!({"includedNamespaces": ["d*"]}), false, true),
-            (json!({"excludedNamespaces": ["d*"]}), false, true),
-            (json!({"includedNamespaces": ["db"], "excludedNamespaces": ["db"]}), false, false),
-            (json!({"excludedNamespaces": ["a"]}), true, true),
-        ];
-        for (spec, certain, possible) in rows {
-            let object = json!({"spec": spec});
-            let found = (includes_namespace(&object, "db"), may_include_namespace(&object, "db"));
-            assert_eq!(found, (certain, possible), "{spec}");
-        }
-    }
-
-    #[test]
-    fn volumes_are_included_unless_a_filter_may_exclude_them() {
-        let rows = [
-            (json!({}), true),
-            (json!({"includedResources": ["*"]}), true),
-            (json!({"includedResources": ["persistentvolumeclaims", "persistentvolumes"]}), true),
-            (json!({"includedResources": ["pods"]}), false),
-            (json!({"includedNamespaceScopedResources": ["configmaps"]}), false),
-            (json!({"excludedResources": ["secrets"]}), true),
-            (json!({"excludedResources": ["persistentvolumes"]}), false),
-            (json!({"labelSelector": {"matchLabels": {"app": "web"}}}), false),
-            (json!({"labelSelector": {}}), true),
-            (json!({"labelSelector": "app=web"}), false),
-            (json!({"orLabelSelectors": [{}]}), false),
-            (json!({"resourcePolicy": {"name": "skip"}}), false),
-        ];
-        for (spec, expected) in rows {
-            assert_eq!(includes_volumes(&json!({"spec": spec})), expected, "{spec}");
-        }
-    }
 }

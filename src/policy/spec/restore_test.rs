@@ -1,6 +1,9 @@
 //! The RestoreTest custom resource. The inventory parses it; these types define its schema.
 
-use kube::CustomResource;
+use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{
+    CustomResourceColumnDefinition, CustomResourceDefinition, JSONSchemaProps,
+};
+use kube::{CustomResource, CustomResourceExt as _};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +19,7 @@ use super::values::Rfc3339Time;
     namespaced,
     category = "firebreak",
     derive = "PartialEq",
-    doc = "The last restore drill that passed for one database in this namespace. Written only by firebreak.",
+    doc = "The last restore drill that passed for one database in this namespace, and a later one that found its backup unusable. Written only by firebreak.",
     printcolumn = r#"{"name": "Database", "type": "string", "jsonPath": ".spec.database.name"}"#,
     printcolumn = r#"{"name": "Restored", "type": "date", "jsonPath": ".spec.restoredAt"}"#,
     printcolumn = r#"{"name": "Seconds", "type": "integer", "jsonPath": ".spec.restoreSeconds"}"#,
@@ -46,4 +49,44 @@ pub struct TestedDatabase {
     /// UID of the operator's custom resource, or else of the workload. The test does not count for
     /// a database that was recreated, and so has another UID.
     pub uid: String,
+}
+
+/// Returns the CRD with `spec.failure`, which the released struct lacks. A database whose drills
+/// have only failed has no other field but `spec.database`.
+pub(crate) fn crd() -> CustomResourceDefinition {
+    let property = |kind: &str, description: &str| JSONSchemaProps {
+        type_: Some(kind.to_owned()),
+        description: Some(description.to_owned()),
+        ..JSONSchemaProps::default()
+    };
+    let fields = [
+        ("startedAt", "Time at which the restore started. Backups until then do not count."),
+        ("run", "Name of the ExperimentRun, which may since have been deleted."),
+        ("message", "What is wrong with the backup."),
+    ];
+    let fields = fields.map(|(name, meaning)| (name.to_owned(), property("string", meaning)));
+    let failure = JSONSchemaProps {
+        properties: Some(fields.into()),
+        ..property(
+            "object",
+            "A drill that found the latest backup damaged or incomplete. One that passes removes it.",
+        )
+    };
+    let mut crd = RestoreTest::crd();
+    for version in &mut crd.spec.versions {
+        let root = version.schema.as_mut().and_then(|schema| schema.open_api_v3_schema.as_mut());
+        if let Some(spec) = root.and_then(|root| root.properties.as_mut()?.get_mut("spec")) {
+            spec.required = Some(vec!["database".to_owned()]);
+            spec.properties.get_or_insert_default().insert("failure".to_owned(), failure.clone());
+        }
+        version.additional_printer_columns.get_or_insert_default().push(
+            CustomResourceColumnDefinition {
+                name: "Failed".to_owned(),
+                type_: "date".to_owned(),
+                json_path: ".spec.failure.startedAt".to_owned(),
+                ..CustomResourceColumnDefinition::default()
+            },
+        );
+    }
+    crd
 }

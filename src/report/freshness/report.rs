@@ -165,8 +165,9 @@ fn recovery_window(freshness: Freshness<'_>) -> RecoveryWindow {
 fn problems(freshness: Freshness<'_>, rule: BackupRule) -> Vec<Problem> {
     let is_unknown = |it: &BackupProblem| it.reason == ReasonCode::BackupUnknown;
     let database = freshness.database;
-    let is_in_use =
-        database.recovery.log != LogArchive::Off && database.backup != LastBackup::Never;
+    let is_in_use = database.recovery.log != LogArchive::Off
+        && database.backup != LastBackup::Never
+        && database.recovery.unusable.is_none();
     let counts = |it: &BackupProblem| rule.require_point_in_time || is_in_use && !is_unknown(it);
     let all = [
         freshness.check_age(rule),
@@ -174,7 +175,15 @@ fn problems(freshness: Freshness<'_>, rule: BackupRule) -> Vec<Problem> {
         freshness.check_restore_test(rule),
     ];
     let all = all.into_iter().flatten();
-    all.filter(|it| rule.on_unknown != OnUnknown::Allow || !is_unknown(it))
-        .map(|it| Problem { reason: it.reason.name(), message: it.message })
-        .collect()
+    let mut problems: Vec<Problem> = all
+        .filter(|problem| rule.on_unknown != OnUnknown::Allow || !is_unknown(problem))
+        .map(|problem| Problem { reason: problem.reason.name(), message: problem.message })
+        .collect();
+    if problems.is_empty() && database.recovery.is_unscheduled && !database.paused {
+        problems.push(Problem {
+            reason: ReasonCode::BackupStale.name(),
+            message: format!("{} has no active backup schedule", freshness.group),
+        });
+    }
+    problems
 }

@@ -17,6 +17,7 @@ use crate::run::observed::{Check, Observation, Observed};
 use crate::run::restore::Manifests;
 use crate::run::restore::Scratch;
 use crate::run::restore::checks::{Answer, seconds};
+use crate::run::restore::diagnosis::failure_record;
 use crate::run::restore::network::{ISOLATION_CHECK, Isolation};
 use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::{self, Ending};
@@ -313,14 +314,16 @@ impl Drill<'_> {
         transition.next.revert = Some(revert);
     }
 
-    /// Records a drill that passed, and closes the run.
+    /// Records a drill that passed or found the backup unusable, and closes the run.
     fn close(&mut self) {
         let transition = &mut self.transition;
         let status = &transition.run.status;
         closing::report_failure(transition);
         let has_source = status.restore.as_ref().is_some_and(|it| it.source.is_some());
         let is_recorded = self.observed.value().is_some_and(|it| it.recorded);
-        if status.outcome != Some(RunOutcome::Passed) || !has_source || is_recorded {
+        let is_evidence = status.outcome == Some(RunOutcome::Passed)
+            || failure_record(&transition.run.name, status).is_some();
+        if !is_evidence || !has_source || is_recorded {
             transition.enter(RunPhase::Closed, "closed");
         } else if transition.elapsed() > transition.plan.stuck_after {
             let message = "failed to write the RestoreTest; check that its CRD is installed";

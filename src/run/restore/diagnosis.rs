@@ -1,7 +1,10 @@
 //! Finds the cause of a failed restore in the log of its container. A log can hold row data, so
 //! none of its text is quoted, except the name of a WAL segment.
 
+use serde_json::{Value, json};
+
 use super::reason::{Ending, NO_BACKUP, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED};
+use crate::run::spec::status::{ExperimentRunStatus, RunOutcome};
 
 /// A cause, and the messages with which PostgreSQL, Barman, pgBackRest and XtraBackup report it.
 struct Cause {
@@ -64,6 +67,21 @@ const CAUSES: [Cause; 4] = [
 
 const RESTORED_SEGMENT: &str = "restored log file ";
 const SEGMENT_NAME_LEN: usize = 24;
+
+/// Returns the spec of a RestoreTest for a run that has found the latest backup unusable. Only a
+/// diagnosis shows that: a restore also fails for lack of memory, or for a mistake in its script.
+pub(crate) fn failure_record(run: &str, status: &ExperimentRunStatus) -> Option<Value> {
+    let restore = status.restore.as_ref().filter(|restore| restore.point_in_time.is_none())?;
+    let source = restore.source.as_ref()?;
+    let message = status.message.as_deref()?;
+    let cause = CAUSES.iter().find(|cause| {
+        status.reason.as_deref() == Some(cause.reason) && message.contains(cause.message)
+    })?;
+    (status.outcome == Some(RunOutcome::Failed)).then(|| {
+        json!({"database": {"name": source.name, "uid": source.uid},
+            "failure": {"startedAt": restore.started_at, "run": run, "message": cause.message}})
+    })
+}
 
 /// Returns the ending of a drill whose restore failed with this log, if the log shows why.
 pub(crate) fn diagnose(log: &str) -> Option<Ending> {

@@ -37,7 +37,7 @@ pub fn crds() -> Vec<CustomResourceDefinition> {
     all.push(policy::tidied(ExperimentRun::crd()));
     all.push(policy::tidied(EmergencyStop::crd()));
     all.push(policy::tidied(policy::spec::profile::DatabaseProfile::crd()));
-    all.push(policy::tidied(policy::spec::restore_test::RestoreTest::crd()));
+    all.push(policy::tidied(policy::spec::restore_test::crd()));
     all.push(policy::tidied(history::HistoryPage::crd()));
     all.push(policy::tidied(notification::NotificationRoute::crd()));
     all.push(policy::tidied(suite::ExperimentSuite::crd()));

@@ -26,12 +26,15 @@ spec:
     - jsonPath: .spec.run
       name: Run
       type: string
+    - jsonPath: .spec.failure.startedAt
+      name: Failed
+      type: date
     name: v1alpha1
     schema:
       openAPIV3Schema:
         description: >-
-          The last restore drill that passed for one database in this namespace. Written
-          only by firebreak.
+          The last restore drill that passed for one database in this namespace, and a
+          later one that found its backup unusable. Written only by firebreak.
         properties:
           spec:
             description: The last restore drill that passed for one database. Only firebreak writes it.
@@ -55,6 +58,21 @@ spec:
                 - name
                 - uid
                 type: object
+              failure:
+                description: >-
+                  A drill that found the latest backup damaged or incomplete. One that passes
+                  removes it.
+                properties:
+                  message:
+                    description: What is wrong with the backup.
+                    type: string
+                  run:
+                    description: Name of the ExperimentRun, which may since have been deleted.
+                    type: string
+                  startedAt:
+                    description: Time at which the restore started. Backups until then do not count.
+                    type: string
+                type: object
               restoreSeconds:
                 description: Duration of the restore, in seconds.
                 minimum: 0.0
@@ -69,8 +87,6 @@ spec:
                 type: string
             required:
             - database
-            - restoredAt
-            - run
             type: object
         required:
         - spec

@@ -23,9 +23,9 @@ STEPS: list[Step] = [
     steps.role_is_unbound,
     *CRUNCHY_ONLY,
     steps.point_in_time_is_after_the_last_commit,
+    steps.backups_agree_with_the_archive,
     steps.backup_is_damaged,
     steps.wal_is_missing,
-    steps.backups_agree_with_the_archive,
     steps.namespace_is_deleted,
 ]
 CASES = [(step, each) for step in STEPS for each in OPERATORS if step not in CRUNCHY_ONLY or each.name == "crunchy"]

@@ -1,0 +1,212 @@
+//! Dumps of a database: those that K8up takes, and jobs that only seem to take one.
+
+use serde_json::{Value, json};
+
+use super::backup::{CompletedOperation, kind_and_name};
+use super::cron_job::{BACKS_UP, NamedDatabase};
+use crate::inventory::kinds::{CRON_JOB, K8UP_SNAPSHOT};
+use crate::inventory::lenient::{list, timestamp};
+use crate::inventory::world::{World, namespace};
+use crate::inventory::{Origin, Pod, PodFacts};
+use crate::object::Object;
+
+const DUMP_PROGRAMS: [&str; 8] = [
+    "mariadb-dump",
+    "mongodump",
+    "mydumper",
+    "mysqldump",
+    "mysqlpump",
+    "pg_basebackup",
+    "pg_dump",
+    "pg_dumpall",
+];
+
+/// Annotation of a stored CronJob, with the hosts that it seems to dump. Its commands are not stored.
+const DUMPED_HOSTS: &str = "firebreak.dev/dumped-hosts";
+
+/// What operators and charts append to the name of a database for its Services.
+const SERVICE_SUFFIXES: [&str; 12] = [
+    "",
+    "-haproxy",
+    "-headless",
+    "-primary",
+    "-proxysql",
+    "-r",
+    "-repl",
+    "-replicas",
+    "-ro",
+    "-rs0",
+    "-rw",
+    "-secondary",
+];
+
+/// K8up's snapshots of what a member's backup command printed.
+pub(super) struct K8upDumps {
+    pub(super) own: Option<CompletedOperation>,
+    /// Describes a snapshot that another pod may have written.
+    pub(super) ambiguous: Option<String>,
+}
+
+impl K8upDumps {
+    pub(super) fn of(world: &World<'_>, members: &[&Pod]) -> Self {
+        let mut dumps = Self { own: None, ambiguous: None };
+        for member in members {
+            let Some(path) = k8up_path(member) else {
+                continue;
+            };
+            let newest = world
+                .in_namespace(K8UP_SNAPSHOT, &member.namespace)
+                .filter(|snapshot| !snapshot.is_terminating())
+                .filter(|snapshot| list(snapshot.value(), "/spec/paths").contains(&json!(path)))
+                .filter_map(|snapshot| timestamp(snapshot.value(), "/spec/date"))
+                .max();
+            let other = world.pods_in(&member.namespace).find(|pod| {
+                k8up_path(pod).as_ref() == Some(&path)
+                    && members.iter().all(|member| member.name != pod.name)
+            });
+            match (newest, other) {
+                (Some(_), Some(other)) => {
+                    dumps.ambiguous = Some(format!(
+                        "K8up stores its dump and that of the pod {} as {path}; give them different values of k8up.io/file-extension",
+                        other.name
+                    ));
+                }
+                (Some(_), None) if newest > dumps.own.as_ref().and_then(|own| own.finished_at) => {
+                    let description = format!("K8up's dump {path}");
+                    dumps.own = Some(CompletedOperation { description, finished_at: newest });
+                }
+                (None, _) | (Some(_), None) => {}
+            }
+        }
+        dumps
+    }
+}
+
+/// Returns the path under which K8up stores the output of a pod's backup command, if it has one.
+fn k8up_path(pod: &PodFacts) -> Option<String> {
+    pod.annotations.get("k8up.io/backupcommand")?;
+    let container = pod.annotations.get("k8up.io/backupcommand-container");
+    let container = container.or_else(|| Some(pod.containers.first()?.as_str()))?;
+    let extension = pod.annotations.get("k8up.io/file-extension").unwrap_or_default();
+    Some(format!("/{}-{container}{extension}", pod.namespace))
+}
+
+/// Describes a job in the database's namespace that seems to dump it.
+pub(super) fn dump_job(world: &World<'_>, database: &NamedDatabase<'_>) -> Option<String> {
+    let is_own = |host: &str| {
+        let mut suffixes = database.names.iter().filter_map(|name| host.strip_prefix(name));
+        suffixes.any(|suffix| SERVICE_SUFFIXES.contains(&suffix))
+    };
+    let cron_job = world.in_namespace(CRON_JOB, database.namespace).find(|cron_job| {
+        cron_job.annotation(DUMPED_HOSTS).is_some_and(|hosts| hosts.split(',').any(is_own))
+    });
+    // In a cluster, the release has created its CronJob.
+    let release = || {
+        world
+            .store
+            .all("helm.toolkit.fluxcd.io", "HelmRelease")
+            .map(AsRef::as_ref)
+            .filter(|release| {
+                world.origin == Origin::Manifests && namespace(release) == database.namespace
+            })
+            .find(|release| {
+                dumped_hosts(&release.value()["spec"]["values"]).into_iter().any(is_own)
+            })
+    };
+    let job = kind_and_name(cron_job.or_else(release)?);
+    let name = database.names.first()?;
+    Some(format!(
+        "{job} seems to dump it; if it does, give the CronJob the annotation {BACKS_UP}: {}/{name}",
+        database.namespace
+    ))
+}
+
+/// Notes in the stored copy of a CronJob which hosts it seems to dump.
+pub(in crate::inventory) fn note_dumped_hosts(object: &Object, stored: &mut Value) {
+    if !object.is(CRON_JOB.group(), CRON_JOB.name()) {
+        return;
+    }
+    let hosts = dumped_hosts(&object.value()["spec"]["jobTemplate"]);
+    if !hosts.is_empty() {
+        let note = json!({"metadata": {"annotations": {DUMPED_HOSTS: hosts.join(",")}}});
+        json_patch::merge(stored, &note);
+    }
+}
+
+/// Returns the first label of each host that is named beside a dump program: after `-h`, `--host`
+/// or a variable such as `PGHOST`, or in a URL.
+fn dumped_hosts(job: &Value) -> Vec<&str> {
+    let mut words = Vec::new();
+    collect_words(job, &mut words);
+    let is_dump =
+        |word: &&str| word.rsplit('/').next().is_some_and(|name| DUMP_PROGRAMS.contains(&name));
+    if !words.iter().any(is_dump) {
+        return Vec::new();
+    }
+    let after_option = words.windows(2).filter_map(|pair| match *pair {
+        [option, host] if ["-h", "--host"].contains(&option) || option.ends_with("HOST") => {
+            Some(host)
+        }
+        _ => None,
+    });
+    let in_url = words.iter().filter_map(|word| {
+        let (_, rest) = word.split_once("://")?;
+        // Only after the credentials, so that no part of a password is taken for the host.
+        rest.rsplit_once('@').map(|(_, host)| host)
+    });
+    after_option
+        .chain(in_url)
+        .filter_map(|address| address.split(['.', ':', '/']).next())
+        .filter(|host| {
+            !host.is_empty()
+                && host.chars().all(|letter| {
+                    letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-'
+                })
+        })
+        .collect()
+}
+
+/// Collects the words of all strings, in order. Of the keys, only variables that name a host count.
+fn collect_words<'v>(value: &'v Value, words: &mut Vec<&'v str>) {
+    match value {
+        Value::String(text) => words.extend(
+            text.split(|letter: char| letter.is_whitespace() || "=\"'\\;|(".contains(letter))
+                .filter(|word| !word.is_empty()),
+        ),
+        Value::Array(entries) => entries.iter().for_each(|entry| collect_words(entry, words)),
+        Value::Object(fields) => {
+            for (key, field) in fields {
+                if key.ends_with("HOST") {
+                    words.push(key);
+                }
+                collect_words(field, words);
+            }
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hosts_are_found_only_beside_a_dump_program() {
+        let script = |text: &str| json!({"command": ["sh", "-c", text]});
+        for (job, expected) in [
+            (script("pg_dump -h orders-ro.shop.svc -U app | gzip"), vec!["orders-ro"]),
+            (script("/usr/bin/mysqldump --host=\"ledger\" -phunter2"), vec!["ledger"]),
+            (script("mongodump --uri mongodb://app:hunter2@docs-rs0:27017/x"), vec!["docs-rs0"]),
+            (script("pg_dump -h $DATABASE"), vec![]),
+            (script("psql -h orders-rw"), vec![]),
+            (json!({"args": ["pg_dumpall"], "env": {"PGHOST": "orders-r"}}), vec!["orders-r"]),
+            (json!({"args": ["pg_dumpall"], "env": [{"name": "PGHOST", "value": "a"}]}), vec!["a"]),
+            (
+                json!({"args": ["pg_dumpall"], "env": [{"name": "PGHOST"}, {"name": "PGPASSWORD", "value": "hunter2"}]}),
+                vec![],
+            ),
+        ] {
+            assert_eq!(dumped_hosts(&job), expected, "{job}");
+        }
+    }
+}
