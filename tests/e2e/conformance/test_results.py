@@ -143,7 +143,9 @@ def test_probe_of_another_database_is_inconclusive(estate: Estate, results: Resu
         status = estate.finish(estate.begin("wrong-database", spec))
         writes = estate.writes("plain", "newConnections")
     downtime = client.downtime(writes, writes[0].time, writes[-1].time)
-    results.add("Control: probe of another database", f"{outcome(status)}; {status['message']}", f"down {downtime:.1f} s")
+    results.add(
+        "Control: probe of another database", f"{outcome(status)}; {status['message']}", f"down {downtime:.1f} s"
+    )
     assert downtime > 5
     assert outcome(status) == "Inconclusive (ObservationGap)"
     assert "downtimeSeconds" not in status["metrics"]
@@ -215,7 +217,9 @@ def test_library(experiment: Object, estate: Estate, results: Results) -> None:
     for container in fault.get("template", {}).get("spec", {}).get("containers", []):
         container["image"] = estate.get("pod", "pg-eu-1")["spec"]["containers"][0]["image"]
         # The lock must hold up the independent clients too.
-        container["args"] = [script.replace("firebreak_probe", "firebreak_probe, client_writes") for script in container["args"]]
+        container["args"] = [
+            script.replace("firebreak_probe", "firebreak_probe, client_writes") for script in container["args"]
+        ]
         duration, password = container["env"]
         duration["value"], password["valueFrom"]["secretKeyRef"]["name"] = "30", "app"
     if memory := fault.get("stressors", {}).get("memory"):
