@@ -308,7 +308,7 @@ mod tests {
         observed.assert_finds(Check::Runs, Status::Warning, "all namespaces");
         observed.assert_finds(Check::Probes, Status::Problem, "cannot get secrets shop/app");
         set(&mut observed, Purpose::Probes, true);
-        observed.assert_finds(Check::Probes, Status::Ok, "may read");
+        observed.assert_finds(Check::Probes, Status::Ok, "lets firebreak read");
     }
 
     #[test]

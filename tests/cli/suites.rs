@@ -179,6 +179,10 @@ fn cnpg(name: &str, instances: usize, change: &Value) -> Vec<Value> {
 
 /// Runs a command at noon on a world of these objects, with a suite of these steps in `suite.json`.
 fn on_world(command: &str, objects: &[Value], policy: &Value, steps: &Value) -> CommandOutput {
+    with_input(command, objects, policy, &suite(&json!({"steps": steps})))
+}
+
+fn with_input(command: &str, objects: &[Value], policy: &Value, input: &str) -> CommandOutput {
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "ours"}, "spec": policy});
     let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
     let world = json!({"apiVersion": "v1", "kind": "List", "items": ([objects, &[policy, namespace]].concat())});
@@ -188,11 +192,8 @@ fn on_world(command: &str, objects: &[Value], policy: &Value, steps: &Value) -> 
         _ => " --now=2026-10-01T12:00:00Z",
     };
     let command = format!("{command} --world=world.json{noon}");
-    TempDir::with(&[
-        ("world.json", &world.to_string()),
-        ("suite.json", &suite(&json!({"steps": steps}))),
-    ])
-    .run(&command.split(' ').collect::<Vec<_>>())
+    TempDir::with(&[("world.json", &world.to_string()), ("suite.json", input)])
+        .run(&command.split(' ').collect::<Vec<_>>())
 }
 
 #[test]
@@ -272,10 +273,10 @@ fn check_warns_of_a_probe_that_cannot_measure_the_objective() {
             "spec": {"hypothesis": "it holds", "database": {"kind": "Cluster", "name": "orders"},
                 "native": {"podDelete": {}}, "targets": "Primary", "objectives": {"maxDowntime": "1m"},
                 "safety": {"probes": [{"name": "writes", "maxFailedPercent": max_failed_percent, "sql": {"host": host}}]}}});
-        let others = vec![service("orders"), service("dev"), experiment];
+        let others = vec![service("orders"), service("dev")];
         let objects = [cnpg("orders", 3, &json!({})), cnpg("dev", 1, &json!({})), others].concat();
         let policy = json!({"limits": {"minHealthy": 1}});
-        let checked = on_world("check world.json", &objects, &policy, &json!([]));
+        let checked = with_input("check suite.json", &objects, &policy, &experiment.to_string());
         ["measures Cluster shop/dev, and not Cluster shop/orders", "maxFailedPercent: 100"]
             .map(|warning| checked.out.contains(warning))
     };

@@ -137,7 +137,8 @@ fn each_definition_in_a_repository_is_assessed_at_its_file() {
                 cluster(
                     "{instances: 3, affinity: {podAntiAffinityType: required}, backup: {barmanObjectStore: {}}}",
                 )
-            ),
+            )
+            .replace("metadata: {", "metadata: {namespace: prod, "),
         ),
         ("test.yaml", &cluster("{instances: 3}")),
     ]);

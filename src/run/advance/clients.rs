@@ -240,7 +240,7 @@ mod tests {
                 "AvailabilityMissed",
                 Some(50),
             ),
-            (with_downtime(0.0, &json!({"maxLatency": "1s"})), Failed, "LatencyExceeded", Some(50)),
+            (with_downtime(2.0, &json!({"maxLatency": "1s"})), Failed, "LatencyExceeded", Some(50)),
             (starved, Inconclusive, "ProbeStarved", None),
             (ClientView { is_partial: true, ..brief() }, Inconclusive, "ObservationGap", None),
             (

@@ -1,6 +1,7 @@
 """CloudNativePG clusters in the library's namespace, each with independent clients, and runs on them."""
 
 import json
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -84,6 +85,20 @@ class Estate(Sandbox):
             return is_healthy and self.streaming(name) == INSTANCES - 1
 
         until(f"{name} to be healthy", is_settled, timeout=900, interval=3)
+
+    def refresh(self, name: str) -> None:
+        """Follows firebreak's advice for an operator that reports an old timeline."""
+        self.settle(name)
+        self.sql(name, "CHECKPOINT")
+        for member in self.get(CLUSTERS, name)["status"]["instanceNames"]:
+            self.kubectl("exec", member, "--container=postgres", "--", "psql", "--command=CHECKPOINT")
+        self.kubectl("annotate", CLUSTERS, name, "--overwrite", f"refreshed={time.time()}")
+
+        def is_current() -> bool:
+            states = self.get(CLUSTERS, name)["status"]["instancesReportedState"].values()
+            return len({state["timeLineID"] for state in states}) == 1
+
+        until(f"one timeline in the status of {name}", is_current, timeout=30)
 
     @contextmanager
     def clients(self, name: str, service: str = "rw") -> Iterator[None]:

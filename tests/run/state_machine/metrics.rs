@@ -210,7 +210,7 @@ fn every_outcome_and_reason_has_a_scenario() {
     let drills: String = drills.map(|it| source(it).text).collect();
     missing.retain(|it| !drills.contains(&format!("{}\"", it[1])));
     // So do the results of clients, which the public state machine does not receive.
-    let clients = source("src/run/advance/clients.rs").text;
-    missing.retain(|end| !clients.contains(&format!("{}, \"{}", end[0], end[1])));
+    let clients = source("src/run/advance/clients.rs").text.replace(char::is_whitespace, "");
+    missing.retain(|end| !clients.contains(&format!("{},\"{}", end[0], end[1])));
     assert!(missing.is_empty(), "no scenario ends with {missing:?}");
 }
