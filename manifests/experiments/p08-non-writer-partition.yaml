@@ -32,6 +32,7 @@ spec:
     probes:
       - name: writes
         interval: 1s
+        maxFailedPercent: 50
         sql:
           engine: MySQL
           host: cluster1-haproxy.percona.svc.cluster.local

@@ -30,6 +30,8 @@ const CAUSES: [Cause; 4] = [
         signs: &[
             "does not match expected checksum",
             "zlib threw error",
+            "lz4 error: [",
+            "zst error: [",
             "unexpected eof in compressed data",
             "unable to open missing file",
             "while decompressing data",
