@@ -246,7 +246,7 @@ pub(crate) fn suite_whose_runs_are_skipped_is_overdue_and_says_so(cluster: &Test
         create(cluster, &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute", "metadata": {"name": "team"},
             "spec": {"format": "Slack", "url": {"key": "url"}, "events": ["ScheduleStopped"]}}));
         create_databases(cluster, "shop", 0..1);
-        // No backup exists, so each run is skipped at once. The default rest after a run is the whole period.
+        // No backup exists, so each run is skipped after its pre-flight. The default rest after a run is the whole period.
         let skipped = json!({"backup": {"maxAge": "1h"}, "minimumInterval": null});
         create(cluster, &suite(&json!({"every": "10m"}), &skipped));
 
