@@ -44,6 +44,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=='Ready')].status
       name: Ready
       type: string
+    - jsonPath: .status.conditions[?(@.type=='PrerequisitesMet')].reason
+      name: Prerequisites
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -156,7 +159,8 @@ spec:
                 default: Never
                 description: |-
                   Whether backups are also added when an existing database without backups is updated.
-                  Defaults to `Never`: they are only added on creation.
+                  Defaults to `Never`: only databases that are created after these defaults get them, on
+                  creation or, if that fails, with a later update.
                 enum:
                 - Never
                 - Inject
@@ -230,8 +234,9 @@ spec:
                 properties:
                   deleteData:
                     description: |-
-                      Whether the data of a backup is deleted from the bucket when the backup exceeds the
-                      retention count. Requires permission to delete objects in the bucket. Defaults to true.
+                      For Percona's MySQL and MongoDB operators: whether the data of a backup is deleted from the
+                      bucket with its Backup object, be it by retention, by hand or with the namespace. Defaults
+                      to false, so the bucket needs a lifecycle rule.
                     type: boolean
                   epoch:
                     description: |-
@@ -302,8 +307,9 @@ spec:
             properties:
               conditions:
                 description: |-
-                  `Ready` reports whether the defaults can be used. `StorageReachable` reports whether a test
-                  object could be written to the storage and deleted.
+                  `Ready` reports whether the defaults are valid. `PrerequisitesMet` lists everything that
+                  keeps them from adding backups. `StorageReachable` reports whether a test object could be
+                  written to the storage and deleted.
                 items:
                   description: One aspect of the current state of a resource.
                   properties:
@@ -9380,6 +9386,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - list
@@ -10471,6 +10478,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - get
@@ -11003,6 +11011,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - list
@@ -13247,6 +13256,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - list
@@ -15281,6 +15291,119 @@ webhooks:
     name: spec-changed-or-opting-out
   matchPolicy: Equivalent
   name: update.database.firebreak.dev
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values:
+      - kube-node-lease
+      - kube-system
+      - firebreak
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresqls
+    scope: Namespaced
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs
+    scope: Namespaced
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - innodbclusters
+    scope: Namespaced
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconapgclusters
+    scope: Namespaced
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresclusters
+    scope: Namespaced
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    scope: Namespaced
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermysqls
+    scope: Namespaced
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermongodbs
+    scope: Namespaced
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaxtradbclusters
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))"
+    name: not-a-database-operator
+  - expression: "!has(object.metadata.deletionTimestamp)"
+    name: not-being-deleted
+  - expression: "!(has(object.metadata.annotations) && 'firebreak.dev/backup-defaults' in object.metadata.annotations && object.metadata.annotations['firebreak.dev/backup-defaults'] == 'ignore')"
+    name: does-not-ask-to-be-left-alone
+  - expression: "!((has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec) && !(has(oldObject.metadata.annotations) && 'firebreak.dev/backup-injected' in oldObject.metadata.annotations)"
+    name: unchanged-and-not-injected
+  matchPolicy: Equivalent
+  name: retry.backups.firebreak.dev
   namespaceSelector:
     matchExpressions:
     - key: kubernetes.io/metadata.name

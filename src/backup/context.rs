@@ -22,6 +22,9 @@ pub enum SecretState {
 /// storage and deleted.
 pub const STORAGE_REACHABLE: &str = "StorageReachable";
 
+/// Condition type of BackupDefaults that lists what keeps them from adding backups.
+pub(crate) const PREREQUISITES_MET: &str = "PrerequisitesMet";
+
 /// Lookup of the cluster objects that injection depends on.
 pub trait ClusterLookup {
     /// Returns a Namespace, or `None` if it is unknown.

@@ -7,6 +7,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use jiff::Timestamp;
+use serde_json::{Map, Value};
+
 use super::dialect::{self, Dialect};
 use super::spec::BackupDefaultsSpec;
 use super::validate::validate_spec;
@@ -41,6 +44,7 @@ pub struct CompiledDefaults {
     pub generation: i64,
     /// Spec of the object.
     pub spec: BackupDefaultsSpec,
+    created: Option<Timestamp>,
     namespaces: LabelSelector,
     kinds: Vec<KindSelector>,
 }
@@ -180,6 +184,10 @@ pub(super) fn opts_out(object: &Object) -> bool {
     object.annotation(OPT_OUT) == Some("ignore")
 }
 
+fn creation_time(object: &Object) -> Option<Timestamp> {
+    object.at(&["metadata", "creationTimestamp"])?.as_str()?.parse().ok()
+}
+
 fn labels(object: &Object) -> BTreeMap<String, String> {
     let labels = object.root().get("metadata").get("labels").string_map();
     labels.ok().flatten().unwrap_or_default()
@@ -222,10 +230,36 @@ impl CompiledDefaults {
         Ok(Self {
             name: object.reference().name.clone(),
             generation: object.generation().unwrap_or(0),
+            created: creation_time(object),
             namespaces,
             kinds,
             spec,
         })
+    }
+
+    /// Whether these defaults existed when a database was created, so that it should have got
+    /// their backups.
+    pub(crate) fn precede(&self, database: &Object) -> bool {
+        self.created.is_some_and(|created| creation_time(database) >= Some(created))
+    }
+
+    /// Whether these defaults single out a namespace, by its name or its labels.
+    pub(crate) fn names_namespace(&self, namespace: &Object) -> bool {
+        !self.namespaces.requirements.is_empty()
+            && !opts_out(namespace)
+            && self.namespaces.matches(&labels(namespace))
+    }
+
+    /// Returns the API group and kind of each database that `appliesTo` lists by name.
+    pub(crate) fn named_kinds(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let dialects = self.kinds.iter().filter_map(|kinds| kinds.dialect());
+        dialects.map(|dialect| (dialect.group, dialect.kind))
+    }
+
+    /// Returns the `overrides` for a kind.
+    pub(super) fn overrides_for(&self, dialect: &Dialect) -> Option<&Map<String, Value>> {
+        let found = self.spec.overrides.iter().find(|(kind, _)| dialect.is_named(kind));
+        found.map(|(_, fields)| fields)
     }
 
     /// Returns operator-specific caveats about these defaults, one sentence each.

@@ -7,6 +7,7 @@
 //! If a required fact is unknown, nothing is added: a database without backups is reported, but one
 //! that its operator rejects is lost.
 
+mod archive;
 mod cadence;
 mod validate;
 mod defaults;
@@ -16,6 +17,7 @@ mod preserve;
 mod context;
 mod merge;
 mod ownership;
+mod pending;
 mod record;
 mod stamp;
 mod skip;
@@ -23,6 +25,7 @@ mod schema;
 pub mod spec;
 
 pub(crate) use cadence::hash as stable_hash;
+pub(crate) use context::PREREQUISITES_MET;
 pub use context::{ClusterLookup, InjectionContext, STORAGE_REACHABLE, SecretState};
 pub use defaults::{CompiledDefaults, Defaults, DefaultsError, KIND, OPT_OUT};
 pub use injection::{BackupSkip, BackupSkipReason, Injection, MAX_WARNING_LEN, truncate_warning};
@@ -35,10 +38,11 @@ pub(crate) use stamp::assign_provisional_identity;
 
 use serde_json::Value;
 
-pub(crate) use dialect::Prerequisites;
 pub use dialect::{Companions, is_companion_name};
 use dialect::{Dialect, DialectContext, Proposal};
+pub(crate) use dialect::{Prerequisites, VERIFY_STORAGE, needs_verified_storage, plugin_rollout};
 use merge::Additions;
+pub(crate) use pending::{may_pass, pending_reason, without_outcome};
 use record::Record;
 use spec::OnUpdate;
 
@@ -110,8 +114,12 @@ pub fn offer(object: &Object, defaults: &Defaults, context: &InjectionContext<'_
     });
     match result {
         Err(skip) => skipped(skip),
-        Ok((_, proposal)) if proposal.create_only => skipped(create_only_skip()),
         Ok((selected, mut proposal)) => {
+            if proposal.is_permanent {
+                proposal.warnings.push(
+                    "if these settings are removed again, the operator stops reconciling the database until you authorize that; commit them to its manifest".to_owned(),
+                );
+            }
             let is_unstamped = |it: &Value| it.to_string().contains(stamp::PLACEHOLDER);
             if proposal.additions.iter().any(|(_, it)| is_unstamped(it)) {
                 proposal.warnings.push(format!(
@@ -125,11 +133,6 @@ pub fn offer(object: &Object, defaults: &Defaults, context: &InjectionContext<'_
             }
         }
     }
-}
-
-fn create_only_skip() -> BackupSkip {
-    let message = "backups can only be injected when a database of this kind is created";
-    BackupSkip::new(BackupSkipReason::Update, message)
 }
 
 /// API group and kind of the companion objects, which schedule backups separately from the database
@@ -159,7 +162,7 @@ pub fn inject(request: &Request, defaults: &Defaults, context: &InjectionContext
         injection.warn(warning);
     }
     preserve::warn_of_lost_backups(request, dialect, context, &mut injection);
-    preserve::warn_of_new_archive(request, &mut injection);
+    archive::warn(request, context.around, &mut injection);
     injection
 }
 
@@ -193,7 +196,13 @@ fn not_a_database() -> BackupSkip {
     )
 }
 
-/// Returns the matching defaults, unless the request is an update and their `onUpdate` is `Never`.
+/// Whether the request updates a database that is older than its defaults.
+fn updates_older_database(request: &Request, selected: &CompiledDefaults) -> bool {
+    request.operation == Operation::Update
+        && !request.old_object.as_ref().is_some_and(|stored| selected.precede(stored))
+}
+
+/// Returns the matching defaults, unless their `onUpdate` rules the request out.
 fn select_defaults<'d>(
     request: &Request,
     object: &Object,
@@ -201,7 +210,11 @@ fn select_defaults<'d>(
     context: &InjectionContext<'_>,
 ) -> Result<&'d CompiledDefaults, BackupSkip> {
     let selected = matching_defaults(request, object, defaults, context)?;
-    if request.operation == Operation::Update && selected.spec.on_update == OnUpdate::Never {
+    // `Never` does not complete backups that were injected before, either.
+    let was_injected = request.old_object.as_ref().and_then(Record::of).is_some();
+    if selected.spec.on_update == OnUpdate::Never
+        && (was_injected || updates_older_database(request, selected))
+    {
         let message = format!("{selected} does not inject on update (onUpdate is Never)");
         return Err(BackupSkip::new(BackupSkipReason::Update, message));
     }
@@ -269,12 +282,17 @@ fn resolve_proposal(
     proposal: Proposal,
 ) -> Injection {
     let adds = !proposal.additions.is_empty() && request.operation == Operation::Update;
-    if adds && proposal.restarts && !selected.spec.allow_restart {
-        let message = "adding backups would restart the database, and allowRestart is not true";
+    if adds && proposal.is_permanent && updates_older_database(request, selected) {
+        let message = "a database of this kind that is older than its BackupDefaults gets backups only from `firebreak plan --backup`";
         return Injection::skipped(BackupSkip::new(BackupSkipReason::Update, message), Vec::new());
     }
-    if adds && proposal.create_only {
-        return Injection::skipped(create_only_skip(), Vec::new());
+    if adds && proposal.restarts && !selected.spec.allow_restart {
+        let message = "adding backups would restart the database, and allowRestart is not true";
+        let is_owed = !updates_older_database(request, selected);
+        let warnings = Vec::from_iter(is_owed.then(|| {
+            format!("the database has no backups: {message}; see `firebreak plan --backup`")
+        }));
+        return Injection::skipped(BackupSkip::new(BackupSkipReason::Update, message), warnings);
     }
     build_injection(request, object, selected, proposal)
 }

@@ -13,6 +13,7 @@ use super::injection::{BackupSkip, BackupSkipReason, Injection};
 use super::merge::{self, Additions, is_within};
 use super::ownership::Ownership;
 use super::record::{ANNOTATION, Record};
+use super::schema::Schema;
 use super::skip::opt_out_reason;
 use super::{matching_defaults, schema_violations};
 use crate::object::{Field, Object};
@@ -73,18 +74,6 @@ pub(super) fn warn_of_lost_backups(
         && reason(stored).as_ref() != Some(&lost)
     {
         injection.warn(format!("the database no longer has scheduled backups: {lost}"));
-    }
-}
-
-/// Warns if an update, together with its patch, moves a database to an archive without its backups.
-pub(super) fn warn_of_new_archive(request: &Request, injection: &mut Injection) {
-    if let (Some(stored), Some(sent)) = (&request.old_object, &request.object)
-        && let Some(Ok(after)) = injection.applied(sent).map(Object::new)
-        && crate::inventory::changes_archive(stored, &after)
-    {
-        injection.warn(
-            "WAL now goes to another archive, so earlier backups cannot be rolled forward and no longer count; take a new backup".to_owned(),
-        );
     }
 }
 
@@ -207,10 +196,11 @@ impl Update<'_> {
             let conflict = self.conflict(&after)?;
             return skipped(BackupSkipReason::Incomplete, conflict);
         }
-        let violation = match self.context.schema {
-            Some(schema) => schema_violations(schema, dropped).into_iter().next(),
-            None => Some("the CRD schema is unavailable".to_owned()),
-        };
+        // The API server has stored these values, so restoring them needs no lookup of the schema.
+        let violation = self
+            .context
+            .schema
+            .and_then(|schema| schema_violations(schema, dropped).into_iter().next());
         if let Some(violation) = violation {
             let message = format!("{violation}; previously injected fields are not restored");
             return skipped(BackupSkipReason::Unknown, message);
@@ -259,14 +249,9 @@ impl Update<'_> {
         let sent = self.ownership.sent;
         let context = self.context;
         let selected = matching_defaults(request, sent, defaults, context).ok()?;
-        let ctx = DialectContext::new(
-            request,
-            sent,
-            self.dialect,
-            selected,
-            context.schema?,
-            context.around,
-        );
+        let unused = Schema::new(Value::Null);
+        let ctx =
+            DialectContext::new(request, sent, self.dialect, selected, &unused, context.around);
         (self.dialect.backup_image?)(&ctx).ok().map(Value::from)
     }
 }

@@ -31,6 +31,7 @@ use crate::policy::spec::{Selector, namespaces};
     printcolumn = r#"{"name": "Schedules", "type": "string", "jsonPath": ".spec.schedules[*].schedule"}"#,
     printcolumn = r#"{"name": "Injected", "type": "integer", "jsonPath": ".status.injected"}"#,
     printcolumn = r#"{"name": "Ready", "type": "string", "jsonPath": ".status.conditions[?(@.type=='Ready')].status"}"#,
+    printcolumn = r#"{"name": "Prerequisites", "type": "string", "jsonPath": ".status.conditions[?(@.type=='PrerequisitesMet')].reason"}"#,
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -38,7 +39,8 @@ pub struct BackupDefaultsSpec {
     /// Selects the databases that these defaults apply to.
     pub applies_to: AppliesTo,
     /// Whether backups are also added when an existing database without backups is updated.
-    /// Defaults to `Never`: they are only added on creation.
+    /// Defaults to `Never`: only databases that are created after these defaults get them, on
+    /// creation or, if that fails, with a later update.
     #[serde(default)]
     pub on_update: OnUpdate,
     /// Allows adding backups on update even if the operator then restarts the database. Defaults to
@@ -101,7 +103,7 @@ pub struct AppliesTo {
 /// Whether backups are added when a database without backups is updated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum OnUpdate {
-    /// Do not add backups on update.
+    /// Do not add backups to a database that is older than these defaults.
     #[default]
     Never,
     /// Add backups on update, unless the operator would restart the database and `allowRestart` is
@@ -134,8 +136,9 @@ pub struct StorageSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 32), regex(pattern = r"^[A-Za-z0-9][A-Za-z0-9_.-]*$"))]
     pub epoch: Option<String>,
-    /// Whether the data of a backup is deleted from the bucket when the backup exceeds the
-    /// retention count. Requires permission to delete objects in the bucket. Defaults to true.
+    /// For Percona's MySQL and MongoDB operators: whether the data of a backup is deleted from the
+    /// bucket with its Backup object, be it by retention, by hand or with the namespace. Defaults
+    /// to false, so the bucket needs a lifecycle rule.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub delete_data: Option<bool>,
 }
@@ -209,8 +212,9 @@ pub struct BackupDefaultsStatus {
     /// Databases that match these defaults but have no backups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unprotected: Vec<UnprotectedSpec>,
-    /// `Ready` reports whether the defaults can be used. `StorageReachable` reports whether a test
-    /// object could be written to the storage and deleted.
+    /// `Ready` reports whether the defaults are valid. `PrerequisitesMet` lists everything that
+    /// keeps them from adding backups. `StorageReachable` reports whether a test object could be
+    /// written to the storage and deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub conditions: Vec<Condition>,
 }

@@ -11,6 +11,7 @@ mod observation;
 mod observe;
 mod webhook;
 mod coverage;
+mod backups;
 mod controllers;
 mod permissions;
 mod stops;
@@ -66,6 +67,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
     let inventory = observed.cluster.inventory();
     let mut findings = webhook::check(observed, &inventory);
     findings.extend(coverage::check(observed, &inventory));
+    findings.extend(backups::check(observed));
     findings.extend(controllers::check(observed, &inventory));
     findings.extend(stops::check_daemons(&inventory));
     if observed.is_installed() {

@@ -21,6 +21,7 @@ pub(super) enum Check {
     Policies,
     Teams,
     Databases,
+    Backups,
     Tools,
     Operators,
     Permissions,

@@ -143,6 +143,7 @@ kinds! {
     ROLE = ("rbac.authorization.k8s.io", "Role"), Rights, "determines the RBAC permissions of workloads";
     ROLE_BINDING = ("rbac.authorization.k8s.io", "RoleBinding"), Rights, "determines the RBAC permissions of workloads";
     VOLUME_SNAPSHOT = ("snapshot.storage.k8s.io", "VolumeSnapshot"), Records, "shows when a database was backed up";
+    SNAPSHOT_CLASS = ("snapshot.storage.k8s.io", "VolumeSnapshotClass"), Nothing, "shows whether a snapshot outlives its VolumeSnapshot";
     PERCONA_PG_OWN = ("upstream.pgv2.percona.com", "PostgresCluster"), Unbounded, "links member pods to their database";
     VELERO_BACKUP = ("velero.io", "Backup"), Records, "shows when a database was backed up";
     VELERO_DATA_UPLOAD = ("velero.io", "DataUpload"), Nothing, "shows which volumes a Velero Backup holds";

@@ -35,6 +35,7 @@ mod profile;
 mod database;
 mod restore_test;
 mod definition;
+mod survival;
 
 // Live experiments.
 mod records;
@@ -69,7 +70,9 @@ pub use cluster::ClusterCache;
 pub(crate) use database::{CommitWait, Replication, SYNCHRONOUS};
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub(crate) use database::{Sources, default_ports};
-pub(crate) use database::{changes_archive, parse_major_minor};
+pub(crate) use database::{
+    changes_archive, other_archive_writer, parse_major_minor, starts_archiving,
+};
 pub(crate) use definition::{ACCEPT_RISK, Definition};
 pub use empty::EmptyWorkload;
 pub(crate) use foreign::TRUSTED_NAMESPACES;
@@ -92,6 +95,7 @@ pub(crate) use restore_test::{
 pub(crate) use scheduling::Amounts;
 pub use select::{Candidates, SelectionTime};
 pub(crate) use stops::{ActiveStop, StopTarget};
+pub(crate) use survival::{BackupSource, Loss, Survival, store_endpoint, store_is_volume};
 pub use template::{ContainerPort, SharedPodSpec};
 pub use toleration::Toleration;
 pub use traffic::{Traffic, TrafficDirection};

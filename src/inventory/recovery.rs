@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::{Database, LastBackup};
+use super::{BackupSource, Database, LastBackup};
 
 /// The facts that point-in-time recovery depends on.
 #[derive(Debug, Clone, PartialEq)]
@@ -10,6 +10,8 @@ pub(crate) struct Recovery {
     /// Completion time of the oldest backup on record that the log can be replayed on.
     pub(crate) earliest: Option<Timestamp>,
     pub(crate) log: LogArchive,
+    /// The origin of the latest backup.
+    pub(crate) source: BackupSource,
     /// Why the latest backup on record does not count.
     pub(crate) unusable: Option<Unusable>,
     /// Whether only its operator has taken backups, and no schedule will take another.
@@ -69,6 +71,7 @@ impl Recovery {
         Self {
             earliest: None,
             log: LogArchive::unknown("nothing in the cluster reports on its log archive"),
+            source: BackupSource::Operator,
             unusable: None,
             is_unscheduled: false,
             may_be_dumped: false,

@@ -95,6 +95,11 @@ impl BackupCache {
         .ok()
     }
 
+    /// Returns the Namespaces that the watch has seen.
+    pub(crate) fn namespaces(&self) -> impl Iterator<Item = Object> {
+        self.namespaces.keys().filter_map(|name| self.namespace(name))
+    }
+
     /// Returns the valid BackupDefaults.
     #[must_use]
     pub fn defaults(&self) -> &Defaults {

@@ -30,7 +30,13 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
             ("RoleBinding", "rolebindings", Namespaced),
         ],
     ),
-    ("snapshot.storage.k8s.io", &[("VolumeSnapshot", "volumesnapshots", Namespaced)]),
+    (
+        "snapshot.storage.k8s.io",
+        &[
+            ("VolumeSnapshot", "volumesnapshots", Namespaced),
+            ("VolumeSnapshotClass", "volumesnapshotclasses", Cluster),
+        ],
+    ),
     (
         "velero.io",
         &[

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::conditions::MatchCondition;
+use super::conditions::{MatchCondition, awaits_backups};
 use super::webhooks::{
     MatchConditionSupport, base_webhook, match_conditions, namespace_selector, rule,
 };
@@ -18,6 +18,10 @@ use crate::k8s::resources::{ANY, Scope, of_kind};
 
 /// Webhook timeout. The handler's own API requests may take two seconds.
 const TIMEOUT_SECONDS: u32 = 5;
+
+/// Name of the webhook for updates that leave the spec unchanged. Without match conditions, the
+/// other one gets those too.
+const RETRY: &str = "retry.backups";
 
 /// One mutating webhook.
 struct Entry {
@@ -41,12 +45,25 @@ const ENTRIES: &[Entry] = &[
             MatchCondition::ChangedOrOptingOut,
         ],
     },
+    // The chart never lets this one fail closed, because a sync sends such updates all the time.
+    Entry {
+        name: RETRY,
+        operation: "UPDATE",
+        conditions: &[
+            MatchCondition::NotAnOperator,
+            MatchCondition::NotLeaving,
+            MatchCondition::NotOptedOut,
+        ],
+    },
 ];
 
 /// Builds the MutatingWebhookConfiguration, which also has the webhooks that record users.
 #[must_use]
 pub fn mutating_configuration(conditions: MatchConditionSupport) -> Value {
-    let entries = ENTRIES.iter().map(|entry| webhook(entry, conditions));
+    let entries = ENTRIES
+        .iter()
+        .filter(|entry| entry.name != RETRY || conditions == MatchConditionSupport::Known)
+        .map(|entry| webhook(entry, conditions));
     json!({
         "apiVersion": "admissionregistration.k8s.io/v1",
         "kind": "MutatingWebhookConfiguration",
@@ -63,6 +80,11 @@ fn webhook(entry: &Entry, conditions: MatchConditionSupport) -> Value {
     webhook["namespaceSelector"] = namespace_selector();
     if conditions == MatchConditionSupport::Known {
         webhook["matchConditions"] = match_conditions(entry.conditions);
+    }
+    if entry.name == RETRY
+        && let Some(list) = webhook["matchConditions"].as_array_mut()
+    {
+        list.push(json!({"name": "unchanged-and-not-injected", "expression": awaits_backups()}));
     }
     webhook
 }

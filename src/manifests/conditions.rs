@@ -5,7 +5,7 @@
 //! the validating webhooks recognize only Kubernetes system components by username; they recognize
 //! the controllers of chaos tools through `authorizer`.
 
-use crate::backup::OPT_OUT;
+use crate::backup::{ANNOTATION, OPT_OUT};
 use crate::fault;
 use crate::operators::DATABASE_OPERATORS;
 
@@ -186,6 +186,15 @@ fn changed(path: &str) -> String {
     let new = present("object", path);
     let old = present("oldObject", path);
     format!("({new}) != ({old}) || ({new}) && object.{path} != oldObject.{path}")
+}
+
+/// Returns CEL that is true if an update leaves the spec of a database without injected backups
+/// unchanged.
+pub(super) fn awaits_backups() -> String {
+    format!(
+        "!({}) && !(has(oldObject.metadata.annotations) && '{ANNOTATION}' in oldObject.metadata.annotations)",
+        changed("spec")
+    )
 }
 
 /// Returns CEL that is true if `root` has opted out of backup defaults.

@@ -9,7 +9,9 @@ use super::ReasonCode;
 use super::spec::limits::BackupRule;
 use super::spec::values::DurationString;
 use crate::calendar::format_duration;
-use crate::inventory::{Database, Group, Inventory, LastBackup, LogArchive, PassedDrill, Unusable};
+use crate::inventory::{
+    Database, Group, Inventory, LastBackup, LogArchive, PassedDrill, Survival, Unusable,
+};
 
 /// Age at which a daily backup is overdue, where no policy sets a limit.
 pub(crate) const DEFAULT_BACKUP_MAX_AGE: Duration = Duration::from_hours(26);
@@ -87,6 +89,14 @@ impl<'a> Freshness<'a> {
             LastBackup::At(at) => Some((at, age_of(at, self.now)?)),
             LastBackup::Never | LastBackup::Unknown(_) => None,
         }
+    }
+
+    /// Returns what the newest backup would outlive, if there is one.
+    pub(crate) fn survival(self) -> Option<Survival> {
+        self.last_backup()?;
+        let mut neighbours = self.inventory.groups_in(&self.group.namespace);
+        let (id, _) = neighbours.find(|(_, group)| std::ptr::eq(*group, self.group))?;
+        self.inventory.survival(id)
     }
 
     /// Returns the latest drill that passed and its age. Drills dated in the future are void. Fails

@@ -7,22 +7,20 @@ use serde_json::Value;
 use super::finding::{Findings, Proof};
 use super::{Domain, Limits, Reason, Subject};
 use crate::calendar::format_duration;
-use crate::inventory::{LastBackup, LogArchive, PodId, Unusable};
-use crate::operators::values_at;
+use crate::inventory::{
+    Definition, LastBackup, LogArchive, PodId, Unusable, store_endpoint, store_is_volume,
+};
 use crate::policy::spec::limits::BackupRule;
 use crate::policy::spec::values::DurationString;
 use crate::policy::{self, Freshness, age_of};
-
-/// Paths in a store at which the operators have the address of its server.
-const ENDPOINTS: [&str; 3] = ["endpointURL", "*.endpointUrl", "*.endpoint"];
-const VOLUMES: [&str; 3] = ["volume", "persistentVolumeClaim", "filesystem"];
 
 pub(super) fn check(subject: &Subject<'_>, limits: Limits, findings: &mut Findings) {
     let Some(freshness) = Freshness::of(subject.inventory, subject.group, limits.now) else {
         return;
     };
 
-    let stores = stores(subject);
+    let stores =
+        subject.inventory.definition(subject.id).map(Definition::stores).unwrap_or_default();
     if let Some(Unusable { cause, remedy }) = &subject.database.recovery.unusable {
         let evidence = format!("its latest backup does not count: {cause}");
         findings.add(Reason::BackupStale, evidence).proof(Proof::Restore).fix(*remedy);
@@ -148,52 +146,19 @@ fn check_restores(freshness: Freshness<'_>, limits: Limits, findings: &mut Findi
     finding.proof(Proof::Restore).fix("schedule a restore drill");
 }
 
-/// Returns the stores in use, each with its path.
-fn stores<'i>(subject: &Subject<'i>) -> Vec<(&'static str, &'i Value)> {
-    let Some(definition) = subject.inventory.definition(subject.id) else {
-        return Vec::new();
-    };
-    // The `spec.storage` of a MariaDB is its data volume, and that of its backups is a store.
-    let resource =
-        definition.resource.iter().filter(|resource| resource.reference().kind != "MariaDB");
-    let mut stores = Vec::new();
-    for object in resource.chain(&definition.backup_objects) {
-        // Percona's resources may define storages that no schedule uses.
-        let backup = &object.value()["spec"]["backup"];
-        let scheduled: Vec<&Value> = values_at(backup, "*.*")
-            .into_iter()
-            .filter(|schedule| schedule["enabled"] != false)
-            .filter_map(|schedule| backup["storages"].get(schedule["storageName"].as_str()?))
-            .collect();
-        for path in subject.settings().stores {
-            let defined = values_at(object.value(), path).into_iter();
-            stores.extend(
-                defined
-                    .filter(|store| scheduled.is_empty() || scheduled.contains(store))
-                    .map(|store| (*path, store)),
-            );
-        }
-    }
-    stores
-}
-
 /// Returns the pods that hold a store, as far as they are known, or `None` if it is outside the cluster.
 fn holders(subject: &Subject<'_>, store: &Value) -> Option<Vec<PodId>> {
     let Subject { inventory, group, .. } = subject;
-    if VOLUMES.iter().any(|key| store[key].is_object() && store[key]["nfs"].is_null()) {
+    if store_is_volume(store) {
         let repo_host =
             inventory.find_pod(&group.namespace, &format!("{}-repo-host-0", group.name));
         return Some(repo_host.into_iter().collect());
     }
-    inventory.backends_of_url(endpoint(store)?, &group.namespace)
-}
-
-fn endpoint(store: &Value) -> Option<&str> {
-    ENDPOINTS.iter().flat_map(|path| values_at(store, path)).find_map(Value::as_str)
+    inventory.backends_of_url(store_endpoint(store)?, &group.namespace)
 }
 
 fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut Findings) {
-    let mut endpoints = stores.iter().filter_map(|(_, store)| endpoint(store));
+    let mut endpoints = stores.iter().filter_map(|(_, store)| store_endpoint(store));
     if let Some(variable) = endpoints.find(|url| url.contains(['$', '{'])) {
         return findings
             .add(

@@ -54,11 +54,15 @@ pub(super) fn auditor(
 }
 
 /// Returns the leader task that reconciles backup objects and the status of BackupDefaults.
-pub(super) fn backup_task(deps: &ServerDeps, injector: &Arc<Injector>) -> LeaderTask {
-    let client = deps.client.clone();
+pub(super) fn backup_task(
+    deps: &ServerDeps,
+    injector: &Arc<Injector>,
+    announcements: &Arc<Announcements>,
+) -> LeaderTask {
     let views = Arc::clone(&deps.outlook);
-    task((client, views, Arc::clone(injector)), |(client, views, injector)| {
-        backup::run_on(views.changes(), client, injector, move || views.beside())
+    let state = (deps.client.clone(), views, Arc::clone(injector), Arc::clone(announcements));
+    task(state, |(client, views, injector, announcements)| {
+        backup::run_on(views.changes(), client, injector, announcements, move || views.beside())
     })
 }
 
@@ -99,8 +103,8 @@ pub(super) fn observer_tasks(
     deps: &ServerDeps,
     scheduler: &Arc<Scheduler>,
     auditor: &Arc<Auditor>,
+    announcements: Arc<Announcements>,
 ) -> [LeaderTask; 4] {
-    let announcements = Arc::<Announcements>::default();
     let supervisor = Supervisor::leader_task(
         deps.client.clone(),
         Arc::clone(&deps.outlook),

@@ -148,6 +148,7 @@ impl Server {
         deps.tasks.push(Box::pin(async move { watch_task.run_monitor().await }));
         let history = (!config.history.denials.is_zero())
             .then(|| DenialHistory::start(deps.client.clone(), &mut deps.tasks));
+        let announcements = Arc::default();
         let mut server = Self {
             webhook: Listener::bind(&config.listen.to_string(), tls, limits).context("listen")?,
             ops: Listener::bind(&config.ops.to_string(), None, limits).context("ops")?,
@@ -164,14 +165,14 @@ impl Server {
                 ledger_task(&deps),
                 policy_status::leader_task(&deps.client, &deps.outlook, &auditor),
                 auditor.leader_task(),
-                backup_task(&deps, &injector),
+                backup_task(&deps, &injector, &announcements),
                 storage_check_task(&deps, &config.namespace),
                 backup_metrics::leader_task(&deps.outlook, &deps.now),
                 scheduler_task(&scheduler),
             ],
             deps,
         };
-        let observers = observer_tasks(config, &server.deps, &scheduler, &auditor);
+        let observers = observer_tasks(config, &server.deps, &scheduler, &auditor, announcements);
         server.leader_tasks.extend(observers);
         server.add_certificate_tasks(config);
         Ok(server)

@@ -15,13 +15,14 @@ const MONGODB: &str = "PerconaServerMongoDB";
 const CRUNCHY: &str = "PostgresCluster";
 const PERCONA_PG: &str = "PerconaPGCluster";
 /// Kinds whose injected settings contain a path.
-const KINDS: [&str; 7] = [XTRADB, MYSQL, MONGODB, "Cluster", PERCONA_PG, CRUNCHY, "InnoDBCluster"];
+pub(crate) const KINDS: [&str; 7] =
+    [XTRADB, MYSQL, MONGODB, "Cluster", PERCONA_PG, CRUNCHY, "InnoDBCluster"];
 
 fn parse(text: &str) -> Value {
     yaml::read(text, yaml::MAX_DOCUMENT_BYTES).remove(0).unwrap().value
 }
 
-fn manifest(kind: &str) -> Value {
+pub(crate) fn manifest(kind: &str) -> Value {
     let api = kind_of(kind);
     json!({"apiVersion": format!("{}/{}", api.group, api.versions[0]), "kind": kind,
         "metadata": {"name": "db1", "namespace": "shop", "uid": "u-1", "annotations": {}},
@@ -181,6 +182,31 @@ fn update_that_moves_the_archive_gets_a_warning() {
     }
     let (_, warnings) = patch(&create("Cluster"), &json!({"spec": parse(&in_tree("s3://own"))}));
     assert!(warnings.contains("another archive"), "{warnings}");
+}
+
+#[test]
+fn archive_that_is_shared_or_added_late_gets_a_warning() {
+    let cluster = |name: &str, path: &str| {
+        let backup = json!({"barmanObjectStore": {"destinationPath": path, "serverName": "one"}});
+        let patch = json!({"metadata": {"name": name}, "spec": {"instances": 2, "backup": backup}});
+        merged(&manifest("Cluster"), &patch)
+    };
+    let mut world = world();
+    world.objects.push(object(cluster("first", "s3://a")));
+    let context = InjectionContext { schema: None, around: &world, operators: &[] };
+    let warnings = |stored: Option<Value>, sent: Value| {
+        let mut request = creation(object(sent));
+        request.operation = if stored.is_some() { Operation::Update } else { Operation::Create };
+        request.old_object = stored.map(object);
+        inject_checked(&request, &defaults(), &context).warnings.join("\n")
+    };
+    let shared = "shop/first uses the same WAL archive";
+    assert!(warnings(None, cluster("db1", "s3://a/")).contains(shared));
+    assert!(warnings(Some(cluster("db1", "s3://b")), cluster("db1", "s3://a")).contains(shared));
+    assert!(!warnings(None, cluster("db1", "s3://b")).contains("archive"));
+    assert!(!warnings(None, cluster("first", "s3://a")).contains("archive"));
+    let late = warnings(Some(manifest("Cluster")), cluster("db1", "s3://b"));
+    assert!(late.contains("`target: primary`"), "{late}");
 }
 
 #[test]

@@ -40,7 +40,7 @@ pub(crate) const OPERATORS: [(&str, &str, &str); 9] = [
     ("mariadb-operator", "MariaDB", "mariadb"),
 ];
 
-const DEFAULTS: &str = r#"
+pub(crate) const DEFAULTS: &str = r#"
 apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults
 metadata: {name: default, generation: 1}
@@ -83,7 +83,7 @@ fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
-fn objects(text: &str) -> Vec<Object> {
+pub(crate) fn objects(text: &str) -> Vec<Object> {
     let documents = yaml::read(text, yaml::MAX_DOCUMENT_BYTES).into_iter();
     let values = documents.filter_map(|document| Some(document.ok()?.value));
     values.filter_map(|value| Object::new(value).ok()).collect()

@@ -114,6 +114,100 @@ fn backup_on_which_a_drill_failed_counts_only_once_there_is_a_newer_one_or_a_pas
 }
 
 #[test]
+fn first_backup_from_a_standby_counts_only_if_its_wal_is_known_to_be_archived() {
+    let start = |segment: u8| json!({"status": {"beginWal": format!("00000001{segment:016X}")}});
+    let late = Case::read("two-databases-one-archive/recreated")
+        .with(
+            "Cluster",
+            &json!({"metadata": {"generation": 2, "uid": "c-1"}, "spec": {"instances": 2}}),
+        )
+        .with("Backup", &json!({"status": {"instanceID": {"podName": "orders-2"}}}))
+        .with("Backup", &start(3));
+    late.has_problem("came from a standby");
+    late.with("Backup", &json!({"spec": {"target": "primary"}})).is_ok();
+    late.with("Cluster", &json!({"metadata": {"generation": 1}})).is_ok();
+    late.and(restore_test(&json!({"restoredAt": "2026-11-24T03:00:00Z", "run": "drill"}))).is_ok();
+    let first = late.objects.last().unwrap().clone();
+    let second =
+        json!({"metadata": {"name": "second"}, "status": {"stoppedAt": "2026-11-24T04:00:00Z"}});
+    let idle = late.and(first).with("Backup", &second);
+    idle.has_problem("Backup second came from a standby");
+    idle.with("Backup", &start(4)).is_ok();
+}
+
+#[test]
+fn each_backup_says_which_loss_it_would_outlive() {
+    let outlives = |case: &Case| {
+        let report = case.run("backups --world=in.json -ojson").json();
+        let database = &report["databases"][0];
+        let losses = ["resource", "namespace", "cluster"];
+        json!([losses.map(|loss| &database["outlives"][loss]), database["evidence"]])
+    };
+    let outside = Case::read("two-databases-one-archive/recreated");
+    let at = |url: &str| {
+        outside.with("ObjectStore", &json!({"spec": {"configuration": {"endpointURL": url}}}))
+    };
+    let snapshot = |owner: Value, policy: &str| {
+        let api = "snapshot.storage.k8s.io/v1";
+        outside
+            .with("Backup", &json!({"status": {"method": "volumeSnapshot"}}))
+            .and(json!({"apiVersion": api, "kind": "VolumeSnapshotClass",
+                "metadata": {"name": "disk"}, "deletionPolicy": policy}))
+            .and(json!({"apiVersion": api, "kind": "VolumeSnapshot",
+                "metadata": {"name": "first", "namespace": "shop", "ownerReferences": owner,
+                    "labels": {"cnpg.io/backupName": "orders-2026-11-24"}},
+                "spec": {"volumeSnapshotClassName": "disk"}}))
+    };
+    let cluster = || json!([{"kind": "Cluster", "name": "orders"}]);
+    let declared = json!({"firebreak.dev/last-backup-time": "2026-11-24T09:00:00Z"});
+    let drilled = outside
+        .with("Cluster", &json!({"metadata": {"uid": "c-1"}}))
+        .and(restore_test(&json!({"restoredAt": "2026-11-24T03:00:00Z", "run": "drill"})));
+    for (case, expected) in [
+        (drilled, json!([[true, true, true], "Restored"])),
+        (at("https://s3.example.com"), json!([[true, true, true], "Recorded"])),
+        (at("http://minio.storage.svc:9000"), json!([[true, true, false], "Recorded"])),
+        (at("http://minio:9000"), json!([[true, false, false], "Recorded"])),
+        (at("http://minio.shop.svc:9000"), json!([[true, false, false], "Recorded"])),
+        (snapshot(json!([]), "Delete"), json!([[true, false, null], "Recorded"])),
+        (snapshot(cluster(), "Delete"), json!([[false, false, null], "Recorded"])),
+        (snapshot(cluster(), "Retain"), json!([[true, true, null], "Recorded"])),
+        (
+            snapshot(cluster(), "Retain").without("VolumeSnapshotClass"),
+            json!([[null, null, null], "Recorded"]),
+        ),
+        (
+            outside.with("Cluster", &json!({"metadata": {"annotations": declared}})),
+            json!([[true, null, null], "Declared"]),
+        ),
+    ] {
+        assert_eq!(outlives(&case), expected, "{:#}", json!(case.objects));
+    }
+}
+
+#[test]
+fn finalizer_that_empties_the_bucket_loses_a_backup_with_its_namespace() {
+    let api = "pxc.percona.com/v1";
+    let storages = json!({"main": {"type": "s3", "s3": {"bucket": "backups"}}});
+    let objects = vec![
+        json!({"apiVersion": api, "kind": "PerconaXtraDBCluster",
+            "metadata": {"name": "orders", "namespace": "shop"},
+            "spec": {"pxc": {"size": 3}, "backup": {"storages": storages}}}),
+        json!({"apiVersion": api, "kind": "PerconaXtraDBClusterBackup",
+            "metadata": {"name": "daily", "namespace": "shop"}, "spec": {"pxcCluster": "orders"},
+            "status": {"state": "Succeeded", "completed": "2026-11-24T02:00:00Z"}}),
+    ];
+    let kept = Case { objects, now: "2026-11-24T10:00:00Z" };
+    let finalizer = json!({"metadata": {"finalizers": ["percona.com/delete-backup"]}});
+    let emptied = kept.with("PerconaXtraDBClusterBackup", &finalizer);
+    let lost_with = |case: &Case| {
+        case.run("backups --world=in.json -ojson").json()["databases"][0]["outlives"]["lostWith"]
+            .clone()
+    };
+    assert_eq!([lost_with(&kept), lost_with(&emptied)], [Value::Null, json!("namespace")]);
+}
+
+#[test]
 fn failing_archive_is_a_problem_without_the_archiver_flag() {
     Case::read("archive-fails-without-the-flag/world").has_problem("its WAL archiving fails");
 }

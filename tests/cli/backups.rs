@@ -235,22 +235,20 @@ fn applied_backup_plan_leaves_nothing_to_propose() {
 }
 
 #[test]
-fn backup_plan_reports_restarts_and_create_only_kinds() {
+fn backup_plan_reports_restarts_and_settings_that_are_hard_to_remove() {
     let ended = run_in_repo(&["plan", "--backup", "examples/databases", "--policy", "policies"]);
     let restarts = "its operator will RESTART it, so choose a suitable time\n";
-    let create_only = "PostgresCluster databases/billing has no backups: spec.backups.pgbackrest.repos has no \
-     entry\n  no changes proposed: backups can only be injected when a database of this kind is \
-     created\n";
+    let permanent = "the operator stops reconciling the database until you authorize that";
     assert_output(
         &ended,
         0,
         &[
             restarts,
-            create_only,
-            "\nkubectl create --filename - <<'EOF'\napiVersion: k8s.mariadb.com/v1alpha1\n",
+            permanent,
+            "\nkubectl apply --server-side --filename - <<'EOF'\napiVersion: k8s.mariadb.com/v1alpha1\n",
         ],
     );
-    let counts = "11 read: 8 can have backups added, 1 already backed up, 2 left unchanged\n";
+    let counts = "11 read: 9 can have backups added, 1 already backed up, 1 left unchanged\n";
     assert_output(&ended, 0, &[counts]);
 }
 

@@ -104,6 +104,9 @@ fn initial_backup_defaults_are_valid_and_name_the_keys_of_each_operator() {
         dir.add("defaults.yaml", &output.out);
         assert_says(&dir.run(&["check", "defaults.yaml"]), 0, &[], &[]);
     }
+    let for_plugin =
+        ["kind: ObjectStore", "Barman Cloud plugin", "own namespace", "verify-storage"];
+    assert_says(&init("orders", "backups"), 0, &for_plugin, &[]);
     assert_says(&init("ledger", "backups"), 2, &["firebreak.dev/backs-up"], &[]);
     assert_says(&init("orders", ""), 2, &["bucket"], &[]);
     assert_says(&init("orders", "a\nb: c"), 0, &[r#"bucket: "a\nb: c""#], &[]);

@@ -3,7 +3,10 @@
 
 use serde_json::{Value, json};
 
-use crate::backup_dependencies::{BackupFixture, NAMESPACE, SYNC_TIMEOUT, minimal_database};
+use crate::backup_dependencies::{
+    BackupFixture, NAMESPACE, SYNC_TIMEOUT, minimal_database, prepare_backups, xtradb,
+};
+use crate::harness::balancer::Mode;
 use crate::harness::{TestCluster, until, within};
 
 const PHYSICAL: &str = "physicalbackups.k8s.mariadb.com";
@@ -88,14 +91,11 @@ pub(crate) fn unprotected_databases_are_reported(cluster: &TestCluster) {
         let is_counted = status["injected"] == 2 && names.is_empty();
         if is_counted { Ok(()) } else { Err(status.to_string()) }
     });
-    let ignored = json!({"metadata": {"annotations": {"firebreak.dev/backup-defaults": "ignore"}}});
     let mut unprotected = minimal_database("PerconaXtraDBCluster", "without");
-    unprotected["metadata"]["annotations"] = ignored["metadata"]["annotations"].clone();
+    unprotected["spec"]["backup"] = json!({"schedule": []});
     create(cluster, &unprotected);
     let namespace_flag = format!("--namespace={NAMESPACE}");
     let kind = "perconaxtradbclusters.pxc.percona.com";
-    let remove_opt_out = "firebreak.dev/backup-defaults-";
-    cluster.kubectl(&["annotate", kind, "without", remove_opt_out, &namespace_flag]).succeeds();
     until("the status lists the unprotected database", || {
         let status = status();
         let names = status["unprotected"].as_array().into_iter().flatten();
@@ -118,7 +118,70 @@ pub(crate) fn unprotected_databases_are_reported(cluster: &TestCluster) {
     let types = conditions.as_array().unwrap().iter();
     let mut types: Vec<&str> = types.map(|it| it["type"].as_str().unwrap()).collect();
     types.sort_unstable();
-    assert_eq!(types, ["Ready", "StorageReachable"], "{conditions}");
+    assert_eq!(types, ["PrerequisitesMet", "Ready", "StorageReachable"], "{conditions}");
     cluster.kubectl(&["delete", kind, "--all", &namespace_flag]).succeeds();
     drop(fixture);
+}
+
+/// Waits for the Event of a database that lacks its backups, with this text. Returns its message.
+fn pending_event(cluster: &TestCluster, database: &str, text: &str) -> String {
+    let selector = format!("--field-selector=reason=BackupsPending,involvedObject.name={database}");
+    within(SYNC_TIMEOUT, &format!("an Event about {database} with {text:?}"), || {
+        let events =
+            cluster.kubectl(&["get", "events", "--namespace", NAMESPACE, &selector]).json();
+        let mut messages = events["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter_map(|event| event["message"].as_str());
+        messages.find(|message| message.contains(text)).map(str::to_owned).ok_or(events.to_string())
+    })
+}
+
+pub(crate) fn database_that_missed_its_backups_is_reported_and_gets_them_later(
+    cluster: &TestCluster,
+) {
+    let fixture = BackupFixture::start(cluster);
+    let namespace_flag = format!("--namespace={NAMESPACE}");
+    let has_backups = |name: &str| {
+        cluster.kubectl(&["get", "pxc", name, &namespace_flag]).json()["spec"]["backup"].is_object()
+    };
+    let follow_advice = |name: &str| {
+        let message = pending_event(cluster, name, "run: kubectl ");
+        let (_, command) = message.split_once("run: kubectl ").unwrap();
+        let arguments: Vec<&str> = command.split(' ').map(|word| word.trim_matches('\'')).collect();
+        assert!(!has_backups(name));
+        cluster.kubectl(&arguments).succeeds();
+        assert!(has_backups(name));
+    };
+    let secret = "secret/percona-backup-minio-credentials";
+    cluster.kubectl(&["delete", secret, "objectstore/store", &namespace_flag]).succeeds();
+    create(cluster, &xtradb("early"));
+    create(cluster, &minimal_database("Cluster", "waiting"));
+    pending_event(cluster, "early", "does not exist");
+    until("the status lists everything that is missing", || {
+        let status =
+            cluster.kubectl(&["get", "backupdefaults", "every"]).json()["status"].to_string();
+        let lists_all = ["create Secret backups/", "create ObjectStore backups/store"]
+            .iter()
+            .all(|step| status.contains(step));
+        if lists_all { Ok(()) } else { Err(status) }
+    });
+    let series = "firebreak_database_backups_pending{database=\"PerconaXtraDBCluster backups/early\",namespace=\"backups\"} 1";
+    let metrics = fixture.guards.all[0].probe("/metrics").unwrap();
+    assert!(metrics.contains(series), "{metrics}");
+    prepare_backups(cluster);
+    follow_advice("early");
+    pending_event(cluster, "waiting", "would restart the database");
+
+    fixture.guards.balancer.set_mode(Mode::Refuse);
+    create(cluster, &xtradb("unseen"));
+    fixture.guards.balancer.set_mode(Mode::Pass);
+    pending_event(cluster, "unseen", "next update");
+    let apply = ["apply", "--server-side", "-f", "-"];
+    cluster.kubectl(&apply).input(xtradb("unseen").to_string()).succeeds();
+    assert!(has_backups("unseen"));
+    cluster
+        .kubectl(&["delete", "pxc,clusters.postgresql.cnpg.io", "--all", &namespace_flag])
+        .succeeds();
 }

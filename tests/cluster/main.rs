@@ -172,7 +172,8 @@ const TESTS: &[Test] = tests! {
         ambiguous_or_invalid_defaults_are_denied;
     backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
     backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
-        unprotected_databases_are_reported;
+        unprotected_databases_are_reported,
+        database_that_missed_its_backups_is_reported_and_gets_them_later;
     storage: storage_is_probed_when_annotated;
     restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
     gitops: injected_backups_survive_every_write_method;

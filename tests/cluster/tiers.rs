@@ -4,7 +4,8 @@
 /// is named among the invariants in `docs/dev/architecture.md`.
 const LONG_TESTS: &[&str] = &[
     "backup_lifecycle::",
-    "backup_objects::",
+    "backup_objects::backup_objects",
+    "backup_objects::unprotected",
     "backups::ambiguous",
     "backups::dry_run",
     "backups::mutating_webhook",

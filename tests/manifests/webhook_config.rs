@@ -240,6 +240,7 @@ fn backup_webhook_matches_only_databases_and_fails_open() {
             assert_eq!(matched, databases);
             operations.extend(string_list(&webhook["rules"][0]["operations"]));
         }
+        operations.dedup();
         assert_eq!(operations, ["CREATE", "UPDATE"]);
     }
 }

@@ -238,6 +238,119 @@ webhooks:
       namespace: firebreak
       path: /mutate
       port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.matches('^system:serviceaccount:[^:]*:(percona-postgresql-operator|percona-server-mongodb-operator|percona-server-mysql-operator|percona-xtradb-cluster-operator|cloudnative-pg|cnpg-cloudnative-pg|cnpg-manager|pgo|postgres-operator-crunchydata|postgres-operator|zalando-postgres-operator|mysql-operator-sa|mariadb-operator|mariadb-operator-controller-manager)$'))"
+    name: not-a-database-operator
+  - expression: "!has(object.metadata.deletionTimestamp)"
+    name: not-being-deleted
+  - expression: "!(has(object.metadata.annotations) && 'firebreak.dev/backup-defaults' in object.metadata.annotations && object.metadata.annotations['firebreak.dev/backup-defaults'] == 'ignore')"
+    name: does-not-ask-to-be-left-alone
+  - expression: "!((has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec) && !(has(oldObject.metadata.annotations) && 'firebreak.dev/backup-injected' in oldObject.metadata.annotations)"
+    name: unchanged-and-not-injected
+  matchPolicy: Equivalent
+  name: retry.backups.firebreak.dev
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values:
+      - kube-node-lease
+      - kube-system
+      - firebreak
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresqls
+    scope: Namespaced
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs
+    scope: Namespaced
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - innodbclusters
+    scope: Namespaced
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconapgclusters
+    scope: Namespaced
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresclusters
+    scope: Namespaced
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    scope: Namespaced
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermysqls
+    scope: Namespaced
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermongodbs
+    scope: Namespaced
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaxtradbclusters
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
   failurePolicy: Fail
   matchConditions:
   - expression: "oldObject == null || object.spec != oldObject.spec || ([\"firebreak.dev/author\",\"firebreak.dev/author-groups\",\"firebreak.dev/requester\",\"firebreak.dev/approver\"] + ['firebreak.dev/approved']).exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"

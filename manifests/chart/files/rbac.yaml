@@ -482,6 +482,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - list
@@ -1573,6 +1574,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - get
@@ -2105,6 +2107,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - list
@@ -4349,6 +4352,7 @@ rules:
 - apiGroups:
   - snapshot.storage.k8s.io
   resources:
+  - volumesnapshotclasses
   - volumesnapshots
   verbs:
   - list

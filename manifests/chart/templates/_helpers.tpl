@@ -49,7 +49,7 @@ app.kubernetes.io/part-of: firebreak
 {{- $enabled := list -}}
 {{- range $configuration.webhooks -}}
 {{- $addsBackups := hasSuffix ".database.firebreak.dev" .name -}}
-{{- if or $values.backups.enabled (not $addsBackups) -}}
+{{- if or $values.backups.enabled (not (or $addsBackups (eq .name "retry.backups.firebreak.dev"))) -}}
 {{- $enabled = append $enabled . -}}
 {{- end -}}
 {{- $_ := set .clientConfig.service "namespace" $root.Release.Namespace -}}

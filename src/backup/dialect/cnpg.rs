@@ -13,13 +13,15 @@ use crate::backup::context::ClusterLookup;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::spec::{BackupDefaultsSpec, S3Spec};
 use crate::object::{Field, Object};
+use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
 const GROUP: &str = "postgresql.cnpg.io";
-const PLUGIN: &str = "barman-cloud.cloudnative-pg.io";
+pub(super) const PLUGIN: &str = "barman-cloud.cloudnative-pg.io";
 /// Field of the in-tree store. Setting it in the `overrides` of the defaults requests that store.
-const IN_TREE_STORE: &str = "barmanObjectStore";
+pub(super) const IN_TREE_STORE: &str = "barmanObjectStore";
 /// Name of both the volume snapshot field and the corresponding backup method.
 const SNAPSHOT: &str = "volumeSnapshot";
+const PRIMARY: &str = "primary";
 
 pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
@@ -148,7 +150,7 @@ fn wal_archiver(object: &Object) -> Option<&str> {
 }
 
 /// Whether the Barman Cloud plugin is installed, if that is known.
-fn has_plugin(cluster: &dyn ClusterLookup) -> Option<bool> {
+pub(super) fn has_plugin(cluster: &dyn ClusterLookup) -> Option<bool> {
     let services = cluster.objects("", "Service", "")?;
     Some(services.iter().any(|service| service.label("cnpg.io/pluginName") == Some(PLUGIN)))
 }
@@ -160,10 +162,35 @@ fn is_plugin_installed(ctx: &DialectContext<'_>) -> Result<bool, BackupSkip> {
     })
 }
 
+/// Returns why the plugin that a Cluster names cannot archive its WAL.
 fn missing_plugin(object: &Object, cluster: &dyn ClusterLookup) -> Option<String> {
-    (wal_archiver(object) == Some(PLUGIN) && has_plugin(cluster) == Some(false)).then(|| {
-        format!("spec.plugins: {PLUGIN} is not installed, so the operator will stop reconciling this Cluster, failovers included; install the plugin first")
+    if wal_archiver(object) != Some(PLUGIN) {
+        return None;
+    }
+    if !has_plugin(cluster)? {
+        return Some(format!(
+            "spec.plugins: {PLUGIN} is not installed, so the operator will stop reconciling this Cluster, failovers included; install the plugin first"
+        ));
+    }
+    let plugins = object.at(&["spec", "plugins"])?.as_array()?;
+    let entry = plugins.iter().find(|plugin| plugin["name"] == PLUGIN)?;
+    let name = entry["parameters"]["barmanObjectName"].as_str()?;
+    let stores = object_stores(cluster, &object.reference().namespace)?;
+    (!stores.iter().any(|store| store.reference().name == name)).then(|| {
+        format!("spec.plugins: ObjectStore {name} does not exist, so WAL cannot be archived and will fill the disk; create it first")
     })
+}
+
+pub(super) fn object_stores(cluster: &dyn ClusterLookup, namespace: &str) -> Option<Vec<Object>> {
+    cluster.objects(BARMAN_PLUGIN_GROUP, "ObjectStore", namespace)
+}
+
+/// Whether a ScheduledBackup has to wait until the operator has restarted the members with the
+/// plugin's sidecar. Its first backup would fail before that, and the next one may be a day away.
+pub(crate) fn plugin_rollout(cluster: &Object, schedule: &Value) -> bool {
+    schedule["spec"]["method"] == "plugin"
+        && schedule["spec"]["target"] == PRIMARY
+        && cluster.at(&["status", "phase"]).is_some()
 }
 
 /// Returns the `serverName` of the archive. A cluster does not start unless its archive is empty.
@@ -173,7 +200,7 @@ fn server_name(ctx: &DialectContext<'_>) -> Result<String, BackupSkip> {
 
 /// Whether `path` and `endpoint` refer to the bucket of the defaults, the only one that was
 /// verified to be writable.
-fn is_probed_bucket(s3: &S3Spec, path: &str, endpoint: Option<&str>) -> bool {
+pub(super) fn is_probed_bucket(s3: &S3Spec, path: &str, endpoint: Option<&str>) -> bool {
     let path = path.strip_prefix("s3://");
     let after_bucket = path.and_then(|path| path.strip_prefix(s3.bucket.as_str()));
     let endpoint = endpoint.unwrap_or_default().trim_end_matches('/');
@@ -189,7 +216,7 @@ fn propose_plugin(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Result<(
         let message = format!("ObjectStore {namespace}/{store}: {detail}; no backups are added");
         BackupSkip::new(reason, message)
     };
-    let stores = ctx.cluster.objects("barmancloud.cnpg.io", "ObjectStore", ctx.namespace);
+    let stores = object_stores(ctx.cluster, ctx.namespace);
     let unknown = "cannot determine whether it exists";
     let stores = stores.ok_or_else(|| skip(BackupSkipReason::Unknown, unknown))?;
     let object_store = stores.iter().find(|it| it.reference().name == *store);
@@ -325,6 +352,15 @@ fn backup_method(object: &Object) -> Option<&'static str> {
     }
 }
 
+/// Whether backups must come from the primary. One from a standby starts at its last restartpoint,
+/// whose WAL is gone if the archive was added to a running Cluster. A schedule keeps its target.
+fn needs_primary(ctx: &DialectContext<'_>, schedules: &[Object]) -> bool {
+    match schedules.iter().find(|schedule| ctx.is_managed(schedule)) {
+        Some(managed) => managed.value()["spec"]["target"] == PRIMARY,
+        None => ctx.object.generation() > Some(1),
+    }
+}
+
 /// Returns one ScheduledBackup, unless the user has created their own.
 fn companions(ctx: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
     let existing = scheduled_backups(ctx.cluster, ctx.namespace, ctx.require_name()?);
@@ -362,6 +398,9 @@ fn companions(ctx: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
     });
     if method == "plugin" {
         object["spec"]["pluginConfiguration"] = json!({"name": PLUGIN});
+    }
+    if method != SNAPSHOT && needs_primary(ctx, &existing) {
+        object["spec"]["target"] = json!(PRIMARY);
     }
     let mut companions = Companions::default();
     let others: Vec<&str> = sorted.iter().skip(1).map(|it| it.name.as_str()).collect();

@@ -45,9 +45,9 @@ pub(in crate::backup) struct Proposal {
     pub(in crate::backup) warnings: Vec<String>,
     /// Whether the operator restarts a running database to apply the additions.
     pub(in crate::backup) restarts: bool,
-    /// Whether the additions are only for new databases, regardless of `onUpdate` and
-    /// `allowRestart`.
-    pub(in crate::backup) create_only: bool,
+    /// Whether the additions are hard to take back, so that `onUpdate: Inject` does not add them to
+    /// a database that is older than its defaults.
+    pub(in crate::backup) is_permanent: bool,
     /// Reason to report if there are no additions.
     pub(in crate::backup) skip: Option<BackupSkip>,
 }
@@ -305,19 +305,15 @@ impl<'a> DialectContext<'a> {
 
     /// Returns a field of the `overrides` for this kind, verbatim.
     pub(super) fn override_field(&self, key: &str) -> Option<&'a Value> {
-        let mut overrides = self.defaults.spec.overrides.iter();
-        let (_, fields) = overrides.find(|(kind, _)| self.dialect.is_named(kind))?;
-        fields.get(key)
+        self.defaults.overrides_for(self.dialect)?.get(key)
     }
 
     /// Returns the `overrides` for this kind that are valid under `section` of the CRD schema, and
     /// a warning for each one that is not.
     pub(super) fn overrides(&self, section: &[&str]) -> (Map<String, Value>, Vec<String>) {
-        let mut overrides = self.defaults.spec.overrides.iter();
-        let found = overrides.find(|(kind, _)| self.dialect.is_named(kind));
         let mut valid = Map::new();
         let mut warnings = Vec::new();
-        for (key, value) in found.into_iter().flat_map(|(_, fields)| fields) {
+        for (key, value) in self.defaults.overrides_for(self.dialect).into_iter().flatten() {
             let mut path: Vec<String> = section.iter().map(|key| (*key).to_owned()).collect();
             path.push(key.clone());
             if self.schema.violations(&path, value).is_empty() {
@@ -353,9 +349,10 @@ impl<'a> DialectContext<'a> {
         Some(interval.0.as_secs().max(1))
     }
 
-    /// Builds the `retention` field that keeps `keep` backups.
+    /// Builds the `retention` field that keeps `keep` backups. With `deleteFromStorage`, any
+    /// deletion of a Backup object deletes its data, also that of its namespace.
     pub(super) fn retention(&self, keep: u32) -> Value {
-        let deletes = self.defaults.spec.storage.delete_data.unwrap_or(true);
+        let deletes = self.defaults.spec.storage.delete_data.unwrap_or(false);
         json!({"type": "count", "count": keep, "deleteFromStorage": deletes})
     }
 

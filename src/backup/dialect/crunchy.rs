@@ -63,6 +63,6 @@ fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
     check_cron_job_name(&format!("{}-repo1-full", ctx.name))?;
     let section = pgbackrest::build_section(ctx, &mut proposal)?;
     pgbackrest::add_section(ctx, section, &mut proposal);
-    proposal.create_only = true;
+    proposal.is_permanent = true;
     Ok(proposal)
 }

@@ -21,10 +21,11 @@ use std::fmt;
 
 use serde_json::Value;
 
+pub(crate) use cnpg::plugin_rollout;
 pub use context::Companions;
 pub(super) use context::{DialectContext, Proposal};
 pub use names::is_companion_name;
-pub(crate) use prerequisites::Prerequisites;
+pub(crate) use prerequisites::{Prerequisites, VERIFY_STORAGE, needs_verified_storage};
 
 use super::cadence::CronSyntax;
 use super::context::ClusterLookup;

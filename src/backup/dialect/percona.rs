@@ -7,6 +7,7 @@ use super::context::{DialectContext, Proposal};
 use super::release::Release;
 use super::{Intent, OwnerSettings, has_content};
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
+use crate::backup::spec::BackupDefaultsSpec;
 use crate::object::{Field, Object, Unreadable};
 
 /// Keys that backup jobs read from the storage Secret.
@@ -228,4 +229,10 @@ pub(super) fn add_section(
     section.extend(overrides);
     proposal.warnings.extend(warnings);
     proposal.add(&["spec", "backup"], Value::Object(section));
+}
+
+/// Says that old backups pile up, unless the defaults decide about that.
+pub(super) fn retention_caveat(spec: &BackupDefaultsSpec) -> Option<String> {
+    let message = "retention leaves the data of old backups in the bucket: give it a lifecycle rule, or set storage.deleteData: true";
+    spec.storage.delete_data.is_none().then(|| message.to_owned())
 }

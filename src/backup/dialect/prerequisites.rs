@@ -1,39 +1,229 @@
-//! What a user must provide before BackupDefaults apply to a kind of database.
+//! Everything that BackupDefaults need before they add backups to a kind of database. Injection
+//! stops at the first obstacle; this lists them all, as instructions.
 
-use super::{ALL, innodb_cluster, percona};
+use serde_json::{Value, json};
 
-const IMAGE: &str = "set spec.images to the backup image for your server or operator release";
-const TLS_STORAGE: &str = "use an https endpoint, which pgBackRest needs, and verify the storage: PostgreSQL gets no backups before the condition StorageReachable is True";
+use super::{ALL, Dialect, cnpg, crunchy, innodb_cluster, percona, percona_pg, zalando};
+use crate::backup::context::{ClusterLookup, STORAGE_REACHABLE, SecretState};
+use crate::backup::defaults::CompiledDefaults;
+use crate::backup::spec::MissingSecret;
+use crate::object::Object;
+use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
-/// The prerequisites of one kind.
-pub(crate) struct Prerequisites {
-    /// Keys of the storage Secret. One that starts with `*` is a suffix.
-    pub(crate) secret_keys: &'static [&'static str],
-    /// Anything else, as an instruction.
-    pub(crate) step: Option<&'static str>,
+/// Annotation of a BackupDefaults that enables the test of its storage.
+pub(crate) const VERIFY_STORAGE: &str = "firebreak.dev/verify-storage";
+
+/// Whether a kind gets no backups before its storage is verified, because its log would fill the disk.
+pub(crate) fn needs_verified_storage(kind: &str) -> bool {
+    kind == cnpg::DIALECT.kind || uses_pgbackrest(kind)
 }
 
-impl Prerequisites {
+fn uses_pgbackrest(kind: &str) -> bool {
+    [crunchy::DIALECT.kind, percona_pg::KIND].contains(&kind)
+}
+
+/// The prerequisites of one BackupDefaults for one kind of database.
+#[derive(Clone, Copy)]
+pub(crate) struct Prerequisites<'a> {
+    dialect: &'static Dialect,
+    defaults: &'a CompiledDefaults,
+    cluster: &'a dyn ClusterLookup,
+}
+
+impl<'a> Prerequisites<'a> {
     /// Returns `None` if BackupDefaults do not support the kind.
-    pub(crate) fn of(group: &str, kind: &str) -> Option<Self> {
+    pub(crate) fn of(
+        (group, kind): (&str, &str),
+        defaults: &'a CompiledDefaults,
+        cluster: &'a dyn ClusterLookup,
+    ) -> Option<Self> {
         let dialect = ALL.iter().find(|dialect| dialect.group == group && dialect.kind == kind)?;
-        let (secret_keys, step): (&[&str], _) = match kind {
-            "Cluster" => (
-                percona::SECRET_KEYS,
-                Some(
-                    "install the Barman Cloud plugin, and verify the storage: PostgreSQL gets no backups before the condition StorageReachable is True",
-                ),
-            ),
-            "PostgresCluster" | "PerconaPGCluster" => (&["*.conf"], Some(TLS_STORAGE)),
-            "postgresql" => (
-                &[],
-                Some(
-                    "give the operator a bucket for logical backups, and declare it in spec.overrides",
-                ),
-            ),
-            "InnoDBCluster" => (innodb_cluster::SECRET_KEYS, None),
-            _ => (percona::SECRET_KEYS, dialect.backup_image.and(Some(IMAGE))),
+        Some(Self { dialect, defaults, cluster })
+    }
+
+    /// Returns what is missing for all namespaces. `object` is the BackupDefaults with its status.
+    pub(crate) fn missing_everywhere(self, object: &Object) -> Vec<String> {
+        let spec = &self.defaults.spec;
+        let kind = self.dialect.kind;
+        let mut steps = Vec::new();
+        if self.uses_plugin() {
+            steps.extend(match cnpg::has_plugin(self.cluster) {
+                Some(true) => None,
+                Some(false) => Some("install the Barman Cloud plugin of CloudNativePG".to_owned()),
+                None => Some("check that the Barman Cloud plugin is installed".to_owned()),
+            });
+        }
+        let endpoint = spec.storage.s3.endpoint_url.as_deref().unwrap_or_default();
+        if uses_pgbackrest(kind) && endpoint.starts_with("http://") {
+            steps.push(
+                "use an https URL in spec.storage.s3.endpointUrl, as pgBackRest requires"
+                    .to_owned(),
+            );
+        }
+        if uses_pgbackrest(kind) && spec.storage.s3.region.is_none() {
+            steps.push("set spec.storage.s3.region, as pgBackRest requires".to_owned());
+        }
+        let has_images = spec.images.keys().any(|name| self.dialect.is_named(name));
+        if self.dialect.backup_image.is_some() && !has_images {
+            steps.push(format!(
+                "set spec.images.{kind} to the backup image for your server or operator release"
+            ));
+        }
+        if kind == zalando::DIALECT.kind && self.overridden(zalando::ENABLE) != Some(&json!(true)) {
+            steps.push(format!(
+                "give the operator a bucket for logical backups, and then set spec.overrides.{kind}.{} to true",
+                zalando::ENABLE
+            ));
+        }
+        if needs_verified_storage(kind) && !self.cluster.is_reachable(&self.defaults.name) {
+            steps.push(self.storage_step(object));
+        }
+        steps
+    }
+
+    /// Returns what is missing in one namespace.
+    pub(crate) fn missing_in(self, namespace: &str) -> Vec<String> {
+        let storage = &self.defaults.spec.storage;
+        let mut steps = Vec::new();
+        if self.uses_plugin() {
+            let stores = cnpg::object_stores(self.cluster, namespace).unwrap_or_default();
+            let store = stores.iter().find(|store| store.reference().name == storage.name);
+            steps.extend(self.object_store_step(namespace, store));
+            if let Some(store) = store {
+                let key = &store.value()["spec"]["configuration"]["s3Credentials"]["accessKeyId"];
+                let named = key["name"].as_str().zip(key["key"].as_str());
+                steps.extend(
+                    named.and_then(|(secret, key)| self.secret_step(namespace, secret, &[key])),
+                );
+                return steps;
+            }
+        }
+        let keys = self.secret_keys();
+        if !keys.is_empty() {
+            steps.extend(self.secret_step(namespace, &storage.s3.credentials_secret, keys));
+        }
+        steps
+    }
+
+    /// Returns the keys of the storage Secret. One that starts with `*` is a suffix.
+    pub(crate) fn secret_keys(self) -> &'static [&'static str] {
+        match self.dialect.kind {
+            kind if uses_pgbackrest(kind) => &["*.conf"],
+            kind if kind == zalando::DIALECT.kind => &[],
+            kind if kind == innodb_cluster::DIALECT.kind => innodb_cluster::SECRET_KEYS,
+            _ => percona::SECRET_KEYS,
+        }
+    }
+
+    /// Returns the ObjectStore that the databases of a namespace need, unless there is one.
+    pub(crate) fn missing_object_store(self, namespace: &str) -> Option<Value> {
+        let storage = &self.defaults.spec.storage;
+        let stores = cnpg::object_stores(self.cluster, namespace).unwrap_or_default();
+        if !self.uses_plugin() || stores.iter().any(|store| store.reference().name == storage.name)
+        {
+            return None;
+        }
+        let key = |key: &str| json!({"name": storage.s3.credentials_secret, "key": key});
+        let mut configuration = json!({
+            "destinationPath": self.destination(namespace),
+            "s3Credentials": {
+                "accessKeyId": key("AWS_ACCESS_KEY_ID"),
+                "secretAccessKey": key("AWS_SECRET_ACCESS_KEY"),
+            },
+        });
+        if let Some(url) = &storage.s3.endpoint_url {
+            configuration["endpointURL"] = json!(url);
+        }
+        Some(json!({
+            "apiVersion": format!("{BARMAN_PLUGIN_GROUP}/v1"),
+            "kind": "ObjectStore",
+            "metadata": {"name": storage.name, "namespace": namespace},
+            "spec": {"configuration": configuration, "retentionPolicy": "7d"},
+        }))
+    }
+
+    fn overridden(self, field: &str) -> Option<&'a Value> {
+        self.defaults.overrides_for(self.dialect)?.get(field)
+    }
+
+    /// Whether a Cluster would get the Barman Cloud plugin, and not the in-tree store.
+    fn uses_plugin(self) -> bool {
+        *self.dialect == cnpg::DIALECT
+            && (self.overridden(cnpg::IN_TREE_STORE).is_none()
+                || cnpg::has_plugin(self.cluster) == Some(true))
+    }
+
+    fn destination(self, namespace: &str) -> String {
+        format!("s3://{}/{namespace}", self.defaults.spec.storage.s3.bucket)
+    }
+
+    fn object_store_step(self, namespace: &str, store: Option<&Object>) -> Option<String> {
+        let storage = &self.defaults.spec.storage;
+        let endpoint = match &storage.s3.endpoint_url {
+            Some(url) => format!("the endpointURL {url}"),
+            None => "no endpointURL".to_owned(),
         };
-        Some(Self { secret_keys, step })
+        let name = format!("ObjectStore {namespace}/{}", storage.name);
+        let settings =
+            format!("the destinationPath {} and {endpoint}", self.destination(namespace));
+        let Some(store) = store else {
+            return Some(format!("create {name} with {settings}"));
+        };
+        let configuration = &store.value()["spec"]["configuration"];
+        let path = configuration["destinationPath"].as_str().unwrap_or_default();
+        let fits = path.split('/').any(|segment| segment == namespace)
+            && cnpg::is_probed_bucket(&storage.s3, path, configuration["endpointURL"].as_str());
+        (!fits).then(|| {
+            format!(
+                "{name} is not in the bucket of these defaults, or its path lacks the namespace; set spec.storage.name to a new ObjectStore with {settings}, because a change to this one would move the archives that use it"
+            )
+        })
+    }
+
+    /// Returns what a Secret lacks. A key that starts with `*` is a suffix.
+    fn secret_step(self, namespace: &str, name: &str, keys: &[&str]) -> Option<String> {
+        let secret = format!("Secret {namespace}/{name}");
+        let all = keys.join(" and ");
+        match self.cluster.secret(namespace, name) {
+            SecretState::Keyless => None,
+            SecretState::Absent => Some(format!("create {secret} with {all}")),
+            SecretState::Untold if self.defaults.spec.missing_secret == MissingSecret::Inject => {
+                None
+            }
+            SecretState::Untold => Some(format!(
+                "add {name} to the chart value backups.secrets, so that firebreak may check {secret}, which needs {all}"
+            )),
+            SecretState::Present(present) => {
+                let is_present = |key: &str| match key.strip_prefix('*') {
+                    Some(suffix) => present.iter().any(|found| found.ends_with(suffix)),
+                    None => present.contains(key),
+                };
+                let missing: Vec<&str> =
+                    keys.iter().copied().filter(|key| !is_present(key)).collect();
+                (!missing.is_empty()).then(|| format!("add {} to {secret}", missing.join(" and ")))
+            }
+        }
+    }
+
+    fn storage_step(self, object: &Object) -> String {
+        let conditions = object.at(&["status", "conditions"]).and_then(Value::as_array);
+        let failure = conditions.into_iter().flatten().find(|condition| {
+            condition["type"] == STORAGE_REACHABLE && condition["status"] == "False"
+        });
+        let copy = format!(
+            "create Secret {} with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in firebreak's own namespace, for the test of the storage",
+            self.defaults.spec.storage.s3.credentials_secret
+        );
+        if object.annotation(VERIFY_STORAGE) != Some("true") {
+            let name = &self.defaults.name;
+            return format!(
+                "{copy}, and run: kubectl annotate backupdefaults {name} {VERIFY_STORAGE}=true --overwrite"
+            );
+        }
+        match failure.and_then(|condition| condition["message"].as_str()) {
+            Some(message) => format!("repair the test of the storage: {message}"),
+            None if object.uid().is_none() => copy,
+            None => "wait for the test of the storage, which takes a few seconds".to_owned(),
+        }
     }
 }

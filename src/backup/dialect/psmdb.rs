@@ -13,8 +13,7 @@ use super::percona::{
 };
 use super::release::Release;
 use super::{
-    Dialect, RestoreKind, has_state, no_caveat, no_companions, no_unsupported_setting,
-    paused_reason,
+    Dialect, RestoreKind, has_state, no_companions, no_unsupported_setting, paused_reason,
 };
 use super::{has_content, image, percona};
 use crate::backup::cadence::{CronSyntax, FIVE_FIELDS};
@@ -40,7 +39,7 @@ pub(super) const DIALECT: Dialect = Dialect {
     }),
     inactive_reason,
     unsupported_setting: no_unsupported_setting,
-    caveat: no_caveat,
+    caveat: percona::retention_caveat,
     propose,
     companions: no_companions,
     find_conflict,

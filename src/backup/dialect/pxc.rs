@@ -67,10 +67,10 @@ fn owner_settings(own: &Object, stored: &Object) -> OwnerSettings {
 
 fn caveat(spec: &BackupDefaultsSpec) -> Option<String> {
     let with_pitr = spec.point_in_time.as_ref().is_some_and(|it| it.enabled);
-    let deletes = spec.storage.delete_data.unwrap_or(true);
+    let deletes = spec.storage.delete_data.unwrap_or(false);
     let message = "according to the operator's documentation, pointInTime is incompatible with retention \
      counts that delete data: set storage.deleteData: false and use a bucket lifecycle rule";
-    (with_pitr && deletes).then(|| message.to_owned())
+    (with_pitr && deletes).then(|| message.to_owned()).or_else(|| percona::retention_caveat(spec))
 }
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {

@@ -13,7 +13,7 @@ use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::object::Object;
 
 const KIND: &str = "postgresql";
-const ENABLE: &str = "enableLogicalBackup";
+pub(super) const ENABLE: &str = "enableLogicalBackup";
 
 pub(super) const DIALECT: Dialect = Dialect {
     group: "acid.zalan.do",

@@ -6,13 +6,15 @@ use anyhow::{anyhow, bail};
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 
+use super::backup_lookup::DraftLookup;
 use super::database::{DatabaseArgs, parse, write_with_steps};
-use crate::backup::{Defaults, Prerequisites};
-use crate::inventory::Group;
+use crate::backup::{self, Defaults, Prerequisites, VERIFY_STORAGE, needs_verified_storage};
+use crate::inventory::{Group, Inventory};
+use crate::object::Object;
 use crate::run::restore::warnings::may_read_secret;
 use crate::run::sanctioned::MAX_NAME_LEN;
 use crate::terminal::Outcome;
-use crate::terminal::yaml_text::{UniqueNames, scalar};
+use crate::terminal::yaml_text::{UniqueNames, scalar, to_yaml};
 
 /// Arguments of `init backup-defaults`.
 #[derive(Debug, Clone, Args)]
@@ -37,32 +39,58 @@ impl BackupDefaultsArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let inventory = self.database.read()?;
         let group = self.database.find(&inventory)?;
-        let Some(needs) = Prerequisites::of(&group.api_group, &group.kind) else {
+        if !backup::kinds().any(|kind| group.api_group == kind.group && group.kind == kind.kind) {
             bail!(
                 "{group} has no operator that BackupDefaults support; back it up with a CronJob that has the annotation firebreak.dev/backs-up"
             );
-        };
-        let text = self.defaults(group);
-        Defaults::compile([&parse(&text)?]).map_err(|errors| {
+        }
+        let mut text = self.defaults(group);
+        let object = parse(&text)?;
+        let defaults = Defaults::compile([&object]).map_err(|errors| {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
             anyhow!("{}", errors.join("; "))
         })?;
-        let mut steps = Vec::new();
-        if !needs.secret_keys.is_empty() {
-            let namespace = group.namespace.as_str();
-            let secret = self.secret.as_str();
-            steps.extend(self.database.secret_gap(namespace, secret, needs.secret_keys));
-            let rbac = inventory.referenced_objects();
-            let may_read = |verb| may_read_secret(verb, namespace, secret, rbac) == Some(true);
-            if !may_read("list") && !may_read("get") {
-                steps.push(format!(
-                    "let firebreak get the Secret: add {secret} to the chart value backups.secrets"
-                ));
-            }
+        let namespace = group.namespace.as_str();
+        let mut lookup = DraftLookup::read(&self.database, namespace)?;
+        let kind = (group.api_group.as_str(), group.kind.as_str());
+        let compiled =
+            defaults.all().first().ok_or_else(|| anyhow!("failed to compile the draft"))?;
+        let store = Prerequisites::of(kind, compiled, &lookup)
+            .and_then(|needs| needs.missing_object_store(namespace));
+        if let Some(store) = store {
+            let store = Object::new(store)?;
+            text.push_str("---\n# Each Cluster gets a path of its own in it. This retention applies in place of `keep`.\n");
+            text.push_str(&to_yaml(&store)?);
+            lookup.add_store(store);
         }
-        steps.extend(needs.step.map(str::to_owned));
+        let mut steps = Vec::new();
+        if let Some(needs) = Prerequisites::of(kind, compiled, &lookup) {
+            steps.extend(needs.missing_in(namespace));
+            steps.extend(self.secret_steps(namespace, needs.secret_keys(), &inventory));
+            steps.extend(needs.missing_everywhere(&object));
+        }
         write_with_steps(out, &text, steps)?;
         Ok(Outcome::Fine)
+    }
+
+    /// Returns the steps for a Secret that the user or firebreak may not read.
+    fn secret_steps(&self, namespace: &str, keys: &[&str], inventory: &Inventory) -> Vec<String> {
+        let secret = self.secret.as_str();
+        let mut steps = Vec::new();
+        if keys.is_empty() {
+            return steps;
+        }
+        if self.database.secret_keys(namespace, secret).is_err() {
+            steps.extend(self.database.secret_gap(namespace, secret, keys));
+        }
+        let rbac = inventory.referenced_objects();
+        let may_read = |verb| may_read_secret(verb, namespace, secret, rbac) == Some(true);
+        if !may_read("list") && !may_read("get") {
+            steps.push(format!(
+                "let firebreak get the Secret: add {secret} to the chart value backups.secrets"
+            ));
+        }
+        steps
     }
 
     fn defaults(&self, group: &Group) -> String {
@@ -70,6 +98,9 @@ impl BackupDefaultsArgs {
             UniqueNames::default().next(&group.namespace, &group.kind.to_lowercase(), MAX_NAME_LEN);
         let endpoint = self.endpoint_url.as_deref();
         let endpoint = endpoint.map(|url| format!("      endpointUrl: {}\n", scalar(url)));
+        let verification = needs_verified_storage(&group.kind).then(|| {
+            format!("  # firebreak writes a test object to the bucket before it lets PostgreSQL archive there.\n  annotations: {{{VERIFY_STORAGE}: \"true\"}}\n")
+        });
         format!(
             "# Databases of this kind that are created in this namespace without backups get these. For those that exist:
 #   firebreak plan --backup --context --backup-defaults THIS_FILE
@@ -77,7 +108,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults
 metadata:
   name: {}
-spec:
+{}spec:
   appliesTo:
     namespaces: [{}]
     databases: [{}]
@@ -92,10 +123,13 @@ spec:
     - {{name: daily, schedule: \"0 2 * * *\", keep: 7}}
   # Spreads the backups of several databases over half an hour.
   jitterMinutes: 30
+  # Adds backups that were missed at creation even if the operator then restarts the database:
+  # allowRestart: true
   # To archive the log of MySQL or MongoDB, as PostgreSQL always does:
   # pointInTime: {{enabled: true}}
 ",
             scalar(&name),
+            verification.unwrap_or_default(),
             scalar(&group.namespace),
             scalar(&format!("{}.{}", group.kind, group.api_group)),
             scalar(&self.bucket),

@@ -77,7 +77,11 @@ impl DatabaseArgs {
     }
 
     /// Returns the keys of a Secret, or `None` if it does not exist.
-    fn secret_keys(&self, namespace: &str, name: &str) -> anyhow::Result<Option<BTreeSet<String>>> {
+    pub(super) fn secret_keys(
+        &self,
+        namespace: &str,
+        name: &str,
+    ) -> anyhow::Result<Option<BTreeSet<String>>> {
         let cluster = &self.scope.cluster;
         if cluster.world.is_empty() {
             let secret = cluster.live.with_client(async |client| {

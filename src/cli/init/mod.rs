@@ -1,6 +1,7 @@
 //! `firebreak init`: prints a first policy, experiments, a suite, a profile, a drill or backup defaults.
 
 mod backup_defaults;
+mod backup_lookup;
 mod database;
 mod drill;
 mod experiment;

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 use std::io::Write;
 
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::backup::{self, BackupSkipReason, ClusterLookup, Companions, merge_patch};
 use crate::inputs::LoadedInputs;
@@ -96,7 +96,12 @@ fn build_offer(object: &Object, query: &DatabaseQuery<'_>) -> Option<DatabaseOff
     let offer = backup::offer(object, defaults, context);
     let skip = offer.injection.left.as_ref();
     let applied = offer.injection.applied(object);
-    let patched = applied.and_then(|it| Object::new(it).ok());
+    let patched = applied.and_then(|mut patched| {
+        if skip.is_none() {
+            patched["metadata"]["generation"] = json!(object.generation().unwrap_or(1) + 1);
+        }
+        Object::new(patched).ok()
+    });
     let companions = backup::companions(patched.as_ref().unwrap_or(object), defaults, context);
     let companions_error = companions.as_ref().err().map(|it| it.message.clone());
     let mut companions = companions.unwrap_or_default();
@@ -159,10 +164,23 @@ fn commands(
             shell_quote(&patch.to_string())
         )
     });
-    let creates = companions
-        .iter()
-        .map(|object| format!("kubectl create --filename - <<'EOF'\n{}\nEOF", to_yaml(object)));
-    patch.into_iter().chain(creates).collect()
+    let mut commands = Vec::from_iter(patch);
+    if !commands.is_empty()
+        && companions.iter().any(|schedule| backup::plugin_rollout(object, schedule))
+    {
+        // The Cluster is still ready for a moment after the patch.
+        commands.push("sleep 30".to_owned());
+        commands.push(format!(
+            "kubectl wait {resource} {} --namespace {} --for condition=Ready --timeout 1h",
+            shell_quote(&it.name),
+            shell_quote(&it.namespace)
+        ));
+    }
+    // A running firebreak may have created them by then.
+    commands.extend(companions.iter().map(|object| {
+        format!("kubectl apply --server-side --filename - <<'EOF'\n{}\nEOF", to_yaml(object))
+    }));
+    commands
 }
 
 fn to_yaml(value: &Value) -> String {

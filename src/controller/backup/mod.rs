@@ -1,11 +1,14 @@
 //! The backup controller. The leader reconciles the objects that take backups of each database
-//! (`plan`, `steps`, `missing`), reports in the status of BackupDefaults which databases they
-//! protect (`status`, `reconcile`) and, if enabled, checks that their storage accepts backups
+//! (`plan`, `steps`, `missing`, `rollout`), reports which databases BackupDefaults protect and what
+//! the others wait for (`status`, `prerequisites`, `pending`, `reconcile`) and, if enabled, checks that their storage accepts backups
 //! (`storage`, `bucket`).
 
 mod bucket;
 mod plan;
 mod missing;
+mod pending;
+mod prerequisites;
+mod rollout;
 mod status;
 mod steps;
 mod storage;

@@ -3,15 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use jiff::Timestamp;
-
 use super::steps::{Step, steps};
 use crate::backup::spec::{OnUpdate, UnprotectedSpec};
 use crate::backup::{
     ANNOTATION, BackupSkip, BackupSkipReason, COMPANIONS, ClusterLookup as _, CompiledDefaults,
-    InjectionContext, companions, is_companion_name,
+    InjectionContext, companions, is_companion_name, may_pass, pending_reason, without_outcome,
 };
 use crate::k8s::backup::coverage::{BackupCoverage, coverage_of};
+use crate::k8s::backup::injector::{fetched_schema, schema_query};
 use crate::k8s::backup::queries::{BackupQuery, QueryContext, QueryResults};
 use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
@@ -28,6 +27,8 @@ pub(super) struct DatabasePlan {
     pub(super) injected: bool,
     /// Set if the database has no backups, or if that cannot be determined.
     pub(super) unprotected: Option<UnprotectedSpec>,
+    /// What has to happen, if it was created under the defaults and still lacks their backups.
+    pub(super) pending: Option<String>,
 }
 
 /// Plans a database from the query results so far. Also returns the queries that still lack a
@@ -44,9 +45,7 @@ pub(super) fn plan_database(
     let context = InjectionContext { schema: None, around: &lookup, operators };
     let existing = managed_objects(database, cache);
     let desired = match compiled {
-        Some(compiled)
-            if existing.is_empty() && !should_apply_defaults(compiled, cache, database) =>
-        {
+        Some(compiled) if existing.is_empty() && !should_apply_defaults(compiled, database) => {
             Err(BackupSkip {
                 why: BackupSkipReason::Update,
                 message: "the database is older than its BackupDefaults".to_owned(),
@@ -62,7 +61,18 @@ pub(super) fn plan_database(
         && !existing.is_empty()
         && skip_reason != Some(BackupSkipReason::OptedOut);
     let steps = if uncertain { Vec::new() } else { steps(desired.as_deref(), &existing) };
-    let (coverage, more_pending) = coverage_of(database, cache, results);
+    let (coverage, mut missing) = coverage_of(database, cache, results);
+    let is_owed = matches!(coverage, BackupCoverage::No(_))
+        && compiled.is_some_and(|compiled| compiled.precede(database));
+    let mut pending = None;
+    if is_owed && steps.is_empty() {
+        let query = schema_query(database.reference());
+        let context = InjectionContext { schema: fetched_schema(results, &query), ..context };
+        let blocked = desired.as_ref().err().filter(|skip| may_pass(skip.why));
+        pending = pending_reason(database, cache.defaults(), &context)
+            .or_else(|| blocked.map(|skip| without_outcome(skip).to_owned()));
+        missing.extend((!results.contains_key(&query)).then_some(query));
+    }
     let unprotected = compiled.and_then(|_| unprotected_entry(database, coverage));
     let plan = DatabasePlan {
         defaults_missing: skip_reason == Some(BackupSkipReason::NoDefaults) && !steps.is_empty(),
@@ -70,30 +80,18 @@ pub(super) fn plan_database(
         defaults: compiled.map(|compiled| compiled.name.clone()),
         injected: database.annotation(ANNOTATION).is_some() && unprotected.is_none(),
         unprotected,
+        pending,
     };
-    let mut pending = lookup.into_missing();
-    pending.extend(more_pending);
-    (plan, pending)
+    missing.extend(lookup.into_missing());
+    (plan, missing)
 }
 
 /// Whether the defaults should be applied to a database. One that predates them is only reported,
 /// unless `onUpdate` is `Inject` or it already has injected defaults.
-fn should_apply_defaults(
-    compiled: &CompiledDefaults,
-    cache: &BackupCache,
-    database: &Object,
-) -> bool {
-    let defaults = cache.defaults_objects().find(|it| it.reference().name == compiled.name);
-    let is_newer = defaults.and_then(creation_time).zip(creation_time(database));
-    let is_newer = is_newer.is_some_and(|(defaults, database)| database >= defaults);
-    is_newer
+fn should_apply_defaults(compiled: &CompiledDefaults, database: &Object) -> bool {
+    compiled.precede(database)
         || compiled.spec.on_update == OnUpdate::Inject
         || database.annotation(ANNOTATION).is_some()
-}
-
-fn creation_time(object: &Object) -> Option<Timestamp> {
-    let created = object.root().get("metadata").get("creationTimestamp");
-    created.string().ok().flatten()?.parse().ok()
 }
 
 /// Returns the backup objects that firebreak created for a database.

@@ -12,10 +12,14 @@ use serde_json::json;
 use tokio::time::Instant;
 
 use super::missing::MissingDefaults;
+use super::pending::{PendingDatabase, PendingReporter};
 use super::plan::plan_database;
+use super::prerequisites::missing_prerequisites;
+use super::rollout::Rollouts;
 use super::status::{DefaultsCoverage, status};
 use super::steps::Step;
 use crate::backup::spec::BackupDefaultsStatus;
+use crate::controller::notify::Announcements;
 use crate::controller::passes::{Pace, Passes};
 use crate::controller::queue::Requeue;
 use crate::k8s::backup::injector::Injector;
@@ -23,12 +27,14 @@ use crate::k8s::backup::queries::{QueryResult, QueryResults, watched_namespaces}
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::changes::Changes;
 use crate::k8s::dynamic::DynamicClient;
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
 use crate::telemetry::metrics::{Family, Sample, metrics};
 
 /// Interval between passes while something waits for what no watch reports: a Secret, a plugin, the
 /// end of a grace period, or a request that failed.
-const RETRY_INTERVAL: Duration = Duration::from_secs(15);
+const RETRY_INTERVAL: Duration = Duration::from_secs(5);
+/// Time that each Secret adds to that interval, which bounds the rate of requests.
+const INTERVAL_PER_SECRET: Duration = Duration::from_millis(200);
 /// Interval between passes otherwise. No watch reports that a Secret or a plugin was deleted.
 const RESYNC_INTERVAL: Duration = Duration::from_hours(1);
 /// Total time allowed for the queries of one pass.
@@ -39,7 +45,7 @@ const PACE: Pace = Pace::new("backups", Duration::from_secs(5));
 
 /// Runs the backup controller until cancelled.
 pub async fn run(client: Client, injector: Arc<Injector>, cache: impl Fn() -> Arc<BackupCache>) {
-    run_on(Changes::default(), client, injector, cache).await;
+    run_on(Changes::default(), client, injector, Arc::default(), cache).await;
 }
 
 /// Like [`run`], with notifications of changes to the cache.
@@ -47,23 +53,24 @@ pub(crate) async fn run_on(
     changes: Changes,
     client: Client,
     injector: Arc<Injector>,
+    announcements: Arc<Announcements>,
     cache: impl Fn() -> Arc<BackupCache>,
 ) {
-    let mut reconciler = BackupReconciler {
-        client: DynamicClient::new(client),
-        injector,
-        missing_defaults: MissingDefaults::default(),
-    };
+    let mut reconciler = BackupReconciler::new(client, injector, announcements);
     let mut passes = Passes::new(PACE, [changes]);
     let mut version = CacheVersion::default();
     loop {
         let pass = async {
             let cache = cache();
-            if cache.unavailable_reason().is_none() && reconciler.reconcile(&cache).await {
-                Requeue::After(RESYNC_INTERVAL)
-            } else {
-                Requeue::After(RETRY_INTERVAL)
+            let mut results = watched_namespaces(&cache);
+            if cache.unavailable_reason().is_none()
+                && reconciler.reconcile(&cache, &mut results).await
+            {
+                return Requeue::After(RESYNC_INTERVAL);
             }
+            let secrets =
+                results.values().filter(|result| matches!(result, QueryResult::Secret(_)));
+            Requeue::After(RETRY_INTERVAL + secrets.map(|_| INTERVAL_PER_SECRET).sum::<Duration>())
         };
         passes.run(|| version.of(cache()), pass).await;
     }
@@ -85,50 +92,94 @@ struct BackupReconciler {
     client: DynamicClient,
     injector: Arc<Injector>,
     missing_defaults: MissingDefaults,
+    rollouts: Rollouts,
+    pending: PendingReporter,
 }
 
 impl BackupReconciler {
+    fn new(client: Client, injector: Arc<Injector>, announcements: Arc<Announcements>) -> Self {
+        Self {
+            pending: PendingReporter::new(client.clone(), announcements),
+            client: DynamicClient::new(client),
+            injector,
+            missing_defaults: MissingDefaults::default(),
+            rollouts: Rollouts::default(),
+        }
+    }
+
     /// Returns whether nothing is left to do.
-    async fn reconcile(&mut self, cache: &BackupCache) -> bool {
+    async fn reconcile(&mut self, cache: &BackupCache, results: &mut QueryResults) -> bool {
         let deadline = Instant::now() + QUERY_BUDGET;
-        let mut results = watched_namespaces(cache);
         let mut is_settled = true;
         let mut coverage = BTreeMap::<String, DefaultsCoverage>::new();
         let mut without_defaults = Vec::new();
+        let mut pending = Vec::new();
         for database in cache.databases() {
             let plan_with = |results: &QueryResults| {
                 plan_database(database, &self.injector.operators, cache, results)
             };
-            let plan = self.injector.resolve(&mut results, deadline, plan_with).await;
+            let mut plan = self.injector.resolve(results, deadline, plan_with).await;
             is_settled &= plan.steps.is_empty() && plan.unprotected.is_none();
             if plan.defaults_missing {
                 without_defaults.push((database.reference().clone(), plan.steps));
-            } else {
+            } else if !self.rollouts.delays(database, &plan.steps, Instant::now()) {
                 self.apply_all(&plan.steps).await;
             }
-            if let Some(name) = plan.defaults {
-                let coverage = coverage.entry(name).or_default();
-                coverage.injected += u32::from(plan.injected);
-                coverage.unprotected.extend(plan.unprotected);
+            let Some(defaults) = plan.defaults else {
+                continue;
+            };
+            if let Some((reason, entry)) = plan.pending.zip(plan.unprotected.as_mut()) {
+                entry.reason = format!("{}; {reason}", entry.reason);
+                pending.push(PendingDatabase { database, defaults: defaults.clone(), reason });
             }
+            let coverage = coverage.entry(defaults).or_default();
+            coverage.injected += u32::from(plan.injected);
+            coverage.unprotected.extend(plan.unprotected);
         }
         let due = self.missing_defaults.due_steps(without_defaults, Instant::now());
         self.apply_all(&due).await;
+        let mut per_defaults = Vec::new();
+        for defaults in cache.defaults_objects() {
+            let mut coverage = coverage.remove(&defaults.reference().name).unwrap_or_default();
+            coverage.missing = self.prerequisites(defaults, &pending, cache, results).await;
+            is_settled &= coverage.missing.is_empty();
+            per_defaults.push((defaults, coverage));
+        }
         // If a query failed, the counts would treat its objects as absent.
         if results.values().any(|it| matches!(it, QueryResult::Unknown)) {
             return false;
         }
-        let per_defaults = cache.defaults_objects().map(|defaults| {
-            let coverage = coverage.remove(&defaults.reference().name);
-            (defaults, coverage.unwrap_or_default())
-        });
-        let per_defaults: Vec<(&Object, DefaultsCoverage)> = per_defaults.collect();
+        self.pending.report(&pending, Timestamp::now());
         let counts: Vec<Sample> = per_defaults.iter().flat_map(coverage_samples).collect();
         metrics().replace(&[Family::Protected, Family::Unprotected], &counts);
         for (defaults, coverage) in per_defaults {
             is_settled &= self.update_status(defaults, coverage, cache).await;
         }
         is_settled
+    }
+
+    /// Returns the missing prerequisites of a BackupDefaults. An invalid one has none.
+    async fn prerequisites(
+        &self,
+        object: &Object,
+        pending: &[PendingDatabase<'_>],
+        cache: &BackupCache,
+        results: &mut QueryResults,
+    ) -> Vec<String> {
+        let name = &object.reference().name;
+        let Some(compiled) = cache.defaults().all().iter().find(|compiled| compiled.name == *name)
+        else {
+            return Vec::new();
+        };
+        let waiting: Vec<&ObjectRef> = pending
+            .iter()
+            .filter(|pending| pending.defaults == *name)
+            .map(|pending| pending.database.reference())
+            .collect();
+        let list = |results: &QueryResults| {
+            missing_prerequisites(object, compiled, &waiting, cache, results)
+        };
+        self.injector.resolve(results, Instant::now() + QUERY_BUDGET, list).await
     }
 
     async fn apply_all(&self, steps: &[Step]) {
@@ -212,11 +263,8 @@ mod tests {
     async fn metrics_do_not_wait_for_status_writes() {
         let never = |_: Request<Body>| pending::<Result<Response<Body>, Infallible>>();
         let client = Client::new(tower::service_fn(never), "default");
-        let mut reconciler = BackupReconciler {
-            injector: Arc::new(Injector::new(client.clone(), &Accounts::default())),
-            client: DynamicClient::new(client),
-            missing_defaults: MissingDefaults::default(),
-        };
+        let injector = Arc::new(Injector::new(client.clone(), &Accounts::default()));
+        let mut reconciler = BackupReconciler::new(client, injector, Arc::default());
         let mut cluster = ClusterCache::default();
         for name in ["one", "another"] {
             let defaults = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
@@ -224,7 +272,10 @@ mod tests {
             cluster.put(Object::new(defaults).unwrap());
         }
         let cache = BackupCache::from_cluster(&cluster);
-        timeout(Duration::from_secs(1), reconciler.reconcile(&cache)).await.unwrap_err();
+        let mut results = QueryResults::new();
+        timeout(Duration::from_secs(1), reconciler.reconcile(&cache, &mut results))
+            .await
+            .unwrap_err();
         let exposition = metrics().encode();
         for name in ["one", "another"] {
             let line = format!("firebreak_unprotected_databases{{defaults=\"{name}\"}} 0");

@@ -16,8 +16,8 @@ use serde_json::json;
 
 use super::bucket::{BucketError, S3Credentials, probe};
 use super::reconcile::CacheVersion;
-use crate::backup::STORAGE_REACHABLE;
 use crate::backup::spec::{BackupDefaultsSpec, BackupDefaultsStatus};
+use crate::backup::{STORAGE_REACHABLE, VERIFY_STORAGE};
 use crate::controller::passes::{Pace, Passes};
 use crate::controller::queue::Requeue;
 use crate::k8s::backup::RawClient;
@@ -27,17 +27,16 @@ use crate::k8s::dynamic::{ApiError, DynamicClient};
 use crate::object::Object;
 use crate::policy::spec::condition::Condition;
 
-/// Annotation of a BackupDefaults that enables verification.
-const VERIFY_ANNOTATION: &str = "firebreak.dev/verify-storage";
 /// Interval at which the age of the results is checked, while any verification is enabled.
-const EXPIRY_INTERVAL: Duration = Duration::from_secs(15);
+const EXPIRY_INTERVAL: Duration = Duration::from_secs(10);
 const PACE: Pace = Pace {
     timeout: Duration::from_mins(10),
     ..Pace::new("backup storage", Duration::from_secs(5))
 };
 /// Time for which a successful verification is valid.
 const SUCCESS_TTL: SignedDuration = SignedDuration::from_hours(24);
-/// Delay before an unreachable bucket is tried again.
+/// Time for which a failure is not recorded again, and the delay after one that left a test object
+/// in the bucket. Any other is tried again in each pass.
 const RETRY_DELAY: SignedDuration = SignedDuration::from_mins(5);
 
 /// Verifies storage whenever it is due, until cancelled.
@@ -59,10 +58,10 @@ pub(crate) async fn verify_on(
             let cache = cache();
             let mut requeue = Requeue::Never;
             for defaults in cache.defaults_objects() {
-                if defaults.annotation(VERIFY_ANNOTATION).is_some() {
+                if defaults.annotation(VERIFY_STORAGE).is_some() {
                     requeue = Requeue::After(EXPIRY_INTERVAL);
                 }
-                if is_due(defaults, Timestamp::now())
+                if (is_due(defaults, Timestamp::now()) || may_be_repaired(defaults))
                     && let Err(error) = verify_one(&client, &namespace, defaults).await
                 {
                     let name = &defaults.reference().name;
@@ -78,7 +77,7 @@ pub(crate) async fn verify_on(
 /// Whether verification is enabled, and its last result is missing, expired or for another
 /// generation.
 fn is_due(defaults: &Object, now: Timestamp) -> bool {
-    if defaults.annotation(VERIFY_ANNOTATION) != Some("true") {
+    if defaults.annotation(VERIFY_STORAGE) != Some("true") {
         return false;
     }
     let conditions = stored_status(defaults).conditions;
@@ -90,6 +89,16 @@ fn is_due(defaults: &Object, now: Timestamp) -> bool {
     })
 }
 
+/// Whether verification is enabled, and has failed in a way that is harmless to repeat.
+fn may_be_repaired(defaults: &Object) -> bool {
+    defaults.annotation(VERIFY_STORAGE) == Some("true")
+        && stored_status(defaults).conditions.iter().any(|condition| {
+            condition.type_ == STORAGE_REACHABLE
+                && condition.status == "False"
+                && condition.reason != "DeleteRefused"
+        })
+}
+
 async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Result<(), ApiError> {
     let name = &defaults.reference().name;
     let value = defaults.spec().value().cloned().unwrap_or_default();
@@ -98,6 +107,14 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Resu
         return Ok(());
     };
     let result = probe_storage(client, namespace, &spec).await;
+    let mut conditions = stored_status(defaults).conditions;
+    let new = condition(&result, defaults.generation(), Timestamp::now());
+    let is_repeated = conditions.iter().any(|old| {
+        old.type_ == new.type_ && old.reason == new.reason && old.message == new.message
+    });
+    if is_repeated && !is_due(defaults, Timestamp::now()) {
+        return Ok(());
+    }
     match &result {
         Ok(()) => tracing::info!(name, "verified storage of BackupDefaults"),
         Err(why) => {
@@ -106,9 +123,8 @@ async fn verify_one(client: &Client, namespace: &str, defaults: &Object) -> Resu
             tracing::warn!(name, reason, why, "failed to verify storage of BackupDefaults");
         }
     }
-    let mut conditions = stored_status(defaults).conditions;
     conditions.retain(|it| it.type_ != STORAGE_REACHABLE);
-    conditions.push(condition(&result, defaults.generation(), Timestamp::now()));
+    conditions.push(new);
     // The precondition keeps this write and the writer of the rest of the status from overwriting
     // each other.
     let client = DynamicClient::new(client.clone());
@@ -135,8 +151,22 @@ async fn probe_storage(
     let missing = |message: String| BucketError { reason: "NoKeys", message };
     let secret_name = format!("Secret {namespace}/{}", s3.credentials_secret);
     let secret = api.storage_secret::<Secret>(namespace, &s3.credentials_secret, false).await;
-    let secret = secret.map_err(|error| missing(format!("{secret_name}: {error}")))?;
-    let secret = secret.ok_or_else(|| missing(format!("{secret_name} not found")))?;
+    let needed = "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
+    let secret = secret.map_err(|error| {
+        let kube::Error::Api(status) = &error else {
+            return missing(format!("{secret_name}: {error}"));
+        };
+        missing(if status.code == 403 {
+            format!(
+                "firebreak may not read {secret_name}; add {} to the chart value backups.secrets, and create that Secret with {needed}",
+                s3.credentials_secret
+            )
+        } else {
+            format!("{secret_name}: {}", status.message)
+        })
+    })?;
+    let secret = secret
+        .ok_or_else(|| missing(format!("{secret_name} not found; create it with {needed}")))?;
     let data = secret.data.unwrap_or_default();
     let key = |key: &str| {
         let value = data.get(key).and_then(|it| String::from_utf8(it.0.clone()).ok());
@@ -168,7 +198,7 @@ mod tests {
     fn defaults(enabled: &str, conditions: &serde_json::Value) -> Object {
         Object::new(json!({
             "apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
-            "metadata": {"name": "store", "generation": 2, "annotations": {VERIFY_ANNOTATION: enabled}},
+            "metadata": {"name": "store", "generation": 2, "annotations": {VERIFY_STORAGE: enabled}},
             "status": {"conditions": conditions},
         }))
         .unwrap()

@@ -70,6 +70,17 @@ impl Scheduler {
             return Ok(false);
         }
         let experiment = firebreak_ref(KIND, &run.namespace, &run.spec.experiment);
+        let cached = self.caches.experiments.last_known().unwrap_or_default();
+        let is_cached = cached.iter().any(|found| {
+            let reference = found.reference();
+            reference.namespace == experiment.namespace
+                && reference.name == experiment.name
+                && !found.is_terminating()
+        });
+        if is_cached {
+            return Ok(false);
+        }
+        // The watch may not have delivered a new experiment yet.
         Ok(self.client.get(&experiment).await?.is_none_or(|found| found.is_terminating()))
     }
 }

@@ -66,20 +66,27 @@ impl<'w> Archive<'w> {
 
     /// Returns the endpoint and the destination path, if known.
     pub(super) fn location(&self, world: &World<'w>) -> Option<[&'w str; 2]> {
+        self.location_among(&|namespace, name| world.find(OBJECT_STORE, namespace, name))
+    }
+
+    fn location_among(&self, find_store: FindStore<'_, 'w>) -> Option<[&'w str; 2]> {
         match self.store {
             Store::Inline(settings) => location(settings),
             Store::Object(ns, name) => {
-                let store = world.find(OBJECT_STORE, ns, name)?;
-                location(store.value().pointer("/spec/configuration")?)
+                location(find_store(ns, name)?.value().pointer("/spec/configuration")?)
             }
         }
     }
 
-    fn key(&self, cluster: &'w Object, world: &World<'w>) -> Option<ArchiveKey> {
-        let [endpoint, path] = self.location(world)?;
-        let is_local_service = !endpoint.is_empty() && !endpoint.contains('.');
-        let scope = if is_local_service { namespace(cluster) } else { "" };
-        Some([scope, endpoint, path, self.server].map(str::to_owned))
+    /// Returns the keys of the archives that a Cluster writes to.
+    fn keys(cluster: &'w Object, find_store: FindStore<'_, 'w>) -> Vec<ArchiveKey> {
+        let key = |archive: &Self| {
+            let [endpoint, path] = archive.location_among(find_store)?;
+            let is_local_service = !endpoint.is_empty() && !endpoint.contains('.');
+            let scope = if is_local_service { namespace(cluster) } else { "" };
+            Some([scope, endpoint, path, archive.server].map(str::to_owned))
+        };
+        Self::all_of(cluster).iter().filter_map(key).collect()
     }
 
     /// Whether another archive may be the same, as far as the Clusters alone show.
@@ -96,6 +103,9 @@ impl<'w> Archive<'w> {
     }
 }
 
+/// Looks up an ObjectStore by its namespace and name.
+type FindStore<'f, 'w> = &'f dyn Fn(&str, &str) -> Option<&'w Object>;
+
 /// The namespace in which the endpoint resolves, if that matters; the endpoint, path and server name.
 type ArchiveKey = [String; 4];
 
@@ -111,10 +121,10 @@ impl ArchiveWriters {
             if condition(cluster.value(), ARCHIVING) != Some("True") {
                 continue;
             }
-            for archive in Archive::all_of(cluster) {
-                if let Some(key) = archive.key(cluster, world) {
-                    writers.0.entry(key).or_default().push(cluster.reference().clone());
-                }
+            let find_store =
+                |namespace: &str, name: &str| world.find(OBJECT_STORE, namespace, name);
+            for key in Archive::keys(cluster, &find_store) {
+                writers.0.entry(key).or_default().push(cluster.reference().clone());
             }
         }
         writers
@@ -122,9 +132,10 @@ impl ArchiveWriters {
 
     /// Returns another Cluster that writes to an archive of this one.
     pub(super) fn other<'w>(&self, cluster: &'w Object, world: &World<'w>) -> Option<&ObjectRef> {
-        Archive::all_of(cluster)
+        let find_store = |namespace: &str, name: &str| world.find(OBJECT_STORE, namespace, name);
+        Archive::keys(cluster, &find_store)
             .iter()
-            .filter_map(|archive| self.0.get(&archive.key(cluster, world)?))
+            .filter_map(|key| self.0.get(key))
             .flatten()
             .find(|other| *other != cluster.reference())
     }
@@ -145,4 +156,33 @@ pub(crate) fn changes_archive(before: &Object, after: &Object) -> bool {
     let current = Archive::all_of(after);
     let is_kept = |archive: &Archive<'_>| former.iter().any(|other| archive.may_be(other));
     !former.is_empty() && !current.is_empty() && !current.iter().any(is_kept)
+}
+
+/// Whether a request gives a Cluster its first archive.
+pub(crate) fn starts_archiving(before: Option<&Object>, after: &Object) -> bool {
+    after.is(CNPG.group(), CNPG.name())
+        && !Archive::all_of(after).is_empty()
+        && before.is_none_or(|before| Archive::all_of(before).is_empty())
+}
+
+/// Returns one of `others` that is configured with an archive of `cluster`.
+pub(crate) fn other_archive_writer<'o>(
+    cluster: &'o Object,
+    others: &'o [Object],
+    stores: &'o [Object],
+) -> Option<&'o ObjectRef> {
+    let stores: BTreeMap<(&str, &str), &Object> = stores
+        .iter()
+        .map(|store| ((namespace(store), store.reference().name.as_str()), store))
+        .collect();
+    let find_store = |namespace: &str, name: &str| stores.get(&(namespace, name)).copied();
+    let own = Archive::keys(cluster, &find_store);
+    others
+        .iter()
+        .filter(|other| {
+            namespace(other) != namespace(cluster)
+                || other.reference().name != cluster.reference().name
+        })
+        .find(|other| Archive::keys(other, &find_store).iter().any(|key| own.contains(key)))
+        .map(Object::reference)
 }

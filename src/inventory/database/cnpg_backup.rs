@@ -9,9 +9,10 @@ use serde_json::Value;
 use super::Evidence;
 use super::backup::{CompletedOperation, OperationSchema, latest, newest, oldest};
 use super::cnpg_archive::{Archive, Store};
-use crate::inventory::kinds::{CNPG_BACKUP, CNPG_SCHEDULE, OBJECT_STORE};
+use super::cnpg_first_backup::may_precede_archive;
+use crate::inventory::kinds::{CNPG_BACKUP, CNPG_SCHEDULE, OBJECT_STORE, VOLUME_SNAPSHOT};
 use crate::inventory::lenient::{condition, is_set, is_true, list, text, timestamp};
-use crate::inventory::{Database, LastBackup, LogArchive, Recovery, Unusable};
+use crate::inventory::{BackupSource, Database, LastBackup, LogArchive, Recovery, Unusable};
 use crate::object::Object;
 
 pub(super) const BACKUPS: OperationSchema = OperationSchema {
@@ -25,7 +26,7 @@ pub(super) const BACKUPS: OperationSchema = OperationSchema {
 
 pub(super) const ARCHIVING: &str = "ContinuousArchiving";
 
-const SNAPSHOT: &str = "volumeSnapshot";
+pub(super) const SNAPSHOT: &str = "volumeSnapshot";
 
 /// Pointer to the in-tree object store for backups and WAL, which needs no plugin.
 pub(super) const IN_TREE: &str = "/spec/backup/barmanObjectStore";
@@ -63,9 +64,13 @@ pub(super) fn check_archive(evidence: &Evidence<'_>, database: &mut Database) {
     else {
         return;
     };
-    let is_snapshot = BACKUPS.succeeded(evidence).any(|backup| {
+    let snapshot = BACKUPS.succeeded(evidence).find(|backup| {
         method(backup) == SNAPSHOT && BACKUPS.completed(backup).finished_at == Some(newest)
     });
+    if let Some(backup) = snapshot {
+        database.recovery.source = snapshot_source(evidence, backup);
+    }
+    let is_snapshot = snapshot.is_some();
     let other = evidence.world.archive_writers().other(cluster, evidence.world);
     if let Some(other) = other.filter(|_| has_wal(evidence)) {
         let cause = format!("{other} writes its WAL to the same archive");
@@ -83,6 +88,22 @@ pub(super) fn check_archive(evidence: &Evidence<'_>, database: &mut Database) {
             cause: "its WAL archiving fails".to_owned(),
             remedy: "repair what the Cluster's ContinuousArchiving condition reports",
         });
+    } else if !is_snapshot && let Some(backup) = may_precede_archive(evidence, newest) {
+        database.discard_backups(Unusable {
+            cause: format!(
+                "{backup} came from a standby, and may need WAL from before the archive was added"
+            ),
+            remedy: "create a Backup with `target: primary`, or pass a restore drill",
+        });
+    }
+}
+
+fn snapshot_source(evidence: &Evidence<'_>, backup: &Object) -> BackupSource {
+    let name = &backup.reference().name;
+    let mut snapshots = evidence.world.in_namespace(VOLUME_SNAPSHOT, evidence.namespace);
+    match snapshots.find(|snapshot| snapshot.label("cnpg.io/backupName") == Some(name)) {
+        Some(snapshot) => BackupSource::of_snapshot(snapshot, evidence.world),
+        None => BackupSource::Snapshot { name: name.clone(), is_owned: true, is_retained: None },
     }
 }
 
@@ -90,7 +111,7 @@ fn unarchived() -> LastBackup {
     LastBackup::Unknown("the WAL that the backup needs is not known to be archived".to_owned())
 }
 
-fn method(backup: &Object) -> &str {
+pub(super) fn method(backup: &Object) -> &str {
     let methods = ["/status/method", "/spec/method"].map(|field| text(backup.value(), field));
     methods.into_iter().find(|method| !method.is_empty()).unwrap_or_default()
 }
@@ -113,14 +134,18 @@ pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery
         Some(_) => LogArchive::broken("its ContinuousArchiving condition is not True"),
         None => LogArchive::unknown("it has no ContinuousArchiving condition"),
     };
+    let earliest = first_recoverable(evidence).or_else(|| oldest(evidence.created(), &usable));
+    evidence.recovery(log, newest, earliest)
+}
+
+/// Returns the first recoverability point that the archive reports.
+pub(super) fn first_recoverable(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let first = "/firstRecoverabilityPoint";
     // An earlier point belongs to an earlier database that used the same archive.
-    let reported = reported_times(evidence, first, first, &former)
+    reported_times(evidence, first, first, &completed_backups(evidence).1)
         .into_iter()
         .filter(|point| Some(*point) >= evidence.created())
-        .min();
-    let earliest = reported.or_else(|| oldest(evidence.created(), &usable));
-    evidence.recovery(log, newest, earliest)
+        .min()
 }
 
 /// Returns the newest backup. It is usable only together with the WAL written while it was taken.

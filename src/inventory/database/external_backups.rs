@@ -15,8 +15,9 @@ use super::velero::VeleroOperations;
 use super::volumes::DataVolumes;
 use crate::inventory::TRUSTED_NAMESPACES;
 use crate::inventory::kinds::VOLUME_SNAPSHOT;
+use crate::inventory::lenient::timestamp;
 use crate::inventory::world::World;
-use crate::inventory::{Database, LastBackup, Origin, Pod};
+use crate::inventory::{BackupSource, Database, LastBackup, Origin, Pod, Recovery};
 use crate::operators::DatabaseOperator;
 
 /// Backup and restore state of a database without an operator.
@@ -26,10 +27,37 @@ pub(super) struct ExternalBackups<'o> {
     velero: VeleroOperations<'o>,
     /// All successful backups: from CronJobs, Velero, copies of volumes and user annotations.
     backups: Vec<CompletedOperation>,
+    observed: ObservedBackups,
     /// Describes something that may back it up.
     possible_dump: Option<String>,
     created: Option<Timestamp>,
     origin: Origin,
+}
+
+/// The time and origin of the newest backup of each tool whose own records show it.
+struct ObservedBackups(Vec<(Timestamp, BackupSource)>);
+
+impl ObservedBackups {
+    fn of(
+        world: &World<'_>,
+        volumes: &DataVolumes,
+        velero: &VeleroOperations<'_>,
+        dumps: &K8upDumps,
+    ) -> Self {
+        let copied = volumes.copied(world).and_then(|copy| copy.finished_at);
+        let dumped = dumps.own.as_ref().and_then(|dump| dump.finished_at);
+        let all = [
+            latest(&velero.successes()).map(|at| (at, BackupSource::Velero)),
+            dumped.map(|at| (at, BackupSource::Repository)),
+            copied.map(|at| (at, volumes.source_of_copy(at, world))),
+        ];
+        Self(all.into_iter().flatten().collect())
+    }
+
+    fn source_of(&self, backup: &LastBackup) -> BackupSource {
+        let found = self.0.iter().find(|(at, _)| LastBackup::At(*at) == *backup);
+        found.map_or(BackupSource::Declared, |(_, source)| source.clone())
+    }
 }
 
 impl<'o> ExternalBackups<'o> {
@@ -64,8 +92,10 @@ impl<'o> ExternalBackups<'o> {
         backups.extend(velero.successes());
         let members: Vec<&Pod> = release.members().map(|member| member.pod).collect();
         let dumps = K8upDumps::of(world, &members);
+        let observed = ObservedBackups::of(world, &volumes, &velero, &dumps);
         backups.extend(dumps.own);
         Self {
+            observed,
             possible_dump: dumps.ambiguous.or_else(|| dump_job(world, &named)),
             cron_jobs,
             restore_jobs,
@@ -95,6 +125,11 @@ impl<'o> ExternalBackups<'o> {
             }
             Origin::Recorded => LastBackup::Never,
         })
+    }
+
+    /// Returns the facts of recovery. Nothing reports on the log of such a database.
+    pub(super) fn recovery(&self) -> Recovery {
+        Recovery { source: self.observed.source_of(&self.newest()), ..Recovery::unreported() }
     }
 
     /// Returns the time of the last restore that is certain to have succeeded.
@@ -148,6 +183,10 @@ pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database)
     backups.extend(velero.successes());
     let members: Vec<&Pod> = evidence.members().map(|(_, pod)| pod).collect();
     let dumps = K8upDumps::of(world, &members);
+    let observed = ObservedBackups::of(world, &volumes, &velero, &dumps);
+    if let Some(snapshot) = operators_snapshot(evidence, &database.backup) {
+        database.recovery.source = snapshot;
+    }
     backups.extend(dumps.own);
     database.backup_schedules.extend(cron_jobs.schedules());
     database.recovery.is_unscheduled = matches!(database.backup, LastBackup::At(_))
@@ -165,6 +204,7 @@ pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database)
         && is_newer(at)
     {
         database.backup = LastBackup::At(at);
+        database.recovery.source = observed.source_of(&database.backup);
         database.recovery.unusable = None;
     }
     if (database.has_nothing_to_restore() || database.backup == unknown_in_manifests())
@@ -177,6 +217,17 @@ pub(super) fn add_to_operators(evidence: &Evidence<'_>, database: &mut Database)
     if database.backed_up_by.is_none() {
         database.backed_up_by = cron_jobs.first().map(namespaced_name);
     }
+}
+
+/// Returns the VolumeSnapshot that an operator took as this backup, if it goes by the snapshot's time.
+fn operators_snapshot(evidence: &Evidence<'_>, backup: &LastBackup) -> Option<BackupSource> {
+    let label = DatabaseOperator::of(&evidence.resource?.reference().group)?.snapshot_label?;
+    let snapshot =
+        evidence.world.in_namespace(VOLUME_SNAPSHOT, evidence.namespace).find(|snapshot| {
+            let taken = timestamp(snapshot.value(), "/status/creationTime").map(LastBackup::At);
+            snapshot.label(label).is_some() && taken.as_ref() == Some(backup)
+        })?;
+    Some(BackupSource::of_snapshot(snapshot, evidence.world))
 }
 
 /// Returns the selector for the CronJobs of the release's chart.

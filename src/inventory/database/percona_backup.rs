@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::Evidence;
 use super::backup::{CompletedOperation, OperationSchema, latest, newest, oldest, valid_since};
 use crate::inventory::lenient::{condition, timestamp};
-use crate::inventory::{LastBackup, LogArchive, Recovery};
+use crate::inventory::{BackupSource, LastBackup, LogArchive, Recovery};
 use crate::object::Object;
 
 const CREATED: &str = "/metadata/creationTimestamp";
@@ -21,6 +21,7 @@ pub(super) struct BackupHistory {
     pub(super) has_gap: bool,
     /// Completion time of the oldest backup that no gap in the log follows.
     earliest: Option<Timestamp>,
+    source: BackupSource,
 }
 
 impl BackupHistory {
@@ -49,7 +50,11 @@ impl BackupHistory {
         let after_gap = completed.iter().filter(|it| it.finished_at > gap);
         let restorable = objects.iter();
         let restorable = restorable.filter_map(|it| time(it, "/status/latestRestorableTime"));
+        let last = objects.iter().max_by_key(|backup| time(backup, backups.finished_at));
         Self {
+            source: last.map_or(BackupSource::Operator, |backup| {
+                BackupSource::of_percona(backup, evidence.name)
+            }),
             restored: latest(&restores),
             restorable_until: restorable.max().filter(|at| Some(*at) >= since),
             has_gap: gap.is_some_and(|at| newest == LastBackup::At(at)),
@@ -65,6 +70,9 @@ impl BackupHistory {
     }
 
     pub(super) fn recovery(&self, evidence: &Evidence<'_>, log: LogArchive) -> Recovery {
-        evidence.recovery(log, &self.newest, self.earliest)
+        Recovery {
+            source: self.source.clone(),
+            ..evidence.recovery(log, &self.newest, self.earliest)
+        }
     }
 }

@@ -15,7 +15,7 @@ use crate::inventory::profile::{
     Resource, ResourceKind,
 };
 use crate::inventory::world::World;
-use crate::inventory::{Database, LastBackup, PodId, Recovery, Replication, Writer, to_u32};
+use crate::inventory::{Database, LastBackup, PodId, Replication, Writer, to_u32};
 use crate::object::Object;
 
 /// Assumption of a database whose size is only the number of its pods.
@@ -118,7 +118,7 @@ impl<'c> ProfileContext<'c> {
             backup,
             restored: backups.restored(),
             point_in_time: None,
-            recovery: Recovery::unreported(),
+            recovery: backups.recovery(),
             replication: Replication::default(),
             backed_up_by: backups.backed_up_by(),
             backup_schedules: backups.schedules(),

@@ -16,7 +16,7 @@ use crate::inventory::unlistable::assume_worst_case;
 use crate::inventory::workload::ANNOTATION_PREFIX;
 use crate::inventory::world::World;
 use crate::inventory::{
-    Database, DatabaseIdentity, Group, Labels, Pod, PodId, Quorum, RESTORE_DRILL_LABEL, Recovery,
+    Database, DatabaseIdentity, Group, Labels, Pod, PodId, Quorum, RESTORE_DRILL_LABEL,
     Replication, Writer, to_u32,
 };
 
@@ -188,7 +188,7 @@ impl<'s> DatabaseRelease<'s> {
             backup: backups.newest(),
             restored: backups.restored(),
             point_in_time: None,
-            recovery: Recovery::unreported(),
+            recovery: backups.recovery(),
             replication: Replication::default(),
             backed_up_by: backups.backed_up_by(),
             backup_schedules: backups.schedules(),

@@ -10,6 +10,7 @@ use super::backup::CompletedOperation;
 use super::engine::ReplicationModel;
 use super::release::DatabaseRelease;
 use super::workload_role::WorkloadRole;
+use crate::inventory::BackupSource;
 use crate::inventory::kinds::{
     K8UP_SNAPSHOT, Kind, VELERO_DATA_UPLOAD, VELERO_POD_VOLUME_BACKUP, VOLSYNC_SOURCE,
     VOLUME_SNAPSHOT,
@@ -85,6 +86,8 @@ const POD_VOLUME_BACKUP: CopyKind = CopyKind {
 struct ClaimCopies {
     /// Time of the newest one that is not a part of a Velero Backup.
     newest: Option<Timestamp>,
+    /// Name of the VolumeSnapshot, if the newest one is that.
+    snapshot: Option<String>,
     /// Names of the Velero Backups that have one.
     velero_backups: Vec<String>,
 }
@@ -129,8 +132,10 @@ impl VolumeCopies {
                 let backup = object.controller().map(|(_, name)| name);
                 let backup = backup.or(object.label("velero.io/backup-name"));
                 copies.velero_backups.extend(backup.map(str::to_owned));
-            } else {
-                copies.newest = copies.newest.max(timestamp(value, source.time));
+            } else if timestamp(value, source.time) > copies.newest {
+                copies.newest = timestamp(value, source.time);
+                copies.snapshot =
+                    (source.kind == VOLUME_SNAPSHOT).then(|| object.reference().name.clone());
             }
         }
     }
@@ -190,6 +195,19 @@ impl DataVolumes {
             description: "a copy of its volumes".to_owned(),
             finished_at: Some(at.flatten()?),
         })
+    }
+
+    /// Returns the origin of the copy that was made at a time.
+    pub(super) fn source_of_copy(&self, at: Timestamp, world: &World<'_>) -> BackupSource {
+        self.members
+            .iter()
+            .flatten()
+            .filter_map(|claim| world.volume_copies().get(&self.namespace, claim))
+            .filter(|copies| copies.newest == Some(at))
+            .find_map(|copies| {
+                world.find(VOLUME_SNAPSHOT, &self.namespace, copies.snapshot.as_ref()?)
+            })
+            .map_or(BackupSource::Repository, |snapshot| BackupSource::of_snapshot(snapshot, world))
     }
 
     /// Returns the number of volumes that a Velero Backup needs and has neither a PodVolumeBackup

@@ -153,12 +153,15 @@ fn request_schema_query(request: &Request) -> BackupQuery {
     schema_query(reference.unwrap_or(&request.target))
 }
 
-fn schema_query(it: &ObjectRef) -> BackupQuery {
+pub(crate) fn schema_query(it: &ObjectRef) -> BackupQuery {
     BackupQuery::Schema(it.group.clone(), it.version.clone(), it.kind.clone())
 }
 
 /// Returns the schema that was fetched for a query.
-fn fetched_schema<'t>(results: &'t QueryResults, query: &BackupQuery) -> Option<&'t Schema> {
+pub(crate) fn fetched_schema<'t>(
+    results: &'t QueryResults,
+    query: &BackupQuery,
+) -> Option<&'t Schema> {
     match results.get(query) {
         Some(QueryResult::Schema(schema)) => Some(schema.as_ref()),
         Some(QueryResult::Objects(_) | QueryResult::Secret(_) | QueryResult::Unknown) | None => {

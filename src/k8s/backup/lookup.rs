@@ -165,7 +165,13 @@ impl ApiLookup {
     }
 
     async fn secret(&self, namespace: &str, name: &str) -> kube::Result<QueryResult> {
-        let found = self.api.storage_secret(namespace, name, true).await?;
+        let found = match self.api.storage_secret(namespace, name, true).await {
+            // This is a lasting answer, unlike that of a request that failed.
+            Err(kube::Error::Api(status)) if status.code == 403 => {
+                return Ok(QueryResult::Secret(SecretState::Untold));
+            }
+            found => found?,
+        };
         let secret = found.as_ref().map_or(SecretState::Absent, secret_keys);
         Ok(QueryResult::Secret(secret))
     }

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::inventory::{LastBackup, LogArchive};
+use crate::inventory::{BackupSource, LastBackup, LogArchive, Loss, Survival};
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
 use crate::policy::{BackupProblem, Freshness, ReasonCode};
 
@@ -42,7 +42,49 @@ pub(crate) struct DatabaseBackups {
     pub(super) last_backup_age_seconds: Option<u64>,
     pub(super) recovery_window: RecoveryWindow,
     pub(super) last_restore_test: Option<RestoreTestReport>,
+    /// What the last backup would outlive; `None` without one.
+    pub(super) outlives: Option<Outlives>,
+    pub(super) evidence: Option<BackupEvidence>,
     pub(super) problems: Vec<Problem>,
+}
+
+/// Whether a backup would outlive each loss; `None` if that is unknown.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Outlives {
+    resource: Option<bool>,
+    namespace: Option<bool>,
+    cluster: Option<bool>,
+    /// The smallest loss that it is not known to outlive, with a question mark if it may.
+    pub(super) lost_with: Option<String>,
+    pub(super) cause: Option<String>,
+}
+
+impl From<Survival> for Outlives {
+    fn from(survival: Survival) -> Self {
+        let lost_with = survival.first_threat().map(|loss| {
+            let mark = if survival.outlives(loss).is_none() { "?" } else { "" };
+            format!("{}{mark}", loss.name())
+        });
+        Self {
+            resource: survival.outlives(Loss::Resource),
+            namespace: survival.outlives(Loss::Namespace),
+            cluster: survival.outlives(Loss::Cluster),
+            lost_with,
+            cause: survival.cause,
+        }
+    }
+}
+
+/// The strongest evidence that the backups of a database exist.
+#[derive(Debug, Clone, Copy, Serialize)]
+pub(super) enum BackupEvidence {
+    /// A drill has restored one.
+    Restored,
+    /// The operator or a backup tool records a success.
+    Recorded,
+    /// An annotation, a CronJob or a profile says so.
+    Declared,
 }
 
 #[derive(Serialize)]
@@ -138,6 +180,14 @@ impl DatabaseBackups {
                 restore_seconds: drill.restore_seconds,
                 data_age_seconds: drill.data_age_seconds,
                 data_checked: drill.is_checked,
+            }),
+            outlives: freshness.survival().map(Outlives::from),
+            evidence: last_backup.map(|_| match drill {
+                Some(_) => BackupEvidence::Restored,
+                None if database.recovery.source == BackupSource::Declared => {
+                    BackupEvidence::Declared
+                }
+                None => BackupEvidence::Recorded,
             }),
             problems: problems(freshness, rule),
         }

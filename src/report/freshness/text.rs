@@ -12,9 +12,10 @@ use crate::terminal::columns::columns;
 use crate::terminal::output::TableFormat;
 
 /// Number of columns without `-o wide`.
-const NARROW: usize = 7;
+const NARROW: usize = 9;
+const WIDE: usize = 14;
 
-pub(super) fn header(format: TableFormat) -> [&'static str; 11] {
+pub(super) fn header(format: TableFormat) -> [&'static str; WIDE] {
     let header = [
         "NAMESPACE",
         "NAME",
@@ -22,11 +23,14 @@ pub(super) fn header(format: TableFormat) -> [&'static str; 11] {
         "LAST BACKUP",
         "RECOVERY WINDOW",
         "RESTORE TEST",
+        "EVIDENCE",
+        "LOST WITH",
         "STATE",
         "KIND",
         "ENGINE",
         "BACKED UP AT",
         "RESTORE RUN",
+        "LOST BECAUSE",
     ];
     format.cells(header, NARROW)
 }
@@ -49,7 +53,7 @@ pub(super) fn write(
     writeln!(out, "{}\n{}", columns(&rows), problems(report))
 }
 
-pub(super) fn rows(report: &BackupsReport, format: TableFormat) -> Vec<[String; 11]> {
+pub(super) fn rows(report: &BackupsReport, format: TableFormat) -> Vec<[String; WIDE]> {
     report
         .databases
         .iter()
@@ -68,7 +72,7 @@ pub(super) fn problems(report: &BackupsReport) -> String {
     format!("{}{gap}databases with problems: {with_problems} of {all}", columns(&problems))
 }
 
-fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 11] {
+fn row(it: &DatabaseBackups, now: Timestamp) -> [String; WIDE] {
     let name = match &it.unit {
         Some(unit) => format!("{} ({unit})", it.name),
         None => it.name.clone(),
@@ -85,6 +89,7 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 11] {
         (None, None) => "unknown".to_owned(),
     };
     let drill = it.last_restore_test.as_ref();
+    let outlives = it.outlives.as_ref();
     let state = it.problems.first().map_or("OK", |it| it.reason);
     [
         it.namespace.clone(),
@@ -99,11 +104,14 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; 11] {
                 format!("{}{note}", ago(drill.age_seconds))
             },
         ),
+        it.evidence.map_or("-".into(), |evidence| format!("{evidence:?}").to_lowercase()),
+        outlives.map_or("-", |outlives| outlives.lost_with.as_deref().unwrap_or("none")).to_owned(),
         state.to_owned(),
         it.kind.clone(),
         it.engine.clone(),
         it.last_backup.map_or("-".into(), |at| format!("{at:.0}")),
         drill.map_or("-".into(), |drill| drill.run.clone()),
+        outlives.and_then(|outlives| outlives.cause.as_deref()).unwrap_or("-").to_owned(),
     ]
 }
 

@@ -4,6 +4,7 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
+use super::cnpg_auto_conf::without_alter_system;
 use super::fields::{condition, items, merged, pick, time, with_access_mode};
 use super::progress::{Instance, Progress, failure, reported, text};
 use super::reason::{Ending, UNSUPPORTED};
@@ -13,8 +14,7 @@ pub(super) const CLUSTER: Kind = ("postgresql.cnpg.io", "v1", "Cluster");
 pub(super) const BACKUP: Kind = ("postgresql.cnpg.io", "v1", "Backup");
 pub(super) const CLUSTER_LABEL: &str = "cnpg.io/cluster";
 
-const COPIED: [&str; 17] = [
-    "env",
+const COPIED: [&str; 15] = [
     "envFrom",
     "ephemeralVolumeSource",
     "imageCatalogRef",
@@ -24,7 +24,6 @@ const COPIED: [&str; 17] = [
     "podSecurityContext",
     "postgresGID",
     "postgresUID",
-    "projectedVolumeTemplate",
     "resources",
     "schedulerName",
     "seccompProfile",
@@ -71,7 +70,10 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "externalClusters": [origin],
     });
     Ok(Blueprint {
-        specs: vec![merged(pick(source, &COPIED), &own)],
+        specs: vec![merged(
+            merged(pick(source, &COPIED), &own),
+            &without_alter_system(restore.source.resource),
+        )],
         claims,
         pod_labels: json!({
             CLUSTER_LABEL: name, "cnpg.io/instanceName": format!("{name}-1"),

@@ -9,6 +9,7 @@ mod fields;
 mod postgres;
 pub(crate) mod network;
 mod cnpg;
+mod cnpg_auto_conf;
 mod crunchy;
 mod pxc;
 pub(crate) mod job;

@@ -411,4 +411,6 @@ families! {
     SuiteDatabase => "firebreak_suite_database", MetricKind::ByLeader,
         ["suite", "namespace", "database", "state", "overdue"],
         "1 for each database of an ExperimentSuite, with its state. It is overdue if it has been unproven for longer than the suite's period, or three runs of a step in a row proved nothing.";
+    BackupsPending => "firebreak_database_backups_pending", MetricKind::ByLeader, ["namespace", "database"],
+        "1 for each database that was created under a BackupDefaults and has not got its backups.";
 }

@@ -814,6 +814,29 @@ tests:
               summary: 'Cluster shop/pg has no backup'
               description: 'Cluster shop/pg has been without a successful backup for 26 hours.'
               runbook_url: 'docs/runbook/FirebreakBackupMissing.md'
+  - name: BackupsPending fires after 15 minutes, and ends with the injection
+    interval: 1m
+    input_series:
+      - series: 'firebreak_database_backups_pending{namespace="shop", database="Cluster shop/pg"}'
+        values: '1x20 stale'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: FirebreakBackupsPending
+        exp_alerts: []
+      - eval_time: 18m
+        alertname: FirebreakBackupsPending
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              database: 'Cluster shop/pg'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'Cluster shop/pg has not got its default backups'
+              description: 'Cluster shop/pg was created under BackupDefaults, which could not add backups to it.'
+              runbook_url: 'docs/runbook/FirebreakBackupsPending.md'
+      - eval_time: 25m
+        alertname: FirebreakBackupsPending
+        exp_alerts: []
   - name: RestoreTestStale fires after 32 days
     interval: 5m
     input_series:

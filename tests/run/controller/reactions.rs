@@ -273,6 +273,19 @@ async fn slow_experiment_requests_do_not_delay_run() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn run_in_preflight_injects_nothing_after_its_experiment_is_deleted() {
+    let cluster = FakeCluster::new(&native());
+    cluster.create_run(&json!({"experiment": "drill"}));
+    lead_during(&cluster.scheduler(&clock()), async {
+        cluster.expect_phase("Preflight", TIMEOUT).await;
+        cluster.store().remove(&format!("{GROUP}/namespaces/db/sanctionedexperiments/drill"));
+        cluster.expect_phase("Closed", TIMEOUT).await;
+    })
+    .await;
+    assert_eq!(cluster.deleted_pod_count(), 0, "{:#}", cluster.status(RUN));
+}
+
+#[tokio::test(start_paused = true)]
 async fn slow_or_failing_run_does_not_delay_another() {
     for is_slow in [true, false] {
         let cluster = FakeCluster::new(&native());

@@ -28,6 +28,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=='Ready')].status
       name: Ready
       type: string
+    - jsonPath: .status.conditions[?(@.type=='PrerequisitesMet')].reason
+      name: Prerequisites
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -140,7 +143,8 @@ spec:
                 default: Never
                 description: |-
                   Whether backups are also added when an existing database without backups is updated.
-                  Defaults to `Never`: they are only added on creation.
+                  Defaults to `Never`: only databases that are created after these defaults get them, on
+                  creation or, if that fails, with a later update.
                 enum:
                 - Never
                 - Inject
@@ -214,8 +218,9 @@ spec:
                 properties:
                   deleteData:
                     description: |-
-                      Whether the data of a backup is deleted from the bucket when the backup exceeds the
-                      retention count. Requires permission to delete objects in the bucket. Defaults to true.
+                      For Percona's MySQL and MongoDB operators: whether the data of a backup is deleted from the
+                      bucket with its Backup object, be it by retention, by hand or with the namespace. Defaults
+                      to false, so the bucket needs a lifecycle rule.
                     type: boolean
                   epoch:
                     description: |-
@@ -286,8 +291,9 @@ spec:
             properties:
               conditions:
                 description: |-
-                  `Ready` reports whether the defaults can be used. `StorageReachable` reports whether a test
-                  object could be written to the storage and deleted.
+                  `Ready` reports whether the defaults are valid. `PrerequisitesMet` lists everything that
+                  keeps them from adding backups. `StorageReachable` reports whether a test object could be
+                  written to the storage and deleted.
                 items:
                   description: One aspect of the current state of a resource.
                   properties:

@@ -343,6 +343,18 @@ spec:
             description: >-
               {{ $labels.database }} has been without a successful backup for 26 hours.
             runbook_url: docs/runbook/FirebreakBackupMissing.md
+        - alert: FirebreakBackupsPending
+          # The range bridges a change of leader.
+          expr: |
+            max by (namespace, database) (max_over_time(firebreak_database_backups_pending[2m])) > 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.database }} has not got its default backups"
+            description: >-
+              {{ $labels.database }} was created under BackupDefaults, which could not add backups to it.
+            runbook_url: docs/runbook/FirebreakBackupsPending.md
         - alert: FirebreakRestoreTestStale
           # 32 days allows for monthly drills.
           expr: |

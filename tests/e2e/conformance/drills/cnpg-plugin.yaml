@@ -18,6 +18,7 @@ spec:
   instances: 1
   storage: {size: 1Gi}
   postgresql:
+    enableAlterSystem: true
     shared_preload_libraries: [pg_cron]
     parameters: {cron.database_name: app, cron.use_background_workers: "on"}
   plugins:

@@ -67,6 +67,9 @@ class Source:
         for manifest in ("credentials", "peer", operator.name):
             self.namespace.apply(manifest)
         until("the source", lambda: self.sql("SELECT 1") and self.peer("SELECT 1"), timeout=600, interval=2)
+        if operator.backup:
+            # The backup holds this setting, which would start the subscription in a copy.
+            self.sql("ALTER SYSTEM SET max_logical_replication_workers = 4")
         until("the first backup", self._back_up, timeout=600, interval=3)
         # These are only in the WAL archive.
         self._connect()

@@ -16,7 +16,7 @@ from harness.system import until
 HERE = Path(__file__).parent
 BUCKET = f"/api/v1/namespaces/{S3}/services/s3:http/proxy/backups"
 # Each drill uses one up, because nothing cleans them.
-VOLUMES = 80
+VOLUMES = 160
 POSTGRES_USER = 26
 
 

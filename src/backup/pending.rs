@@ -1,0 +1,57 @@
+//! Finds out why a database that was created under BackupDefaults has not got their backups.
+
+use super::record::Record;
+use super::{
+    BackupSkip, BackupSkipReason, DatabaseKind, Defaults, InjectionContext, inject, kinds,
+};
+use crate::object::Object;
+use crate::request::{Operation, Request, User};
+
+/// Whether a reason for skipping a database can end without a change to the database itself.
+pub(crate) fn may_pass(reason: BackupSkipReason) -> bool {
+    [
+        BackupSkipReason::Unknown,
+        BackupSkipReason::Restoring,
+        BackupSkipReason::Secret,
+        BackupSkipReason::Storage,
+        BackupSkipReason::Image,
+        BackupSkipReason::Impossible,
+    ]
+    .contains(&reason)
+}
+
+/// Returns the cause in the message of a skip.
+pub(crate) fn without_outcome(skip: &BackupSkip) -> &str {
+    skip.message.trim_end_matches("; no backups are added")
+}
+
+/// Returns what has to happen for a stored database to get its backups. Returns `None` if it has
+/// them, or if its own settings rule them out.
+pub(crate) fn pending_reason(
+    database: &Object,
+    defaults: &Defaults,
+    context: &InjectionContext<'_>,
+) -> Option<String> {
+    if Record::of(database).is_some() {
+        return None;
+    }
+    let mut request = Request::create(database.clone(), User::default());
+    request.operation = Operation::Update;
+    request.old_object = Some(database.clone());
+    let reference = database.reference();
+    match inject(&request, defaults, context).left {
+        None => {
+            let kind = kinds().find(|kind| database.is(kind.group, kind.kind));
+            let resource = kind.map(DatabaseKind::resource)?;
+            Some(format!(
+                "its next update adds them; to send one now, run: kubectl patch {resource} {} --namespace {} --type merge --patch '{{}}'",
+                reference.name, reference.namespace
+            ))
+        }
+        Some(skip) if skip.why == BackupSkipReason::Update => Some(format!(
+            "{}; when a restart is acceptable, run the commands that this prints: firebreak plan --backup --context",
+            skip.message
+        )),
+        Some(skip) => may_pass(skip.why).then(|| without_outcome(&skip).to_owned()),
+    }
+}
