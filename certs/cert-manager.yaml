@@ -5,6 +5,8 @@ kind: Issuer
 metadata:
   name: firebreak-root
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
 spec:
   selfSigned: {}
 ---
@@ -13,6 +15,8 @@ kind: Certificate
 metadata:
   name: firebreak-authority
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
 spec:
   isCA: true
   commonName: firebreak authority
@@ -30,6 +34,8 @@ kind: Issuer
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
 spec:
   ca:
     secretName: firebreak-authority
@@ -39,6 +45,8 @@ kind: Certificate
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
 spec:
   secretName: firebreak-tls
   duration: 2160h

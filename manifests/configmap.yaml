@@ -3,6 +3,8 @@ kind: ConfigMap
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak

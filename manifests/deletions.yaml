@@ -5,6 +5,7 @@ kind: ValidatingWebhookConfiguration
 metadata:
   annotations:
     admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak

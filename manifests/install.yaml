@@ -6,6 +6,8 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -18,6 +20,8 @@ metadata:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: backupdefaults.firebreak.dev
 spec:
   group: firebreak.dev
@@ -388,6 +392,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: blastledgers.firebreak.dev
 spec:
   group: firebreak.dev
@@ -512,6 +518,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: blastradiuspolicies.firebreak.dev
 spec:
   group: firebreak.dev
@@ -1128,6 +1136,11 @@ spec:
                       back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the
                       RBAC permission for its fault.
                     type: boolean
+                  requireConsent:
+                    description: |-
+                      If true, a SanctionedExperiment in another namespace may target the protected namespaces only if
+                      they trust it, whoever its author is. The same holds for other chaos that Flux or Argo CD applies.
+                    type: boolean
                   secondPerson:
                     description: |-
                       Objects that a second user must approve: `Runs` that can hit the protected pods, and
@@ -1141,7 +1154,9 @@ spec:
                     maxItems: 2
                     type: array
                   trustedNamespaces:
-                    description: Namespaces whose objects may still back up, restore and reserve those databases.
+                    description: >-
+                      Namespaces whose objects may still back up, restore, reserve and target those
+                      databases.
                     items:
                       type: string
                     maxItems: 64
@@ -1352,6 +1367,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: databaseprofiles.firebreak.dev
 spec:
   group: firebreak.dev
@@ -1925,6 +1942,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: emergencystops.firebreak.dev
 spec:
   group: firebreak.dev
@@ -2156,6 +2175,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: exemptions.firebreak.dev
 spec:
   group: firebreak.dev
@@ -2412,6 +2433,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: experimentruns.firebreak.dev
 spec:
   group: firebreak.dev
@@ -5500,6 +5523,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: experimentsuites.firebreak.dev
 spec:
   group: firebreak.dev
@@ -5933,6 +5958,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: historypages.firebreak.dev
 spec:
   group: firebreak.dev
@@ -6131,6 +6158,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: notificationroutes.firebreak.dev
 spec:
   group: firebreak.dev
@@ -6471,6 +6500,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: restoretests.firebreak.dev
 spec:
   group: firebreak.dev
@@ -6568,6 +6599,8 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: sanctionedexperiments.firebreak.dev
 spec:
   group: firebreak.dev
@@ -8897,6 +8930,8 @@ kind: ServiceAccount
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -8911,6 +8946,8 @@ aggregationRule:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -8919,6 +8956,8 @@ metadata:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9433,6 +9472,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9482,6 +9523,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9499,6 +9542,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9524,6 +9569,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9593,6 +9640,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9745,6 +9794,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9840,6 +9891,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9857,6 +9910,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9941,6 +9996,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9970,6 +10027,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -9989,6 +10048,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -10012,6 +10073,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -10545,6 +10608,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -11077,6 +11142,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -11638,6 +11705,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -12215,6 +12284,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -12790,6 +12861,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13348,6 +13421,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13366,6 +13441,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13417,6 +13494,8 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13433,6 +13512,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13449,6 +13530,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13465,6 +13548,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13481,6 +13566,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13497,6 +13584,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13513,6 +13602,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13529,6 +13620,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13545,6 +13638,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13561,6 +13656,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13578,6 +13675,8 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13600,6 +13699,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: firebreak-confinement
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13818,6 +13919,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: firebreak-confinement
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13830,6 +13933,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: firebreak-stops
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13883,6 +13988,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: firebreak-stops
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13899,6 +14006,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: firebreak-stops-unreadable
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13923,6 +14032,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: firebreak-stops-unreadable
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13939,6 +14050,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: firebreak-approvals
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13978,6 +14091,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: firebreak-approvals
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -13990,6 +14105,8 @@ kind: ConfigMap
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -14017,6 +14134,8 @@ kind: Service
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -14040,6 +14159,8 @@ kind: ResourceQuota
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -14056,6 +14177,8 @@ kind: PodDisruptionBudget
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -14074,6 +14197,8 @@ kind: NetworkPolicy
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -14116,6 +14241,8 @@ kind: Deployment
 metadata:
   name: firebreak
   namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -14248,6 +14375,7 @@ kind: ValidatingWebhookConfiguration
 metadata:
   annotations:
     admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -14591,8 +14719,8 @@ webhooks:
   failurePolicy: Ignore
   matchConditions:
   - expression: >-
-      (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) &&
-      object.spec != oldObject.spec
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
     name: spec-changed
   matchPolicy: Equivalent
   name: update.workflow.firebreak.dev
@@ -14765,8 +14893,8 @@ webhooks:
       'no', 'none', 'off']))
     name: is-understood-or-says-that-it-is-chaos
   - expression: >-
-      (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) &&
-      object.spec != oldObject.spec
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
     name: spec-changed
   matchPolicy: Equivalent
   name: update.network.firebreak.dev
@@ -15097,6 +15225,10 @@ webhooks:
   matchConditions:
   - expression: "!has(object.metadata.deletionTimestamp) || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec"
     name: not-being-deleted-as-it-was
+  - expression: >-
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
+    name: spec-changed
   matchPolicy: Equivalent
   name: write.policy.firebreak.dev
   rules:
@@ -15159,6 +15291,7 @@ kind: MutatingWebhookConfiguration
 metadata:
   annotations:
     admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -15616,6 +15749,70 @@ webhooks:
     - CREATE
     resources:
     - experimentruns
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: >-
+      request.userInfo.username.matches('^system:serviceaccount:.*(argocd-application-controller|argocd-manager|helm-controller|kustomize-controller)$') || request.?options.?fieldManager.orValue('') in ["argocd-application-controller","argocd-controller","helm-controller","kustomize-controller"]
+    name: is-a-sync
+  - expression: >-
+      oldObject == null || request.kind.kind == 'ChaosEngine' ||
+      has(oldObject.metadata.annotations) && 'firebreak.dev/stopped-by' in oldObject.metadata.annotations
+    name: may-be-stopped
+  matchPolicy: Equivalent
+  name: hold.chaos.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cronworkflows
+    - workflows
+    scope: Namespaced
+  - apiGroups:
+    - batch
+    apiVersions:
+    - v1
+    operations:
+    - UPDATE
+    resources:
+    - cronjobs
+    - jobs
+    scope: Namespaced
+  - apiGroups:
+    - chaos-mesh.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - "*"
+    scope: Namespaced
+  - apiGroups:
+    - litmuschaos.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - chaosengines
+    - chaosschedules
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 2

@@ -4,6 +4,8 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak

@@ -5,6 +5,7 @@ kind: ValidatingWebhookConfiguration
 metadata:
   annotations:
     admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -348,8 +349,8 @@ webhooks:
   failurePolicy: Ignore
   matchConditions:
   - expression: >-
-      (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) &&
-      object.spec != oldObject.spec
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
     name: spec-changed
   matchPolicy: Equivalent
   name: update.workflow.firebreak.dev
@@ -522,8 +523,8 @@ webhooks:
       'no', 'none', 'off']))
     name: is-understood-or-says-that-it-is-chaos
   - expression: >-
-      (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) &&
-      object.spec != oldObject.spec
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
     name: spec-changed
   matchPolicy: Equivalent
   name: update.network.firebreak.dev
@@ -854,6 +855,10 @@ webhooks:
   matchConditions:
   - expression: "!has(object.metadata.deletionTimestamp) || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec"
     name: not-being-deleted-as-it-was
+  - expression: >-
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
+    name: spec-changed
   matchPolicy: Equivalent
   name: write.policy.firebreak.dev
   rules:

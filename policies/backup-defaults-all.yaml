@@ -4,6 +4,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults
 metadata:
   name: every-database
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   appliesTo:
     databases: ["*"]

@@ -4,6 +4,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults
 metadata:
   name: default
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   appliesTo:
     databases: [PerconaXtraDBCluster]

@@ -5,6 +5,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: default-system
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     namespaces:
@@ -20,8 +22,10 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: default
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
-  teams: {isolate: true}
+  teams: {isolate: true, requireConsent: true}
   limits:
     minHealthy: 1
     maxSharePercent: 50
@@ -35,6 +39,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: default-databases
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   onBreach: Abort
   protects:

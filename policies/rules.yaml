@@ -3,6 +3,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: rules
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   matchConditions:
     - name: chaos-only # manual pod deletions and node drains are left to the limits

@@ -4,6 +4,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: staging-system
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     namespaces:
@@ -18,6 +20,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: staging
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     namespaces:
@@ -32,6 +36,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: staging-advice
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   enforcement: Warn
   protects:
@@ -48,6 +54,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: staging-databases
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     namespaces:

@@ -4,6 +4,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: strict-system
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     namespaces:
@@ -19,6 +21,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: strict
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     namespaces:
@@ -46,6 +50,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: strict-databases
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     namespaces:

@@ -4,6 +4,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: tier-api
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     pods: {matchExpressions: [{key: app, operator: In, values: [pake-api]}]}
@@ -16,6 +18,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: tier-ai
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     pods: {matchExpressions: [{key: app, operator: In, values: [pake-ai-worker]}]}
@@ -28,6 +32,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: tier-database
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   protects:
     databases: ["*"]

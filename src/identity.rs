@@ -1,5 +1,6 @@
 //! The annotations in which the mutating webhook records users, as the API server authenticated them.
 
+use crate::gitops;
 use crate::object::Object;
 use crate::request::User;
 
@@ -17,6 +18,9 @@ pub(crate) const APPROVER: &str = "firebreak.dev/approver";
 /// the author's permissions again later.
 pub(crate) const AUTHOR_GROUPS: &str = "firebreak.dev/author-groups";
 
+/// The Kustomization or Application that applied the experiment of a scheduled run.
+pub(crate) const APPLIED_BY: &str = "firebreak.dev/applied-by";
+
 pub(crate) const ANNOTATIONS: [&str; 4] = [AUTHOR, AUTHOR_GROUPS, REQUESTER, APPROVER];
 
 /// Returns the recorded author of an object. Releases up to 0.3.0 recorded no groups.
@@ -31,12 +35,28 @@ pub(crate) fn author(object: &Object) -> Option<User> {
     })
 }
 
-/// Whether the approver of an object differs from the user in the annotation `first`. Both must be known.
+/// Whether the approver of an object differs from the user in the annotation `first`. Both must be known,
+/// and a GitOps controller is no person.
 pub(crate) fn has_second_person(object: &Object, first: &str) -> bool {
     object
         .annotation(first)
         .zip(object.annotation(APPROVER))
-        .is_some_and(|(first, approver)| first != approver)
+        .is_some_and(|(first, approver)| first != approver && !gitops::is_controller(approver))
+}
+
+/// Returns the deployer of a scheduled run's experiment. A person could have written the annotation.
+pub(crate) fn applied_by(run: &Object) -> Option<&str> {
+    let is_account = run.annotation(REQUESTER)?.starts_with("system:serviceaccount:");
+    run.annotation(APPLIED_BY).filter(|_| is_account)
+}
+
+/// Names the requester of a run for display.
+pub(crate) fn requester(run: &Object) -> Option<String> {
+    let user = run.annotation(REQUESTER)?;
+    Some(match applied_by(run) {
+        Some(deployer) => format!("{user} (applied by {deployer})"),
+        None => user.to_owned(),
+    })
 }
 
 /// Names a user for display. Free text never passes for a recorded name.

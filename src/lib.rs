@@ -59,6 +59,7 @@ pub mod object;
 pub mod selector;
 pub mod selector_text;
 pub mod request;
+mod gitops;
 mod identity;
 pub mod calendar;
 pub mod yaml;

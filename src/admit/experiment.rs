@@ -5,14 +5,16 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::configuration::validated;
+use super::identities::is_rewritten;
 use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles};
 use super::policy_preview::{PreviewContext, holds_at_run_time};
+use super::reach::unwilling_namespace;
 use super::{Context, Gap, Occasion, Ruling};
 use crate::backup::truncate_warning;
 use crate::fault::ReferencedObjects;
-use crate::judge::{ImpactSummary, PODS_NOT_IN_FILES, Verdict, merge_violations};
+use crate::judge::{ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations};
 use crate::object::Object;
-use crate::policy::{Enforcement, REFRESH_ADVICE, ReasonCode, Violation};
+use crate::policy::{Enforcement, REFRESH_ADVICE, ReasonCode, Violation, consent_remedy};
 use crate::request::Request;
 use crate::run::logins;
 use crate::run::restore::warnings::warnings as drill_warnings;
@@ -59,6 +61,9 @@ pub(super) fn admit(
     if !is_preview && request.old_object.iter().any(is_unchanged) {
         return allowed(request, Vec::new()).into();
     }
+    if let Some(denial) = consent_denial(context, request, object) {
+        return denial.into();
+    }
     let resolved = CompiledExperiment::compile(object, context.inventory.referenced_objects());
     if let (true, Err(problems)) = (is_preview, &resolved) {
         let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
@@ -94,6 +99,20 @@ pub(super) fn admit(
     let warnings = logins.into_iter().chain(probes.into_iter().flatten());
     ruling.verdict.warnings.extend(warnings.map(truncate_warning));
     ruling
+}
+
+/// Denies an experiment that targets a namespace without its consent. If that Namespace is unknown,
+/// the runs are checked instead. Suspending the experiment needs no consent.
+fn consent_denial(context: Context<'_>, request: &Request, object: &Object) -> Option<Verdict> {
+    let target = unwilling_namespace(object, context.policies, context.inventory)?;
+    context.inventory.namespace(target)?.object.as_ref()?;
+    let source = &object.reference().namespace;
+    let cause = format!(
+        "namespace {target} has not consented to experiments from {source} (teams.requireConsent); {}",
+        consent_remedy(target, source)
+    );
+    is_rewritten(object, request.old_object.as_ref(), "suspend")
+        .then(|| deny_always(request, ReasonCode::AccountDenied, "spec", &cause))
 }
 
 /// Warns of a probe whose default limit fails a run for an outage that the objective allows.

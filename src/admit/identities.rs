@@ -120,6 +120,12 @@ impl Identities {
         self.requirements.extend(Requirement::each(field, "this is an approval", permissions));
     }
 
+    /// Withholds an approval that `user` makes in a sync. Whoever wrote the experiment may have
+    /// committed that too, so it proves no second person.
+    pub(crate) fn ignore_approval_by(&mut self, user: &str) {
+        self.users.retain(|key, recorded| *key != APPROVER || recorded != user);
+    }
+
     /// Returns the annotations of an object with these users, unless it already has them.
     pub(crate) fn annotations(&self, object: &Object) -> Option<Value> {
         (recorded(object) != self.users).then(|| {

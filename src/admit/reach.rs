@@ -7,9 +7,9 @@ use jiff::Timestamp;
 use super::access::remote_namespaces;
 use super::view::View;
 use super::{Context, admit};
-use crate::inventory::GroupId;
+use crate::inventory::{GroupId, Inventory};
 use crate::object::Object;
-use crate::policy;
+use crate::policy::{self, PolicySet};
 use crate::request::{Request, User};
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::target;
@@ -44,11 +44,25 @@ pub(crate) fn foreign_namespace(
 ) -> Option<String> {
     let inventory = &*view.inventory;
     let own = &experiment.reference().namespace;
-    let spec = &experiment.value()["spec"];
-    let named =
-        ["database", "workload"].into_iter().filter_map(|key| spec[key]["namespace"].as_str());
     let hit =
         groups(experiment, view, now).into_iter().map(|id| inventory.group(id).namespace.as_str());
-    let mut all = named.chain(remote_namespaces(&spec["template"])).chain(hit);
+    let mut all = named_namespaces(experiment).chain(hit);
     all.find(|namespace| view.policies.excludes(namespace, own, inventory)).map(str::to_owned)
+}
+
+/// Returns a namespace that an experiment names, and that has not consented to it.
+pub(crate) fn unwilling_namespace<'e>(
+    experiment: &'e Object,
+    policies: &PolicySet,
+    inventory: &Inventory,
+) -> Option<&'e str> {
+    let own = &experiment.reference().namespace;
+    named_namespaces(experiment).find(|target| policies.lacks_consent(target, own, inventory))
+}
+
+fn named_namespaces(experiment: &Object) -> impl Iterator<Item = &str> {
+    let spec = &experiment.value()["spec"];
+    let subjects = ["database", "workload"].into_iter();
+    let named = subjects.filter_map(|key| spec[key]["namespace"].as_str());
+    named.chain(remote_namespaces(&spec["template"]))
 }

@@ -8,13 +8,14 @@ use anyhow::bail;
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 use kube::api::{ApiResource, DynamicObject};
-use kube::api::{ListParams, Patch, PatchParams};
+use kube::api::{ListParams, Patch};
 use kube::{Api, ResourceExt};
 use serde_json::json;
 
 use crate::calendar::{format_duration, parse_own_duration};
 use crate::inputs::live::LiveClusterArgs;
 use crate::inputs::lookup::{explain_not_installed, with_timeout};
+use crate::k8s::dynamic::patch_params;
 use crate::policy::{did_you_mean, nearest};
 use crate::run::spec::notification::NotificationRoute;
 use crate::run::spec::notification::TEST_ANNOTATION;
@@ -76,7 +77,7 @@ impl TestArgs {
         }
         let id = Timestamp::now().to_string();
         let patch = Patch::Merge(json!({"metadata": {"annotations": {TEST_ANNOTATION: id}}}));
-        with_timeout(routes.patch(name, &PatchParams::default(), &patch)).await?;
+        with_timeout(routes.patch(name, &patch_params(), &patch)).await?;
         while started.elapsed() < self.timeout {
             tokio::time::sleep(POLL_INTERVAL).await;
             let status = &with_timeout(routes.get(name)).await?.data["status"];

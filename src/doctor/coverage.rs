@@ -1,11 +1,16 @@
 //! Checks the policies, and the databases that they protect.
 
+use std::collections::BTreeSet;
+
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
+use crate::fault::{Permission, is_granted_on};
+use crate::gitops;
 use crate::inventory::{Database, Group, Inventory, PodId, ROLE_LABEL, Writer, families};
 use crate::k8s::watch;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{Enforcement, Policy, PolicySet};
+use crate::request::User;
 
 pub(super) const VIEWER: &str = "list what the ClusterRole firebreak-viewer allows";
 
@@ -33,7 +38,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     }
     findings.extend(set.policies().iter().map(|it| policy(it, observed, inventory)));
     findings.extend(only_reported(&set, inventory));
-    findings.extend((!set.is_empty()).then(|| teams(&set)));
+    findings.extend((!set.is_empty()).then(|| teams(&set, inventory)));
     let before = findings.len();
     for (_, group) in inventory.groups() {
         let found = group.database.as_deref();
@@ -94,8 +99,29 @@ fn emergency_stops(observed: &Observation) -> impl Iterator<Item = Finding> {
     })
 }
 
-fn teams(set: &PolicySet) -> Finding {
+/// Returns the GitOps controllers that run here and may delete pods in every namespace.
+fn powerful_controllers(inventory: &Inventory) -> BTreeSet<String> {
+    let anywhere = Permission::delete_pods(None);
+    inventory
+        .pods()
+        .map(|(_, pod)| User::service_account(&pod.namespace, &pod.service_account))
+        .filter(|user| gitops::is_controller(&user.name))
+        .filter(|user| {
+            is_granted_on(user, &anywhere, None, inventory.referenced_objects()) != Some(false)
+        })
+        .map(|user| user.name)
+        .collect()
+}
+
+fn teams(set: &PolicySet, inventory: &Inventory) -> Finding {
     if set.isolates_teams() {
+        let controllers = powerful_controllers(inventory);
+        if !controllers.is_empty() && !set.requires_consent() {
+            let message = "isolation goes by the author's permissions, and whoever commits to Git has those of a GitOps controller";
+            return Check::Teams.finding(Status::Warning, message).details(controllers).fix(
+                "set `spec.teams.requireConsent: true` in the policy that isolates teams, after trusting the namespaces that hold experiments for others; see docs/teams.md",
+            );
+        }
         let except =
             "Chaos Mesh's objects are left to its own authorization webhook, which was not checked";
         return Check::Teams

@@ -94,7 +94,7 @@ pub(crate) use restore_test::{
 };
 pub(crate) use scheduling::Amounts;
 pub use select::{Candidates, SelectionTime};
-pub(crate) use stops::{ActiveStop, StopTarget};
+pub(crate) use stops::{ActiveStop, STOPPED_BY_STOP, StopTarget};
 pub(crate) use survival::{BackupSource, Loss, Survival, store_endpoint, store_is_volume};
 pub use template::{ContainerPort, SharedPodSpec};
 pub use toleration::Toleration;

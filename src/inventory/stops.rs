@@ -9,6 +9,9 @@ use crate::object::{Field, Object, ObjectRef, escape_to_one_line};
 use crate::selector::LabelSelector;
 use crate::selector_text::read_namespaces;
 
+/// Annotation with the name of the EmergencyStop that stopped an object.
+pub(crate) const STOPPED_BY_STOP: &str = "firebreak.dev/emergency-stop";
+
 /// An EmergencyStop that is in force. A part of its scope that cannot be parsed matches everything.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ActiveStop {

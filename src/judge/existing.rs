@@ -5,9 +5,13 @@ use super::JudgeContext;
 use crate::blast::{self, FaultReach};
 use crate::fault::{self, Experiment, Fault, Tool};
 use crate::object::Object;
+use crate::policy::{ReasonCode, Violation};
 
 const UNCHANGED: &str = "admitted because the update leaves the harmful part unchanged";
 const CHILD: &str = "admitted because its owner already exists and is not labelled as chaos";
+const STOPPED: &str = "admitted because it is stopped; it is judged again when it is resumed";
+const SCHEDULED: &str =
+    "admitted because the edit does not widen the schedule; each firing is judged";
 
 impl JudgeContext<'_> {
     /// Returns the reason to admit a request despite its violations, if there is one. `read` must
@@ -19,10 +23,20 @@ impl JudgeContext<'_> {
         read: impl Fn(&Object) -> Option<Experiment>,
     ) -> Option<&'static str> {
         let Some(old) = &self.request.old_object else {
+            if self.is_created_stopped(experiment, object) {
+                return Some(STOPPED);
+            }
             return self.is_child_of_existing(experiment, object).then_some(CHILD);
         };
         self.request.object.as_ref()?;
         let before = read(old)?;
+        let is_schedule =
+            object.is("chaos-mesh.org", "Schedule") || object.is("litmuschaos.io", "ChaosSchedule");
+        if is_schedule {
+            let resumes = before.dormant && !experiment.dormant || fault::arms(old, object);
+            let is_narrow = experiment.refusals.is_empty() && self.is_within(experiment, &before);
+            return (is_narrow && !resumes).then_some(SCHEDULED);
+        }
         let is_unchanged = if experiment.declared {
             // An object that runs once, such as a chaos tool's experiment, runs again when it is
             // changed.
@@ -64,6 +78,13 @@ impl JudgeContext<'_> {
         };
         gap(new) >= gap(old) && new.faults.iter().zip(&reaches).all(is_known)
     }
+}
+
+/// Whether a violation is only a warning for a request that is admitted for this `cause`. Rules and
+/// accounts are about the edit of a Schedule, which no firing shows.
+pub(super) fn is_waived(violation: &Violation, cause: &str) -> bool {
+    let code = violation.code();
+    cause != SCHEDULED || !code.is_from_cel() && code != ReasonCode::AccountDenied
 }
 
 fn is_same(new: &Experiment, old: &Experiment) -> bool {

@@ -315,7 +315,9 @@ impl JudgeContext<'_> {
         }
         let existing = self.continues_existing(&experiment, object, read);
         let mut is_downgraded = false;
-        for violation in violations.iter_mut().filter(|_| existing.is_some()) {
+        let is_waived =
+            |found: &Violation| existing.is_some_and(|cause| existing::is_waived(found, cause));
+        for violation in violations.iter_mut().filter(|found| is_waived(found)) {
             is_downgraded |= violation.enforcement == Enforcement::Deny;
             violation.enforcement = violation.enforcement.min(Enforcement::Warn);
         }
@@ -327,7 +329,10 @@ impl JudgeContext<'_> {
         let assessment = Assessment { experiment, blast };
         verdict.warnings = explain::warnings(&assessment, &verdict, self);
         verdict.warnings.extend(network_policy::warnings(&blocked));
-        verdict.warnings.extend(existing.filter(|_| is_downgraded).map(str::to_owned));
+        let is_admitted = verdict.decision != Decision::Deny;
+        verdict
+            .warnings
+            .extend(existing.filter(|_| is_downgraded && is_admitted).map(str::to_owned));
         // Without an assessment nothing is reserved, so the request does not depend on the ledger either.
         verdict.assessment = existing.is_none().then(|| Box::new(assessment));
         verdict

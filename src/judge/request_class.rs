@@ -91,7 +91,12 @@ fn classify_update<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> Requ
         return RequestClass::Pass("it is being deleted");
     }
     if is_policy_or_exemption(new) {
-        return RequestClass::Rule(new);
+        let is_changed = differs(old, new, "spec");
+        return if is_changed {
+            RequestClass::Rule(new)
+        } else {
+            RequestClass::Pass("its spec is unchanged")
+        };
     }
     if let Some(problem) = fault::forged_change(old, new) {
         return RequestClass::Forged(problem);
@@ -117,7 +122,7 @@ fn classify_update<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> Requ
     if fault::only_suspends(old, new) {
         return RequestClass::Pass("it starts nothing any more");
     }
-    if differs(old, new, "spec") || fault::arms(old, new) {
+    if differs(old, new, "spec") || fault::arms(old, new) && !changes_nothing(old, new) {
         return RequestClass::Injection(new);
     }
     RequestClass::Pass("nothing in it injects")
@@ -194,6 +199,12 @@ const OPERATOR_WRITE: &str = "a database operator's own work";
 /// Returns true if a database operator writes a workload.
 fn is_operator_write(request: &Request, object: &Object, trust: ControllerTrust<'_>) -> bool {
     trust.is_operator(&request.user) && fault::is_workload(object)
+}
+
+/// Whether an update is one of those with which a GitOps controller looks for drift.
+fn changes_nothing(old: &Object, new: &Object) -> bool {
+    let is_same = |key: &&str| old.at(&["metadata", key]) == new.at(&["metadata", key]);
+    !differs(old, new, "status") && ["annotations", "finalizers", "labels"].iter().all(is_same)
 }
 
 fn differs(old: &Object, new: &Object, key: &str) -> bool {

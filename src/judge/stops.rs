@@ -9,7 +9,7 @@ use super::request_class::{RequestClass, classify};
 use super::{JudgeContext, Verdict, controller, parse, policy_independent};
 use crate::blast;
 use crate::fault::{self, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, Unreadable};
-use crate::inventory::{ActiveStop, Inventory};
+use crate::inventory::{ActiveStop, Inventory, STOPPED_BY_STOP};
 use crate::object::{Object, ObjectRef, group_version};
 use crate::operators::DATABASE_OPERATORS;
 use crate::policy::{ReasonCode, Violation};
@@ -136,10 +136,20 @@ impl JudgeContext<'_> {
         stops.find(|stop| is_in_scope(stop, object, &reading, self.inventory)).cloned()
     }
 
+    /// Whether a chaos tool's object is created in the state in which a stop in force leaves it.
+    /// Resuming it is judged.
+    pub(super) fn is_created_stopped(self, experiment: &Experiment, object: &Object) -> bool {
+        let named = object.annotation(STOPPED_BY_STOP);
+        experiment.dormant
+            && experiment.refusals.is_empty()
+            && fault::is_tool_object(object)
+            && self.inventory.stops().iter().any(|stop| named == Some(&stop.name))
+    }
+
     /// Whether the request creates an object, or lets an existing one do something new.
     fn starts(self, object: &Object, reading: &Reading, verdict: &Verdict) -> bool {
         let Some(old) = &self.request.old_object else {
-            return true;
+            return !reading.iter().flatten().any(|read| self.is_created_stopped(read, object));
         };
         // Chaos Mesh injects again whenever it cannot save its records, whoever it runs as.
         if old.at(&["status"]) != object.at(&["status"])

@@ -8,6 +8,7 @@ use futures::future::join_all;
 use serde_json::json;
 
 use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref};
+use super::object_stop::remember;
 use super::watch::{self, ServedKind};
 use crate::fault::{self, PROGRAM_LABELS, STOP_LABEL};
 use crate::inventory::is_finished;
@@ -16,6 +17,7 @@ use crate::run::spec::stop::{StopState, StoppedObject};
 use crate::run::tool;
 use crate::supervise::attempt::{Attempt, StopError, StopErrorKind, follows_parent};
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::hold::memory_reason;
 use crate::supervise::stop::{STOPPED_BY_STOP, StopCause, StopMethod};
 
 /// Maximum number of objects that are stopped concurrently.
@@ -155,8 +157,7 @@ async fn request(
     if !attempt.is_update_refused() {
         return attempt;
     }
-    let uid = object.uid().unwrap_or_default();
-    match client.delete(object.reference(), uid, None).await {
+    match delete(client, object, method, cause).await {
         Ok(()) => Attempt::DeletedInstead,
         Err(error) if error.is_permanent() => attempt,
         Err(error) => Attempt::Failed(stop_error(&error)),
@@ -173,10 +174,23 @@ async fn send(
     let mut result = client.patch(it, &method.patch(object, cause)).await;
     if *method == StopMethod::Delete {
         // That patch only recorded the cause, so its failure must not keep the fault alive.
-        let uid = object.uid().unwrap_or_default();
-        result = client.delete(it, uid, None).await;
+        result = delete(client, object, method, cause).await;
     }
     result.map_or_else(|error| Attempt::Failed(stop_error(&error)), |()| Attempt::Accepted)
+}
+
+/// Deletes chaos. If a GitOps controller would create it again, its name is remembered first.
+async fn delete(
+    client: &DynamicClient,
+    object: &Object,
+    method: &StopMethod,
+    cause: &StopCause,
+) -> Result<(), ApiError> {
+    let can_be_paused = method.resume_patch(object).is_some();
+    if let Some(reason) = memory_reason(object, can_be_paused, cause) {
+        Box::pin(remember(client, object.reference(), &reason)).await;
+    }
+    client.delete(object.reference(), object.uid().unwrap_or_default(), None).await
 }
 
 /// Ends the experiments of a ChaosEngine without Litmus' operator, which stops engines one at a time

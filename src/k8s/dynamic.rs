@@ -249,7 +249,7 @@ impl DynamicClient {
 
     /// Applies a merge patch. A `uid` or `resourceVersion` in the patch acts as a precondition.
     pub(crate) async fn patch(&self, it: &ObjectRef, patch: &Value) -> Result<(), ApiError> {
-        let params = PatchParams { dry_run: self.dry_run, ..PatchParams::default() };
+        let params = PatchParams { dry_run: self.dry_run, ..patch_params() };
         let api = self.api(it)?;
         let patch = Patch::Merge(patch);
         with_timeout(api.patch(&it.name, &params, &patch)).await.map(drop)
@@ -376,6 +376,12 @@ fn list_item_to_object(object: &DynamicObject, kind: &ObjectRef) -> Result<Objec
     value["apiVersion"] = Value::from(kind.api_version());
     value["kind"] = Value::from(kind.kind.as_str());
     Object::new(value).map_err(|error| ApiError::Unavailable(error.to_string()))
+}
+
+/// Returns the parameters of a patch whose fields survive a sync.
+pub(crate) fn patch_params() -> PatchParams {
+    let field_manager = Some(crate::gitops::FIELD_MANAGER.to_owned());
+    PatchParams { field_manager, ..PatchParams::default() }
 }
 
 #[cfg(test)]

@@ -24,6 +24,7 @@ pub(crate) mod stored_runs;
 pub(crate) mod history;
 pub(crate) mod chaos;
 pub(crate) mod resume;
+pub(crate) mod object_stop;
 pub(crate) mod backup;
 pub(crate) mod probe_secrets;
 pub(crate) mod run_target;

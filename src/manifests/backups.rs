@@ -57,7 +57,8 @@ const ENTRIES: &[Entry] = &[
     },
 ];
 
-/// Builds the MutatingWebhookConfiguration, which also has the webhooks that record users.
+/// Builds the MutatingWebhookConfiguration, which also has the webhooks that record users and
+/// hold stopped chaos.
 #[must_use]
 pub fn mutating_configuration(conditions: MatchConditionSupport) -> Value {
     let entries = ENTRIES
@@ -68,7 +69,7 @@ pub fn mutating_configuration(conditions: MatchConditionSupport) -> Value {
         "apiVersion": "admissionregistration.k8s.io/v1",
         "kind": "MutatingWebhookConfiguration",
         "metadata": {"name": NAME, "labels": labels(), "annotations": annotations()},
-        "webhooks": entries.chain(super::identities::webhooks(conditions)).collect::<Vec<_>>(),
+        "webhooks": entries.chain(super::identities::webhooks(conditions)).chain(super::hold::webhook(conditions)).collect::<Vec<_>>(),
     })
 }
 

@@ -39,7 +39,7 @@ pub enum MatchCondition {
     DeclaredProgram,
     /// Negation of `DeclaredProgram`.
     UndeclaredProgram,
-    /// The spec has changed.
+    /// The object is new, or its spec has changed.
     Changed,
     /// The spec has changed, or any label of an `apps` workload, because a label can opt the
     /// workload in to chaos.
@@ -108,7 +108,7 @@ impl MatchCondition {
             Self::UndeclaredProgram => format!("!({})", is_labelled_workload()),
             Self::DeclaredWorkflow => labelled(fault::PROGRAM_LABELS),
             Self::UndeclaredWorkflow => format!("!({})", labelled(fault::PROGRAM_LABELS)),
-            Self::Changed => changed("spec"),
+            Self::Changed => format!("oldObject == null || {}", changed("spec")),
             Self::ChangedOrEnrolled => format!(
                 "{} || request.kind.group == 'apps' && ({})",
                 changed("spec"),

@@ -167,8 +167,9 @@ pub const ENTRIES: &[WebhookEntry] = &[
         guards: &[AdmissionClass::Rule, AdmissionClass::Sanction],
         closed: true,
         seconds: 5,
-        // Foreground deletion removes a finalizer, which must work while the webhook is down.
-        conditions: &[MatchCondition::NotLeavingAsItWas],
+        // Foreground deletion removes a finalizer, and Flux dry-runs unchanged objects in each sync.
+        // Both must work while the webhook is down.
+        conditions: &[MatchCondition::NotLeavingAsItWas, MatchCondition::Changed],
         ..DEFAULT_ENTRY
     },
 ];

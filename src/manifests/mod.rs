@@ -9,11 +9,14 @@ pub mod conditions;
 pub mod entries;
 pub mod webhooks;
 mod identities;
+mod hold;
 pub mod backups;
 pub mod rbac;
 mod user_roles;
 
 use serde_json::{Value, json};
+
+use crate::gitops::SYNC_WAVE;
 
 /// Name of most of firebreak's objects in a cluster.
 pub const NAME: &str = "firebreak";
@@ -28,5 +31,10 @@ fn labels() -> Value {
 /// Returns the annotations of the webhook configurations. Without this one, AKS excludes namespaces
 /// labelled `control-plane` from the webhooks, and a user could add that label to bypass them.
 fn annotations() -> Value {
-    json!({"admissions.enforcer/disabled": "true"})
+    json!({"admissions.enforcer/disabled": "true", SYNC_WAVE.0: SYNC_WAVE.1})
+}
+
+/// Returns the metadata of a role or a binding.
+fn metadata(name: &str) -> Value {
+    json!({"name": name, "labels": labels(), "annotations": {SYNC_WAVE.0: SYNC_WAVE.1}})
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::user_roles::{
     approver_rules, author_rules, console_rules, on_call_rules, team_rules, viewer_rules,
 };
-use super::{NAME, NAMESPACE, labels};
+use super::{NAME, NAMESPACE, metadata};
 use crate::backup;
 use crate::controller::audit::{REPORT_APIS, ReportApi};
 use crate::controller::notify::DEFAULT_SECRET;
@@ -303,7 +303,7 @@ fn role(kind: &str, name: &str, rules: &Value) -> Value {
     json!({
         "apiVersion": RBAC_API_VERSION,
         "kind": kind,
-        "metadata": {"name": name, "labels": labels()},
+        "metadata": metadata(name),
         "rules": rules,
     })
 }
@@ -312,7 +312,7 @@ fn binding(kind: &str, name: &str) -> Value {
     json!({
         "apiVersion": RBAC_API_VERSION,
         "kind": format!("{kind}Binding"),
-        "metadata": {"name": name, "labels": labels()},
+        "metadata": metadata(name),
         "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": kind, "name": name},
         "subjects": [{"kind": "ServiceAccount", "name": NAME, "namespace": NAMESPACE}],
     })

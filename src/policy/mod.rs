@@ -54,6 +54,7 @@ pub use reason::Reason;
 pub(crate) use reason::ReasonCode;
 pub use spec::crds::{crds, tidied};
 pub(crate) use spelling::{did_you_mean, nearest};
+pub(crate) use teams::consent_remedy;
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub(crate) use unlisted::has_unlisted_targets;
 pub(crate) use violation::COMPILATION;

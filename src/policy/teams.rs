@@ -7,6 +7,7 @@ use super::read::read_added;
 use super::spec::added::{Approvable, TEAMS, TeamsSpec};
 use super::{Enforcement, Policy, PolicySet, ReasonCode, Violation};
 use crate::fault::ApiAccess;
+use crate::gitops::{self, Deployer};
 use crate::inventory::{Group, Inventory, TRUSTED_NAMESPACES};
 use crate::object::{Object, Unreadable};
 use crate::selector_text::is_dns_label;
@@ -72,12 +73,27 @@ impl PolicySet {
 
     /// Whether the namespace `target` is isolated from the namespace `source`.
     pub(crate) fn excludes(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
+        self.teams_of(target, inventory).any(|teams| teams.isolate)
+            && !self.trusts(target, source, inventory)
+    }
+
+    /// Whether any policy requires the consent of a target's namespace.
+    pub(crate) fn requires_consent(&self) -> bool {
+        self.policies().iter().any(|policy| policy.teams.require_consent)
+    }
+
+    /// Whether the namespace `target` must consent to experiments from `source`, and has not.
+    pub(crate) fn lacks_consent(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
+        self.teams_of(target, inventory).any(|teams| teams.require_consent)
+            && !self.trusts(target, source, inventory)
+    }
+
+    fn trusts(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
         let mut trusted =
             self.teams_of(target, inventory).flat_map(|teams| &teams.trusted_namespaces);
-        target != source
-            && self.teams_of(target, inventory).any(|teams| teams.isolate)
-            && !trusted.any(|name| name == source)
-            && !inventory.namespace_trusts(target, source)
+        target == source
+            || trusted.any(|name| name == source)
+            || inventory.namespace_trusts(target, source)
     }
 
     fn is_incomplete(&self) -> bool {
@@ -124,6 +140,43 @@ pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation>
             measured: access.account().to_owned(),
             group: Some(reached.impact.group),
             ..context.violation(ReasonCode::AccountDenied, "teams.isolate")
+        })
+    };
+    context.reached.iter().filter_map(violation).collect()
+}
+
+/// Returns the instruction by which the namespace `target` consents to experiments from `source`.
+pub(crate) fn consent_remedy(target: &str, source: &str) -> String {
+    format!(
+        "move it to {target}, or have the owner of {target} add {source} to that Namespace's annotation {TRUSTED_NAMESPACES}"
+    )
+}
+
+/// Denies chaos that a GitOps controller applies for one namespace and that can hit another. The
+/// tool's own check of permissions sees only the controller, which may do anything.
+pub(super) fn missing_consent(context: &LimitContext<'_>) -> Vec<Violation> {
+    let case = context.case;
+    let source = &case.experiment.object.namespace;
+    let is_synced = gitops::is_controller(&case.request.user.name)
+        || case.request.object.as_ref().and_then(Deployer::of).is_some();
+    if !context.policy.teams.require_consent
+        || !case.experiment.declared
+        || !is_synced
+        || source.is_empty()
+    {
+        return Vec::new();
+    }
+    let violation = |reached: &ReachedGroup<'_>| {
+        let group = reached.group;
+        let target = group.namespace.as_str();
+        context.policies().lacks_consent(target, source, context.inventory()).then(|| Violation {
+            message: format!(
+                "{group} is in a namespace that has not consented to chaos from {source}"
+            ),
+            remedy: consent_remedy(target, source),
+            measured: source.clone(),
+            group: Some(reached.impact.group),
+            ..context.violation(ReasonCode::AccountDenied, "teams.requireConsent")
         })
     };
     context.reached.iter().filter_map(violation).collect()

@@ -7,6 +7,7 @@
 
 pub(crate) mod existing;
 pub(crate) mod stop;
+pub(crate) mod hold;
 pub(crate) mod attempt;
 mod remains;
 pub(crate) mod replacement;

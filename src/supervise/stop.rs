@@ -6,7 +6,9 @@ use super::attempt::Attempt;
 use super::existing::{ChaosObject, ExistingChaos, has_running_pods};
 use super::remains::Remains;
 use crate::fault::{self, Lifetime, PodRules, STOP_LABEL, Tool};
+use crate::gitops::FIELD_MANAGER;
 use crate::identity::AUTHOR;
+pub(crate) use crate::inventory::STOPPED_BY_STOP;
 use crate::inventory::is_finished;
 use crate::object::{Object, ObjectRef};
 use crate::run::pin::RUN_UID_LABEL;
@@ -15,8 +17,6 @@ use crate::run::state::STOP_REASON;
 
 /// Annotation that says who stopped an object.
 pub(crate) const STOPPED_BY: &str = "firebreak.dev/stopped-by";
-/// Annotation with the name of the EmergencyStop that stopped an object.
-pub(crate) const STOPPED_BY_STOP: &str = "firebreak.dev/emergency-stop";
 /// Label of an object that an EmergencyStop has paused. The API server selects by it what to hold while it
 /// cannot read the stops.
 const HELD_LABEL: &str = "firebreak.dev/stopped";
@@ -169,12 +169,16 @@ impl StopMethod {
         let object = kubectl_name(it);
         match self {
             Self::Set(Switch { path: ["metadata", _, key], .. }) => {
-                format!("kubectl annotate {object} --overwrite {key}=true")
+                format!(
+                    "kubectl annotate {object} --overwrite {key}=true --field-manager {FIELD_MANAGER}"
+                )
             }
             Self::Set(switch) => {
                 let mut patch = json!({});
                 set_at(&mut patch, switch.path, switch.stopped.clone());
-                format!("kubectl patch {object} --type merge -p '{patch}'")
+                format!(
+                    "kubectl patch {object} --type merge -p '{patch}' --field-manager {FIELD_MANAGER}"
+                )
             }
             Self::Delete | Self::Await => format!("kubectl delete {object}"),
             Self::Manual { command: [verb, rest], .. } => format!("kubectl {verb} {object}{rest}"),

@@ -24,6 +24,7 @@ use crate::admit::access::{changes_probes, requirements};
 use crate::admit::identities::{APPROVAL_FIELD, identities, is_from_suite};
 use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
+use crate::gitops;
 use crate::judge::{Decision, Verdict, deny_always};
 use crate::k8s::Clock;
 use crate::k8s::backup::Injector;
@@ -37,6 +38,7 @@ use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
 use crate::run::pin::STANDBYS_READ_ANNOTATION;
+use crate::supervise::hold::HELD_GROUPS;
 use crate::telemetry::metrics::{Family, metrics};
 use crate::telemetry::traces::SpanContext;
 use crate::telemetry::{logging, metrics, traces};
@@ -255,11 +257,15 @@ async fn mutate(
     };
     let problem = match parse_review(&body) {
         Ok((uid, mut request)) => {
+            let is_sync = gitops::is_sync(&request.user.name, &review::field_manager(&body));
             if let Some(lookups) = &lookups
                 && let Some(response) =
-                    Box::pin(record_users(&webhook, lookups, &uid, &request)).await
+                    Box::pin(record_users(&webhook, lookups, &uid, &request, is_sync)).await
             {
                 return reply(&response);
+            }
+            if is_sync && HELD_GROUPS.contains(&request.target.group.as_str()) {
+                return reply(&super::hold::response(uid, &request, &*webhook.outlook));
             }
             review::read_managed_fields(&body, &mut request);
             // The API server generates a random UID for each review.
@@ -282,11 +288,15 @@ async fn record_users(
     lookups: &ClusterLookups,
     uid: &str,
     request: &Request,
+    is_sync: bool,
 ) -> Option<review::ReviewResponse> {
     let object = own_object(request)?;
     let started = Instant::now();
     let view = webhook.outlook.view(jiff::Timestamp::now());
-    let identities = identities(request, &view, &lookups.account)?;
+    let mut identities = identities(request, &view, &lookups.account)?;
+    if is_sync {
+        identities.ignore_approval_by(&request.user.name);
+    }
     let denial = match &identities.denial {
         Some(cause) => Some(deny_always(request, ReasonCode::AccountDenied, APPROVAL_FIELD, cause)),
         None => {

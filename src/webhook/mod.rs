@@ -10,6 +10,7 @@ pub mod denials;
 pub(crate) mod recognition;
 pub mod middleware;
 pub(crate) mod stops;
+mod hold;
 pub mod handlers;
 
 pub use crate::compat::server_paths::webhook::*;

@@ -204,7 +204,7 @@ fn starter_policy_protects_a_later_database_as_the_built_in_one_does() {
         "check kill-primary.yaml --world world.yaml --world later-database.yaml --policy {policy}"
     );
     assert_output(&run(name, &check), 1, &["PrimaryAtRisk"]);
-    assert!(draft.contains("teams: {isolate: true}"), "{draft}");
+    assert!(draft.contains("teams: {isolate: true, requireConsent: true}"), "{draft}");
     let examples = root().join("examples").display().to_string();
     let built_in = root().join("policies/default.yaml").display().to_string();
     let review = format!(

@@ -146,7 +146,7 @@ fn invalid_backup_defaults_exit_2_and_name_the_field() {
     dir.add("policies/a.yaml", &broken.replace("0 2 * * *", "@every 6h"));
     let ended = dir.run(&DIFF_ARGS);
     assert_eq!(ended.code, Some(2), "{}", ended.describe());
-    let expected = "invalid BackupDefaults:\n  policies/a.yaml:20:28: BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
+    let expected = "invalid BackupDefaults:\n  policies/a.yaml:22:28: BackupDefaults default: spec.schedules[0].schedule: \"@every 6h\"";
     assert!(ended.err.contains(expected), "{}", ended.describe());
 }
 
@@ -180,7 +180,7 @@ database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is
         allowParallel: false
 ";
     assert_output(&ended, 0, &[expected, "\n1 read: 1 can have backups added\n"]);
-    let command = "\nkubectl patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --type merge --patch '{\"metadata\"";
+    let command = "\nkubectl patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --field-manager firebreak --type merge --patch '{\"metadata\"";
     assert_output(&ended, 0, &[command]);
     assert_eq!(ended.out, database_dir(&clusters).run(&PLAN_BACKUP_ARGS).out);
 }

@@ -125,8 +125,8 @@ fn unrendered_input_is_listed_with_its_cause_and_fix() {
     ]);
     assert_output(&dir.run(&["check", "."]), 0, &["1 not rendered"]);
     let expected = json!([{"file": "./app/kustomization.yaml",
-        "cause": "it has helmCharts, which kustomize would download",
-        "fix": "render it with --enable-helm, and pipe the output to `firebreak check -`"}]);
+        "cause": "the chart web of its helmCharts is not at hand",
+        "fix": "put it in ./app/charts/web"}]);
     assert_eq!(dir.run(&["check", ".", "--format=json"]).json()["unrendered"], expected);
     let sarif = dir.run(&["check", ".", "--format=sarif"]).json();
     assert_eq!(sarif["runs"][0]["results"][0]["ruleId"], "NotRendered");

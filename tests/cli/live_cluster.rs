@@ -375,7 +375,7 @@ async fn backup_plan_covers_databases_of_a_live_cluster() {
         "PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing\n  \
          BackupDefaults default would add the following; its operator will not restart it\n",
         "warning: Secret shop/percona-backup-minio-credentials does not exist; backups will fail without the credentials\n",
-        "\nkubectl --kubeconfig kubeconfig patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --type merge --patch '",
+        "\nkubectl --kubeconfig kubeconfig patch perconaxtradbclusters.pxc.percona.com orders --namespace shop --field-manager firebreak --type merge --patch '",
         "\n1 read: 1 can have backups added\n",
     ];
     assert_output(&ended, 0, &expected);

@@ -63,6 +63,7 @@ mod install;
 mod kill_loop;
 mod latency;
 mod support;
+mod syncs;
 mod tiers;
 mod tool_authorization;
 mod tool_failures;
@@ -183,6 +184,8 @@ const TESTS: &[Test] = tests! {
         new_leader_does_not_inject_again;
     stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
         stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down;
+    syncs: sync_is_admitted_and_restarts_no_chaos,
+        sync_needs_consent_and_no_webhook_for_what_is_unchanged;
     tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
     breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
     native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed;

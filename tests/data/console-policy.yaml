@@ -13,6 +13,7 @@ spec:
   teams:
     isolate: true
     trustedNamespaces: [velero] # > may not back up, restore or reserve these databases, except for velero.
+    requireConsent: true # > Experiments from other namespaces need their consent.
     secondPerson: [Runs, Exemptions] # > Runs and Exemptions need the approval of a second user.
   drains: {whenStuck: Deny, judgeAutoscalers: true} # > blocks the drain. Evictions by autoscalers are judged too.
   limits:

@@ -109,7 +109,7 @@ fn reports(subcommand: &str) -> Vec<Value> {
     let shop = shop();
     shop.add("values.yaml", "replicas: 3\n");
     shop.add("bad.yaml", "a: [\n");
-    shop.add("app/kustomization.yaml", "helmCharts: []\n");
+    shop.add("app/kustomization.yaml", "helmCharts: [{name: web}]\n");
     vec![
         CommandOutput::from(examples).json(),
         shop.run(&[&subcommand[..], &["."], &json].concat()).json(),

@@ -124,6 +124,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/console/server.rs",
             "src/controller/notify/",
             "src/fault/argo/encoded.rs",
+            "src/inputs/repository/flux_settings.rs",
             "src/k8s/",
             "src/probe/auth.rs",
             "src/yaml/scalar.rs",
@@ -152,6 +153,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     (
         "fastrand",
         &[
+            "src/inputs/repository/scratch.rs",
             "src/k8s/",
             "src/telemetry/",
             "src/probe/",
@@ -212,7 +214,9 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         "json_patch",
         &[
             "src/backup/merge.rs",
+            "src/inputs/repository/",
             "src/inventory/database/dumps.rs",
+            "src/supervise/hold.rs",
             "src/run/suite/",
             "src/controller/run/drill.rs",
             "src/controller/run/changes.rs",
@@ -249,7 +253,10 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("prometheus", &["src/telemetry/metrics/"]),
     ("rcgen", TLS_USERS),
     ("pulldown_cmark", &["src/policy_test/markdown.rs"]),
-    ("regex", &["src/cel/functions/patterns/mod.rs", "src/doctor/rollback.rs"]),
+    (
+        "regex",
+        &["src/cel/functions/patterns/mod.rs", "src/doctor/rollback.rs", "src/inputs/repository/"],
+    ),
     ("ring", &["src/console/server.rs", "src/controller/notify/"]),
     ("rustls", TLS_USERS),
     ("rusty_s3", &["src/controller/backup/bucket.rs"]),

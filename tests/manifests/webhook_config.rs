@@ -208,13 +208,11 @@ fn backup_webhook_matches_only_databases_and_fails_open() {
         let configuration = mutating_configuration(conditions);
         let webhooks = configuration["webhooks"].as_array().unwrap();
         let mut operations = Vec::new();
-        // The others record users on firebreak's own kinds.
+        // The others record users on firebreak's own kinds, and keep stopped chaos stopped.
         let is_for_backups = |webhook: &&Value| {
-            webhook["rules"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .any(|rule| rule["apiGroups"] != json!(["firebreak.dev"]))
+            let mut rules = webhook["rules"].as_array().unwrap().iter();
+            webhook["name"] != "hold.chaos.firebreak.dev"
+                && rules.any(|rule| rule["apiGroups"] != json!(["firebreak.dev"]))
         };
         for webhook in webhooks.iter().filter(is_for_backups) {
             let fixed = [

@@ -5,6 +5,7 @@ kind: MutatingWebhookConfiguration
 metadata:
   annotations:
     admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     app.kubernetes.io/name: firebreak
     app.kubernetes.io/part-of: firebreak
@@ -462,6 +463,70 @@ webhooks:
     - CREATE
     resources:
     - experimentruns
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: >-
+      request.userInfo.username.matches('^system:serviceaccount:.*(argocd-application-controller|argocd-manager|helm-controller|kustomize-controller)$') || request.?options.?fieldManager.orValue('') in ["argocd-application-controller","argocd-controller","helm-controller","kustomize-controller"]
+    name: is-a-sync
+  - expression: >-
+      oldObject == null || request.kind.kind == 'ChaosEngine' ||
+      has(oldObject.metadata.annotations) && 'firebreak.dev/stopped-by' in oldObject.metadata.annotations
+    name: may-be-stopped
+  matchPolicy: Equivalent
+  name: hold.chaos.firebreak.dev
+  reinvocationPolicy: IfNeeded
+  rules:
+  - apiGroups:
+    - argoproj.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cronworkflows
+    - workflows
+    scope: Namespaced
+  - apiGroups:
+    - batch
+    apiVersions:
+    - v1
+    operations:
+    - UPDATE
+    resources:
+    - cronjobs
+    - jobs
+    scope: Namespaced
+  - apiGroups:
+    - chaos-mesh.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - "*"
+    scope: Namespaced
+  - apiGroups:
+    - litmuschaos.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - chaosengines
+    - chaosschedules
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 2

@@ -3,7 +3,7 @@
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 {{- $definition := $.Files.Get $path | fromYaml }}
 {{- if $keep }}
-{{- $_ := set $definition.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
+{{- $_ := set $definition.metadata.annotations "helm.sh/resource-policy" "keep" }}
 {{- end }}
 ---
 {{ toYaml $definition }}

@@ -4,6 +4,8 @@ kind: PodDisruptionBudget
 metadata:
   name: firebreak
   namespace: {{ .Release.Namespace }}
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     {{- include "firebreak.labels" . | nindent 4 }}
 spec:

@@ -39,6 +39,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: firebreak-watch-yours
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     {{- include "firebreak.labels" . | nindent 4 }}
     firebreak.dev/aggregate-to-firebreak: "true"

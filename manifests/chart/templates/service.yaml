@@ -3,6 +3,8 @@ kind: Service
 metadata:
   name: firebreak
   namespace: {{ .Release.Namespace }}
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   labels:
     {{- include "firebreak.labels" . | nindent 4 }}
 spec:

@@ -5,8 +5,6 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "firebreak.labels" . | nindent 4 }}
-  {{- with .Values.serviceAccount.annotations }}
   annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+    {{- toYaml (merge (deepCopy .Values.serviceAccount.annotations) (dict "argocd.argoproj.io/sync-wave" "-2")) | nindent 4 }}
 automountServiceAccountToken: false

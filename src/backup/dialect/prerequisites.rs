@@ -7,6 +7,7 @@ use super::{ALL, Dialect, cnpg, crunchy, innodb_cluster, percona, percona_pg, za
 use crate::backup::context::{ClusterLookup, STORAGE_REACHABLE, SecretState};
 use crate::backup::defaults::CompiledDefaults;
 use crate::backup::spec::MissingSecret;
+use crate::gitops::FIELD_MANAGER;
 use crate::object::Object;
 use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
@@ -217,7 +218,7 @@ impl<'a> Prerequisites<'a> {
         if object.annotation(VERIFY_STORAGE) != Some("true") {
             let name = &self.defaults.name;
             return format!(
-                "{copy}, and run: kubectl annotate backupdefaults {name} {VERIFY_STORAGE}=true --overwrite"
+                "{copy}, and run: kubectl annotate backupdefaults {name} {VERIFY_STORAGE}=true --overwrite --field-manager {FIELD_MANAGER}"
             );
         }
         match failure.and_then(|condition| condition["message"].as_str()) {

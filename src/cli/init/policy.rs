@@ -23,7 +23,8 @@ const INTRODUCTION: &str = "\
 const WORKLOAD_LIMITS: &str =
     "  # With `enforcement: Deny`, the author of an experiment needs the RBAC permission for its fault, and
   # backup CronJobs count only in their database's namespace, or in the `trustedNamespaces` here.
-  teams: {isolate: true}
+  # An experiment from another namespace needs that trust too, whoever applies it.
+  teams: {isolate: true, requireConsent: true}
   limits:
     # Healthy pods that must remain in each workload, in the worst case.
     minHealthy: 1
@@ -88,8 +89,8 @@ impl PolicyArgs {
     fn header(&self, suffix: &str) -> String {
         let name = scalar(&format!("{}{suffix}", self.name));
         format!(
-            "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata:\n  name: {name}\n\
-             spec:\n  enforcement: Audit\n"
+            "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata:\n  name: {name}\n  \
+             annotations: {{argocd.argoproj.io/sync-wave: \"-1\"}}\nspec:\n  enforcement: Audit\n"
         )
     }
 

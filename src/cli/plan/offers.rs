@@ -11,6 +11,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::backup::{self, BackupSkipReason, ClusterLookup, Companions, merge_patch};
+use crate::gitops::FIELD_MANAGER;
 use crate::inputs::LoadedInputs;
 use crate::inputs::databases::DatabaseQuery;
 use crate::inputs::kubectl::ClusterFlags;
@@ -158,7 +159,7 @@ fn commands(
     let it = object.reference();
     let patch = patch.map(|patch| {
         format!(
-            "kubectl patch {resource} {} --namespace {} --type merge --patch {}",
+            "kubectl patch {resource} {} --namespace {} --field-manager {FIELD_MANAGER} --type merge --patch {}",
             shell_quote(&it.name),
             shell_quote(&it.namespace),
             shell_quote(&patch.to_string())

@@ -5,7 +5,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::events::MAX_AGE;
-use crate::identity::REQUESTER;
+use crate::identity;
 use crate::k8s::stored_runs::StoredRun;
 use crate::run::advance::DURATION_OVER;
 use crate::run::availability;
@@ -119,7 +119,7 @@ fn with_result(
 
 /// Returns a line each for the requester, the approver and the Exemptions of a run, if it has them.
 fn accountability(run: &StoredRun) -> String {
-    let requester = run.object.annotation(REQUESTER).map(|user| format!("Requested by: {user}\n"));
+    let requester = identity::requester(&run.object).map(|user| format!("Requested by: {user}\n"));
     let approver = run.approver().map(|user| format!("Approved by: {user}\n"));
     let exemptions = run.exemptions().into_iter().map(|name| format!("Exemption: {name}\n"));
     requester.into_iter().chain(approver).chain(exemptions).collect()

@@ -10,7 +10,8 @@ use super::reservation::run_verdict;
 use crate::admit::identities::second_person_policy;
 use crate::admit::view::View;
 use crate::admit::{Context, admit, reach};
-use crate::identity::{self, APPROVER, AUTHOR, REQUESTER};
+use crate::gitops::Deployer;
+use crate::identity::{self, APPLIED_BY, APPROVER, AUTHOR, REQUESTER};
 use crate::k8s::stored_runs::{
     AWAITING_APPROVAL, EXEMPTED_BY, LoadedRun, StoredRun, exemptions_of,
 };
@@ -56,6 +57,9 @@ pub(super) fn copy_author(experiment: &Object, run: &mut Value) {
     if let Some(author) = experiment.annotation(AUTHOR) {
         run["metadata"]["annotations"][REQUESTER] = json!(author);
     }
+    if let Some(deployer) = Deployer::of(experiment) {
+        run["metadata"]["annotations"][APPLIED_BY] = json!(deployer.to_string());
+    }
 }
 
 impl Scheduler {
@@ -99,7 +103,7 @@ impl Scheduler {
             ),
             format!(
                 "Requested by: {}",
-                loaded.stored.object.annotation(REQUESTER).unwrap_or("not recorded")
+                identity::requester(&loaded.stored.object).as_deref().unwrap_or("not recorded")
             ),
         ];
         lines.extend(policy.map(|name| format!("Second person: required by policy {name}")));

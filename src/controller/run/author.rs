@@ -7,12 +7,14 @@ use tokio::time::Instant;
 
 use super::Scheduler;
 use crate::admit::access::of_new_experiment;
-use crate::admit::reach::foreign_namespace;
+use crate::admit::reach::{foreign_namespace, unwilling_namespace};
 use crate::admit::view::View;
+use crate::gitops;
 use crate::identity::{self, AUTHOR};
 use crate::inventory::TRUSTED_NAMESPACES;
 use crate::k8s::stored_runs::{LoadedRun, firebreak_ref, list_all};
 use crate::object::Object;
+use crate::policy::consent_remedy;
 use crate::request::User;
 use crate::run::observed::{Check, TargetingErrorReason};
 use crate::run::sanctioned::KIND;
@@ -27,23 +29,37 @@ impl Scheduler {
     pub(super) async fn check_author(&self, loaded: &LoadedRun, view: &View) -> Option<Check> {
         let status = &loaded.run.status;
         let is_starting = status.phase == RunPhase::Preflight && status.checks.is_empty();
-        (is_starting && view.policies.isolates_teams()).then_some(())?;
+        let policies = &view.policies;
+        (is_starting && (policies.isolates_teams() || policies.requires_consent())).then_some(())?;
         let frozen = loaded.stored.frozen_object().ok()?;
-        let foreign = foreign_namespace(&frozen, view, (self.now)())?;
-        let problem = self.authorize(&frozen).await.err()?;
-        let own = &loaded.run.namespace;
-        Some(Check {
+        let denied = |seen| Check {
             name: TargetingErrorReason::Denied.name().to_owned(),
             result: CheckOutcome::Bad,
-            seen: format!(
-                "the run can hit namespace {foreign}, which is isolated, and {problem}; a user who may inject the fault \
-                 there must change the experiment's spec, or the owner of {foreign} must add {own} to its annotation {TRUSTED_NAMESPACES}"
-            ),
-        })
+            seen,
+        };
+        let own = &loaded.run.namespace;
+        if let Some(target) = unwilling_namespace(&frozen, policies, &view.inventory) {
+            let remedy = consent_remedy(target, own);
+            return Some(denied(format!(
+                "namespace {target} has not consented to this experiment; {remedy}"
+            )));
+        }
+        let foreign = foreign_namespace(&frozen, view, (self.now)())?;
+        let needs_person = policies.lacks_consent(&foreign, own, &view.inventory);
+        let problem = self.authorize(&frozen, needs_person).await.err()?;
+        Some(denied(format!(
+            "the run can hit namespace {foreign}, which is isolated, and {problem}; a user who may inject the fault \
+             there must change the experiment's spec, or the owner of {foreign} must add {own} to its annotation {TRUSTED_NAMESPACES}"
+        )))
     }
 
-    async fn authorize(&self, frozen: &Object) -> Result<(), String> {
+    async fn authorize(&self, frozen: &Object, needs_person: bool) -> Result<(), String> {
         let author = self.author_of(frozen).await?;
+        if needs_person && gitops::is_controller(&author.name) {
+            return Err(
+                "its author is a GitOps controller, whose permissions prove nothing".to_owned()
+            );
+        }
         let requirements = of_new_experiment(frozen);
         let permissions = requirements.iter().flat_map(|required| &required.any_of).collect();
         let authorizer = Authorizer::new(self.client.client());

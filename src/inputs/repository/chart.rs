@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::kustomization::directory;
 use super::recognize::looks_like_chaos;
+use super::unrendered::Problem;
 use crate::inputs::files::{find_by_extension, read_file};
 
 /// Directories of a chart whose files only Helm can read.
@@ -35,8 +36,15 @@ impl Chart<'_> {
         dirs.flat_map(|it| find_by_extension(&it, &["yaml", "yml", "json", "tpl"]).files).collect()
     }
 
-    /// Whether Helm would download a schema to validate the values.
-    pub(crate) fn has_remote_schema(&self) -> bool {
+    /// Fails if Helm would download a schema to validate the values, and may not.
+    pub(super) fn require_local_schema(&self, remote_bases: bool) -> Result<(), Problem> {
+        if !remote_bases && self.has_remote_schema() {
+            return Err(Problem::remote("a reference in values.schema.json"));
+        }
+        Ok(())
+    }
+
+    fn has_remote_schema(&self) -> bool {
         let files = find_by_extension(directory(self.file), &["json"]).files;
         let schemas = files.iter().filter(|it| it.ends_with("values.schema.json"));
         schemas.filter_map(|it| read_file(it).ok()).any(|text| {

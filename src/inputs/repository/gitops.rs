@@ -1,16 +1,15 @@
 //! What Git and the GitOps tools add to the files of a repository: tracked files that are ignored,
-//! namespaces, and the objects in Helm values.
+//! and the objects in Helm values.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use super::deployments::{Deployments, is_deployer, lacks_namespace};
-use super::kustomization::{directory, git_root};
 use super::unrendered::Problem;
 use super::values::{self, EmbeddedChaos};
 use super::walk::PathFilter;
 use super::{Scan, chart, tools};
 use crate::inputs::manifest::ManifestReader;
+use crate::object::ObjectRef;
 use crate::yaml::Positions;
 
 impl Scan<'_> {
@@ -37,39 +36,14 @@ impl Scan<'_> {
         files.sort();
     }
 
-    /// Returns the deployments that are declared anywhere in the repositories of the arguments, or
-    /// without Git, in the arguments themselves.
-    pub(super) fn deployments(&self) -> &Deployments {
-        self.deployments.get_or_init(|| {
-            let root = |path: &Path| {
-                let dir = if path.is_dir() { path } else { directory(path) };
-                git_root(dir).unwrap_or_else(|| path.to_owned())
-            };
-            let paths = self.paths.iter().filter(|path| *path != "-").map(Path::new);
-            // Reading a pipe again would block.
-            let roots: BTreeSet<PathBuf> =
-                paths.filter(|path| path.is_dir() || path.is_file()).map(root).collect();
-            Deployments::find(roots.iter().flat_map(|root| self.filter.walk(root).files))
-        })
-    }
-
-    /// Moves the objects into the namespaces that they are deployed in.
-    pub(super) fn place_objects(&mut self) {
-        let mut objects = self.output.set.manifests.iter().map(|manifest| &manifest.object);
-        if objects.any(|object| lacks_namespace(object) || is_deployer(object)) {
-            let manifests = std::mem::take(&mut self.output.set.manifests).into_iter();
-            self.output.set.manifests =
-                manifests.flat_map(|manifest| self.deployments().place(manifest)).collect();
-        }
-    }
-
-    /// Adds the chaos objects in the values of Helm releases.
-    pub(super) fn add_embedded_chaos(&mut self) {
+    /// Adds the chaos objects in the values of Helm releases, unless their chart was `rendered`.
+    pub(super) fn add_embedded_chaos(&mut self, rendered: &BTreeSet<ObjectRef>) {
         let releases: Vec<_> = self
             .output
             .set
             .manifests
             .iter()
+            .filter(|manifest| !rendered.contains(manifest.object.reference()))
             .map(|manifest| (manifest, EmbeddedChaos::of(&manifest.object)))
             .filter(|(_, chaos)| chaos.is_incomplete || !chaos.objects.is_empty())
             .map(|(manifest, chaos)| (manifest.clone(), chaos))

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use super::inflation::{Inflation, field};
 use super::walk::normalize;
 use crate::inputs::files::read_file;
 use crate::yaml;
@@ -15,6 +16,7 @@ const LIST_FIELDS: [&str; 5] = ["apiversion", "kind", "metadata", "resources", "
 
 /// The references of a kustomization or a component.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about a file")]
 pub(crate) struct Kustomization {
     /// Path of the kustomization file.
     pub(crate) file: PathBuf,
@@ -28,6 +30,9 @@ pub(crate) struct Kustomization {
     pub(super) local: Vec<PathBuf>,
     /// Whether it inflates Helm charts.
     pub(super) has_charts: bool,
+    pub(super) inflations: Vec<Inflation>,
+    /// Whether it has a field by which Helm could be run on anything else, or with plugins.
+    pub(super) has_other_inflation: bool,
     /// URLs that kustomize would download.
     pub(crate) remote: Vec<String>,
     /// Whether kustomize would do more than concatenate the resources.
@@ -93,6 +98,9 @@ impl Kustomization {
                 for (key, value) in documents.iter().filter_map(Value::as_object).flatten() {
                     this.add_field(&key.to_lowercase(), value);
                 }
+                for document in &documents {
+                    this.add_inflations(document);
+                }
             }
             Err(error) => this.error = Some(format!("{}: {error}", file.display())),
         }
@@ -133,6 +141,19 @@ impl Kustomization {
                 self.add_nested("", value);
             }
             _ => {}
+        }
+    }
+
+    fn add_inflations(&mut self, document: &Value) {
+        let others = ["generators", "helmChartInflationGenerator"].map(|key| field(document, key));
+        self.has_other_inflation |= others.iter().any(|value| !value.is_null())
+            || !field(field(document, "helmGlobals"), "configHome").is_null();
+        for inflation in Inflation::all(directory(&self.file), document) {
+            for file in inflation.values_files() {
+                self.add_patch(file);
+            }
+            self.local.push(inflation.dir());
+            self.inflations.push(inflation);
         }
     }
 
@@ -219,7 +240,7 @@ fn is_inline(entry: &str) -> bool {
     entry.contains('\n') || entry.starts_with(['{', '['])
 }
 
-fn parse(text: &str) -> Result<Vec<Value>, String> {
+pub(super) fn parse(text: &str) -> Result<Vec<Value>, String> {
     let documents = yaml::read_with_duplicates(text, yaml::MAX_DOCUMENT_BYTES);
     let values = documents.map(|it| it.map(|it| it.document.value).map_err(|it| it.to_string()));
     values.collect()

@@ -4,20 +4,30 @@
 //! An input that cannot be read is a failure if it was named on the command line or looks like
 //! chaos, and a warning if it looks like another manifest. Anything else is skipped.
 
+mod application_set;
+mod argo;
 mod chart;
-mod deployments;
+mod deployed;
+mod deployer_build;
+mod deployer_scope;
+mod deployers;
+mod envsubst;
+mod flux;
+mod flux_settings;
+mod flux_variables;
 mod gitops;
+mod inflation;
 mod kustomization;
 pub(crate) mod overlays;
 pub(super) mod recognize;
 mod rendering;
+mod scratch;
 mod tools;
 pub(crate) mod unrendered;
 mod values;
 pub(super) mod walk;
 pub(super) mod world;
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::Read as _;
@@ -29,10 +39,9 @@ use super::cluster::exclude_world;
 use super::files::{self, MAX_FILE_BYTES};
 use super::manifest::{ManifestReader, ManifestSet, NO_FILES, ReadFailure, SkippedDocument};
 use crate::terminal::sanitize::print_diagnostic;
-use deployments::Deployments;
 use kustomization::{Kustomization, directory, identity};
 use recognize::{looks_like_chaos, looks_like_manifest, may_contain_objects};
-use unrendered::{CORRECT_OR_EXCLUDE, Problem, Unrendered};
+use unrendered::{CORRECT_OR_EXCLUDE, NotJudged, Problem, Unrendered};
 use walk::{Excludes, PathFilter, normalize};
 
 /// Number of bytes that decide whether an oversized file is a manifest.
@@ -103,7 +112,14 @@ impl RepositoryArgs {
             args: self,
             reader,
             paths,
-            deployments: OnceCell::new(),
+            argument_dirs: paths
+                .iter()
+                .filter_map(|path| Path::new(path).canonicalize().ok())
+                .filter(|path| path.is_dir())
+                .collect(),
+            not_judged: Vec::new(),
+            rendered_files: BTreeSet::new(),
+            inflated_charts: Vec::new(),
             ignored_chaos: Vec::new(),
             filter,
             done: named.map(identity).collect(),
@@ -124,8 +140,10 @@ impl RepositoryArgs {
                 scan.not_judged(&file, problem, false);
             }
         }
-        scan.place_objects();
-        scan.add_embedded_chaos();
+        scan.remove_inflated_charts();
+        let rendered = scan.apply_deployers();
+        scan.add_embedded_chaos(&rendered);
+        scan.report_not_judged();
         Ok(scan.output)
     }
 }
@@ -140,7 +158,14 @@ pub(super) struct Scan<'a> {
     pub(super) reader: &'a ManifestReader<'a>,
     pub(super) filter: PathFilter,
     paths: &'a [String],
-    deployments: OnceCell<Deployments>,
+    /// Canonical paths of the arguments that are directories.
+    argument_dirs: Vec<PathBuf>,
+    /// Reported last, because a deployer may still render them.
+    not_judged: Vec<NotJudged>,
+    /// Files of all arguments that a kustomization or chart accounts for.
+    rendered_files: BTreeSet<PathBuf>,
+    /// Directories of the charts that a kustomization has rendered with its own values.
+    inflated_charts: Vec<PathBuf>,
     ignored_chaos: Vec<PathBuf>,
     /// Files that are named or already read, including kustomizations and charts.
     pub(super) done: BTreeSet<PathBuf>,
@@ -177,6 +202,7 @@ impl Scan<'_> {
             let named = self.reader.read(&[argument.to_owned()], &mut std::io::stdin().lock());
             self.output.set.append(named);
         }
+        self.rendered_files.extend(self.consumed.iter().cloned());
         if let Some(added) = self.output.set.manifests.get_mut(first..) {
             added.sort_by(|a, b| Path::new(&a.file).cmp(Path::new(&b.file)));
         }
@@ -283,17 +309,23 @@ impl Scan<'_> {
         self.output.set.append(set);
     }
 
-    /// Reports an input that was not judged: as a failure if it has chaos, else as a warning.
     pub(super) fn not_judged(&mut self, path: &Path, problem: Problem, has_chaos: bool) {
-        let file = path.display().to_string();
-        if has_chaos {
-            self.fail(path, format!("contains chaos that was not judged: {problem}"));
-        } else if self.args.require_rendered {
-            self.fail(path, format!("not judged: {problem}"));
-        } else {
-            print_diagnostic(&format!("warning: not judged: {file}: {problem}"));
+        self.not_judged.push(NotJudged { path: path.to_owned(), problem, has_chaos });
+    }
+
+    /// Reports each input that was not judged: as a failure if it has chaos, else as a warning.
+    fn report_not_judged(&mut self) {
+        for NotJudged { path, problem, has_chaos } in std::mem::take(&mut self.not_judged) {
+            let file = path.display().to_string();
+            if has_chaos {
+                self.fail(&path, format!("contains chaos that was not judged: {problem}"));
+            } else if self.args.require_rendered {
+                self.fail(&path, format!("not judged: {problem}"));
+            } else {
+                print_diagnostic(&format!("warning: not judged: {file}: {problem}"));
+            }
+            self.output.unrendered.push(Unrendered { file, problem });
         }
-        self.output.unrendered.push(Unrendered { file, problem });
     }
 
     fn fail(&mut self, path: &Path, message: String) {

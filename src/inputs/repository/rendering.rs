@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use super::Scan;
 use super::chart::{self, Chart};
 use super::kustomization::{Kustomization, directory, git_root, identity};
 use super::recognize::looks_like_chaos;
-use super::tools::{self, HelmOptions};
+use super::tools::{self, HelmOptions, KustomizeOptions};
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
+use super::{Scan, inflation};
 use crate::inputs::files;
 use crate::yaml::{Position, Positions};
 
@@ -42,6 +42,7 @@ impl Scan<'_> {
             match output {
                 Ok(output) => {
                     self.consumed.extend(resources.map(|file| identity(file)));
+                    self.inflated_charts.extend(inflation::chart_dirs(tree));
                     self.rendered(file, &output, &[]);
                 }
                 Err(problem) => {
@@ -108,32 +109,42 @@ impl Scan<'_> {
                 let mut templates = chart.templates();
                 self.consumed.extend(templates.iter().map(|file| identity(file)));
                 templates.retain(|file| !self.filter.rejects(file, root, false));
-                let namespace = self.deployments().only_namespace(file).map(str::to_owned);
-                charts.push((chart, templates, namespace));
+                charts.push((chart, templates));
             }
         }
         let args = self.args;
-        let default_namespace = self.reader.namespace;
-        let outputs = tools::in_parallel(&charts, |(chart, _, namespace)| {
-            let options = HelmOptions {
-                release: args.release.as_deref(),
-                namespace: namespace.as_deref().unwrap_or(default_namespace),
-                values: &args.values,
-            };
+        let options = HelmOptions {
+            release: args.release.as_deref(),
+            namespace: self.reader.namespace,
+            values: &args.values,
+            flags: &[],
+        };
+        let outputs = tools::in_parallel(&charts, |(chart, _)| {
             if chart.is_library() {
-                Ok(String::new())
-            } else if !args.remote_bases && chart.has_remote_schema() {
-                Err(Problem::remote("a reference in values.schema.json"))
-            } else {
-                tools::helm(directory(chart.file), &options)
+                return Ok(String::new());
             }
+            chart.require_local_schema(args.remote_bases)?;
+            tools::helm(directory(chart.file), &options)
         });
-        for ((chart, templates, _), output) in charts.into_iter().zip(outputs) {
+        for ((chart, templates), output) in charts.into_iter().zip(outputs) {
             match output {
                 Ok(output) => self.rendered_chart(&chart, &templates, &output, root),
                 Err(problem) => self.unrendered_chart(&chart, templates, problem),
             }
         }
+    }
+
+    /// Forgets what came of rendering a chart with its default values, if a kustomization inflates it.
+    pub(super) fn remove_inflated_charts(&mut self) {
+        if self.inflated_charts.is_empty() {
+            return;
+        }
+        let is_inflated = |file: &Path| {
+            let file = identity(file);
+            self.inflated_charts.iter().any(|dir| file.starts_with(dir))
+        };
+        self.output.set.manifests.retain(|manifest| !is_inflated(Path::new(&manifest.file)));
+        self.not_judged.retain(|input| !is_inflated(&input.path));
     }
 
     fn rendered_chart(
@@ -219,6 +230,22 @@ fn render(
     if let Some(problem) = outside_repository(file, tree) {
         return Err(problem);
     }
+    // Without Git, the working directory stands for the repository.
+    let root = git_root(directory(file)).unwrap_or_else(|| working_dir.to_owned());
+    let is_contained = tree.iter().all(|member| member.outside(&root).next().is_none());
+    let leaves_directory = |member: &Kustomization| {
+        let own = identity(&member.file);
+        member.outside(directory(&own)).any(|path| path.is_file())
+    };
+    run_kustomize(file, tree, remote_bases, is_contained && tree.iter().any(leaves_directory))
+}
+
+pub(super) fn run_kustomize(
+    file: &Path,
+    tree: &Tree,
+    remote_bases: bool,
+    loads_any_file: bool,
+) -> Result<String, Problem> {
     if let Some(error) = tree.iter().find_map(|member| member.error.clone()) {
         return Err(Problem::new(error, CORRECT_OR_EXCLUDE));
     }
@@ -227,28 +254,17 @@ fn render(
     {
         return Err(Problem::remote(url));
     }
-    if tree.iter().any(|member| member.has_charts) {
-        return Err(Problem::new(
-            "it has helmCharts, which kustomize would download",
-            "render it with --enable-helm, and pipe the output to `firebreak check -`",
-        ));
-    }
-    // Without Git, the working directory stands for the repository.
-    let root = git_root(directory(file)).unwrap_or_else(|| working_dir.to_owned());
-    let is_contained = tree.iter().all(|member| member.outside(&root).next().is_none());
-    let leaves_directory = |member: &Kustomization| {
-        let own = identity(&member.file);
-        member.outside(directory(&own)).any(|path| path.is_file())
-    };
-    tools::kustomize(
-        directory(file),
-        remote_bases,
-        is_contained && tree.iter().any(leaves_directory),
-    )
+    let runs_helm = inflation::needs_helm(tree, remote_bases)?;
+    tools::kustomize(directory(file), KustomizeOptions { remote_bases, loads_any_file, runs_helm })
 }
 
 fn outside_repository(file: &Path, tree: &Tree) -> Option<Problem> {
-    let root = git_root(directory(file))?;
-    let path = tree.iter().find_map(|member| member.outside(&root).next())?;
-    Some(Problem::new(format!("{} is outside the repository", path.display()), "move it inside"))
+    require_inside(&git_root(directory(file))?, tree).err()
+}
+
+pub(super) fn require_inside(root: &Path, tree: &Tree) -> Result<(), Problem> {
+    let outside = tree.iter().find_map(|member| member.outside(root).next());
+    outside.map_or(Ok(()), |path| {
+        Err(Problem::new(format!("{} is outside the repository", path.display()), "move it inside"))
+    })
 }

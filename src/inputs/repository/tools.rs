@@ -19,19 +19,30 @@ const TIMEOUT: Duration = Duration::from_mins(2);
 const MAX_ERROR_CHARS: usize = 400;
 const NULL_DEVICE: &str = if cfg!(windows) { "NUL" } else { "/dev/null" };
 
-/// Renders the kustomization in `dir`. Plugins and Helm are off by default in both tools. With
-/// `loads_any_file`, it may use files outside its directory, as in Flux.
-pub(super) fn kustomize(
-    dir: &Path,
-    remote_bases: bool,
-    loads_any_file: bool,
-) -> Result<String, Problem> {
+/// What kustomize may do. Plugins are always off.
+#[derive(Clone, Copy)]
+pub(super) struct KustomizeOptions {
+    pub(super) remote_bases: bool,
+    /// Whether it may use files outside its directory, as in Flux.
+    pub(super) loads_any_file: bool,
+    pub(super) runs_helm: bool,
+}
+
+/// Renders the kustomization in `dir`.
+pub(super) fn kustomize(dir: &Path, options: KustomizeOptions) -> Result<String, Problem> {
+    let KustomizeOptions { remote_bases, loads_any_file, runs_helm } = options;
     let dir = absolute(dir)?;
     for (program, subcommand) in [("kustomize", "build"), ("kubectl", "kustomize")] {
         let mut command = Command::new(program);
         command.arg(subcommand).arg(&dir);
         if loads_any_file {
             command.arg("--load-restrictor=LoadRestrictionsNone");
+        }
+        if runs_helm {
+            command
+                .arg("--enable-helm")
+                .env("HELM_PLUGINS", NULL_DEVICE)
+                .env("HELM_NO_PLUGINS", "1");
         }
         if !remote_bases {
             command.env("GIT_ALLOW_PROTOCOL", "");
@@ -79,6 +90,8 @@ pub(crate) struct HelmOptions<'a> {
     pub(crate) release: Option<&'a str>,
     pub(crate) namespace: &'a str,
     pub(crate) values: &'a [PathBuf],
+    /// Further flags, each with its value after `=`.
+    pub(crate) flags: &'a [String],
 }
 
 /// Renders the chart in `dir`. Its dependencies are not downloaded.
@@ -91,7 +104,7 @@ pub(crate) fn helm(dir: &Path, options: &HelmOptions<'_>) -> Result<String, Prob
         let quoted = absolute(file)?.to_string_lossy().replace('"', "\"\"");
         command.arg(format!("--values=\"{quoted}\""));
     }
-    command.arg("--").args(options.release).arg(absolute(dir)?);
+    command.args(options.flags).arg("--").args(options.release).arg(absolute(dir)?);
     let output =
         run("helm", command).ok_or_else(|| Problem::new("helm is not on PATH", "install it"))?;
     output.map_err(|cause| {

@@ -54,6 +54,12 @@ pub(crate) struct PathFilter {
 }
 
 impl PathFilter {
+    /// Returns a filter that leaves out nothing.
+    pub(super) fn everything() -> Self {
+        let working_dir = PathBuf::new();
+        Self { working_dir, excludes: Vec::new(), world: Vec::new(), use_gitignore: false }
+    }
+
     /// Whether a path that was found from the directory `root` is excluded or part of the world.
     pub(crate) fn rejects(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
         let absolute = |path: &Path| normalize(&self.working_dir.join(path));
@@ -80,6 +86,15 @@ impl PathFilter {
     /// Lists the manifests and kustomizations below `root`, following symlinks. Each directory is
     /// visited once. Hidden files and directories are skipped.
     pub(crate) fn walk(&self, root: &Path) -> DirListing {
+        self.list(root, true)
+    }
+
+    /// Like [`Self::walk`], with the hidden files, which Flux and Argo CD deploy too.
+    pub(super) fn walk_with_hidden(&self, root: &Path) -> DirListing {
+        self.list(root, false)
+    }
+
+    fn list(&self, root: &Path, skips_hidden: bool) -> DirListing {
         let canonical = root.canonicalize().unwrap_or_default();
         let in_repository = super::kustomization::git_root(root).is_some();
         let visited = Arc::new(Mutex::new(BTreeSet::from([canonical])));
@@ -93,13 +108,15 @@ impl PathFilter {
                 _ => true,
             };
             (is_dir || is_candidate(path))
+                && !path.ends_with(".git")
+                && !path.ends_with(".github")
                 && !filter.rejects(path, &start, is_dir)
                 && (!is_dir || is_new())
         };
         // A user's global rules do not apply, so that a commit gives the same result everywhere.
         let walk = WalkBuilder::new(root)
             .standard_filters(false)
-            .hidden(true)
+            .hidden(skips_hidden)
             .git_ignore(self.use_gitignore)
             .parents(self.use_gitignore && in_repository)
             .require_git(in_repository)

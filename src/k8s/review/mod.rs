@@ -3,10 +3,10 @@
 mod response;
 mod uid;
 
-pub(crate) use response::annotations_response;
 pub use response::{
     ReviewResponse, allow_unparsed, deny_unparsed, injection_response, patch, verdict_response,
 };
+pub(crate) use response::{annotations_response, patch_response};
 pub use uid::uid;
 
 use std::collections::BTreeMap;
@@ -161,6 +161,20 @@ pub(crate) fn read_managed_fields(body: &[u8], request: &mut Request) {
             *object = Some(full.in_namespace(&request.target.namespace));
         }
     }
+}
+
+/// Returns the field manager of a review's request, or an empty string.
+pub(crate) fn field_manager(body: &[u8]) -> String {
+    #[derive(Deserialize)]
+    struct Review {
+        request: WithOptions,
+    }
+    #[derive(Deserialize)]
+    struct WithOptions {
+        options: Value,
+    }
+    let options = serde_json::from_slice::<Review>(body).map(|review| review.request.options);
+    options.unwrap_or_default()["fieldManager"].as_str().unwrap_or_default().to_owned()
 }
 
 fn request(raw: AdmissionRequest) -> Result<Request, ReviewError> {

@@ -96,6 +96,18 @@ pub(crate) fn annotations_response(uid: String, annotations: Option<Value>) -> R
     })
 }
 
+/// Allows a request with this change to its object, and a warning.
+pub(crate) fn patch_response(uid: String, patch: &Patch, warning: String) -> ReviewResponse {
+    ReviewResponse::new(AdmissionResponse {
+        uid,
+        allowed: true,
+        patch_type: Some("JSONPatch"),
+        patch: Some(STANDARD.encode(json!(patch).to_string())),
+        warnings: vec![truncate_warning(warning)],
+        ..AdmissionResponse::default()
+    })
+}
+
 /// Returns the mutating webhook's response to a review of which only the UID can be parsed. It
 /// allows the request unchanged.
 #[must_use]

@@ -4,18 +4,16 @@
 use std::time::Duration;
 
 use jiff::Timestamp;
-use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::progress::POLL_INTERVAL;
 use super::stop_all::SERVER_TIMEOUT;
 use crate::k8s::dynamic::{ApiError, DynamicClient};
-use crate::k8s::stored_runs::{self, firebreak_ref};
+use crate::k8s::object_stop::{STOP, request, stop_name};
+use crate::k8s::stored_runs::{self, EMERGENCY_STOP, firebreak_ref};
 use crate::object::{Object, ObjectRef};
-use crate::policy::spec::{GROUP, VERSION};
-use crate::run::spec::stop::{EmergencyStopStatus, ObjectScope};
+use crate::run::spec::stop::EmergencyStopStatus;
 
-const KIND: &str = "EmergencyStop";
 /// Time for which the server is awaited to restart an object. It lists all chaos first.
 const RESUME_TIMEOUT: Duration = SERVER_TIMEOUT.saturating_mul(3);
 
@@ -24,54 +22,19 @@ pub(super) fn may_succeed(error: &ApiError) -> bool {
     error.has_code(403) && !error.to_string().contains(".firebreak.dev\" denied")
 }
 
-fn stop_name(prefix: &str, object: &ObjectRef) -> String {
-    let parts = [prefix, &object.kind.to_lowercase(), &object.namespace, &object.name];
-    let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
-    parts.join(".")
-}
-
-/// Creates the request, or finds it. Returns `None` if the user may not, or if the CRD is too old: it would
-/// drop the scope, and the stop would cover everything.
-async fn request(
-    client: &DynamicClient,
-    name: &str,
-    object: &ObjectRef,
-    reason: &str,
-    resume: bool,
-) -> Option<Object> {
-    let scope = ObjectScope {
-        kind: format!("{}.{}", object.kind, object.group),
-        namespace: object.namespace.clone(),
-        name: object.name.clone(),
-        resume,
-    };
-    let stop = json!({"apiVersion": format!("{GROUP}/{VERSION}"), "kind": KIND, "metadata": {"name": name},
-        "spec": {"reason": reason, "scope": {"object": scope}}});
-    let stop = Object::new(stop).ok()?;
-    let has_scope =
-        |stored: &Object| stored.value()["spec"]["scope"] == stop.value()["spec"]["scope"];
-    match client.create(&stop, true).await {
-        Ok(tried) if has_scope(&tried) => client.create(&stop, false).await.ok(),
-        Err(error) if error.is_conflict() => {
-            client.get(stop.reference()).await.ok()?.filter(has_scope)
-        }
-        Ok(_) | Err(_) => None,
-    }
-}
-
 /// Creates the EmergencyStop for one object.
 pub(super) async fn stop(
     client: &DynamicClient,
     object: &ObjectRef,
     reason: &str,
 ) -> Option<Object> {
-    request(client, &stop_name("stop", object), object, reason, false).await
+    request(client, &stop_name(STOP, object), object, reason, false).await
 }
 
 /// Deletes the EmergencyStop for one object. Returns its name if there was one.
 pub(super) async fn release(client: &DynamicClient, object: &ObjectRef) -> Option<String> {
-    let name = stop_name("stop", object);
-    let stop = client.get(&firebreak_ref(KIND, "", &name)).await.ok()??;
+    let name = stop_name(STOP, object);
+    let stop = client.get(&firebreak_ref(EMERGENCY_STOP, "", &name)).await.ok()??;
     client.delete(stop.reference(), stop.uid()?, None).await.ok().map(|()| name)
 }
 

@@ -19,7 +19,7 @@ use anyhow::{Context as _, bail};
 use clap::Args;
 use jiff::Timestamp;
 use k8s_openapi::api::authentication::v1::SelfSubjectReview;
-use kube::api::{Patch, PatchParams, PostParams};
+use kube::api::{Patch, PostParams};
 use kube::{Api, Client};
 use serde_json::{Value, json};
 
@@ -29,6 +29,7 @@ use crate::inputs::lookup::{
     NamespacedName, explain_not_installed, has_status, is_outcome_unknown, list_visible,
     with_timeout,
 };
+use crate::k8s::dynamic::patch_params;
 use crate::report::runs::{Report, get_run, parse_report_path};
 use crate::run::sanctioned::RUN_KIND;
 use crate::run::spec::run::ExperimentRunSpec;
@@ -174,7 +175,7 @@ async fn patch_run(
 ) -> anyhow::Result<ExperimentRun> {
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &run.namespace);
     let patch = Patch::Merge(body);
-    let patched = with_timeout(runs.patch(&run.name, &PatchParams::default(), &patch)).await;
+    let patched = with_timeout(runs.patch(&run.name, &patch_params(), &patch)).await;
     let is_missing = |error: &anyhow::Error| has_status(error, &[404]);
     if !patched.as_ref().is_err_and(is_missing) {
         return patched;

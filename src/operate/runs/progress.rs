@@ -18,6 +18,7 @@ use crate::run::spec::stop::{EmergencyStopStatus, StopState, StoppedObject};
 use crate::run::target::stop_covers;
 use crate::supervise::attempt::Attempt;
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::hold::SyncNotes;
 use crate::supervise::replacement::Overdue;
 use crate::supervise::runs;
 use crate::supervise::stop::StopCause;
@@ -74,6 +75,9 @@ pub(super) struct Progress {
     is_partial: bool,
     /// The chaos objects as they were last listed.
     listed: Vec<Object>,
+    syncs: SyncNotes,
+    /// Whether the webhook is known not to respond.
+    pub(super) is_unguarded: bool,
 }
 
 impl Progress {
@@ -87,7 +91,11 @@ impl Progress {
         let (listing, all_runs) = tokio::join!(chaos::list(client), list_all(client, RUN_KIND));
         let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
         let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
-        let current = chaos::stop(client, &existing, &selection.targets(&existing), cause).await;
+        let targets = selection.targets(&existing);
+        for target in &targets {
+            self.syncs.add(target);
+        }
+        let current = chaos::stop(client, &existing, &targets, cause).await;
         self.refused = current
             .iter()
             .filter(|(progress, attempt)| {
@@ -190,6 +198,7 @@ impl Progress {
             lines.push(render_objects(&self.objects).trim_end().to_owned());
         }
         lines.extend(self.unlisted.iter().map(|it| format!("not verified: {it}")));
+        lines.extend(self.syncs.lines(!self.is_unguarded));
         let remaining = self.remaining();
         let all = self.objects.len();
         lines.push(match remaining {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::bail;
 use clap::Args;
-use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
+use kube::api::{DeleteParams, ListParams, Patch};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
 use tokio::time::sleep;
@@ -23,6 +23,7 @@ use crate::inputs::project::{HasInputs, Inputs};
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
 use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::dynamic::patch_params;
 use crate::k8s::resume::unpause;
 use crate::object::Object;
 use crate::run::sanctioned::RESUMED_AFTER;
@@ -166,6 +167,10 @@ async fn restart_object(
     let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
     let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
     let Some(named) = name.find(&existing)? else {
+        if let Some(stop) = by_server::release(client, &name.reference()).await {
+            writeln!(out, "EmergencyStop {stop} released: the next sync creates the object again")?;
+            return Ok(Outcome::Fine);
+        }
         return Err(name.not_found(&existing, &listing.errors));
     };
     let root = existing.root(named);
@@ -237,7 +242,7 @@ async fn restart_schedule(
         || is_of_suite && runs.iter().any(has_not_passed);
     if let Some(latest) = latest.filter(|_| has_failures) {
         let patch = Patch::Merge(json!({"metadata": {"annotations": {RESUMED_AFTER: latest}}}));
-        with_timeout(experiments.patch(&name.name, &PatchParams::default(), &patch)).await?;
+        with_timeout(experiments.patch(&name.name, &patch_params(), &patch)).await?;
         writeln!(out, "{name} resumed: its failed runs no longer stop its schedule")?;
     } else {
         writeln!(out, "{name} is not stopped by failures")?;

@@ -174,6 +174,7 @@ impl Stopping {
             Box::pin(WebhookState::check(client)),
             Box::pin(progress.advance(client, selection, cause))
         );
+        progress.is_unguarded = webhook.warning().is_some();
         // Chaos must be stopped even if the output is closed.
         let announced = writeln!(out, "{}", announce(webhook)).and_then(|()| out.flush());
         loop {

@@ -47,6 +47,17 @@ impl ChaosName {
         })
     }
 
+    /// Returns the kind, namespace and name, for an object that no longer exists.
+    pub(super) fn reference(&self) -> ObjectRef {
+        let kind = self.kind.as_deref().and_then(|kind| kind.split('.').next());
+        ObjectRef {
+            kind: kind.unwrap_or_default().to_owned(),
+            namespace: self.name.namespace.clone(),
+            name: self.name.name.clone(),
+            ..ObjectRef::default()
+        }
+    }
+
     /// Returns the object with this name, if there is one.
     pub(super) fn find<'c, 'a>(
         &self,

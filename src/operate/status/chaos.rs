@@ -25,6 +25,7 @@ use crate::run::pin::RUN_LABEL;
 use crate::run::plan::OVERRUN_GRACE;
 use crate::supervise::breach::breaches;
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
+use crate::supervise::hold::SyncNotes;
 use crate::supervise::stall::stalls;
 use crate::supervise::stop::StopMethod;
 use crate::terminal::columns::{columns, qualified};
@@ -91,6 +92,8 @@ pub(super) struct ChaosOverview {
     pub(super) live: Vec<ChaosRow>,
     pub(super) paused: Vec<PausedRow>,
     pub(super) errors: Vec<String>,
+    /// The syncs that apply the paused chaos.
+    pub(super) syncs: SyncNotes,
 }
 
 /// Returns the chaos that exists in `namespace` or targets it. The rest of the cluster is read only if
@@ -105,6 +108,7 @@ pub(super) async fn fetch(
     errors.extend(team.map(team::gap));
     let partial = Inventory::from_objects(&objects, Origin::Recorded);
     let existing = ExistingChaos::find(objects.iter(), &partial);
+    let mut syncs = SyncNotes::default();
     let paused = existing
         .iter()
         .filter(|chaos| namespace.is_none_or(|namespace| chaos.reference().namespace == namespace))
@@ -113,11 +117,11 @@ pub(super) async fn fetch(
             expected_end(chaos, None)
                 .is_none_or(|end| chaos.tool() != Some(Tool::ChaosMesh) || end > Timestamp::now())
         })
-        .filter_map(|chaos| PausedRow::of(chaos, &existing))
+        .filter_map(|chaos| PausedRow::of(chaos, &existing).inspect(|_| syncs.add(chaos)))
         .collect();
     if !existing.iter().any(|it| it.is_active) {
         let live = Vec::new();
-        return ChaosOverview { live, paused, errors };
+        return ChaosOverview { live, paused, errors, syncs };
     }
     let cluster = read_cluster(client).await;
     let cluster = cluster
@@ -133,7 +137,7 @@ pub(super) async fn fetch(
         let hits = |namespace| row.targets.iter().any(|it| it.split('/').next() == Some(namespace));
         namespace.is_none_or(|it| row.namespace == it || hits(it))
     });
-    ChaosOverview { live: rows, paused, errors }
+    ChaosOverview { live: rows, paused, errors, syncs }
 }
 
 /// Describes the active chaos among `objects`. Without policies, its breaches are unknown.

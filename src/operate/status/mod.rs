@@ -101,6 +101,9 @@ struct FullStatus {
     report: StatusReport,
     /// Chaos objects that firebreak has paused.
     paused: Vec<PausedRow>,
+    /// The syncs that paused chaos can block.
+    #[serde(rename = "blockedSyncs")]
+    blocked_syncs: Vec<String>,
     /// Whether the validating webhook responds. Nothing is enforced unless it does.
     webhook: WebhookState,
     /// Whether firebreak's CRDs exist.
@@ -120,6 +123,7 @@ impl From<StatusReport> for FullStatus {
         Self {
             report,
             paused: Vec::new(),
+            blocked_syncs: Vec::new(),
             webhook: WebhookState::NotVerified,
             installed: true,
             searched: String::new(),
@@ -140,6 +144,7 @@ impl std::ops::Deref for FullStatus {
 impl FullStatus {
     fn set_chaos(&mut self, (chaos, webhook): (ChaosOverview, WebhookState)) {
         (self.report.chaos, self.report.chaos_errors) = (chaos.live, chaos.errors);
+        self.blocked_syncs = chaos.syncs.lines(webhook.warning().is_none());
         (self.paused, self.webhook) = (chaos.paused, webhook);
     }
 }

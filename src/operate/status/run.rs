@@ -32,6 +32,8 @@ struct RunReport<'a> {
     spec: &'a ExperimentRunSpec,
     status: &'a ExperimentRunStatus,
     requester: Option<&'a str>,
+    #[serde(skip)]
+    described_requester: Option<String>,
     approver: Option<&'a str>,
     exemptions: Vec<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -83,6 +85,7 @@ pub(super) async fn show(
         run: RunRow::from(&run),
         spec: &run.spec,
         requester: run.annotations().get(REQUESTER).map(String::as_str),
+        described_requester: identity::requester(&stored.object),
         approver: run.annotations().get(APPROVER).map(String::as_str),
         status: &stored.status,
         exemptions: stored.exemptions(),
@@ -152,7 +155,7 @@ impl RunReport<'_> {
             ("Hypothesis", frozen.map(|it| it.hypothesis.clone())),
             ("Target", target.map(|it| format!("{} {}", it.kind, it.name))),
             ("Dry run", run.dry_run.then(|| "yes".to_owned())),
-            ("Requested by", self.requester.map(str::to_owned)),
+            ("Requested by", self.described_requester.clone()),
             ("Approved by", approver),
             ("Exemptions", Some(self.exemptions.join(", "))),
             ("Created", run.created.map(|it| it.to_string())),

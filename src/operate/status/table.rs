@@ -186,6 +186,7 @@ fn render_chaos(
         (rows, _) => chaos::render(rows, now, format) + "\n",
     };
     text.push_str(&paused::render(&report.paused));
+    text.extend(report.blocked_syncs.iter().flat_map(|line| [line, "\n"]));
     if let [first, rest @ ..] = report.chaos_errors.as_slice() {
         let more = if rest.is_empty() {
             String::new()

@@ -68,6 +68,7 @@ limits! {
     "requireRecognition" => caveats::recognition, |policy| policy.require_recognition;
     "accounts" => reach::accounts, |it| it.limits.accounts.is_some();
     "teams.isolate" => super::teams::foreign_reservations, |policy| policy.teams.isolate;
+    "teams.requireConsent" => super::teams::missing_consent, |policy| policy.teams.require_consent;
     "actions" => reach::actions, |it| it.limits.actions.is_some();
     "effects" => reach::effects, |_| true;
     "minHealthy" => amount::min_healthy, |it| it.limits.min_healthy.is_some();

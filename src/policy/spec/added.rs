@@ -80,7 +80,11 @@ pub(crate) struct TeamsSpec {
     /// RBAC permission for its fault.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) isolate: bool,
-    /// Namespaces whose objects may still back up, restore and reserve those databases.
+    /// If true, a SanctionedExperiment in another namespace may target the protected namespaces only if
+    /// they trust it, whoever its author is. The same holds for other chaos that Flux or Argo CD applies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) require_consent: bool,
+    /// Namespaces whose objects may still back up, restore, reserve and target those databases.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     pub(crate) trusted_namespaces: Vec<String>,

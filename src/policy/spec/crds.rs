@@ -59,6 +59,8 @@ pub fn crds() -> Vec<CustomResourceDefinition> {
 /// Returns the CRD without the schema generator's annotations that Kubernetes does not use.
 #[must_use]
 pub fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinition {
+    let (key, wave) = crate::gitops::SYNC_WAVE;
+    crd.metadata.annotations.get_or_insert_default().insert(key.to_owned(), wave.to_owned());
     for version in &mut crd.spec.versions {
         let schema = version.schema.as_mut();
         if let Some(root) = schema.and_then(|schema| schema.open_api_v3_schema.as_mut()) {

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::figures::{figures, not_measured};
-use crate::identity::REQUESTER;
+use crate::identity::{self, REQUESTER};
 use crate::k8s::stored_runs::StoredRun;
 use crate::report::VERSION;
 use crate::run::narrative::is_remark;
@@ -41,6 +41,7 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
         "hypothesis": frozen.map(|it| &it.hypothesis),
         "approval": frozen.map(|it| it.approval),
         "requester": run.object.annotation(REQUESTER),
+        "appliedBy": identity::applied_by(&run.object),
         "approver": run.approver(),
         "exemptions": run.exemptions(),
         "policies": status.policy_names,

@@ -47,7 +47,8 @@ pub(super) fn without_alter_system(source: &Value) -> Value {
     sources.push(json!({"downwardAPI": {"items": [{
         "path": format!("{SCRIPT_DIRECTORY}/pg_ctl"),
         "mode": EXECUTABLE,
-        "fieldRef": {"fieldPath": format!("metadata.annotations['{SCRIPT_ANNOTATION}']")},
+        // The API server would add the version to the pod, which the operator then replaces forever.
+        "fieldRef": {"apiVersion": "v1", "fieldPath": format!("metadata.annotations['{SCRIPT_ANNOTATION}']")},
     }]}}));
     json!({
         "env": env,
@@ -77,6 +78,9 @@ mod tests {
         let reported = json!({"status": {"pgDataImageInfo": {"majorVersion": 17}}});
         let path = without_alter_system(&reported)["env"][0]["value"].to_string();
         assert!(path.starts_with("\"/projected/firebreak:/usr/lib/postgresql/17/bin:"), "{path}");
+
+        let projected = &without_alter_system(&reported)["projectedVolumeTemplate"]["sources"][0];
+        assert_eq!(projected["downwardAPI"]["items"][0]["fieldRef"]["apiVersion"], "v1");
 
         let zone = json!({"name": "TZ", "value": "UTC"});
         let secret = json!({"secret": {"name": "extra"}});

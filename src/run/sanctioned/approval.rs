@@ -1,6 +1,7 @@
 //! The approval of one generation of a SanctionedExperiment.
 
 use super::APPROVED_ANNOTATION;
+use crate::gitops::FIELD_MANAGER;
 use crate::object::Object;
 use crate::run::spec::sanctioned::{ApprovalPolicy, SanctionedExperimentSpec};
 
@@ -24,7 +25,7 @@ pub(crate) fn approval_command(experiment: &Object) -> Option<String> {
         && experiment.annotation(APPROVED_ANNOTATION) != Some(&generation);
     is_needed.then(|| {
         format!(
-            "kubectl annotate --overwrite sanctionedexperiment {} --namespace {} {APPROVED_ANNOTATION}={generation}",
+            "kubectl annotate --overwrite sanctionedexperiment {} --namespace {} {APPROVED_ANNOTATION}={generation} --field-manager {FIELD_MANAGER}",
             it.name, it.namespace
         )
     })

@@ -61,7 +61,10 @@ class AuditLog:
         self._writes: dict[str, list[Write]] = defaultdict(list)
 
     def writes(self, namespace: str) -> list[Write]:
-        """Returns the writes in a namespace, and the SubjectAccessReviews about it, in order of arrival."""
+        """Returns the writes in a namespace, and the SubjectAccessReviews about it, in order of arrival.
+
+        The empty name stands for the objects without a namespace.
+        """
         with self._lock, self._path.open("rb") as log:
             log.seek(self._offset)
             for line in log:
@@ -79,5 +82,4 @@ class AuditLog:
         target = event["objectRef"]
         if target["resource"] == "subjectaccessreviews":
             target = event.get("requestObject", {}).get("spec", {}).get("resourceAttributes", {})
-        if namespace := target.get("namespace"):
-            insort(self._writes[namespace], Write.parse(event), key=lambda write: write.time)
+        insort(self._writes[target.get("namespace", "")], Write.parse(event), key=lambda write: write.time)

@@ -15,6 +15,7 @@ from harness.system import Argument, attempt, run, until
 
 CHAOS_MESH, LITMUS, ARGO = "chaos-mesh", "litmus", "argo"
 CRUNCHY, CLOUDNATIVE_PG, PERCONA, S3 = "postgres-operator", "cnpg-system", "pxc-operator", "s3"
+FLUX, ARGO_CD = "flux-system", "argocd"
 # The Deployment of each tool's controller. A tool's name is also its namespace.
 CONTROLLERS = {
     CHAOS_MESH: "chaos-controller-manager",
@@ -100,7 +101,7 @@ def of_node(node: Node, tools: Path, only: set[str] | None) -> Cluster:
     """Installs firebreak, and each tool that has a directory in `tools`, unless `only` leaves it out."""
     for database in ("postgres", "mariadb"):
         node.load(images.database(database))
-    for tool in [*CONTROLLERS, S3]:
+    for tool in [*CONTROLLERS, S3, FLUX, ARGO_CD]:
         if (tools / tool).is_dir() and (only is None or tool in only):
             install(node, tools / tool)
     installation = Firebreak(node)

@@ -2,6 +2,8 @@
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
   name: blastradiuspolicies.firebreak.dev
 spec:
   group: firebreak.dev
@@ -618,6 +620,11 @@ spec:
                       back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the
                       RBAC permission for its fault.
                     type: boolean
+                  requireConsent:
+                    description: |-
+                      If true, a SanctionedExperiment in another namespace may target the protected namespaces only if
+                      they trust it, whoever its author is. The same holds for other chaos that Flux or Argo CD applies.
+                    type: boolean
                   secondPerson:
                     description: |-
                       Objects that a second user must approve: `Runs` that can hit the protected pods, and
@@ -631,7 +638,9 @@ spec:
                     maxItems: 2
                     type: array
                   trustedNamespaces:
-                    description: Namespaces whose objects may still back up, restore and reserve those databases.
+                    description: >-
+                      Namespaces whose objects may still back up, restore, reserve and target those
+                      databases.
                     items:
                       type: string
                     maxItems: 64

@@ -1,0 +1,257 @@
+//! The options of Argo CD's Applications.
+
+use std::path::Path;
+
+use regex::Regex;
+use serde_json::{Map, Value, json};
+
+use super::deployer_build::{Build, Edits, Release, Values};
+use super::deployers::{
+    Deployment, Source, Target, is_set, items, not_applied, require_known, strings,
+};
+use super::kustomization::{self, directory, git_root};
+use super::unrendered::Problem;
+use crate::inputs::files::{find_by_extension, read_file};
+use crate::inputs::manifest::Manifest;
+use crate::yaml;
+
+const SOURCE_FIELDS: [&str; 8] =
+    ["directory", "helm", "kustomize", "name", "path", "ref", "repoURL", "targetRevision"];
+
+/// Options that mean the same in a kustomization.
+const COPIED_FIELDS: [&str; 4] = ["commonAnnotations", "namePrefix", "nameSuffix", "patches"];
+
+const KUSTOMIZE_FIELDS: [&str; 11] = [
+    "commonLabels",
+    "components",
+    "forceCommonAnnotations",
+    "forceCommonLabels",
+    "ignoreMissingComponents",
+    "images",
+    "labelIncludeTemplates",
+    "labelWithoutSelector",
+    "namespace",
+    "replicas",
+    "version",
+];
+
+const HELM_FIELDS: [&str; 14] = [
+    "apiVersions",
+    "ignoreMissingValueFiles",
+    "kubeVersion",
+    "namespace",
+    "parameters",
+    "passCredentials",
+    "releaseName",
+    "skipCrds",
+    "skipSchemaValidation",
+    "skipTests",
+    "valueFiles",
+    "values",
+    "valuesObject",
+    "version",
+];
+
+/// Returns the sources of an Application's spec. `sources` takes precedence over `source`.
+pub(super) fn sources(spec: &Value) -> Vec<&Value> {
+    let several: Vec<&Value> = items(&spec["sources"]).collect();
+    let single = spec.get("source").or(spec.pointer("/sourceHydrator/drySource"));
+    if several.is_empty() { Vec::from_iter(single) } else { several }
+}
+
+/// Returns the deployments of an Application, which `deployer` is or generates.
+pub(super) fn deployments(deployer: &Manifest, application: &Value) -> Vec<Deployment> {
+    let sources = sources(&application["spec"]).into_iter();
+    sources.filter_map(|source| deployment(deployer, application, source)).collect()
+}
+
+pub(super) fn deployment(
+    deployer: &Manifest,
+    application: &Value,
+    written: &Value,
+) -> Option<Deployment> {
+    let is_here = is_this_repository(deployer, &written["repoURL"]);
+    let source = Source::resolve(written["path"].as_str()?, deployer, is_here)?;
+    let name = application["metadata"]["name"].as_str().unwrap_or_default();
+    let options = with_overrides(written, &source.dir, name);
+    let target = match options.pointer("/kustomize/namespace") {
+        Some(namespace) => Target::new(namespace, true),
+        None => Target::new(&application["spec"]["destination"]["namespace"], false),
+    };
+    let build = build(&options, &source, name);
+    let is_deployed = file_filter(&options["directory"]);
+    let mut deployment = Deployment::new(deployer, source, target, build, &is_deployed);
+    let dir = &deployment.source.dir;
+    if !deployment.source.is_chart() && kustomization::find_in(dir).is_none() {
+        let mut programs = find_by_extension(dir, &["jsonnet"]).files;
+        programs.retain(|file| file.strip_prefix(dir).is_ok_and(&is_deployed));
+        if let Some(program) = programs.first().and_then(|file| file.file_name()) {
+            deployment.build = Err(not_applied(&program.to_string_lossy()));
+        }
+        deployment.included.extend(programs);
+    }
+    Some(deployment)
+}
+
+/// Returns whether Argo CD reads a file, by its path in a directory with these options.
+fn file_filter(options: &Value) -> impl Fn(&Path) -> bool + use<> {
+    let patterns = |key: &str| -> Vec<Regex> {
+        let list = options[key].as_str().unwrap_or_default().trim_matches(['{', '}']);
+        list.split_terminator(',').filter_map(|pattern| glob(pattern.trim(), true)).collect()
+    };
+    let included = patterns("include");
+    let excluded = patterns("exclude");
+    let recurses = options["recurse"] == true;
+    // Braces within a pattern are not understood, so everything counts as included.
+    let includes_all = options["include"]
+        .as_str()
+        .is_none_or(|list| list.trim_matches(['{', '}']).contains(['{', '}', '[']));
+    move |file| {
+        let matches = |patterns: &[Regex]| {
+            patterns.iter().any(|pattern| pattern.is_match(&file.to_string_lossy()))
+        };
+        (recurses || file.components().count() == 1)
+            && (includes_all || included.is_empty() || matches(&included))
+            && !matches(&excluded)
+    }
+}
+
+/// Compiles a pattern with `*` and `?`. In that of a file, they also match `/`.
+pub(super) fn glob(pattern: &str, is_for_files: bool) -> Option<Regex> {
+    let any = if is_for_files { "." } else { "[^/]" };
+    let escaped = regex::escape(pattern.trim_start_matches("./"));
+    let translated = escaped.replace(r"\*", &format!("{any}*")).replace(r"\?", any);
+    Regex::new(&format!("^{translated}$")).ok()
+}
+
+/// Whether a URL has the owner and name of a remote of the deployer's repository.
+pub(super) fn is_this_repository(deployer: &Manifest, url: &Value) -> bool {
+    let name = |url: &str| {
+        let url = url.trim().trim_end_matches('/').trim_end_matches(".git").to_lowercase();
+        url.rsplit(['/', ':']).take(2).map(str::to_owned).collect::<Vec<_>>()
+    };
+    let root = git_root(directory(Path::new(&deployer.file)));
+    let config =
+        root.and_then(|root| read_file(&root.join(".git/config")).ok()).unwrap_or_default();
+    let mut remotes = config.lines().filter_map(|line| line.trim().strip_prefix("url = "));
+    url.as_str().is_some_and(|url| remotes.any(|remote| name(remote) == name(url)))
+}
+
+/// Merges the override files of a directory into a source, as Argo CD does.
+fn with_overrides(source: &Value, dir: &Path, application: &str) -> Value {
+    let mut merged = source.clone();
+    for name in [".argocd-source.yaml".to_owned(), format!(".argocd-source-{application}.yaml")] {
+        let text = read_file(&dir.join(name)).unwrap_or_default();
+        for document in yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter().flatten() {
+            json_patch::merge(&mut merged, &document.value);
+        }
+    }
+    merged
+}
+
+fn build(options: &Value, source: &Source, application: &str) -> Result<Build, Problem> {
+    require_known(options, "source", &SOURCE_FIELDS)?;
+    let files = &options["directory"];
+    if files["jsonnet"].as_object().is_some_and(|jsonnet| !jsonnet.is_empty()) {
+        return Err(not_applied("source.directory.jsonnet"));
+    }
+    require_known(files, "source.directory", &["exclude", "include", "jsonnet", "recurse"])?;
+    if source.is_chart() && !is_set(&options["kustomize"]) && !is_set(files) {
+        return helm_build(&options["helm"], source, application).map(Build::Helm);
+    }
+    if kustomization::find_in(&source.dir).is_none() {
+        return Ok(Build::AsRead);
+    }
+    kustomize_build(&options["kustomize"], source)
+}
+
+fn kustomize_build(options: &Value, source: &Source) -> Result<Build, Problem> {
+    require_known(options, "source.kustomize", &[&COPIED_FIELDS[..], &KUSTOMIZE_FIELDS].concat())?;
+    let labels = &options["commonLabels"];
+    let labels = is_set(labels).then(|| {
+        json!([{"pairs": labels, "includeSelectors": options["labelWithoutSelector"] != true,
+            "includeTemplates": options["labelIncludeTemplates"] == true}])
+    });
+    let replicas = items(&options["replicas"]).map(|entry| {
+        let written = entry["count"].as_str().and_then(|count| count.parse::<u32>().ok());
+        json!({"name": entry["name"], "count": written.map_or_else(|| entry["count"].clone(), Value::from)})
+    });
+    let converted = [
+        ("images", strings(&options["images"]).map(image).collect()),
+        ("labels", labels.unwrap_or_default()),
+        ("replicas", replicas.collect()),
+    ];
+    let mut fields: Map<String, Value> = COPIED_FIELDS
+        .map(|key| (key, options[key].clone()))
+        .into_iter()
+        .chain(converted)
+        .filter(|(_, value)| is_set(value))
+        .map(|(key, value)| (key.to_owned(), value))
+        .collect();
+    Edits::add_components(&mut fields, options, source);
+    if fields.is_empty() {
+        return Ok(Build::AsRead);
+    }
+    if is_set(&options["namespace"]) {
+        fields.insert("namespace".to_owned(), options["namespace"].clone());
+    }
+    Ok(Build::Kustomize(Edits { fields }))
+}
+
+/// Converts an argument of `kustomize edit set image`: `[name=]image[:tag][@digest]`.
+fn image(argument: &str) -> Value {
+    let (old, new) =
+        argument.split_once('=').map_or((None, argument), |(old, new)| (Some(old), new));
+    let (new, digest) = new.split_once('@').unwrap_or((new, ""));
+    let (new, tag) =
+        new.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((new, ""));
+    json!({"name": old.unwrap_or(new), "newName": new, "newTag": tag, "digest": digest})
+}
+
+fn helm_build(options: &Value, source: &Source, application: &str) -> Result<Release, Problem> {
+    require_known(options, "source.helm", &HELM_FIELDS)?;
+    let name = options["releaseName"].as_str().unwrap_or(application).to_owned();
+    let mut release = Release { name, ..Release::default() };
+    for path in strings(&options["valueFiles"]) {
+        // `$name/` stands for the root of another source, which is taken to be this repository.
+        let in_source = path.strip_prefix('$').and_then(|rest| Some(rest.split_once('/')?.1));
+        let from_root = in_source.or(path.strip_prefix('/'));
+        let file = from_root.map_or_else(|| source.dir.join(path), |path| source.root.join(path));
+        let is_local = in_source.is_none() && !path.contains(['$', ':', '*']);
+        let is_optional = is_local && options["ignoreMissingValueFiles"] == true;
+        release.add_values_file(source, &file, path, is_optional)?;
+    }
+    let inline = options.get("valuesObject").map(Value::to_string);
+    release
+        .values
+        .extend(inline.or(options["values"].as_str().map(str::to_owned)).map(Values::Text));
+    for parameter in items(&options["parameters"]) {
+        release.flags.push(set_flag(parameter)?);
+    }
+    for (field, flag) in [("namespace", "--namespace"), ("kubeVersion", "--kube-version")] {
+        let value = options[field].as_str().filter(|value| !value.is_empty());
+        release.flags.extend(value.map(|value| format!("{flag}={value}")));
+    }
+    let versions = strings(&options["apiVersions"]);
+    release.flags.extend(versions.map(|version| format!("--api-versions={version}")));
+    for (field, flag) in
+        [("skipTests", "--skip-tests"), ("skipSchemaValidation", "--skip-schema-validation")]
+    {
+        release.flags.extend((options[field] == true).then(|| flag.to_owned()));
+    }
+    Ok(release)
+}
+
+fn set_flag(parameter: &Value) -> Result<String, Problem> {
+    let name = parameter["name"].as_str().unwrap_or_default();
+    let value =
+        parameter["value"].as_str().map_or_else(|| parameter["value"].to_string(), str::to_owned);
+    if value.contains('$') {
+        return Err(not_applied(&format!("the variable in the Helm parameter {name}")));
+    }
+    let flag = if parameter["forceString"] == true { "--set-string" } else { "--set" };
+    // Helm would split the value at a comma, unless it is a list.
+    let is_list = value.starts_with('{') && value.ends_with('}');
+    let value = if is_list { value } else { value.replace("\\,", ",").replace(',', "\\,") };
+    Ok(format!("{flag}={name}={value}"))
+}

@@ -1,0 +1,106 @@
+//! Decides which deployers exist, and which of their files the arguments ask for.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use super::Scan;
+use super::deployer_build::{Build, Edits};
+use super::deployers::{ARGO, Deployment, declared, is_deployer};
+use super::flux_settings::{Settings, is_setting};
+use super::kustomization::{self, directory, git_root};
+use crate::inputs::files::read_file;
+use crate::inputs::manifest::{Manifest, ManifestReader};
+use crate::object::Object;
+
+const FLUX: &str = "toolkit.fluxcd.io";
+
+impl Scan<'_> {
+    /// Returns the deployers in the files of the arguments' repositories that are not judged, and the
+    /// objects that they may refer to.
+    pub(super) fn read_elsewhere(&self) -> Vec<Manifest> {
+        let root = |path: &Path| git_root(if path.is_dir() { path } else { directory(path) });
+        let paths = self.paths.iter().filter(|path| *path != "-").map(Path::new);
+        let roots: BTreeSet<PathBuf> = paths.filter_map(root).collect();
+        let files = roots.iter().flat_map(|root| self.filter.walk_with_hidden(root).files);
+        let files: Vec<PathBuf> = files.filter(|file| !self.was_read(file)).collect();
+        let read = |words: &[&str], is_wanted: fn(&Object) -> bool| {
+            let mut found = Vec::new();
+            for file in &files {
+                let text = read_file(file).unwrap_or_default();
+                if words.iter().any(|word| text.contains(word)) {
+                    let set = ManifestReader::default().read_discovered(&self.shown(file), &text);
+                    found.extend(set.manifests.into_iter().filter(|each| is_wanted(&each.object)));
+                }
+            }
+            found
+        };
+        let mut found = read(&[FLUX, ARGO], is_deployer);
+        let mut all = self.output.set.manifests.iter().chain(&found);
+        if all.any(|manifest| manifest.object.reference().group.ends_with(FLUX)) {
+            found.extend(read(&[FLUX, "ConfigMap", "Secret"], is_setting));
+        }
+        found
+    }
+
+    /// Returns the deployments that these objects declare.
+    pub(super) fn deployments(
+        &self,
+        judged: &[Manifest],
+        elsewhere: &[Manifest],
+    ) -> Vec<Deployment> {
+        let all = || judged.iter().chain(elsewhere).filter(|manifest| manifest.file != "-");
+        let settings = Settings::among(all());
+        let deployers = all().filter(|manifest| is_deployer(&manifest.object));
+        let mut deployments: Vec<_> =
+            deployers.flat_map(|deployer| declared(deployer, &settings)).collect();
+        for deployment in &mut deployments {
+            if matches!(deployment.build, Ok(Build::AsRead)) && !self.has_read_all(deployment) {
+                deployment.build = Ok(Build::Kustomize(Edits::default()));
+            }
+            deployment.require_certain_variables();
+        }
+        deployments
+    }
+
+    /// Whether each requested entry of a deployment was read for itself. A base is read only through
+    /// its overlays, and a hidden file not at all.
+    fn has_read_all(&self, deployment: &Deployment) -> bool {
+        let dir = &deployment.source.dir;
+        let listed = deployment.entries.iter().map(|entry| dir.join(entry));
+        let listed = listed.map(|path| kustomization::find_in(&path).unwrap_or(path));
+        let mut files = kustomization::find_in(dir).into_iter().chain(listed);
+        files.all(|file| {
+            let file = kustomization::identity(&file);
+            self.done.contains(&file) || !self.is_requested(&file, deployment)
+        })
+    }
+
+    /// Whether a file, given by its identity, is among the arguments or rendered with them.
+    pub(super) fn was_read(&self, file: &Path) -> bool {
+        self.done.contains(file) || self.rendered_files.contains(file)
+    }
+
+    /// Whether a deployment's file is to be judged. A hidden one is if an argument holds it.
+    pub(super) fn is_requested(&self, file: &Path, deployment: &Deployment) -> bool {
+        let is_hidden_in = |dir: &PathBuf| {
+            let below = file.strip_prefix(dir);
+            below.is_ok_and(|path| path.iter().any(|name| name.to_string_lossy().starts_with('.')))
+        };
+        let is_implied = self.was_read(file) || self.argument_dirs.iter().any(is_hidden_in);
+        self.done.contains(file)
+            || is_implied && !self.filter.rejects(file, &deployment.source.root, false)
+    }
+
+    /// Whether the arguments ask for any part of a deployment.
+    pub(super) fn is_in_scope(&self, deployment: &Deployment) -> bool {
+        let source = &deployment.source;
+        let is_whole = self.argument_dirs.iter().any(|dir| source.dir.starts_with(dir));
+        is_whole && !self.filter.rejects(&source.dir, &source.root, true)
+            || deployment.included.iter().any(|file| self.is_requested(file, deployment))
+    }
+
+    /// Returns a canonical path as the user would write it.
+    pub(super) fn shown(&self, file: &Path) -> String {
+        file.strip_prefix(&self.filter.working_dir).unwrap_or(file).display().to_string()
+    }
+}

@@ -1,0 +1,1 @@
+"""firebreak under the real Flux and Argo CD."""
