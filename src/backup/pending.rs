@@ -49,7 +49,7 @@ pub(crate) fn pending_reason(
             ))
         }
         Some(skip) if skip.why == BackupSkipReason::Update => Some(format!(
-            "{}; when a restart is acceptable, run the commands that this prints: firebreak plan --backup --context",
+            "{}; when a restart is acceptable, run the commands that this prints for this database: firebreak plan --backup --context",
             skip.message
         )),
         Some(skip) => may_pass(skip.why).then(|| without_outcome(&skip).to_owned()),

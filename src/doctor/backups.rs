@@ -50,7 +50,7 @@ fn check_defaults(defaults: &Object) -> Vec<Finding> {
         findings.push(
             warning(format!("{name} selects {count} without backups"))
                 .details(lines)
-                .fix("do what each line says; for any other, run the commands that `firebreak plan --backup --context` prints"),
+                .fix("do what each line says; for any other, run the commands that `firebreak plan --backup --context` prints for it"),
         );
     }
     if findings.is_empty() {

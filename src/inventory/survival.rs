@@ -1,5 +1,7 @@
 //! Determines whether the latest backup of a database would outlive the database.
 
+use std::net::Ipv4Addr;
+
 use serde_json::Value;
 
 use super::kinds::{CNPG_BACKUP, PERCONA_PG, POSTGRES_CLUSTER, SNAPSHOT_CLASS};
@@ -264,11 +266,20 @@ impl Inventory {
                 "the endpoint of its store has a variable",
             );
         }
-        let Some(pods) = self.backends_of_url(url, &group.namespace) else {
-            return Survival::OUTSIDE;
-        };
         let address = url.rsplit("://").next().and_then(|rest| rest.rsplit('@').next());
         let host = address.and_then(|address| address.split(['/', ':']).next()).unwrap_or_default();
+        let names_namespace =
+            host.split_once('.').is_some_and(|(_, rest)| self.namespace(rest).is_some());
+        let backends = self.backends_of_url(url, &group.namespace);
+        let Some(pods) = backends.or_else(|| names_namespace.then(Vec::new)) else {
+            if host.parse().is_ok_and(|address: Ipv4Addr| address.is_private()) {
+                return Survival::unknown_from(
+                    Loss::Cluster,
+                    format!("its store {host} may be in this cluster"),
+                );
+            }
+            return Survival::OUTSIDE;
+        };
         let is_beside = host.split('.').nth(1).is_none_or(|name| group.namespace == name)
             || pods.iter().any(|pod| self.pod(*pod).namespace == group.namespace);
         if is_beside {

@@ -169,7 +169,7 @@ pub const ENTRIES: &[WebhookEntry] = &[
         seconds: 5,
         // Foreground deletion removes a finalizer, and Flux dry-runs unchanged objects in each sync.
         // Both must work while the webhook is down.
-        conditions: &[MatchCondition::NotLeavingAsItWas, MatchCondition::Changed],
+        conditions: &[MatchCondition::Changed],
         ..DEFAULT_ENTRY
     },
 ];

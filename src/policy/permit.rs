@@ -50,6 +50,7 @@ const LIMITS: &[&str] = &[
     "respectBudgets",
     "suspectedChaos",
     "teams.isolate",
+    "teams.requireConsent",
     "windows",
     "windows.allow",
     "windows.blackouts",

@@ -167,6 +167,8 @@ fn each_backup_says_which_loss_it_would_outlive() {
         (drilled, json!([[true, true, true], "Restored"])),
         (at("https://s3.example.com"), json!([[true, true, true], "Recorded"])),
         (at("http://minio.storage.svc:9000"), json!([[true, true, false], "Recorded"])),
+        (at("http://10.96.0.50:9000"), json!([[true, true, null], "Recorded"])),
+        (at("http://minio.shop:9000"), json!([[true, false, false], "Recorded"])),
         (at("http://minio:9000"), json!([[true, false, false], "Recorded"])),
         (at("http://minio.shop.svc:9000"), json!([[true, false, false], "Recorded"])),
         (snapshot(json!([]), "Delete"), json!([[true, false, null], "Recorded"])),
@@ -217,6 +219,13 @@ fn shared_archive_is_a_problem_for_both_databases() {
     let shared = Case::read("two-databases-one-archive/world");
     shared.has_problem("shop/orders-copy writes its WAL to the same archive");
     shared.has_problem("shop/orders writes its WAL to the same archive");
+    let store = |host: &str| json!({"destinationPath": "s3://b", "endpointURL": format!("http://{host}:9000")});
+    let spelled = shared
+        .with("ObjectStore", &json!({"spec": {"configuration": store("s3.storage.svc.cluster.local")}}))
+        .and(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "metadata": {"name": "a", "namespace": "a"},
+            "spec": {"backup": {"barmanObjectStore": {"serverName": "orders", "destinationPath": "s3://b", "endpointURL": "http://s3.storage:9000"}}},
+            "status": {"conditions": [{"type": "ContinuousArchiving", "status": "True"}]}}));
+    spelled.has_problem("a/a writes its WAL to the same archive");
     let refused =
         json!({"status": {"conditions": [{"type": "ContinuousArchiving", "status": "False"}]}});
     let first = shared.with("Cluster", &refused).run("backups shop/orders --world=in.json");

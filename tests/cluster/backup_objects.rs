@@ -184,4 +184,8 @@ pub(crate) fn database_that_missed_its_backups_is_reported_and_gets_them_later(
     cluster
         .kubectl(&["delete", "pxc,clusters.postgresql.cnpg.io", "--all", &namespace_flag])
         .succeeds();
+    until("the status lists none of them as unprotected", || {
+        let status = cluster.kubectl(&["get", "backupdefaults", "every"]).json()["status"].take();
+        if status["unprotected"].is_null() { Ok(()) } else { Err(status) }
+    });
 }

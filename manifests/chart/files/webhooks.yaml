@@ -853,8 +853,6 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: "!has(object.metadata.deletionTimestamp) || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec"
-    name: not-being-deleted-as-it-was
   - expression: >-
       oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
       (has(object.spec)) && object.spec != oldObject.spec

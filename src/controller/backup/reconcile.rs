@@ -223,7 +223,12 @@ impl BackupReconciler {
             return true;
         }
         let name = &defaults.reference().name;
-        match self.client.merge_status(defaults, &json!(after), true).await {
+        let mut patch = json!(after);
+        if after.unprotected.is_empty() {
+            // A merge patch keeps a list that it leaves out.
+            patch["unprotected"] = serde_json::Value::Null;
+        }
+        match self.client.merge_status(defaults, &patch, true).await {
             Ok(()) => return true,
             // Another writer updated part of the status. The next pass retries.
             Err(error) if error.is_conflict() => {}

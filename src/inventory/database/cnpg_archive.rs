@@ -84,7 +84,10 @@ impl<'w> Archive<'w> {
             let [endpoint, path] = archive.location_among(find_store)?;
             let is_local_service = !endpoint.is_empty() && !endpoint.contains('.');
             let scope = if is_local_service { namespace(cluster) } else { "" };
-            Some([scope, endpoint, path, archive.server].map(str::to_owned))
+            // A Service has several names.
+            let endpoint = endpoint.replace(".svc.cluster.local", ".svc");
+            let endpoint = endpoint.strip_suffix(".svc").unwrap_or(&endpoint).replace(".svc:", ":");
+            Some([scope, &endpoint, path, archive.server].map(str::to_owned))
         };
         Self::all_of(cluster).iter().filter_map(key).collect()
     }

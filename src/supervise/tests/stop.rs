@@ -207,19 +207,19 @@ fn command_stops_the_object_with_kubectl() {
     for (chaos, expected) in [
         (
             failure("a"),
-            "annotate podchaos.chaos-mesh.org/a -n db --overwrite experiment.chaos-mesh.org/pause=true",
+            "annotate podchaos.chaos-mesh.org/a -n db --overwrite experiment.chaos-mesh.org/pause=true --field-manager firebreak",
         ),
         (
             workflow("a"),
-            "annotate workflow.chaos-mesh.org/a -n db --overwrite workflow.chaos-mesh.org/abort=true",
+            "annotate workflow.chaos-mesh.org/a -n db --overwrite workflow.chaos-mesh.org/abort=true --field-manager firebreak",
         ),
         (
             engine("a", "role=replica"),
-            r#"patch chaosengine.litmuschaos.io/a -n db --type merge -p '{"spec":{"engineState":"stop"}}'"#,
+            r#"patch chaosengine.litmuschaos.io/a -n db --type merge -p '{"spec":{"engineState":"stop"}}' --field-manager firebreak"#,
         ),
         (
             labelled(&job("a")),
-            r#"patch job.batch/a -n db --type merge -p '{"spec":{"suspend":true}}'"#,
+            r#"patch job.batch/a -n db --type merge -p '{"spec":{"suspend":true}}' --field-manager firebreak"#,
         ),
         (blade("a"), "delete chaosblade.chaosblade.io/a"),
         (chaoskube("a"), "scale deployment.apps/a -n db --replicas=0"),
