@@ -65,6 +65,12 @@ fn start(cluster: &TestCluster) -> GuardedCluster<'_> {
 pub(crate) fn sync_is_admitted_and_restarts_no_chaos(cluster: &TestCluster) {
     let _guarded = start(cluster);
     let sandbox = Sandbox::new(cluster);
+    let definition = json!({"definition": {"image": "litmuschaos/go-runner", "command": ["/bin/bash"],
+        "args": ["-c", "./experiments -name pod-delete"]}});
+    synced(
+        &sandbox,
+        &in_git("litmuschaos.io/v1alpha1", "ChaosExperiment", "pod-delete", &definition),
+    );
     let env = json!([{"name": "TARGET_PODS", "value": "ledger-0"}]);
     let spec = json!({"engineState": "active", "chaosServiceAccount": "litmus-admin",
         "appinfo": {"appns": OWN, "applabel": "app=ledger", "appkind": "statefulset"},
@@ -144,7 +150,9 @@ fn edit_schedule_of_unhealthy_workload(sandbox: &Sandbox<'_>) {
         in_git(CHAOS_MESH, "Schedule", "weekly", &spec)
     };
     synced(sandbox, &schedule("0 10 * * 2"));
-    let unmet = sandbox.create(&policy(OWN, &json!({"minHealthy": 100})));
+    let mut unmet = policy(OWN, &json!({"minHealthy": 100}));
+    unmet["metadata"]["name"] = json!("unmet");
+    sandbox.create(&unmet);
     soon("the policy is read", || {
         ensure(sandbox.cluster.get(&path_of(&unmet))["status"].is_object(), "not yet")
     });
