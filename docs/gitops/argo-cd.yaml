@@ -16,6 +16,8 @@ spec:
       # Without it, every sync waits for firebreak's Deployment to be healthy, and applies each experiment again.
       - ApplyOutOfSyncOnly=true
       - ServerSideApply=true
+      # Chaos Mesh refuses the garbage collector's update that would finish a deletion in the foreground.
+      - PrunePropagationPolicy=background
   # Stopped chaos differs from Git. Self-healing would not restart it, but would keep trying.
   ignoreDifferences:
     - {group: "*", kind: "*", managedFieldsManagers: [firebreak]}
