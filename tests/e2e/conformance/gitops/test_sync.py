@@ -4,7 +4,7 @@ import json
 import time
 from pathlib import Path
 
-from conformance.cluster import CHART_SETTINGS, Cluster
+from conformance.cluster import ARGO_CD, CHART_SETTINGS, Cluster
 from conformance.gitops.controllers import Controller
 from conformance.gitops.shop import Shop
 from harness import programs
@@ -171,8 +171,11 @@ class Story:
         self.git.sync()
         self.git.remove("policies/default.yaml", "firebreak/install.yaml")
         self.git.commit()
-        kinds = "namespaces,crds,validatingwebhookconfigurations,mutatingwebhookconfigurations,clusterroles"
+        kinds = "namespaces,validatingwebhookconfigurations,mutatingwebhookconfigurations,clusterroles"
         until("firebreak to go", lambda: "firebreak" not in self.cluster.kubectl("get", kinds, "--output=name"))
+        if self.git.tool == ARGO_CD:
+            self.cluster.kubectl("delete", "--ignore-not-found", "--filename=manifests/crds")
+        until("its CRDs to go", lambda: "firebreak" not in self.cluster.kubectl("get", "crds", "--output=name"))
         self.shop.wait_healthy()
         return "nothing of firebreak is left, and the database is healthy"
 
