@@ -8,6 +8,7 @@
 //! An SQL safety probe also has `clients`, which measure `downtime`. `served` gathers what they saw.
 //!
 //! `monitor` reads the replication state of each member, with `postgres_state` or `mysql_state`.
+//! `database` starts it for a run.
 //!
 //! Soundness: a probe that has not run is unknown, one that could not run has failed, and a missing
 //! value counts as out of bounds. Results never contain Secret data.
@@ -43,6 +44,7 @@ mod queries;
 mod kind;
 mod runner;
 mod served;
+mod database;
 
 use std::collections::BTreeMap;
 use std::future::{Ready, ready};
@@ -55,15 +57,16 @@ use tokio::time::Instant;
 
 use crate::k8s::Clock;
 use crate::run::observed::{Member, ProbeResult, RunSubject};
-use crate::run::replication::{FaultEffect, ReplicationHealth};
+use crate::run::replication::FaultEffect;
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
-use crate::run::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
+use crate::run::spec::sanctioned::SubjectSpec;
 use crate::run::spec::series::RunSeries;
 use crate::run::spec::status::{ExperimentRunStatus, RunPhase};
-use crate::run::sql_endpoint::{SqlEndpoint, may_serve};
+use crate::run::sql_endpoint::SqlEndpoint;
 use crate::telemetry::metrics::probes::ProbeTraffic;
 use attempts::AttemptLog;
 pub(crate) use clients::ClientSettings;
+pub use database::RunDatabase;
 use exec::Members;
 use kind::ProbeContext;
 use latency::LatencyHistogram;
@@ -98,20 +101,6 @@ pub struct RunProbes<'a> {
     pub members: &'a [Member],
     /// The experiment's `spec.database`, whose operator determines the defaults of SQL probes.
     pub database: Option<&'a SubjectSpec>,
-}
-
-/// A run and the database that it targets.
-pub struct RunDatabase<'a> {
-    /// UID of the run.
-    pub uid: &'a str,
-    /// Namespace of the experiment, from which Secrets are read.
-    pub namespace: &'a str,
-    /// Spec of the experiment.
-    pub spec: &'a SanctionedExperimentSpec,
-    /// Engine of the database, as the inventory names it.
-    pub engine: &'a str,
-    /// Current state of the database's pods.
-    pub subject: &'a RunSubject,
 }
 
 /// Probe state of one run.
@@ -209,23 +198,6 @@ impl Prober {
             background_writers.filter(|it| it.writes() && !specs.contains(it.spec()));
         results.extend(background_writers.map(ProbeRunner::background_result));
         ready(results)
-    }
-
-    /// Returns the health of a database according to its members, and starts to sample them on the
-    /// first call. Returns `None` if the run has no SQL probe that can log in to them.
-    #[must_use]
-    pub fn replication(&self, run: &RunDatabase<'_>) -> Option<ReplicationHealth> {
-        let endpoints = run.endpoints();
-        if endpoints.is_empty() {
-            return None;
-        }
-        let mut runs = self.runs();
-        let state = runs.entry(run.uid.to_owned()).or_default();
-        let monitor = state.monitor.get_or_insert_with(|| {
-            let secrets = self.secrets(run.namespace);
-            ReplicationMonitor::start(&endpoints, &run.subject.members, secrets, self.now.clone())
-        });
-        Some(monitor.health(run.subject))
     }
 
     /// Returns the answers to the queries of a restore drill, and starts them on the first call.
@@ -401,25 +373,6 @@ impl RunProbes<'_> {
     fn specs(&self) -> Vec<ProbeSpec> {
         let probes = self.probes.iter().map(|it| (*it).clone());
         probes.chain(self.breakers.iter().copied().map(as_probe)).collect()
-    }
-}
-
-impl RunDatabase<'_> {
-    /// Returns the distinct logins of the SQL probes that may be used on the members.
-    fn endpoints(&self) -> Vec<SqlEndpoint> {
-        let spec = self.spec;
-        let lists = [&spec.safety.probes, &spec.recovery.probes, &spec.preflight.probes];
-        let resolve = |it: &ProbeSpec| {
-            SqlEndpoint::resolve(it.sql.as_ref()?, spec.database.as_ref(), self.namespace).ok()
-        };
-        let mut endpoints = Vec::new();
-        for it in lists.into_iter().flatten().filter_map(resolve) {
-            let applies = it.member_port.is_some() && may_serve(self.engine, it.engine);
-            if applies && !endpoints.contains(&it) {
-                endpoints.push(it);
-            }
-        }
-        endpoints
     }
 }
 

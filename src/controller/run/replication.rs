@@ -4,6 +4,7 @@ use super::Scheduler;
 use crate::inventory::Group;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::probe::RunDatabase;
+use crate::run::advance::members_read_in_preflight;
 use crate::run::observed::{Observation, Observed};
 use crate::run::spec::status::RunPhase;
 
@@ -17,13 +18,15 @@ impl Scheduler {
         if !(RunPhase::Preflight..=RunPhase::Verifying).contains(&loaded.run.status.phase) {
             return;
         }
-        let Some(health) = self.prober.replication(&RunDatabase {
+        let run = RunDatabase {
             uid: &loaded.run.uid,
             namespace: &loaded.run.namespace,
             spec: &loaded.spec,
             engine: &database.engine,
             subject,
-        }) else {
+        };
+        let answered = members_read_in_preflight(&loaded.run.status);
+        let Some(health) = self.prober.resume_replication(&run, &answered) else {
             return;
         };
         // The lower bound of the recovery time must not be later than the sample that failed.

@@ -35,6 +35,7 @@ use super::observed::Observed;
 use super::spec::status::{ExperimentRunStatus, RunPhase};
 use super::state::Run;
 pub(crate) use drill::{DrillEffect, DrillObserved, advance_drill};
+pub(crate) use replication::members_read_in_preflight;
 pub(crate) use transition::DURATION_OVER;
 use transition::Transition;
 

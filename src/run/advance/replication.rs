@@ -6,7 +6,7 @@ use super::members::targets;
 use super::transition::Transition;
 use crate::run::observed::{Check, RunSubject};
 use crate::run::replication::{MemberProblem, ReplicationHealth};
-use crate::run::spec::status::{CheckOutcome, RunPhase};
+use crate::run::spec::status::{CheckOutcome, ExperimentRunStatus, RunPhase};
 
 /// Reason used when a ready member does not replicate.
 pub(super) const NOT_REPLICATING: &str = "NotReplicating";
@@ -34,6 +34,16 @@ pub(super) fn checks(subject: &RunSubject, transition: &Transition<'_>) -> Vec<C
     let is_recovering = transition.run.status.phase == RunPhase::Verifying;
     let unsettled = waiting(UNSETTLED, describe(&health.unsettled)).filter(|_| is_recovering);
     broken.or(good).into_iter().chain(unsettled).collect()
+}
+
+/// Returns the members that were ready before the fault, if the pre-flight checks read all of them.
+pub(crate) fn members_read_in_preflight(status: &ExperimentRunStatus) -> Vec<&str> {
+    let is_verified = status
+        .checks
+        .iter()
+        .any(|check| check.name == NOT_REPLICATING && check.result == CheckOutcome::Good);
+    let read = status.before.iter().filter(|member| is_verified && member.ready);
+    read.map(|member| member.name.as_str()).collect()
 }
 
 /// Returns a check that delays injection while the members' state is unsettled or not sampled yet.
@@ -252,5 +262,22 @@ mod tests {
             assert_eq!(status.reason.unwrap(), expected);
             assert_eq!(status.worst.and_then(|it| it.lag_seconds), lag);
         }
+    }
+
+    #[test]
+    fn members_count_as_read_only_if_preflight_verified_their_replication() {
+        let read = |check: &str, result: &str| {
+            let member = |name: &str, ready: bool| {
+                serde_json::json!({"namespace": "shop", "name": name, "uid": name, "ready": ready,
+                    "primary": false, "restarts": 0})
+            };
+            let status = serde_json::json!({
+                "checks": [{"name": check, "result": result, "seen": "", "at": "2026-01-01T00:00:00Z"}],
+                "before": [member("pg-0", true), member("pg-1", false)]});
+            members_read_in_preflight(&serde_json::from_value(status).unwrap()).join(" ")
+        };
+        assert_eq!(read(NOT_REPLICATING, "Good"), "pg-0");
+        assert_eq!(read(NOT_REPLICATING, "Waiting"), "");
+        assert_eq!(read(UNVERIFIED, "Unknown"), "");
     }
 }

@@ -165,6 +165,11 @@ impl History {
         self.valid_from = now;
     }
 
+    /// Notes that members were read before these samples began, as by an earlier leader.
+    pub(crate) fn add_answered<'n>(&mut self, names: impl IntoIterator<Item = &'n str>) {
+        self.answered.extend(names.into_iter().map(str::to_owned));
+    }
+
     /// Whether a member of this name has ever been read.
     pub(crate) fn has_answered(&self, name: &str) -> bool {
         self.answered.contains(name)

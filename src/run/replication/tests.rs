@@ -213,6 +213,14 @@ fn unread_member_is_not_broken() {
 }
 
 #[test]
+fn member_that_an_earlier_leader_has_read_must_answer_again() {
+    let subject = subject(true);
+    let (mut history, now) = history(&subject, "primary standby down * 2");
+    history.add_answered(["a", "b", "c"]);
+    assert_eq!(findings(&assess(&history, &subject, now)), "unsettled c");
+}
+
+#[test]
 fn split_brain_needs_the_same_writers_in_three_rounds() {
     let rows = [
         ("primary primary standby * 3", "split"),
