@@ -230,6 +230,11 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
     if let Some(reason) = database.unhealthy.as_ref().filter(|_| !database.paused) {
         finding.details.push(format!("it is unhealthy: {reason}"));
         fixes.push("repair it before any experiment".to_owned());
+    } else if !database.paused && u32::try_from(healthy).is_ok_and(|count| count < group.size) {
+        fixes.push(format!(
+            "see which members are down: `firebreak databases {}/{}`",
+            group.namespace, group.name
+        ));
     }
     if !fixes.is_empty() {
         finding.status = Status::Warning;
@@ -326,6 +331,14 @@ mod tests {
             Status::Warning,
             "primary unknown",
         );
+    }
+
+    #[test]
+    fn database_that_lacks_a_member_is_not_ok() {
+        let objects = postgres(["replica", "primary"]).into_iter().skip(1);
+        let limited = policy(&json!({"limits": {"database": {}}}));
+        let observed = Observation::with(objects.chain([limited]));
+        observed.assert_finds(Check::Databases, Status::Warning, "1 of 2 members healthy");
     }
 
     #[test]
