@@ -111,3 +111,29 @@ fn initial_backup_defaults_are_valid_and_name_the_keys_of_each_operator() {
     assert_says(&init("orders", ""), 2, &["bucket"], &[]);
     assert_says(&init("orders", "a\nb: c"), 0, &[r#"bucket: "a\nb: c""#], &[]);
 }
+
+#[test]
+fn initial_backup_defaults_name_what_the_test_of_the_storage_needs() {
+    const SECRET_STEP: &str = "backups.secrets";
+    const PORT_STEP: &str = "networkPolicy.apiServerPorts";
+    let dir = world();
+    let init = |endpoint: &str| {
+        let options = ["--world=world", "--bucket=backups", "--endpoint-url", endpoint];
+        dir.run(&[&["init", "backup-defaults", "orders"][..], &options].concat())
+    };
+    let grant = |role_kind: &str, name: &str, namespace: &str, resource: &str| {
+        let version = "rbac.authorization.k8s.io/v1";
+        let metadata = json!({"name": name, "namespace": namespace});
+        let role = json!({"apiVersion": version, "kind": role_kind, "metadata": metadata,
+            "rules": [{"apiGroups": [""], "resources": [resource], "verbs": ["get"]}]});
+        let binding = json!({"apiVersion": version, "kind": format!("{role_kind}Binding"), "metadata": metadata,
+            "roleRef": {"kind": role_kind, "name": name},
+            "subjects": [{"kind": "ServiceAccount", "namespace": "firebreak", "name": "firebreak"}]});
+        dir.add(&format!("world/{name}.yaml"), &format!("{role}\n---\n{binding}"));
+    };
+    grant("ClusterRole", "firebreak", "", "pods");
+    grant("Role", "of-the-database", "db", "secrets");
+    assert_says(&init("http://s3.test:9000"), 0, &[SECRET_STEP, "add 9000 to", PORT_STEP], &[]);
+    grant("Role", "own", "firebreak", "secrets");
+    assert_says(&init("https://s3.test"), 0, &[], &[SECRET_STEP, PORT_STEP]);
+}

@@ -182,6 +182,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         "http",
         &[
             "src/cli/demo/client.rs",
+            "src/cli/init/backup_defaults.rs",
             "src/config/",
             "src/k8s/",
             "src/tls/",

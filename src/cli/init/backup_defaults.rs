@@ -11,7 +11,7 @@ use super::database::{DatabaseArgs, parse, write_with_steps};
 use crate::backup::{self, Defaults, Prerequisites, VERIFY_STORAGE, needs_verified_storage};
 use crate::inventory::{Group, Inventory};
 use crate::object::Object;
-use crate::run::restore::warnings::may_read_secret;
+use crate::run::restore::warnings::{may_get_own_secret, may_read_secret};
 use crate::run::sanctioned::MAX_NAME_LEN;
 use crate::terminal::Outcome;
 use crate::terminal::yaml_text::{UniqueNames, scalar, to_yaml};
@@ -66,15 +66,17 @@ impl BackupDefaultsArgs {
         let mut steps = Vec::new();
         if let Some(needs) = Prerequisites::of(kind, compiled, &lookup) {
             steps.extend(needs.missing_in(namespace));
-            steps.extend(self.secret_steps(namespace, needs.secret_keys(), &inventory));
+            steps.extend(self.secret_steps(group, needs.secret_keys(), &inventory));
             steps.extend(needs.missing_everywhere(&object));
+            steps.extend(self.port_step().filter(|_| needs_verified_storage(&group.kind)));
         }
         write_with_steps(out, &text, steps)?;
         Ok(Outcome::Fine)
     }
 
     /// Returns the steps for a Secret that the user or firebreak may not read.
-    fn secret_steps(&self, namespace: &str, keys: &[&str], inventory: &Inventory) -> Vec<String> {
+    fn secret_steps(&self, group: &Group, keys: &[&str], inventory: &Inventory) -> Vec<String> {
+        let namespace = group.namespace.as_str();
         let secret = self.secret.as_str();
         let mut steps = Vec::new();
         if keys.is_empty() {
@@ -85,12 +87,26 @@ impl BackupDefaultsArgs {
         }
         let rbac = inventory.referenced_objects();
         let may_read = |verb| may_read_secret(verb, namespace, secret, rbac) == Some(true);
-        if !may_read("list") && !may_read("get") {
+        // The test of the storage reads a copy in firebreak's own namespace.
+        let may_test =
+            !needs_verified_storage(&group.kind) || may_get_own_secret(secret, rbac) == Some(true);
+        if !may_test || !may_read("list") && !may_read("get") {
             steps.push(format!(
                 "let firebreak get the Secret: add {secret} to the chart value backups.secrets"
             ));
         }
         steps
+    }
+
+    /// Returns the step that lets the test of the storage pass the chart's NetworkPolicy.
+    fn port_step(&self) -> Option<String> {
+        let endpoint: http::Uri = self.endpoint_url.as_deref()?.parse().ok()?;
+        let port = endpoint.port_u16().or((endpoint.scheme_str() == Some("http")).then_some(80))?;
+        (port != 443).then(|| {
+            format!(
+                "let firebreak reach the storage: add {port} to the ports in the chart value networkPolicy.apiServerPorts"
+            )
+        })
     }
 
     fn defaults(&self, group: &Group) -> String {

@@ -84,6 +84,13 @@ pub(crate) fn may_read_secret(
     is_granted_on(&installed_account(rbac)?, &permission, Some(name), rbac)
 }
 
+/// Whether firebreak may get a Secret in its own namespace. Returns `None` like [`may_read_secret`].
+pub(crate) fn may_get_own_secret(name: &str, rbac: &ReferencedObjects) -> Option<bool> {
+    let account = installed_account(rbac)?;
+    let (namespace, _) = account.as_service_account()?;
+    may_read_secret("get", namespace, name, rbac)
+}
+
 /// Returns the login for a drill's queries, if it has any.
 pub(crate) fn login(
     restore: &RestoreSpec,
