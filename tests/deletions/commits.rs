@@ -279,6 +279,36 @@ fn cluster_supplies_the_backups_and_the_databases_of_remote_charts() {
 }
 
 #[test]
+fn removed_release_takes_the_claims_that_its_chart_created() {
+    let labels = json!({"helm.toolkit.fluxcd.io/name": "db", "helm.toolkit.fluxcd.io/namespace": "shop",
+        "app.kubernetes.io/name": "postgresql"});
+    let template = json!({"metadata": {"labels": labels}, "spec": {
+        "containers": [{"name": "main", "image": "postgres:17"}],
+        "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "db-data"}}]}});
+    let fields =
+        json!({"metadata": {"labels": labels}, "spec": {"replicas": 1, "template": template}});
+    let workload = object("apps/v1", "StatefulSet", "db", &fields);
+    let mut world = World::new([workload.clone()]);
+    world.add_member("db-0", "db-data", &labels, &workload);
+    let denied = "PersistentVolumeClaim shop/db-data is denied";
+    for (values, code, expected) in [
+        (json!({}), 1, &[denied, "the commit removes HelmRelease shop/db"][..]),
+        (json!({"persistence": {"existingClaim": "db-data"}}), 0, &["0 denied"]),
+    ] {
+        let chart =
+            json!({"spec": {"chart": "postgresql", "sourceRef": {"kind": "HelmRepository"}}});
+        let spec = json!({"spec": {"chart": chart, "values": values}});
+        let release = object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "db", &spec);
+        let repository =
+            Repository::with(&[(SYNC_FILE, &flux("apps", &json!({}))), ("apps/db.yaml", &release)]);
+        repository
+            .remove("apps/db.yaml")
+            .write("world.json", &json!({"apiVersion": "v1", "kind": "List", "items": world.0}));
+        assert_output(&repository.check(&["--world=world.json"]), code, expected);
+    }
+}
+
+#[test]
 fn unknown_revision_and_unreadable_base_are_reported() {
     let repository = Repository::deployed_by(&flux("apps", &json!({})));
     assert_output(
@@ -299,8 +329,11 @@ fn unknown_revision_and_unreadable_base_are_reported() {
 fn paths_without_a_database_get_a_warning() {
     const WARNING: &str = "the checked paths hold no database at HEAD";
     let repository = Repository::deployed_by(&flux("apps", &json!({})));
+    let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
+    repository.write("namespace.yaml", &namespace).commit();
     repository.remove(DATABASE_FILE);
-    let narrow = repository.0.run(&["check", "policy.yaml", "--base=HEAD", "--now", NOW]);
+    let narrow =
+        repository.0.run(&["check", "policy.yaml", "namespace.yaml", "--base=HEAD", "--now", NOW]);
     assert_output(&narrow, 0, &[WARNING]);
     let whole = repository.check(&[]);
     assert_output(&whole, 1, &["DeletionWithoutBackup"]);

@@ -80,7 +80,7 @@ impl Revisions {
         remarks.push(format!("compared with {name} (objects: {compared}){mode}"));
         if !self.base.placed.iter().any(may_deploy_data) {
             remarks.push(format!(
-                "warning: the checked paths hold no database at {name}, so no removal can be found; check the paths of your databases too"
+                "warning: the checked paths hold no database at {name}, so the removal of one cannot be found; check the paths of your databases too"
             ));
         }
         let failed = self.base.set.failures.iter().map(|failure| &failure.file);
@@ -95,7 +95,9 @@ impl Revisions {
 }
 
 fn may_deploy_data(placed: &Placed) -> bool {
-    deletion::may_hold_data(&placed.object)
+    let kind = placed.object.reference().kind.as_str();
+    let is_container = ["Namespace", "CustomResourceDefinition"].contains(&kind);
+    !is_container && deletion::may_hold_data(&placed.object)
         || Deployer::from_placed(placed).is_some_and(|deployer| deployer.remote_chart().is_some())
 }
 
