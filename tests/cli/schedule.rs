@@ -468,6 +468,25 @@ fn zero_data_loss_scenario_gets_a_write_then_read_probe() {
 }
 
 #[test]
+fn import_finds_the_kind_of_a_database_that_is_named_with_its_namespace() {
+    let list = json!([pod_failure_scenario(&[])]);
+    let world = root().join("examples/world").display().to_string();
+    let import = |database: &str, cluster: &[&str]| {
+        let args = ["import", "list.json", "--namespace", "percona", "--database", database];
+        dr(&list, &[&args[..], &["--now", "2026-11-21T10:00:00Z"], cluster].concat())
+    };
+    let by_kind = import("PerconaXtraDBCluster/cluster1", &["--world", &world]);
+    let by_namespace = import("percona/cluster1", &["--world", &world]);
+    assert_eq!((by_namespace.code, by_namespace.out), (Some(0), by_kind.out));
+    for (ended, cause) in [
+        (import("percona/cluster1", &[]), "specify --context or --world"),
+        (import("percona/cluster2", &["--world", &world]), "cluster2"),
+    ] {
+        assert!(ended.code == Some(2) && ended.err.contains(cause), "{}", ended.describe());
+    }
+}
+
+#[test]
 fn import_with_a_cluster_skips_denied_scenarios() {
     let list = json!([
         pod_failure_scenario(&[]),

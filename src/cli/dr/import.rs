@@ -1,7 +1,7 @@
 //! `firebreak dr import`: converts disaster recovery scenarios to valid SanctionedExperiments. If a
 //! cluster is given, also checks that their runs would be admitted there.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -14,7 +14,9 @@ use crate::cli::schedule;
 use crate::inputs::manifest::ManifestSet;
 use crate::inputs::scenarios::read_scenarios;
 use crate::inputs::windows::{ClusterPolicies, ClusterPolicyArgs};
+use crate::inventory::Inventory;
 use crate::object::{Object, escape_to_one_line};
+use crate::report::databases::select;
 use crate::run::disaster::{PROBE_SECRET, Scenario, ScenarioList};
 use crate::run::spec::probe::ProbeSpec;
 use crate::terminal::Outcome;
@@ -32,7 +34,7 @@ pub struct DrImportArgs {
     /// Namespace of the generated experiments
     #[arg(long)]
     namespace: String,
-    /// Database that the experiments target, as KIND/NAME
+    /// Database that the experiments target, as KIND/NAME, or as NAMESPACE/NAME if a cluster is given
     #[arg(long)]
     database: String,
     /// Override the target of one scenario, as SCENARIO=KIND/NAME, where SCENARIO is its name with
@@ -64,6 +66,28 @@ impl Targets {
         Ok(Self { default_target: parse_kind_and_name(database)?, overrides: all })
     }
 
+    /// Replaces the namespace in a default target of the form NAMESPACE/NAME with the database's kind.
+    fn resolve(&mut self, namespace: &str, inventory: Option<&Inventory>) -> anyhow::Result<()> {
+        let (prefix, name) = &mut self.default_target;
+        if prefix != namespace {
+            return Ok(());
+        }
+        let Some(inventory) = inventory else {
+            bail!(
+                "the kind of {prefix}/{name} is unknown; specify --context or --world, or name the database as KIND/NAME"
+            );
+        };
+        let kinds: BTreeSet<&str> = select(inventory, Some(namespace), Some(name))?
+            .into_iter()
+            .map(|group| group.kind.as_str())
+            .collect();
+        let [kind] = Vec::from_iter(kinds)[..] else {
+            bail!("{prefix}/{name} is ambiguous; name the database as KIND/NAME");
+        };
+        kind.clone_into(prefix);
+        Ok(())
+    }
+
     fn for_scenario(&self, scenario: &Scenario) -> (&str, &str, &str) {
         let (kind, name) = self.overrides.get(&scenario.slug).unwrap_or(&self.default_target);
         let workload = WORKLOAD_KINDS.contains(&kind.as_str());
@@ -88,7 +112,7 @@ impl DrImportArgs {
     /// # Errors
     /// Fails if the list or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let targets = Targets::parse(&self.database, &self.target)?;
+        let mut targets = Targets::parse(&self.database, &self.target)?;
         let list = read_scenarios(&self.file)?;
         let mut overrides = targets.overrides.keys();
         let unknown = overrides.find(|slug| list.scenarios.iter().all(|it| it.slug != **slug));
@@ -100,6 +124,7 @@ impl DrImportArgs {
         } else {
             None
         };
+        targets.resolve(&self.namespace, cluster.as_ref().map(|cluster| &cluster.inventory))?;
         let mut failed = 0;
         for scenario in list.scenarios.iter().filter(|it| it.enabled) {
             match self.import_scenario(&list, scenario, &targets, cluster.as_ref()) {
