@@ -82,7 +82,7 @@ fn check_deletions(subject: &Subject<'_>, limits: Limits, findings: &mut Finding
         String::new()
     };
     findings.add(Reason::DeletionUnrecoverable, evidence).about(deleted).fix(format!(
-        "{confirmed}store its backups outside the cluster; until then, a policy with `spec.deletions` can deny the deletion"
+        "{confirmed}store its backups outside the cluster; until then, only a policy with `spec.deletions` denies the deletion"
     ));
 }
 

@@ -21,7 +21,7 @@ pub(super) fn check(
         Err(_) if subject.inventory.is_from_manifests() => return,
         Err(cause) => {
             return findings.add(Reason::HistoryUnknown, *cause).fix(
-                "read a live cluster with the permission to list ExperimentRuns and HistoryPages",
+                "read a live cluster with the ClusterRole firebreak-console, which may list ExperimentRuns and HistoryPages",
             );
         }
     };
