@@ -344,6 +344,26 @@ async fn run_is_created_in_the_given_or_context_namespace() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn run_takes_the_next_name_if_another_started_in_the_same_second() {
+    let cluster = TestCluster::start().await;
+    let now = jiff::Timestamp::now().as_second();
+    for second in now..now + 3 {
+        cluster.add_run(&format!("pod-delete-{second}"), &preflight_status());
+    }
+    assert_output(&cluster.run(&["run", "pod-delete"]), 0, &[" created\n"]);
+    assert_eq!(cluster.runs().len(), 4);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn status_sends_a_user_who_may_not_list_all_runs_to_their_namespace() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &preflight_status());
+    cluster.store().forbidden_list = Some("experimentruns");
+    assert_output(&cluster.run(&["status"]), 2, &["pass your own --namespace"]);
+    assert_output(&cluster.run(&["status", "--namespace", "team"]), 0, &["pod-delete-17 "]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn create_timeout_warns_that_the_run_may_exist() {
     let cluster = TestCluster::start().await;
     cluster.store().create_times_out = true;
