@@ -9,8 +9,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, FLUX, S3, Cluster
-from conformance.drills import storage
+from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, CONTROLLERS, FLUX, S3, Cluster
+from conformance.conftest import path_from
+from conformance.drills import steps, storage
+from conformance.drills.source import OPERATORS, Operator, Source
 from conformance.gitops.controllers import Controller
 from conformance.gitops.shop import Shop
 from harness import programs
@@ -84,11 +86,22 @@ class Database:
         self.shell(command[1])
 
     def assert_operator_was_never_denied(self) -> None:
-        writes = self.cluster.audit.writes(self.shop.namespace)
-        system = re.compile(f"system:(serviceaccount:({CLOUDNATIVE_PG}|kube-system|firebreak):|kube-)")
-        assert not [
-            str(write) for write in writes if system.match(write.user) and "firebreak.dev" in (write.error or "")
-        ]
+        assert_never_denied(self.cluster, self.shop.namespace, CLOUDNATIVE_PG)
+
+
+def assert_never_denied(cluster: Cluster, namespace: str, operator: str) -> None:
+    """Checks the writes of an operator, of Kubernetes and of firebreak itself."""
+    system = re.compile(f"system:(serviceaccount:({operator}|kube-system|firebreak):|kube-)")
+    writes = [write for write in cluster.audit.writes(namespace) if system.match(write.user)]
+    assert writes
+    assert not [str(write) for write in writes if "firebreak.dev" in (write.error or "")]
+
+
+def require_storage(cluster: Cluster, node: Node) -> None:
+    if not cluster.get("namespace", S3):
+        pytest.skip(f"not installed: {S3}")
+    if not cluster.get("pod/s3", f"--namespace={S3}"):
+        storage.install(node)
 
 
 def confirmed(manifest: Object) -> Object:
@@ -250,10 +263,7 @@ def test_operator_works_and_its_crd_is_guarded(guarded: Cluster, node: Node, res
 @pytest.mark.tools(CLOUDNATIVE_PG, S3)
 @pytest.mark.parametrize("method", ["cnpg-in-tree", "cnpg-plugin"])
 def test_restore_from_the_record(guarded: Cluster, node: Node, results: Results, method: str) -> None:
-    if not guarded.get("namespace", S3):
-        pytest.skip(f"not installed: {S3}")
-    if not guarded.get("pod/s3", f"--namespace={S3}"):
-        storage.install(node)
+    require_storage(guarded, node)
     orders = Database(guarded, node, f"kept-{method}")
     shop = orders.shop
     credentials = f"--filename={storage.HERE}/credentials.yaml"
@@ -286,3 +296,61 @@ def test_restore_from_the_record(guarded: Cluster, node: Node, results: Results,
     orders.shell(delete)
     orders.assert_operator_was_never_denied()
     results.add(f"{method}: a namespace, confirmed", "", "it was deleted completely")
+
+
+@pytest.mark.parametrize(
+    "operator",
+    [pytest.param(each, id=each.name, marks=pytest.mark.tools(CLOUDNATIVE_PG, each.tool, S3)) for each in OPERATORS],
+)
+def test_restore_drill(guarded: Cluster, node: Node, results: Results, operator: Operator) -> None:
+    if operator.tool not in guarded.versions():
+        pytest.skip(f"not installed: {operator.tool}")
+    require_storage(guarded, node)
+    source = Source(guarded, operator)
+    namespace = source.namespace
+
+    reported = source.start().ends(steps.PASSED)
+
+    assert_never_denied(guarded, namespace.name, operator.tool)
+    results.add(f"{operator.name}: a drill with the guard on", reported, "no write was denied, and nothing was left")
+    namespace.kubectl("annotate", f"{operator.resource}/source", "firebreak.dev/confirm-deletion=source")
+    until("the confirmation", lambda: guarded.kubectl("delete", "namespace", namespace.name, "--dry-run=server"))
+    namespace.delete()
+
+
+@pytest.mark.tools(CLOUDNATIVE_PG)
+def test_operator_upgrade(guarded: Cluster, node: Node, results: Results) -> None:
+    tools = path_from("CONFORMANCE_TOOLS")
+    if not tools or not (upgrade := tools / CLOUDNATIVE_PG / "upgrade").is_dir():
+        pytest.skip(f"the tools directory has no {CLOUDNATIVE_PG}/upgrade")
+    orders = Database(guarded, node, "kept-upgrade")
+    shop = orders.shop
+    shop.apply(shop.database(2))
+    orders.fill()
+    old_version = guarded.versions()[CLOUDNATIVE_PG]
+    old_pods = {*shop.pods("primary").values(), *shop.pods("replica").values()}
+
+    def install(directory: Path) -> None:
+        scope = f"--namespace={CLOUDNATIVE_PG}"
+        guarded.kubectl("apply", "--server-side", "--force-conflicts", scope, f"--filename={directory}/manifests")
+        guarded.kubectl("rollout", "status", f"deployment/{CONTROLLERS[CLOUDNATIVE_PG]}", scope, "--timeout=3m")
+
+    def is_replaced() -> bool:
+        pods = {*shop.pods("primary").values(), *shop.pods("replica").values()}
+        return len(pods) == len(old_pods) and not pods & old_pods
+
+    for archive in upgrade.glob("*.tar"):
+        node.load(archive)
+    install(upgrade)
+    new_version = guarded.versions()[CLOUDNATIVE_PG]
+    assert new_version != old_version
+    until("the new operator to replace every member", is_replaced, timeout=600, interval=2)
+    shop.wait_healthy()
+    until("the primary to serve", lambda: orders.sql("SELECT 1"))
+    orders.assert_intact()
+    delete = f"kubectl delete namespace {shop.namespace}"
+    orders.follow(orders.denied(delete), "kubectl annotate")
+    orders.shell(delete)
+    orders.assert_operator_was_never_denied()
+    results.add(f"an upgrade of the operator from {old_version} to {new_version}", "", "no write was denied")
+    install(upgrade.parent)
