@@ -480,10 +480,18 @@ fn import_finds_the_kind_of_a_database_that_is_named_with_its_namespace() {
     assert_eq!((by_namespace.code, by_namespace.out), (Some(0), by_kind.out));
     for (ended, cause) in [
         (import("percona/cluster1", &[]), "specify --context or --world"),
+        (import("shop/cluster1", &[]), "expected the namespace percona"),
         (import("percona/cluster2", &["--world", &world]), "cluster2"),
     ] {
         assert!(ended.code == Some(2) && ended.err.contains(cause), "{}", ended.describe());
     }
+}
+
+#[test]
+fn import_says_when_no_scenario_is_enabled() {
+    let args = ["import", "list.json", "--namespace", "db", "--database", "Cluster/pg"];
+    let ended = dr(&json!([disabled_scenario(Value::Null)]), &args);
+    assert!(ended.out.starts_with("# No scenario has test_enabled"), "{}", ended.describe());
 }
 
 #[test]

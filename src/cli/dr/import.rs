@@ -69,8 +69,13 @@ impl Targets {
     /// Replaces the namespace in a default target of the form NAMESPACE/NAME with the database's kind.
     fn resolve(&mut self, namespace: &str, inventory: Option<&Inventory>) -> anyhow::Result<()> {
         let (prefix, name) = &mut self.default_target;
-        if prefix != namespace {
+        if prefix.starts_with(char::is_uppercase) {
             return Ok(());
+        }
+        if prefix != namespace {
+            bail!(
+                "invalid --database {prefix}/{name}: expected the namespace {namespace}, or a kind such as Cluster, before the slash"
+            );
         }
         let Some(inventory) = inventory else {
             bail!(
@@ -125,6 +130,12 @@ impl DrImportArgs {
             None
         };
         targets.resolve(&self.namespace, cluster.as_ref().map(|cluster| &cluster.inventory))?;
+        if !list.scenarios.iter().any(|scenario| scenario.enabled) {
+            writeln!(
+                out,
+                "# No scenario has test_enabled: true. `firebreak dr validate` checks the list."
+            )?;
+        }
         let mut failed = 0;
         for scenario in list.scenarios.iter().filter(|it| it.enabled) {
             match self.import_scenario(&list, scenario, &targets, cluster.as_ref()) {
