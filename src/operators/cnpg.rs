@@ -91,7 +91,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         size: Some("spec.instances"),
         spread: SpreadSetting::AntiAffinityType,
         budget: BudgetSetting::Flag("spec.enablePDB"),
-        backups: "first install the Barman Cloud plugin if it is missing, because the operator stops reconciling a Cluster that names a missing one, failovers included; then let `firebreak init backup-defaults` draft the rest, or create an ObjectStore with its bucket and Secret; then add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member; when they are back, create a ScheduledBackup with `method: plugin`",
+        backups: "first install the Barman Cloud plugin if it is missing, because the operator stops reconciling a Cluster that names a missing one, failovers included; then follow `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET` and `firebreak plan --backup`; or by hand: create an ObjectStore with its bucket and Secret; then add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member; when they are back, create a ScheduledBackup with `method: plugin`",
         synchronous: "`spec.postgresql.synchronous`",
         switchover: "kubectl cnpg promote --namespace {namespace} {name} {pod}",
         leaves_cordoned_node: true,
