@@ -284,11 +284,15 @@ fn subcharts<'r>(release: &'r Release<'_>) -> Vec<(&'r str, &'r str)> {
         own["enabled"] == true && own["host"].as_str().is_none_or(str::is_empty)
     });
     let keys: BTreeSet<&str> = bundled.chain(enabled.map(|(key, _)| key.as_str())).collect();
-    let engine = |key: &'r str| match key {
-        "database" if release.chart == "harbor" => Some("postgresql"),
+    keys.into_iter().filter_map(|key| Some((key, bundled_engine(release.chart, key)?))).collect()
+}
+
+/// Returns the engine that a section of the values of an application's chart installs.
+fn bundled_engine<'k>(chart: &str, key: &'k str) -> Option<&'k str> {
+    match key {
+        "database" if chart == "harbor" => Some("postgresql"),
         _ => engine_of(key, Some(&Value::Null)),
-    };
-    keys.into_iter().filter_map(|key| Some((key, engine(key)?))).collect()
+    }
 }
 
 /// Finds the images of database servers in the values of a generic chart, each with its `replicas`.
@@ -335,6 +339,16 @@ mod tests {
             assert!(entry["engine"].is_string(), "{name}");
             for field in entry.as_object().unwrap().keys() {
                 assert!(documented.contains(&field.as_str()), "{name}: {field}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_bundled_database_has_an_engine() {
+        for (chart, keys) in TABLE["bundles"].as_object().unwrap() {
+            assert_eq!(engine_of(chart, None), None, "{chart} counts as a database itself");
+            for key in keys.as_array().unwrap().iter().map(|key| key.as_str().unwrap()) {
+                assert!(bundled_engine(chart, key).is_some(), "{chart}: {key}");
             }
         }
     }

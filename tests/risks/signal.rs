@@ -123,6 +123,8 @@ fn every_way_to_declare_a_database_is_found_and_an_operator_is_not() {
     let wrapper = "{apiVersion: v2, name: orders, version: 1.0.0, dependencies: [{name: mariadb, version: 1.0.0}]}";
     for (file, text, engine) in [
         ("db.yaml", flux("postgresql", "values: {}"), Some("postgresql")),
+        ("db.yaml", flux("keycloak", "values: {}"), Some("postgresql")),
+        ("db.yaml", flux("keycloak", "values: {postgresql: {enabled: false}}"), None),
         ("db.yaml", flux("shop", "values: {mysql: {enabled: true}}"), Some("mysql")),
         (
             "db.yaml",

@@ -27,7 +27,7 @@ use crate::run::spec::history::ReportedRun;
 use crate::terminal::columns::columns;
 use crate::terminal::output::TableFormat;
 
-const NOT_IN_MANIFESTS: &str = "Manifests do not show where members run, the budgets that operators create, completed backups or runs; read a cluster for those.";
+const NOT_IN_MANIFESTS: &str = "Manifests do not show where members run, the budgets that operators create, completed backups, runs, or a database that an unknown chart installs by default; read a cluster for those.";
 
 /// The databases and workloads to report, each with the location of its manifest.
 #[derive(Default)]
