@@ -386,6 +386,16 @@ async fn backup_plan_covers_databases_of_a_live_cluster() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn backup_plan_is_limited_by_the_namespace_flag_and_not_by_the_project() {
+    let cluster = start_cluster(&unprotected_database_objects()).await;
+    let offered = "1 read: 1 can have backups added";
+    assert_output(&cluster.run(&["plan", "--backup", "-n", "shop"]), 0, &[offered]);
+    assert_output(&cluster.run(&["plan", "--backup", "-n", "other"]), 0, &["0 read"]);
+    cluster.dir.add(".firebreak.yaml", "namespace: other\n");
+    assert_output(&cluster.run(&["plan", "--backup"]), 0, &[offered]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn diff_uses_crds_and_defaults_of_the_live_cluster() {
     let cluster = start_cluster(&unprotected_database_objects()).await;
     let database = std::fs::read_to_string(root().join("examples/databases/percona-xtradb.yaml"));

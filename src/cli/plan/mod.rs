@@ -41,7 +41,7 @@ pub struct PlanArgs {
     #[command(flatten)]
     repository: RepositoryArgs,
     /// Show the backup configuration that could be added to existing databases, as a patch and as
-    /// kubectl commands. Nothing is changed
+    /// kubectl commands. Nothing is changed. Without paths, --namespace selects the databases
     #[arg(long)]
     backup: bool,
     /// Files or directories with the BackupDefaults to use for --backup, instead of those in the
@@ -51,6 +51,9 @@ pub struct PlanArgs {
     /// The project's policy files, of which only the DatabaseProfiles matter here.
     #[arg(skip)]
     profiles: Vec<String>,
+    /// The namespace whose databases get offers. The project's default namespace selects none.
+    #[arg(skip)]
+    selected_namespace: Option<String>,
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
@@ -116,6 +119,9 @@ impl PlanArgs {
     fn run_backup(&self, mut loaded: LoadedInputs, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.backup_defaults)?;
         let rules = ActivePolicies::choose(overrides, std::mem::take(&mut loaded.permitted))?;
+        if let Some(namespace) = &self.selected_namespace {
+            loaded.subjects.retain(|subject| subject.request.target.namespace == *namespace);
+        }
         let mut offers = loaded.inspect_databases(&rules, offers::offer)?;
         let flags = crate::inputs::kubectl::ClusterFlags::of(&self.inputs.meant.live);
         for offer in &mut offers {
@@ -255,6 +261,7 @@ fn describe(plan: &Plan) -> String {
 
 impl HasInputs for PlanArgs {
     fn inputs(&mut self) -> Inputs<'_> {
+        self.selected_namespace = self.inputs.namespace.clone().filter(|_| self.paths.is_empty());
         let inputs = Inputs::of_files(&mut self.inputs, &mut self.repository);
         if self.backup {
             return Inputs { needs_cluster: self.paths.is_empty(), ..inputs };
