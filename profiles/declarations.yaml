@@ -86,13 +86,14 @@ charts:
   redis: {engine: redis, mode: [architecture, standalone], volume: master.persistence.enabled}
   redis-ha: {engine: redis, members: replicas, default: 3, votes: true, volume: persistentVolume.enabled}
   redpanda: {engine: redpanda, members: statefulset.replicas, default: 3, votes: true}
+  rook-ceph-cluster: {engine: ceph-mon, members: cephClusterSpec.mon.count, default: 3, votes: true}
   tenant: {engine: minio, members: tenant.pools.*.servers, default: 4, keys: [tenant]}
   valkey: {engine: valkey, mode: [architecture, standalone], volume: primary.persistence.enabled}
   vault: {engine: vault, mode: [server.ha.enabled, false], members: server.ha.replicas, default: 1}
   yugabyte: {engine: yugabytedb, members: replicas.master, default: 3, votes: true}
   zookeeper: {engine: zookeeper, members: replicaCount, votes: true, volume: persistence.enabled}
 # Charts and images of stores that firebreak knows nothing else about.
-others: [falkordb, garage, influxdb, influxdb2, meilisearch, milvus, questdb, seaweedfs, surrealdb, typesense, victoria-logs-single, victoria-metrics-cluster]
+others: [falkordb, garage, influxdb, influxdb2, keydb, meilisearch, milvus, questdb, seaweedfs, surrealdb, typesense, victoria-logs-single, victoria-metrics-cluster]
 # Charts of applications, and the databases that they install unless their values turn those off.
 bundles:
   airbyte: [postgresql]

@@ -218,6 +218,11 @@ fn other_store(name: &str) -> Option<&'static str> {
     TABLE["others"].as_array()?.iter().filter_map(Value::as_str).find(|other| *other == name)
 }
 
+/// Returns the store that an image runs, if firebreak knows nothing else about it.
+pub(super) fn other_store_of_image(image: &str) -> Option<&'static str> {
+    other_store(image.rsplit('/').next()?.split([':', '@']).next()?)
+}
+
 /// Returns the engine that a chart of this name installs. Its values are `None` if some are unknown.
 fn engine_of<'c>(chart: &'c str, values: Option<&Value>) -> Option<&'c str> {
     let entry = &TABLE["charts"][chart];
@@ -309,8 +314,7 @@ fn find_servers(
     let own = values["replicas"].as_u64().and_then(|number| u32::try_from(number).ok());
     let image = values["image"]["repository"].as_str().or(values["image"].as_str());
     let known = image.and_then(by_image).filter(|engine| engines().contains(engine));
-    let engine =
-        known.or_else(|| other_store(image?.rsplit('/').next()?.split([':', '@']).next()?));
+    let engine = known.or_else(|| other_store_of_image(image?));
     found.extend(engine.map(|engine| (engine, own.or(replicas))));
     for (_, inner) in values.as_object().into_iter().flatten().filter(|(key, _)| !is_tool(key)) {
         find_servers(inner, own.or(replicas), depth + 1, found);

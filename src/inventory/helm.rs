@@ -112,7 +112,7 @@ fn chart_in_git(source: &Value) -> Option<&str> {
     match text(source, "/path") {
         _ if !source["helm"].is_object() => None,
         "" | "." | "./" => Some(repository.trim_end_matches("-helm").trim_end_matches("-chart")),
-        path => repository.ends_with("charts").then_some(path),
+        path => (repository.ends_with("charts") || chart_name(path) == repository).then_some(path),
     }
 }
 

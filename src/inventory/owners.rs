@@ -20,6 +20,8 @@ pub(super) struct OwnerFacts {
     /// API group and kind of the custom resources above the members of each database.
     controllers: BTreeMap<GroupId, BTreeSet<(SharedStr, SharedStr)>>,
     unrecognized: BTreeSet<GroupId>,
+    /// The Deployments with a PVC that run a store of which only the name is known.
+    other_stores: BTreeSet<GroupId>,
     /// The engine of each workload that runs one without a PVC, and so is no database.
     without_volume: BTreeMap<GroupId, &'static str>,
     /// The databases whose workloads give each pod its own PVC.
@@ -48,6 +50,10 @@ impl OwnerFacts {
                 && members.clone().any(|pod| has_claims(world, pod) && is_undeclared(world, pod))
             {
                 facts.unrecognized.insert(id);
+            } else if group.kind == "Deployment"
+                && members.clone().any(|pod| runs_other_store(world, pod))
+            {
+                facts.other_stores.insert(id);
             } else if ["Deployment", "StatefulSet"].contains(&group.kind.as_str())
                 && let Some(pod) = members.next().filter(|pod| pod.claims.is_empty())
                 && let Some(engine) = pod.programs.iter().find_map(ContainerSummary::served_engine)
@@ -75,6 +81,12 @@ pub(super) fn owners<'a>(world: &'a World<'_>, pod: &'a Pod) -> impl Iterator<It
 fn has_claims(world: &World<'_>, pod: &Pod) -> bool {
     let workload = pod.owner.as_deref().and_then(|owner| world.workload(&pod.namespace, owner));
     !pod.claims.is_empty() || workload.is_some_and(|workload| !workload.claims.is_empty())
+}
+
+fn runs_other_store(world: &World<'_>, pod: &Pod) -> bool {
+    !pod.claims.is_empty()
+        && pod.programs.iter().any(ContainerSummary::serves_other_store)
+        && is_undeclared(world, pod)
 }
 
 /// Whether neither the labels of a pod nor a built-in operator accounts for it.
@@ -124,6 +136,11 @@ impl Inventory {
     /// Returns the engine that a workload runs without a PVC, and so without being a database.
     pub(crate) fn engine_without_volume(&self, id: GroupId) -> Option<&'static str> {
         self.resources.owners.without_volume.get(&id).copied()
+    }
+
+    /// Whether a group is a Deployment that keeps the data of a store which nothing recognizes.
+    pub(crate) fn is_other_store(&self, id: GroupId) -> bool {
+        self.resources.owners.other_stores.contains(&id)
     }
 
     /// Whether a group is a StatefulSet with volumes that is not known to be a database or to be none.

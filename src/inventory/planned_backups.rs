@@ -49,6 +49,14 @@ impl PlannedBackups {
             let filters = json!({"includedNamespaces": [namespace(schedule)]});
             all.add_general(&filters, format!("the K8up {}", schedule.reference()));
         }
+        // What a workflow does is in its scripts, so its name is the only hint.
+        for workflow in store.all("argoproj.io", "CronWorkflow") {
+            let is_suspended = workflow.value()["spec"]["suspend"] == true;
+            if workflow.reference().name.contains("backup") && !is_suspended {
+                let filters = json!({"includedNamespaces": [namespace(workflow)]});
+                all.add_general(&filters, format!("the {}", workflow.reference()));
+            }
+        }
         for schedule in store.all("velero.io", "Schedule") {
             all.add_general(
                 &schedule.value()["spec"]["template"],

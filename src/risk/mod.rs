@@ -113,7 +113,7 @@ pub(crate) fn assess(
                 "it runs {engine} without a PersistentVolumeClaim, and is not assessed further"
             );
             volumes::report_ephemeral(engine, evidence, &mut findings);
-        } else if inventory.is_unrecognized(id) {
+        } else if inventory.is_unrecognized(id) || inventory.is_other_store(id) {
             findings.add(Reason::WorkloadUnrecognized, "it has volumes, and is not recognized as a database").fix(format!(
                 "if it is a database, run `firebreak init profile {}/{}`; only if it is not, annotate it with `firebreak.dev/database: none`",
                 group.namespace, group.name

@@ -89,6 +89,43 @@ fn chart_with_a_store_and_no_schedule_fails_the_gate() {
 }
 
 #[test]
+fn cron_workflow_named_for_backups_may_back_up_its_namespace() {
+    let database = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: pg, namespace: db}, spec: {instances: 3}}";
+    for (metadata, suspend, code) in [
+        ("name: backup-pg, namespace: db", false, 0),
+        ("name: backup-pg, namespace: db", true, 1),
+        ("name: backup-pg, namespace: other", false, 1),
+        ("name: report, namespace: db", false, 1),
+    ] {
+        let workflow = format!(
+            "{{apiVersion: argoproj.io/v1alpha1, kind: CronWorkflow, metadata: {{{metadata}}}, \
+             spec: {{schedules: ['0 4 * * *'], suspend: {suspend}, workflowSpec: {{workflowTemplateRef: {{name: dump}}}}}}}}"
+        );
+        let repository = TempDir::with(&[("db.yaml", database), ("cron.yaml", &workflow)]);
+        let expected = if code == 0 { "may back it up" } else { "NoBackup" };
+        let output = repository.run(&["risks", ".", "--all", "--fail-on=critical"]);
+        assert_output(&output, code, &[expected]);
+    }
+}
+
+#[test]
+fn deployment_that_keeps_the_data_of_an_unknown_store_is_named() {
+    for (image, expected) in [("getmeili/meilisearch:v1", 1), ("example/wiki:v1", 0)] {
+        let deployment = format!(
+            "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: search, namespace: shop}}, \
+             spec: {{selector: {{matchLabels: {{app: search}}}}, template: {{metadata: {{labels: {{app: search}}}}, \
+             spec: {{containers: [{{name: main, image: '{image}', ports: [{{containerPort: 7700}}]}}], \
+             volumes: [{{name: data, persistentVolumeClaim: {{claimName: search}}}}]}}}}}}}}"
+        );
+        let report = TempDir::with(&[("db.yaml", &deployment)]).run(&["risks", ".", "-ojson"]);
+        let report = report.json();
+        let findings = items(&report["findings"]).iter();
+        let named = findings.filter(|finding| finding["reason"] == "WorkloadUnrecognized");
+        assert_eq!(named.count(), expected, "{report}");
+    }
+}
+
+#[test]
 fn project_file_accepts_a_risk_until_its_date() {
     let database = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: pg, namespace: db, labels: {tier: dev}}, spec: {instances: 3}}";
     for (scope, code, text) in [
@@ -141,6 +178,13 @@ fn every_way_to_declare_a_database_is_found_and_an_operator_is_not() {
             argo("{repoURL: 'https://git.example/vault-helm.git', path: ., helm: {}}"),
             Some("vault"),
         ),
+        (
+            "db.yaml",
+            argo("{repoURL: 'https://git.example/garage.git', path: helm/garage, helm: {}}"),
+            Some("garage"),
+        ),
+        ("db.yaml", flux("rook-ceph-cluster", "values: {}"), Some("ceph-mon")),
+        ("db.yaml", flux("rook-ceph", "values: {}"), None),
         ("orders/Chart.yaml", wrapper.to_owned(), Some("mariadb")),
     ] {
         let report = TempDir::with(&[(file, &text)]).run(&["risks", ".", "-ojson"]).json();

@@ -5,6 +5,7 @@ use serde_json::{Map, Value, json};
 use super::search_cluster::{SETTINGS, SearchNode};
 use super::{engine, sentinel};
 use crate::inventory::ContainerPort;
+use crate::inventory::declared::other_store_of_image;
 use crate::inventory::intern::{Interner, SharedStr};
 use crate::inventory::lenient::{list, text};
 
@@ -73,6 +74,11 @@ impl ContainerSummary {
         let is_server = !self.ports.is_empty() && !self.sentinel;
         let engine = is_server.then(|| engine::by_image(&self.image))??;
         engine::engines().contains(&engine).then_some(engine)
+    }
+
+    /// Whether it serves a store of which firebreak knows only the name.
+    pub(in crate::inventory) fn serves_other_store(&self) -> bool {
+        !self.ports.is_empty() && other_store_of_image(&self.image).is_some()
     }
 
     pub(super) fn listens_on(&self, port: u32) -> bool {

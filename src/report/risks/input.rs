@@ -295,8 +295,11 @@ impl RiskInput {
         let inventory = &self.inventory;
         let declared = inventory.declared().iter().filter(|declared| is_called(&declared.group));
         // These have findings too, although they are not recognized as databases.
-        let is_other =
-            |id| inventory.is_unrecognized(id) || inventory.engine_without_volume(id).is_some();
+        let is_other = |id| {
+            inventory.is_unrecognized(id)
+                || inventory.is_other_store(id)
+                || inventory.engine_without_volume(id).is_some()
+        };
         let has_others = declared.clone().next().is_some()
             || inventory.groups().any(|(id, group)| is_other(id) && is_called(group));
         let named = select(inventory, namespace, short_name)
