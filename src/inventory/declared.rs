@@ -286,7 +286,13 @@ fn subcharts<'r>(release: &'r Release<'_>) -> Vec<(&'r str, &'r str)> {
     });
     // A section with a host connects to a database elsewhere.
     let enabled = release.values.as_object().into_iter().flatten().filter(|(_, own)| {
-        own["enabled"] == true && own["host"].as_str().is_none_or(str::is_empty)
+        // Whoever configures the volume of a subchart has it installed, by default.
+        let has_volume = [*own, &own["primary"], &own["master"]]
+            .iter()
+            .any(|section| section["persistence"].is_object());
+        own["enabled"].as_bool().unwrap_or(has_volume)
+            && own["type"] != "external"
+            && own["host"].as_str().is_none_or(str::is_empty)
     });
     let keys: BTreeSet<&str> = bundled.chain(enabled.map(|(key, _)| key.as_str())).collect();
     keys.into_iter().filter_map(|key| Some((key, bundled_engine(release.chart, key)?))).collect()

@@ -99,6 +99,7 @@ pub use live::{LiveChaos, find_live, may_inject};
 pub use namespace::Namespace;
 pub use node::Node;
 pub use object_version::ObjectVersion;
+pub(crate) use planned_backups::BackupLink;
 pub use pod::{Owner, Pod, PodFacts, is_dropped_annotation};
 pub use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};

@@ -1,6 +1,7 @@
 //! The backups that manifests schedule with tools other than a database's operator.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 
@@ -10,14 +11,25 @@ use super::kinds::{CRON_JOB, VOLSYNC_SOURCE};
 use super::lenient::text;
 use super::world::{World, namespace};
 use super::{Group, Inventory, Origin};
+use crate::object::Object;
 
 /// An object that takes backups.
 #[derive(Debug, Clone)]
 pub(crate) struct PlannedBackup {
     /// Its kind and name.
     pub(crate) name: String,
-    /// Whether it names the database or its claim, and does not only cover its namespace.
-    pub(crate) is_specific: bool,
+    pub(crate) link: BackupLink,
+}
+
+/// What connects a planned backup with a database.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum BackupLink {
+    /// It names the database or its claim.
+    Target,
+    /// It is a backup tool's schedule for the namespace.
+    Namespace,
+    /// It runs in the namespace, and only its own name suggests a backup.
+    Name,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -38,24 +50,19 @@ impl PlannedBackups {
             let claim = text(source.value(), "/spec/sourcePVC");
             all.add_specific(namespace(source), claim, source.reference().to_string());
         }
-        for cron_job in world.all(CRON_JOB) {
-            let listed = cron_job.annotation(BACKS_UP).unwrap_or_default().split([',', ' ']);
+        let store = world.store;
+        let is_active = |job: &&Object| job.value()["spec"]["suspend"] != true;
+        let workflows = store.all("argoproj.io", "CronWorkflow").map(Arc::as_ref);
+        let workflows: Vec<&Object> = workflows.filter(is_active).collect();
+        for job in world.all(CRON_JOB).filter(is_active).chain(workflows.iter().copied()) {
+            let listed = job.annotation(BACKS_UP).unwrap_or_default().split([',', ' ']);
             for (namespace, name) in listed.filter_map(|name| name.split_once('/')) {
-                all.add_specific(namespace, name, cron_job.reference().to_string());
+                all.add_specific(namespace, name, job.reference().to_string());
             }
         }
-        let store = world.store;
         for schedule in store.all("k8up.io", "Schedule") {
             let filters = json!({"includedNamespaces": [namespace(schedule)]});
             all.add_general(&filters, format!("the K8up {}", schedule.reference()));
-        }
-        // What a workflow does is in its scripts, so its name is the only hint.
-        for workflow in store.all("argoproj.io", "CronWorkflow") {
-            let is_suspended = workflow.value()["spec"]["suspend"] == true;
-            if workflow.reference().name.contains("backup") && !is_suspended {
-                let filters = json!({"includedNamespaces": [namespace(workflow)]});
-                all.add_general(&filters, format!("the {}", workflow.reference()));
-            }
         }
         for schedule in store.all("velero.io", "Schedule") {
             all.add_general(
@@ -72,16 +79,26 @@ impl PlannedBackups {
         for job in jobs.filter(|job| text(job.value(), "/spec/task").starts_with("backup")) {
             all.add_general(&Value::Null, format!("the Longhorn {}", job.reference()));
         }
+        // What a workflow does is in its scripts, so its name is the only hint.
+        for workflow in workflows {
+            let reference = workflow.reference();
+            if reference.name.contains("backup") && workflow.annotation(BACKS_UP).is_none() {
+                let filters = json!({"spec": {"includedNamespaces": [namespace(workflow)]}});
+                let name = format!("the {reference}");
+                all.general.push((filters, PlannedBackup { name, link: BackupLink::Name }));
+            }
+        }
         all
     }
 
     fn add_specific(&mut self, namespace: &str, target: &str, name: String) {
-        let backup = PlannedBackup { name, is_specific: true };
+        let backup = PlannedBackup { name, link: BackupLink::Target };
         self.specific.entry(namespace.to_owned()).or_default().push((target.to_owned(), backup));
     }
 
     fn add_general(&mut self, filters: &Value, name: String) {
-        self.general.push((json!({"spec": filters}), PlannedBackup { name, is_specific: false }));
+        let backup = PlannedBackup { name, link: BackupLink::Namespace };
+        self.general.push((json!({"spec": filters}), backup));
     }
 }
 
@@ -91,11 +108,13 @@ impl Inventory {
         let planned = &self.resources.planned_backups;
         let is_own = |target: &str| {
             let mut members = group.members.iter().map(|member| self.pod(*member));
-            // The claims of a chart are named after its release.
+            // The claims of a chart are named after its release, and those of a subchart after both.
+            let subchart = group.unit.split('-').next().unwrap_or_default();
             target == group.name.as_str()
                 || members.any(|member| member.mounts(target))
                 || group.members.is_empty()
                     && format!("-{target}-").contains(&format!("-{}-", group.name))
+                    && target.contains(subchart)
         };
         let mut specific = planned.specific.get(group.namespace.as_str()).into_iter().flatten();
         let mut general = planned.general.iter();

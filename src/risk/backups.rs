@@ -10,8 +10,8 @@ use crate::calendar::format_duration;
 use crate::deletion::confirmation::{CONFIRM, Confirmation};
 use crate::deletion::{self, Effect};
 use crate::inventory::{
-    CEPH_MONITORS, Definition, Group, Inventory, LastBackup, LogArchive, Loss, PodId, Unusable,
-    store_endpoint, store_is_volume,
+    BackupLink, CEPH_MONITORS, Definition, Group, Inventory, LastBackup, LogArchive, Loss, PodId,
+    Unusable, store_endpoint, store_is_volume,
 };
 use crate::operators::Settings;
 use crate::policy::spec::limits::BackupRule;
@@ -180,17 +180,22 @@ pub(super) fn is_planned(group: &Group, inventory: &Inventory, findings: &mut Fi
     let Some(planned) = inventory.planned_backup(group) else {
         return false;
     };
-    if !planned.is_specific {
-        findings
-            .add(
-                Reason::BackupUnknown,
-                format!(
-                    "{} may back it up, but manifests do not show whether that holds its data",
-                    planned.name
-                ),
-            )
-            .fix("verify that with `firebreak backups` in the cluster");
-        findings.lower(Reason::BackupUnknown, Severity::Low);
+    let evidence = format!(
+        "{} may back it up, but manifests do not show whether that holds its data",
+        planned.name
+    );
+    match planned.link {
+        BackupLink::Target => {}
+        BackupLink::Namespace => {
+            findings
+                .add(Reason::BackupUnknown, evidence)
+                .fix("verify that with `firebreak backups` in the cluster");
+            findings.lower(Reason::BackupUnknown, Severity::Low);
+        }
+        BackupLink::Name => findings.add(Reason::BackupUnknown, evidence).fix(format!(
+            "if it does, give it the annotation `firebreak.dev/backs-up: {}/{}`; otherwise set up backups",
+            group.namespace, group.name
+        )),
     }
     true
 }

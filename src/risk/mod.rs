@@ -114,8 +114,9 @@ pub(crate) fn assess(
             );
             volumes::report_ephemeral(engine, evidence, &mut findings);
         } else if inventory.is_unrecognized(id) || inventory.is_other_store(id) {
+            let source = if inventory.is_from_manifests() { " --world PATH" } else { "" };
             findings.add(Reason::WorkloadUnrecognized, "it has volumes, and is not recognized as a database").fix(format!(
-                "if it is a database, run `firebreak init profile {}/{}`; only if it is not, annotate it with `firebreak.dev/database: none`",
+                "if it is a database, run `firebreak init profile {}/{}{source}`; only if it is not, annotate it with `firebreak.dev/database: none`",
                 group.namespace, group.name
             ));
         } else {

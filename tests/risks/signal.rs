@@ -1,6 +1,6 @@
 //! The default output, the severities, and the ways to accept a risk.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{NOW, World, items};
 use crate::support::command::TempDir;
@@ -89,23 +89,46 @@ fn chart_with_a_store_and_no_schedule_fails_the_gate() {
 }
 
 #[test]
-fn cron_workflow_named_for_backups_may_back_up_its_namespace() {
+fn only_an_active_job_that_names_a_database_counts_as_its_backup() {
     let database = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: pg, namespace: db}, spec: {instances: 3}}";
-    for (metadata, suspend, code) in [
-        ("name: backup-pg, namespace: db", false, 0),
-        ("name: backup-pg, namespace: db", true, 1),
-        ("name: backup-pg, namespace: other", false, 1),
-        ("name: report, namespace: db", false, 1),
+    let workflow = "apiVersion: argoproj.io/v1alpha1, kind: CronWorkflow";
+    let cron_job = "apiVersion: batch/v1, kind: CronJob";
+    let annotated = "name: dump, namespace: db, annotations: {firebreak.dev/backs-up: db/pg}";
+    for (kind, metadata, suspend, expected) in [
+        (cron_job, annotated, false, None),
+        (cron_job, annotated, true, Some("Critical NoBackup")),
+        (workflow, annotated, false, None),
+        (workflow, annotated, true, Some("Critical NoBackup")),
+        (workflow, "name: backup, namespace: db", false, Some("Unknown BackupUnknown")),
+        (workflow, "name: backup, namespace: other", false, Some("Critical NoBackup")),
+        (workflow, "name: report, namespace: db", false, Some("Critical NoBackup")),
     ] {
-        let workflow = format!(
-            "{{apiVersion: argoproj.io/v1alpha1, kind: CronWorkflow, metadata: {{{metadata}}}, \
-             spec: {{schedules: ['0 4 * * *'], suspend: {suspend}, workflowSpec: {{workflowTemplateRef: {{name: dump}}}}}}}}"
-        );
-        let repository = TempDir::with(&[("db.yaml", database), ("cron.yaml", &workflow)]);
-        let expected = if code == 0 { "may back it up" } else { "NoBackup" };
-        let output = repository.run(&["risks", ".", "--all", "--fail-on=critical"]);
-        assert_output(&output, code, &[expected]);
+        let job = format!("{{{kind}, metadata: {{{metadata}}}, spec: {{suspend: {suspend}}}}}");
+        let repository = TempDir::with(&[("db.yaml", database), ("job.yaml", &job)]);
+        let report = repository.run(&["risks", ".", "-ojson"]).json();
+        let found = backup_findings(&report).map(|finding| {
+            let severity = finding["severity"].as_str().unwrap();
+            format!("{severity} {}", finding["reason"].as_str().unwrap())
+        });
+        assert_eq!(Vec::from_iter(found), Vec::from_iter(expected), "{job}");
     }
+}
+
+#[test]
+fn backup_of_one_subchart_does_not_cover_another() {
+    let release = "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: app, namespace: shop}, \
+        spec: {chart: {spec: {chart: app}}, values: {postgresql: {enabled: true}, mongodb: {enabled: true}}}}";
+    let job = "{apiVersion: batch/v1, kind: CronJob, \
+        metadata: {name: dump, namespace: shop, annotations: {firebreak.dev/backs-up: shop/app-postgresql}}}";
+    let repository = TempDir::with(&[("app.yaml", release), ("job.yaml", job)]);
+    let report = repository.run(&["risks", ".", "-ojson"]).json();
+    let units: Vec<&Value> = backup_findings(&report).map(|finding| &finding["unit"]).collect();
+    assert_eq!(units, ["mongodb"]);
+}
+
+fn backup_findings(report: &Value) -> impl Iterator<Item = &Value> {
+    let findings = items(&report["findings"]).iter();
+    findings.filter(|finding| finding["reason"].as_str().unwrap().contains("Backup"))
 }
 
 #[test]
@@ -163,6 +186,9 @@ fn every_way_to_declare_a_database_is_found_and_an_operator_is_not() {
         ("db.yaml", flux("keycloak", "values: {}"), Some("postgresql")),
         ("db.yaml", flux("keycloak", "values: {postgresql: {enabled: false}}"), None),
         ("db.yaml", flux("shop", "values: {mysql: {enabled: true}}"), Some("mysql")),
+        ("db.yaml", flux("shop", "values: {mysql: {persistence: {size: 5Gi}}}"), Some("mysql")),
+        ("db.yaml", flux("shop", "values: {mysql: {enabled: false, persistence: {}}}"), None),
+        ("db.yaml", flux("shop", "values: {mysql: {database: shop}}"), None),
         (
             "db.yaml",
             flux("app-template", "values: {main: {image: {repository: getmeili/meilisearch}}}"),
