@@ -110,7 +110,7 @@ fn only_an_active_job_that_names_a_database_counts_as_its_backup() {
             let severity = finding["severity"].as_str().unwrap();
             format!("{severity} {}", finding["reason"].as_str().unwrap())
         });
-        assert_eq!(Vec::from_iter(found), Vec::from_iter(expected), "{job}");
+        assert_eq!(found.collect::<Vec<_>>(), Vec::from_iter(expected), "{job}");
     }
 }
 
