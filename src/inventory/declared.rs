@@ -286,7 +286,7 @@ fn subcharts<'r>(release: &'r Release<'_>) -> Vec<(&'r str, &'r str)> {
     });
     // A section with a host connects to a database elsewhere.
     let enabled = release.values.as_object().into_iter().flatten().filter(|(_, own)| {
-        // Whoever configures the volume of a subchart has it installed, by default.
+        // Values for the volume of a subchart suggest that the chart installs it by default.
         let has_volume = [*own, &own["primary"], &own["master"]]
             .iter()
             .any(|section| section["persistence"].is_object());
