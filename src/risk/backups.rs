@@ -192,10 +192,15 @@ pub(super) fn is_planned(group: &Group, inventory: &Inventory, findings: &mut Fi
                 .fix("verify that with `firebreak backups` in the cluster");
             findings.lower(Reason::BackupUnknown, Severity::Low);
         }
-        BackupLink::Name => findings.add(Reason::BackupUnknown, evidence).fix(format!(
-            "if it does, give it the annotation `firebreak.dev/backs-up: {}/{}`; otherwise set up backups",
-            group.namespace, group.name
-        )),
+        BackupLink::Name => {
+            // The name of a release alone would also cover its other databases.
+            let is_subchart = group.members.is_empty() && !group.unit.is_empty();
+            let suffix = if is_subchart { format!("-{}", group.unit) } else { String::new() };
+            findings.add(Reason::BackupUnknown, evidence).fix(format!(
+                "if it does, give it the annotation `firebreak.dev/backs-up: {}/{}{suffix}`; otherwise set up backups",
+                group.namespace, group.name
+            ));
+        }
     }
     true
 }

@@ -124,6 +124,11 @@ fn backup_of_one_subchart_does_not_cover_another() {
     let report = repository.run(&["risks", ".", "-ojson"]).json();
     let units: Vec<&Value> = backup_findings(&report).map(|finding| &finding["unit"]).collect();
     assert_eq!(units, ["mongodb"]);
+
+    let workflow = "{apiVersion: argoproj.io/v1alpha1, kind: CronWorkflow, metadata: {name: backup, namespace: shop}}";
+    let repository = TempDir::with(&[("app.yaml", release), ("job.yaml", workflow)]);
+    let report = repository.run(&["risks", ".", "-ojson"]).json().to_string();
+    assert!(report.contains("backs-up: shop/app-postgresql`"), "{report}");
 }
 
 fn backup_findings(report: &Value) -> impl Iterator<Item = &Value> {
