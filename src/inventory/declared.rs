@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-use super::database::{by_image, by_name, engines};
+use super::database::{basename, by_image, by_name, engines};
 use super::helm::{Release, releases};
 use super::workload::ANNOTATION_PREFIX;
 use super::world::{World, namespace};
@@ -220,7 +220,7 @@ fn other_store(name: &str) -> Option<&'static str> {
 
 /// Returns the store that an image runs, if firebreak knows nothing else about it.
 pub(super) fn other_store_of_image(image: &str) -> Option<&'static str> {
-    other_store(image.rsplit('/').next()?.split([':', '@']).next()?)
+    other_store(basename(image))
 }
 
 /// Returns the engine that a chart of this name installs. Its values are `None` if some are unknown.

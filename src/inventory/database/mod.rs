@@ -89,7 +89,7 @@ pub(super) use container_summary::ContainerSummary;
 pub(super) use cron_job::BACKS_UP;
 pub(super) use dumps::note_dumped_hosts;
 pub use engine::engines;
-pub(super) use engine::{SENTINEL, by_image, by_name, engine_assumptions};
+pub(super) use engine::{SENTINEL, basename, by_image, by_name, engine_assumptions};
 pub(crate) use engine::{chart_engine, default_ports};
 use evidence::Evidence;
 pub(crate) use explain::Sources;
