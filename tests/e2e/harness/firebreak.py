@@ -18,7 +18,7 @@ RUNS_BY_HAND = E2E / "manifests/runs-by-hand.yaml"
 class Firebreak:
     def __init__(self, node: Node) -> None:
         """Imports the image of this tree's binary, without installing it."""
-        self._node = node
+        self.node = node
         self._installed = False
         self._import(programs.current(), "firebreak")
         (node.state / "bin/firebreak").symlink_to(programs.current())
@@ -43,7 +43,7 @@ class Firebreak:
             self._helm(*install, f"--values={E2E}/manifests/values.yaml")
         else:
             self._helm(*install)
-            self._node.kubectl("apply", f"--filename={RUNS_BY_HAND}")
+            self.node.kubectl("apply", f"--filename={RUNS_BY_HAND}")
         self._protect()
 
     def upgrade(self) -> None:
@@ -63,25 +63,25 @@ class Firebreak:
     def uninstall(self) -> None:
         self._installed = False
         self._helm("uninstall", "firebreak", "--ignore-not-found")
-        self._node.kubectl("delete", "--ignore-not-found", f"--filename={RUNS_BY_HAND}")
-        self._node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")
+        self.node.kubectl("delete", "--ignore-not-found", f"--filename={RUNS_BY_HAND}")
+        self.node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")
 
     def images(self) -> list[str]:
         """Returns the repository of each pod's image."""
-        pods = self._node.get("pods", "--namespace=firebreak")["items"]
+        pods = self.node.get("pods", "--namespace=firebreak")["items"]
         return [pod["spec"]["containers"][0]["image"].split(":")[0] for pod in pods]
 
     def denies_chaos(self) -> bool:
         """Returns whether the webhook answers, by a dry run of a partition of all PostgreSQL members."""
         dry_run = ["kubectl", "create", "--dry-run=server", f"--filename={E2E}/manifests/forbidden.yaml"]
-        return "MaxShareExceeded" in attempt(*self._node.enter, *dry_run).stderr
+        return "MaxShareExceeded" in attempt(*self.node.enter, *dry_run).stderr
 
     def kill_denials(self, *pods: str) -> set[str]:
         """Returns the reasons for which a dry run of a Job that deletes pods is denied; none if it is admitted."""
         job = yaml.safe_load((E2E / "manifests/kill.yaml").read_text())
         job["spec"]["template"]["spec"]["containers"][0]["command"] += pods
         dry_run = ["kubectl", "create", "--dry-run=server", "--filename=-"]
-        result = attempt(*self._node.enter, *dry_run, stdin=yaml.safe_dump(job))
+        result = attempt(*self.node.enter, *dry_run, stdin=yaml.safe_dump(job))
         reasons = set(re.findall(r"^  (\w+) +polic(?:y|ies) ", result.stderr, re.MULTILINE))
         if result.returncode != 0 and not reasons:
             raise CommandError(f"the dry run failed without a denial:\n{result.stderr}")
@@ -89,32 +89,32 @@ class Firebreak:
 
     def command(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         """Runs this tree's binary as the cluster's administrator."""
-        return attempt(*self._node.enter, "firebreak", *arguments)
+        return attempt(*self.node.enter, "firebreak", *arguments)
 
     def start(self, experiment: str, **restore: object) -> Run:
         """Applies a file of experiments/ and starts a run of it. `restore` overrides fields of a restore drill."""
         sanctioned = yaml.safe_load((E2E / f"experiments/{experiment}.yaml").read_text())
         if restore:
             sanctioned["spec"]["native"]["restore"] |= restore
-        self._node.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(sanctioned))
+        self.node.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(sanctioned))
         manifest = {
             "apiVersion": "firebreak.dev/v1alpha1",
             "kind": "ExperimentRun",
             "metadata": {"generateName": f"{experiment}-", "namespace": "shop"},
             "spec": {"experiment": experiment},
         }
-        created = self._node.kubectl("create", "--filename=-", "--output=name", stdin=yaml.safe_dump(manifest))
-        return Run(self._node, created.strip().split("/")[1])
+        created = self.node.kubectl("create", "--filename=-", "--output=name", stdin=yaml.safe_dump(manifest))
+        return Run(self.node, created.strip().split("/")[1])
 
     def _import(self, binary: Path, repository: str) -> None:
-        archive = self._node.state / f"{repository}.tar"
+        archive = self.node.state / f"{repository}.tar"
         programs.oci_archive(binary, archive)
-        self._node.load(archive, repository)
+        self.node.load(archive, repository)
 
     def _helm(self, *arguments: Argument) -> None:
         helm = programs.go_binaries("helm") / "helm"
-        run(*self._node.enter, helm, *arguments, "--namespace=firebreak", "--wait")
+        run(*self.node.enter, helm, *arguments, "--namespace=firebreak", "--wait")
 
     def _protect(self) -> None:
         apply = ["apply", f"--filename={E2E}/manifests/policy.yaml"]
-        until("the webhook to admit the policy", lambda: self._node.kubectl(*apply))
+        until("the webhook to admit the policy", lambda: self.node.kubectl(*apply))

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 import yaml
 
 from conformance.cluster import Cluster
-from conformance.drills.storage import HERE
+from conformance.drills.storage import HERE, empty_released_volumes
 from harness.node import Object
 from harness.system import REPOSITORY, until
 
@@ -116,4 +116,5 @@ class Drill:
         assert (outcome, cause in status["message"]) == (expected, True), yaml.safe_dump(status)
         listing = ["get", f"{self.namespace.resource},{LEFTOVER_KINDS}", "--output=name"]
         until(f"{self.instance} to be gone", lambda: self.instance not in self.namespace.kubectl(*listing), interval=2)
+        empty_released_volumes(self.namespace.cluster)
         return f"{outcome}: {status['message']}"

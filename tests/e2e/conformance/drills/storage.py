@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import NamedTemporaryFile
+from threading import Lock
 from xml.etree import ElementTree
 
 import yaml
@@ -15,9 +16,12 @@ from harness.system import until
 
 HERE = Path(__file__).parent
 BUCKET = f"/api/v1/namespaces/{S3}/services/s3:http/proxy/backups"
-# Each drill uses one up, because nothing cleans them.
+# Each drill uses one up, because a released volume is not bound again.
 VOLUMES = 160
+STORAGE_CLASS = "local"
 POSTGRES_USER = 26
+# Drills run side by side, and `find` fails on a file that another has just deleted.
+EMPTYING = Lock()
 
 
 def install(node: Node) -> None:
@@ -28,12 +32,25 @@ def install(node: Node) -> None:
     until("the S3 server to be created", lambda: node.kubectl("apply", scope, f"--filename={HERE}/storage.yaml"))
     paths = [f"/shared/volume-{index}" for index in range(VOLUMES)]
     node.run("install", "--directory", f"--owner={POSTGRES_USER}", f"--group={POSTGRES_USER}", *paths)
-    common = {"storageClassName": "local", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}
+    common = {"storageClassName": STORAGE_CLASS, "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}
     head = {"apiVersion": "v1", "kind": "PersistentVolume"}
     volumes = (head | {"metadata": {"name": Path(p).name}, "spec": common | {"hostPath": {"path": p}}} for p in paths)
     node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volumes))
     node.kubectl("wait", scope, "--for=condition=Ready", "pod/s3", "--timeout=3m")
     node.kubectl("replace", f"--raw={BUCKET}", "--validate=false", "--filename=-")
+
+
+def empty_released_volumes(cluster: Cluster) -> None:
+    """Frees the memory of restored copies. The node's volumes are in memory, and sixty copies take about 10 GB."""
+    assert cluster.installation
+    paths = [
+        volume["spec"]["hostPath"]["path"]
+        for volume in cluster.get("persistentvolumes")["items"]
+        if volume["spec"].get("storageClassName") == STORAGE_CLASS and volume["status"]["phase"] == "Released"
+    ]
+    if paths:
+        with EMPTYING:
+            cluster.installation.node.run("find", *paths, "-mindepth", "1", "-delete")
 
 
 def files(cluster: Cluster, prefix: str) -> dict[str, str]:
