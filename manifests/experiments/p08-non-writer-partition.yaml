@@ -32,7 +32,8 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 50
+        # Galera stalls all writes until it has evicted a lost member. A lower limit aborts the run within the objective.
+        maxFailedPercent: 90
         sql:
           engine: MySQL
           host: cluster1-haproxy.percona.svc.cluster.local

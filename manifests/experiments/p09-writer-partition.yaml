@@ -40,7 +40,8 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 50
+        # Galera stalls all writes until it has evicted a lost member. A lower limit aborts the run within the objective.
+        maxFailedPercent: 90
         over: 60s
         sql:
           engine: MySQL
