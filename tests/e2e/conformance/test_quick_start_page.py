@@ -74,13 +74,16 @@ def reader(
     operator, volumes = f"--filename={operator_manifest}", storage(node)
     cluster.installation.uninstall()
     node.kubectl("delete", "namespace", "shop")
+    # Only the operator removes the finalizer of a plugin's Service, which would keep its namespace forever.
+    for plugin in set(operator_manifest.parent.iterdir()) - {operator_manifest}:
+        node.kubectl("delete", f"--filename={plugin}")
     node.kubectl("delete", operator, "--cascade=foreground")
     node.kubectl("create", "--filename=-", stdin=volumes)
     registry.start(node)
     reader = Reader(node, tmp_path)
     yield reader
     node.save_logs()
-    node.kubectl("apply", "--server-side", operator)
+    node.kubectl("apply", "--server-side", f"--filename={operator_manifest.parent}")
     # The guard would deny the deletion of the namespace, but only firebreak removes the finalizer of a run.
     if cluster.get("crd", "experimentruns.firebreak.dev"):
         node.kubectl("delete", "experimentruns", "--all", "--namespace=shop")
