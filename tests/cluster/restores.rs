@@ -140,6 +140,16 @@ impl Drills<'_> {
         }
     }
 
+    /// Without its role, firebreak can still read the instance, but only the garbage collector can delete it.
+    fn loses_its_role(&self) {
+        self.start("lost-role", "Cluster/orders", &json!({}));
+        let instance = text(&self.wait_for_objects("lost-role", 1)[0], "/metadata/name").to_owned();
+        self.kubectl(&["delete", "rolebinding", "restores"]).succeeds();
+        self.patch("experimentrun/lost-role", &json!({"spec": {"abort": true}}), "");
+        let instance = format!("clusters.postgresql.cnpg.io/{instance}");
+        self.kubectl(&["wait", "--for=delete", &instance, "--timeout=120s"]).succeeds();
+    }
+
     /// Only a user who can read the database may write a drill.
     fn authors(&self) {
         let grant = |name: &str, verb: &str, resource: &str| {
@@ -237,8 +247,11 @@ pub(crate) fn drills_respect_crds_rbac_and_quotas_and_leave_nothing(cluster: &Te
     let policies = drills.kubectl(&["get", "networkpolicies"]).json();
     assert_eq!(policies["items"], json!([]));
 
-    // The RoleBinding is deleted with the namespace, here before the run.
     drills.kubectl(&["delete", "quota", "small"]).succeeds();
+    drills.loses_its_role();
+    drills.kubectl(&bind).succeeds();
+
+    // The RoleBinding is deleted with the namespace, here before the run.
     drills.start("deleted", "Cluster/orders", &json!({}));
     drills.wait_for_objects("deleted", 1);
     drills.kubectl(&["delete", "rolebinding", "restores"]).succeeds();

@@ -98,7 +98,10 @@ impl Scheduler {
             }
             (RunPhase::Reverting, _) => match self.remains(scratch, method).await {
                 Err(error) if error.has_code(403) => observed.is_forbidden = true,
-                remains => observed.instance = remains?,
+                remains => {
+                    observed.instance = remains?;
+                    observed.is_forbidden = self.is_cleanup_forbidden(&observed.instance).await;
+                }
             },
             (RunPhase::Closing, _) => observed.recorded = self.is_recorded(loaded).await?,
             _ => {}
@@ -150,6 +153,15 @@ impl Scheduler {
             Direction::BOTH.map(|direction| NamespacePolicies { scratch, all }.own(direction));
         remains.policies = policies.into_iter().flatten().cloned().collect();
         Ok(remains)
+    }
+
+    /// Whether firebreak may not delete what remains. Other roles let it read those objects.
+    async fn is_cleanup_forbidden(&self, remains: &Instance) -> bool {
+        let mut objects = remains.objects.iter().chain(&remains.claims).chain(&remains.policies);
+        match objects.find(|object| !object.is_terminating()) {
+            Some(next) => self.is_deletion_forbidden(next.reference()).await,
+            None => false,
+        }
     }
 
     /// Reads why the restore failed from the logs of its containers.

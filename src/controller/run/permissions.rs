@@ -4,7 +4,7 @@
 use futures::future::join_all;
 use k8s_openapi::api::authorization::v1::{SelfSubjectAccessReview, SelfSubjectAccessReviewSpec};
 use kube::Api;
-use kube::api::PostParams;
+use kube::api::{ApiResource, GroupVersionKind, PostParams};
 
 use super::Scheduler;
 use super::removal::removal_method;
@@ -12,6 +12,7 @@ use crate::fault::Permission;
 use crate::k8s::dynamic::{RBAC_HINT, with_timeout};
 use crate::k8s::resources::{ANY, of_kind};
 use crate::k8s::stored_runs::LoadedRun;
+use crate::object::ObjectRef;
 use crate::run::observed::{Check, Member, TargetingErrorReason};
 use crate::run::spec::native::PodRemoval;
 use crate::run::spec::status::{CheckOutcome, RunPhase};
@@ -49,6 +50,15 @@ impl Scheduler {
             }
         }
         None
+    }
+
+    /// Whether the API server says that firebreak may not delete an object.
+    pub(super) async fn is_deletion_forbidden(&self, object: &ObjectRef) -> bool {
+        let kind = GroupVersionKind::gvk(&object.group, &object.version, &object.kind);
+        let resource = ApiResource::from_gvk(&kind).plural;
+        let namespace = Some(object.namespace.as_str());
+        let permission = Permission::new("delete", &object.group, &resource, namespace);
+        self.is_forbidden(permission.on(&object.name)).await
     }
 
     /// Whether the API server says that a permission is missing. An error is left to the dry runs.

@@ -42,7 +42,9 @@ async fn drill_writes_only_to_its_instance_its_run_and_its_proof() {
         assert_eq!(drill.result(), "Passed Restored", "{database:?}");
         for (method, path) in &drill.cluster.store().writes {
             let own = [SCRATCH, "/scratch-0", "/apis/firebreak.dev/", "/events/"];
-            assert!(own.iter().any(|it| path.contains(it)), "{method} {path}");
+            // An access review is a question, which the API server does not store.
+            let is_review = path.contains("/selfsubjectaccessreviews/");
+            assert!(is_review || own.iter().any(|it| path.contains(it)), "{method} {path}");
         }
     }
 }
