@@ -5,6 +5,7 @@ The witnesses are the operator's own objects, and PostgreSQL. The tests share th
 
 import json
 from collections.abc import Iterator
+from contextlib import contextmanager
 
 import pytest
 import yaml
@@ -18,14 +19,15 @@ from harness.system import E2E, REPOSITORY, run, until
 
 pytestmark = [pytest.mark.tools(CLOUDNATIVE_PG), pytest.mark.unit("advice")]
 
-SCOPE = "--namespace=advice"
+MANIFESTS = E2E / "conformance/advice.yaml"
 CLUSTER = "clusters.postgresql.cnpg.io/orders"
 POSTGRES_USER = 26
 
 
 class Database:
-    def __init__(self, cluster: Cluster, nodes: list[str]) -> None:
+    def __init__(self, cluster: Cluster, nodes: list[str], namespace: str) -> None:
         self.cluster = cluster
+        self.scope = f"--namespace={namespace}"
         self.nodes = nodes
         self.rows = 0
 
@@ -34,23 +36,25 @@ class Database:
         return run(*self.cluster.enter, "sh", "-ec", command, timeout=1000)
 
     def findings(self) -> list[Object]:
-        found: list[Object] = json.loads(self.cluster.firebreak("risks", SCOPE, "--output=json").stdout)["findings"]
+        report = self.cluster.firebreak("risks", self.scope, "--output=json").stdout
+        found: list[Object] = json.loads(report)["findings"]
         return found
 
     def pods(self) -> list[Object]:
-        pods: list[Object] = self.cluster.get("pods", SCOPE, "--selector=cnpg.io/podRole=instance").get("items", [])
+        found = self.cluster.get("pods", self.scope, "--selector=cnpg.io/podRole=instance")
+        pods: list[Object] = found.get("items", [])
         return pods
 
     def primary(self) -> str:
-        return str(self.cluster.get(CLUSTER, SCOPE)["status"].get("currentPrimary"))
+        return str(self.cluster.get(CLUSTER, self.scope)["status"].get("currentPrimary"))
 
     def sql(self, statement: str) -> str:
         psql = ["psql", "--tuples-only", "--no-align", "--set=ON_ERROR_STOP=1", f"--command={statement}"]
-        return self.cluster.kubectl("exec", SCOPE, self.primary(), "--container=postgres", "--", *psql).strip()
+        return self.cluster.kubectl("exec", self.scope, self.primary(), "--container=postgres", "--", *psql).strip()
 
     def is_settled(self) -> bool:
         """Whether all instances run with the present anti-affinity, and replicate."""
-        resource = self.cluster.get(CLUSTER, SCOPE)
+        resource = self.cluster.get(CLUSTER, self.scope)
         spec, status, pods = resource["spec"], resource.get("status", {}), self.pods()
         wanted = spec["affinity"].get("topologyKey", "kubernetes.io/hostname")
         if spec["affinity"].get("podAntiAffinityType") == "required":
@@ -75,25 +79,42 @@ class Database:
 
     def fail_over(self) -> str:
         old = self.primary()
-        self.cluster.kubectl("delete", "pod", old, SCOPE, "--grace-period=1")
+        self.cluster.kubectl("delete", "pod", old, self.scope, "--grace-period=1")
         until("another primary", lambda: self.primary() != old, timeout=180, interval=1)
         self.settle()
         self.write()
         return f"{self.primary()} took over from {old}, with all {self.rows} rows"
 
 
-def volume(node: Node, worker: str) -> Object:
-    path = f"/shared/{worker}"
+def volume(node: Node, storage_class: str, name: str, worker: str | None = None) -> Object:
+    """Returns a volume that is local to `worker`, or else one that every worker can mount."""
+    path = f"/shared/{name}"
     node.run("install", "--directory", f"--owner={POSTGRES_USER}", f"--group={POSTGRES_USER}", path)
-    on_worker = {"key": "kubernetes.io/hostname", "operator": "In", "values": [worker]}
-    spec = {
-        "storageClassName": "workers",
+    spec: Object = {
+        "storageClassName": storage_class,
         "accessModes": ["ReadWriteOnce"],
         "capacity": {"storage": "1Gi"},
         "hostPath": {"path": path},
-        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [on_worker]}]}},
     }
-    return {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": worker}, "spec": spec}
+    if worker:
+        on_worker = {"key": "kubernetes.io/hostname", "operator": "In", "values": [worker]}
+        spec["nodeAffinity"] = {"required": {"nodeSelectorTerms": [{"matchExpressions": [on_worker]}]}}
+    return {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name}, "spec": spec}
+
+
+@contextmanager
+def running(database: Database, manifests: str, volumes: list[Object]) -> Iterator[Database]:
+    kubectl = database.cluster.kubectl
+    kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volumes))
+    until("the operator's webhook", lambda: kubectl("apply", "--filename=-", stdin=manifests))
+    try:
+        database.settle()
+        database.write()
+        yield database
+    finally:
+        kubectl("delete", "--filename=-", "--wait=false", stdin=manifests)
+        kubectl("delete", "pods", "--all", database.scope, "--grace-period=1")
+        kubectl("delete", "--filename=-", "--wait=false", stdin=yaml.safe_dump_all(volumes))
 
 
 @pytest.fixture(scope="module")
@@ -104,26 +125,41 @@ def database(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Datab
     node: Node = request.getfixturevalue("node")
     (node.state / "bin/kubectl-cnpg").symlink_to(tools / CLOUDNATIVE_PG / "kubectl-cnpg")
     with workers.joined(node, ["a", "b", "c"], sorted((tools / CLOUDNATIVE_PG).glob("*.tar"))) as nodes:
-        node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volume(node, worker) for worker in nodes))
-        until("the operator's webhook", lambda: node.kubectl("apply", f"--filename={E2E}/conformance/advice.yaml"))
-        try:
-            database = Database(cluster, nodes)
-            database.settle()
-            database.write()
+        volumes = [volume(node, "workers", worker, worker) for worker in nodes]
+        with running(Database(cluster, nodes, "advice"), MANIFESTS.read_text(), volumes) as database:
             yield database
-        finally:
-            node.kubectl("delete", "namespace", "advice", "--wait=false")
-            node.kubectl("delete", "pods", "--all", SCOPE, "--grace-period=1")
-            node.kubectl("delete", "persistentvolumes", *nodes, "--wait=false")
 
 
-@pytest.mark.parametrize(
-    "reason", ["NodeLossTakesAllMembers", "NoBudget", "ZoneSpreadNotEnforced", "BudgetBlocksDrains"]
-)
-def test_fix_ends_its_finding_and_a_failover_still_works(reason: str, database: Database, results: Results) -> None:
-    if reason == "BudgetBlocksDrains":
-        second = ["poddisruptionbudget", "second", "--selector=cnpg.io/cluster=orders", "--min-available=3"]
-        database.cluster.kubectl("create", *second, SCOPE)
+@pytest.fixture
+def movable(database: Database, node: Node) -> Iterator[Database]:
+    """A second database, whose members are on different workers, but whose volumes do not keep them there."""
+    name = "movable"
+    namespace, storage_class, resource = yaml.safe_load_all(MANIFESTS.read_text())
+    namespace["metadata"]["name"] = storage_class["metadata"]["name"] = resource["metadata"]["namespace"] = name
+    resource["spec"] |= {"instances": 3, "enablePDB": True}
+    resource["spec"]["storage"]["storageClass"] = name
+    resource["spec"]["affinity"]["podAntiAffinityType"] = "required"
+    manifests = yaml.safe_dump_all([namespace, storage_class, resource])
+    volumes = [volume(node, name, f"{name}-{index}") for index in range(3)]
+    with running(Database(database.cluster, database.nodes, name), manifests, volumes) as movable:
+        yield movable
+
+
+@pytest.fixture
+def without_plugins(database: Database) -> Iterator[None]:
+    """Removes the Services by which the operator and firebreak find plugins, for one test."""
+    cluster = database.cluster
+    selection = ["services", "--all-namespaces", "--selector=cnpg.io/pluginName"]
+    services = cluster.get(*selection).get("items", [])
+    cluster.kubectl("delete", *selection)
+    yield
+    for service in services:
+        service["metadata"] = {key: service["metadata"][key] for key in ("name", "namespace", "labels", "annotations")}
+        cluster.kubectl("create", "--filename=-", stdin=json.dumps(service))
+
+
+def follow_fix(reason: str, database: Database, results: Results) -> None:
+    """Runs the commands of a finding. They must end it, add none that is as severe, and leave failovers working."""
     before = {finding["reason"]: finding for finding in database.findings()}
     assert before[reason]["changes"], before[reason]
     pods = {pod["metadata"]["uid"] for pod in database.pods()}
@@ -141,12 +177,27 @@ def test_fix_ends_its_finding_and_a_failover_still_works(reason: str, database: 
     results.add(f"Fix for {reason}", before[reason]["fix"], database.fail_over())
 
 
+@pytest.mark.parametrize("reason", ["NodeLossTakesAllMembers", "NoBudget", "BudgetBlocksDrains"])
+def test_fix_ends_its_finding_and_a_failover_still_works(reason: str, database: Database, results: Results) -> None:
+    if reason == "BudgetBlocksDrains":
+        second = ["poddisruptionbudget", "second", "--selector=cnpg.io/cluster=orders", "--min-available=3"]
+        database.cluster.kubectl("create", *second, database.scope)
+    follow_fix(reason, database, results)
+
+
+def test_zone_rule_is_advised_only_for_members_that_can_move(
+    database: Database, movable: Database, results: Results
+) -> None:
+    reason = "ZoneSpreadNotEnforced"
+    assert all(finding["reason"] != reason for finding in database.findings())
+    follow_fix(reason, movable, results)
+
+
+@pytest.mark.usefixtures("without_plugins")
 def test_missing_plugin_gets_a_warning(database: Database, results: Results) -> None:
-    if database.cluster.get("services", "--all-namespaces", "--selector=cnpg.io/pluginName").get("items"):
-        pytest.skip("the plugin is installed")
     plugins = json.dumps({"spec": {"plugins": [{"name": "barman-cloud.cloudnative-pg.io", "isWALArchiver": True}]}})
-    output = database.follow(f"kubectl patch {CLUSTER} {SCOPE} --dry-run=server --type=merge -p '{plugins}' 2>&1")
-    assert "install the plugin first" in output
+    patch = f"kubectl patch {CLUSTER} {database.scope} --dry-run=server --type=merge -p '{plugins}' 2>&1"
+    until("the warning", lambda: "install the plugin first" in database.follow(patch))
     results.add("Entry for a missing plugin", "a warning", "the operator's webhook admitted it")
 
 
