@@ -27,7 +27,8 @@ pub struct CaBundleInjector {
     names: Vec<String>,
     service: String,
     namespace: String,
-    backoffs: BTreeMap<(ConfigurationKind, String), WriteBackoff>,
+    /// The UID of each configuration that was written, with its backoff.
+    backoffs: BTreeMap<(ConfigurationKind, String), (Option<String>, WriteBackoff)>,
 }
 
 /// Kind of a webhook configuration.
@@ -42,6 +43,7 @@ enum ConfigurationKind {
 pub struct WebhookBundle {
     kind: ConfigurationKind,
     configuration: String,
+    configuration_uid: Option<String>,
     index: usize,
     name: String,
     bundle: Option<Vec<u8>>,
@@ -83,16 +85,16 @@ impl CaBundleInjector {
     pub async fn read(&self) -> kube::Result<Vec<WebhookBundle>> {
         let mut entries = Vec::new();
         for name in &self.names {
-            let configuration = self.validating.get_opt(name).await?;
-            let webhooks =
-                configuration.and_then(|configuration| configuration.webhooks).unwrap_or_default();
+            let configuration = self.validating.get_opt(name).await?.unwrap_or_default();
+            let uid = configuration.metadata.uid.as_deref();
+            let webhooks = configuration.webhooks.unwrap_or_default();
             let client_configs = webhooks.into_iter().map(|it| (it.name, it.client_config));
-            entries.extend(self.entries(ConfigurationKind::Validating, name, client_configs));
-            let configuration = self.get_mutating(name).await?;
-            let webhooks =
-                configuration.and_then(|configuration| configuration.webhooks).unwrap_or_default();
+            entries.extend(self.entries(ConfigurationKind::Validating, name, uid, client_configs));
+            let configuration = self.get_mutating(name).await?.unwrap_or_default();
+            let uid = configuration.metadata.uid.as_deref();
+            let webhooks = configuration.webhooks.unwrap_or_default();
             let client_configs = webhooks.into_iter().map(|it| (it.name, it.client_config));
-            entries.extend(self.entries(ConfigurationKind::Mutating, name, client_configs));
+            entries.extend(self.entries(ConfigurationKind::Mutating, name, uid, client_configs));
         }
         Ok(entries)
     }
@@ -117,6 +119,7 @@ impl CaBundleInjector {
         &self,
         kind: ConfigurationKind,
         configuration: &str,
+        uid: Option<&str>,
         client_configs: impl Iterator<Item = (String, WebhookClientConfig)>,
     ) -> Vec<WebhookBundle> {
         let calls_service = |client_config: &WebhookClientConfig| {
@@ -129,6 +132,7 @@ impl CaBundleInjector {
         ours.map(|(index, (name, client_config))| WebhookBundle {
             kind,
             configuration: configuration.to_owned(),
+            configuration_uid: uid.map(str::to_owned),
             index,
             name,
             bundle: client_config.ca_bundle.map(|bundle| bundle.0),
@@ -150,7 +154,8 @@ impl CaBundleInjector {
                 |entry: &&WebhookBundle| (entry.kind, &entry.configuration) == (key.0, &key.1);
             let lacking = entries.iter().filter(in_configuration);
             let lacking: Vec<&WebhookBundle> = lacking.filter(|entry| entry.lacks(cas)).collect();
-            if lacking.is_empty() || !self.may_write(&key, now) {
+            let Some(first) = lacking.first() else { continue };
+            if !self.may_write(&key, first.configuration_uid.clone(), now) {
                 continue;
             }
             let patch: Vec<Value> =
@@ -189,8 +194,18 @@ impl CaBundleInjector {
     }
 
     /// Whether the backoff allows a write now. If so, records the write.
-    fn may_write(&mut self, key: &(ConfigurationKind, String), now: Timestamp) -> bool {
-        let Some(backoff) = WriteBackoff::advance(self.backoffs.get(key).copied(), now) else {
+    ///
+    /// A configuration that was deleted and created again was not overwritten. It starts without a
+    /// delay, because its webhooks do not work until they have the CA.
+    fn may_write(
+        &mut self,
+        key: &(ConfigurationKind, String),
+        uid: Option<String>,
+        now: Timestamp,
+    ) -> bool {
+        let of_this_object = self.backoffs.get(key).filter(|(written, _)| *written == uid);
+        let previous = of_this_object.map(|(_, backoff)| *backoff);
+        let Some(backoff) = WriteBackoff::advance(previous, now) else {
             return false;
         };
         if backoff.writes > MAX_WRITES_BEFORE_WARNING {
@@ -200,7 +215,7 @@ impl CaBundleInjector {
                 "caBundle of webhook configuration keeps being overwritten without firebreak's CA"
             );
         }
-        self.backoffs.insert(key.clone(), backoff);
+        self.backoffs.insert(key.clone(), (uid, backoff));
         true
     }
 }

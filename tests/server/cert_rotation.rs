@@ -290,6 +290,23 @@ async fn injection_backs_off_when_reverted_and_preserves_other_cas() {
     assert!(ca_bundle(&api, 0).len() > other_ca.len());
 }
 
+/// Helm deletes and creates a configuration each time its guard is turned off and on.
+#[tokio::test(start_paused = true)]
+async fn recreated_configuration_gets_the_ca_without_a_backoff() {
+    let api = FakeApi::default();
+    let interval = Duration::from_secs(10);
+    let now = start_leader(&api, interval);
+    sleep(MINUTE).await;
+    let leaf = secret_entry(&api, "tls.crt").unwrap();
+    for round in 0..10 {
+        let mut recreated = configuration("\n");
+        recreated["metadata"]["uid"] = json!(format!("uid-{round}"));
+        api.put(WEBHOOK_CONFIG, Some(recreated));
+        sleep(2 * interval).await;
+        assert_eq!(verify(&ca_bundle(&api, 0), &leaf, now()), Ok(()), "round {round}");
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn deleted_or_corrupted_secret_is_restored() {
     let api = FakeApi::default();
