@@ -90,8 +90,9 @@ class Node:
         self.path(copy).unlink()
 
     def save_logs(self) -> None:
-        """Copies the logs of the pods, and the cluster's objects, next to the logs of the node."""
-        attempt("cp", "--recursive", self.path("/var/log/pods"), self.state / "logs")
+        """Copies the logs of the pods and of PostgreSQL, and the cluster's objects, next to the logs of the node."""
+        for directory in ("/var/log/pods", "/shared/postgres-logs"):
+            attempt("cp", "--recursive", self.path(directory), self.state / "logs")
         for kinds in ("pods", "events", "experimentruns"):
             listed = attempt(*self.enter, "kubectl", "get", kinds, "--all-namespaces", "--output=yaml", timeout=60)
             (self.state / f"logs/{kinds}.yaml").write_text(listed.stdout)

@@ -59,7 +59,9 @@ def released() -> Path:
         target = directory.parent / "released-target"
         options = ["--locked", f"--manifest-path={source}/Cargo.toml", f"--target-dir={target}"]
         run("cargo", "clean", "--package=firebreak", *options)
-        run("env", "CARGO_INCREMENTAL=0", "cargo", "build", *options, timeout=BUILD_TIMEOUT)
+        # The dev profile of 0.1.0 optimizes, and has debug information.
+        profile = ["CARGO_INCREMENTAL=0", "CARGO_PROFILE_DEV_OPT_LEVEL=0", "CARGO_PROFILE_DEV_DEBUG=false"]
+        run("env", *profile, "cargo", "build", *options, timeout=BUILD_TIMEOUT)
         run("strip", "-o", directory / "firebreak", target / "debug/firebreak")
 
     return cached(source.name.replace("source", "binary"), build) / "firebreak"
