@@ -25,7 +25,10 @@ EMPTYING = Lock()
 
 
 def install(node: Node) -> None:
+    """Starts the S3 server and creates the volumes, unless an earlier test has."""
     scope = f"--namespace={S3}"
+    if node.kubectl("get", "pod/s3", scope, "--ignore-not-found"):
+        return
     # pgBackRest needs TLS, and is told to accept any certificate.
     certificate = [f"--cert={node.state}/apiserver.crt", f"--key={node.state}/apiserver.key"]
     node.kubectl("create", "secret", "tls", "s3", scope, *certificate)

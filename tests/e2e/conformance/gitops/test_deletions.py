@@ -100,8 +100,7 @@ def assert_never_denied(cluster: Cluster, namespace: str, operator: str) -> None
 def require_storage(cluster: Cluster, node: Node) -> None:
     if not cluster.get("namespace", S3):
         pytest.skip(f"not installed: {S3}")
-    if not cluster.get("pod/s3", f"--namespace={S3}"):
-        storage.install(node)
+    storage.install(node)
 
 
 def confirmed(manifest: Object) -> Object:
