@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::agreement::example_guard;
 use crate::harness::audit::ACCOUNT;
 use crate::harness::balancer::Mode;
+use crate::harness::nodes::IGNORED_BY_KWOK;
 use crate::harness::webhook::{InProcessGuard, WebhookRegistration, with_max_timeouts};
 use crate::harness::{TestCluster, until};
 use crate::support::guarded::GUARDED_NAMESPACE;
@@ -78,17 +79,16 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
     cluster.ensure_nodes();
     cluster.create_stateful_set(OTHER_NAMESPACE, TERMINATING_SET, 1);
     let namespace_flag = format!("--namespace={OTHER_NAMESPACE}");
-    let patch = |finalizers: Value| {
-        let patch = json!({"metadata": {"finalizers": finalizers}}).to_string();
+    let patch = |metadata: Value| {
+        let patch = json!({"metadata": metadata}).to_string();
         let args = ["patch", "pod", TERMINATING_POD, &namespace_flag, "--type=merge", "-p", &patch];
-        cluster.kubectl(&args).run();
+        cluster.kubectl(&args).succeeds();
     };
     let (_guard, registered) = start_deletion_guard(cluster);
     let output = delete(cluster, USER, OTHER_NAMESPACE, TERMINATING_POD);
     assert!(output.contains("PrimaryAtRisk"), "{output}");
-    // Stop KWOK so that nothing removes the finalizer.
-    cluster.control_plane().kill("kwok");
-    patch(json!(["firebreak.dev/test"]));
+    // KWOK would remove the finalizer.
+    patch(json!({"finalizers": ["firebreak.dev/test"], "annotations": {IGNORED_BY_KWOK: "true"}}));
     let delete_args = ["delete", "pod", TERMINATING_POD, &namespace_flag, "--wait=false"];
     cluster.grant_cluster_admin(TRUSTED_USERS[3]);
     cluster.kubectl(&delete_args).impersonate(TRUSTED_USERS[3]).succeeds();
@@ -113,8 +113,7 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
         expect(account, evict(cluster, account, NAMESPACE, PRIMARY), &["Some(0)"]);
     }
     drop(registered);
-    cluster.control_plane().launch("kwok");
-    patch(Value::Null);
+    patch(json!({"finalizers": null}));
     cluster.kubectl(&["delete", "statefulset", TERMINATING_SET, &namespace_flag]).succeeds();
     cluster.delete_namespace(NAMESPACE);
     assert!(failures.is_empty(), "{}:\n{}", failures.len(), failures.join("\n"));

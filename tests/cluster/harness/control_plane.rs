@@ -83,8 +83,10 @@ impl ControlPlane {
         lock(&self.running).insert(name, process);
     }
 
-    /// Kills a component.
+    /// Kills a component other than KWOK. A new KWOK ignores pods until the node Leases of the old
+    /// one expire, and can then miss for good those that were created meanwhile.
     pub(crate) fn kill(&self, name: &str) {
+        assert_ne!(name, "kwok", "annotate the pod with `IGNORED_BY_KWOK` instead");
         drop(lock(&self.running).remove(name));
     }
 

@@ -42,8 +42,12 @@ impl TestCluster {
     /// Waits until exactly `replicas` pods labelled `app=<name>` are ready and not terminating.
     pub(crate) fn wait_pods_ready(&self, namespace: &str, name: &str, replicas: usize) {
         until(&format!("{replicas} pods of {namespace}/{name} are ready"), || {
-            let ready = self.ready_pods(namespace, &format!("app={name}")).len();
-            if ready == replicas { Ok(()) } else { Err(ready) }
+            let pods =
+                self.list(&format!("/api/v1/namespaces/{namespace}/pods?labelSelector=app={name}"));
+            if pods.iter().filter(|pod| is_ready(pod)).count() == replicas {
+                return Ok(());
+            }
+            Err(pods.iter().map(describe_pod).collect::<Vec<_>>().join("; "))
         });
     }
 
@@ -108,6 +112,13 @@ fn node(name: &str, zone: &str) -> Value {
             "topology.kubernetes.io/zone": zone,
         }},
     })
+}
+
+/// Shows whether a pod waits for the scheduler or for its node.
+fn describe_pod(pod: &Value) -> String {
+    let name = &pod["metadata"]["name"];
+    let node = &pod["spec"]["nodeName"];
+    format!("{name} on node {node}: {}", pod["status"]["conditions"])
 }
 
 fn is_ready(pod: &Value) -> bool {
