@@ -321,10 +321,7 @@ impl DynamicClient {
     /// Returns the `Api` for the kind and namespace of `it`. An empty namespace means all
     /// namespaces.
     pub(crate) fn api(&self, it: &ObjectRef) -> Result<Api<DynamicObject>, ApiError> {
-        let rows = of_kind(&it.group, &it.kind);
-        let row = rows.iter().find(|row| row.kind == it.kind);
-        let plural = row
-            .map(|row| row.plural)
+        let plural = plural_of(it)
             .ok_or_else(|| ApiError::Unavailable(format!("unsupported kind {:?}", it.kind)))?;
         let resource = ApiResource {
             group: it.group.clone(),
@@ -339,6 +336,14 @@ impl DynamicClient {
             namespace => Api::namespaced_with(client, namespace, &resource),
         })
     }
+}
+
+/// Returns the name of an object's resource in paths and RBAC rules, if its kind is known.
+pub(crate) fn plural_of(object: &ObjectRef) -> Option<&'static str> {
+    of_kind(&object.group, &object.kind)
+        .iter()
+        .find(|resource| resource.kind == object.kind)
+        .map(|resource| resource.plural)
 }
 
 /// Returns a reference to a kind in a namespace, or in all namespaces if `namespace` is empty.

@@ -4,12 +4,12 @@
 use futures::future::join_all;
 use k8s_openapi::api::authorization::v1::{SelfSubjectAccessReview, SelfSubjectAccessReviewSpec};
 use kube::Api;
-use kube::api::{ApiResource, GroupVersionKind, PostParams};
+use kube::api::PostParams;
 
 use super::Scheduler;
 use super::removal::removal_method;
 use crate::fault::Permission;
-use crate::k8s::dynamic::{RBAC_HINT, with_timeout};
+use crate::k8s::dynamic::{RBAC_HINT, plural_of, with_timeout};
 use crate::k8s::resources::{ANY, of_kind};
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::ObjectRef;
@@ -54,10 +54,11 @@ impl Scheduler {
 
     /// Whether the API server says that firebreak may not delete an object.
     pub(super) async fn is_deletion_forbidden(&self, object: &ObjectRef) -> bool {
-        let kind = GroupVersionKind::gvk(&object.group, &object.version, &object.kind);
-        let resource = ApiResource::from_gvk(&kind).plural;
+        let Some(resource) = plural_of(object) else {
+            return false;
+        };
         let namespace = Some(object.namespace.as_str());
-        let permission = Permission::new("delete", &object.group, &resource, namespace);
+        let permission = Permission::new("delete", &object.group, resource, namespace);
         self.is_forbidden(permission.on(&object.name)).await
     }
 
