@@ -80,7 +80,7 @@ pub(crate) use budget::PdbSpec;
 pub use cluster::ClusterCache;
 pub(crate) use database::{CommitWait, Replication, SYNCHRONOUS, SoleWriter};
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
-pub(crate) use database::{Sources, chart_engine, default_ports};
+pub(crate) use database::{Sources, basename, chart_engine, default_ports};
 pub(crate) use database::{
     changes_archive, other_archive_writer, parse_major_minor, starts_archiving,
 };

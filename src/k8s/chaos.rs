@@ -18,6 +18,7 @@ use crate::run::tool;
 use crate::supervise::attempt::{Attempt, StopError, StopErrorKind, follows_parent};
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::supervise::hold::memory_reason;
+use crate::supervise::sidecars::{FailedPods, is_stuck_pod, without_advice};
 use crate::supervise::stop::{STOPPED_BY_STOP, StopCause, StopMethod};
 
 /// Maximum number of objects that are stopped concurrently.
@@ -224,6 +225,23 @@ fn stop_error(error: &ApiError) -> StopError {
     StopError { message, kind }
 }
 
+/// Returns the pods in which a `pod-failure` goes on. A namespace whose pods cannot be listed adds to
+/// `errors`.
+pub(crate) async fn stuck_pods(
+    client: &DynamicClient,
+    failed: &FailedPods,
+    errors: &mut Vec<String>,
+) -> Vec<StoppedObject> {
+    let mut stuck = Vec::new();
+    for namespace in failed.namespaces() {
+        match client.list(&kind_ref("", "v1", "Pod", namespace), "", Consistency::Cached).await {
+            Ok(pods) => stuck.extend(pods.iter().filter_map(|pod| failed.entry_for(pod))),
+            Err(error) => errors.push(format!("failed to list Pods in {namespace}: {error}")),
+        }
+    }
+    stuck
+}
+
 /// Returns the objects that an EmergencyStop of this name has stopped and that are still stopped.
 pub(crate) fn stopped_by(chaos: &ExistingChaos<'_>, stop: &str) -> Vec<StoppedObject> {
     let marked = chaos.iter().filter(|it| it.object.annotation(STOPPED_BY_STOP) == Some(stop));
@@ -256,6 +274,8 @@ pub(crate) fn with_earlier(
             }
             Some((found, _)) if found.is_active => continue,
             Some(_) => stopped("ended"),
+            None if is_stuck_pod(&entry) && is_complete => continue,
+            None if is_stuck_pod(&entry) => without_advice(entry),
             None if is_complete => stopped("deleted, so it cannot be resumed"),
             None => entry,
         });

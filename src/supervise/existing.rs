@@ -35,6 +35,11 @@ impl ChaosObject<'_> {
         Some(self.reading.as_ref().ok()?.as_ref()?.tool)
     }
 
+    /// Whether it is in the scope of a stop, active or not.
+    pub(crate) fn is_covered_by(&self, stop: &ActiveStop, inventory: &Inventory) -> bool {
+        is_in_scope(stop, self.object, &self.reading, inventory)
+    }
+
     /// Whether it is a ChaosEngine that has not completed and still has pods. Those of a completed
     /// one are kept for their logs, and a sidecar may keep them running.
     pub(crate) fn has_running_workloads(&self) -> bool {
@@ -184,7 +189,7 @@ impl<'a> ExistingChaos<'a> {
         stop: &ActiveStop,
         inventory: &Inventory,
     ) -> Vec<&ChaosObject<'a>> {
-        self.active_families(|it| is_in_scope(stop, it.object, &it.reading, inventory))
+        self.active_families(|chaos| chaos.is_covered_by(stop, inventory))
     }
 }
 

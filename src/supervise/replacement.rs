@@ -9,6 +9,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::existing::ExistingChaos;
 use super::remains::affected_pods;
+use super::sidecars::is_stuck_pod;
 use crate::inventory::{GroupId, Inventory, PodId, Writer};
 use crate::judge::judge;
 use crate::policy::{PolicySet, ReasonCode};
@@ -18,6 +19,10 @@ use crate::shell::shell_quote;
 
 /// Time that a tool gets to end its faults.
 const TOOL_TIMEOUT: SignedDuration = SignedDuration::from_secs(30);
+
+/// For a pod with a stuck sidecar. A database that waits for its sidecar may not shut down, and would
+/// use up its own grace period, which is half an hour with CloudNativePG.
+const SHORT_GRACE_PERIOD: &str = " --grace-period=30";
 
 /// The faults that a stop is still waiting for.
 pub(crate) struct Overdue<'c, 'a> {
@@ -36,7 +41,10 @@ struct Step {
 
 impl Overdue<'_, '_> {
     /// Returns the namespace and name of the pods in which the fault of an entry is still in effect.
-    fn pods_of(&self, entry: &StoppedObject) -> Vec<(&str, &str)> {
+    fn pods_of<'s>(&'s self, entry: &'s StoppedObject) -> Vec<(&'s str, &'s str)> {
+        if is_stuck_pod(entry) && entry.command.is_none() {
+            return vec![(&entry.namespace, &entry.name)];
+        }
         let chaos = self.existing.get(&entry.reference());
         let chaos = chaos.filter(|_| entry.state == StopState::Stopping && entry.command.is_none());
         chaos.map(affected_pods).unwrap_or_default()
@@ -53,6 +61,11 @@ impl Overdue<'_, '_> {
         let is_due = self.needs_pods(entries);
         let affected: Vec<BTreeSet<PodId>> =
             entries.iter().map(|entry| self.unreplaced_pods(entry, inventory)).collect();
+        let stuck: BTreeSet<PodId> = entries
+            .iter()
+            .filter(|entry| is_stuck_pod(entry))
+            .filter_map(|entry| inventory.find_pod(&entry.namespace, &entry.name))
+            .collect();
         let mut by_group = BTreeMap::<GroupId, BTreeSet<PodId>>::new();
         for pod in affected.iter().flatten() {
             by_group.entry(inventory.pod(*pod).group).or_default().insert(*pod);
@@ -83,9 +96,10 @@ impl Overdue<'_, '_> {
                 entry.message = format!("{}; {sentence}", entry.message);
             }
             let commands = steps.iter().filter_map(|step| step.pod).map(|pod| {
+                let grace = if stuck.contains(&pod) { SHORT_GRACE_PERIOD } else { "" };
                 let pod = inventory.pod(pod);
                 let name = shell_quote(&format!("pod/{}", pod.name));
-                format!("kubectl delete {name} -n {}", shell_quote(&pod.namespace))
+                format!("kubectl delete {name} -n {}{grace}", shell_quote(&pod.namespace))
             });
             entry.command = commands.reduce(|all, next| format!("{all} && {next}"));
         }

@@ -23,6 +23,7 @@ use crate::run::target::stop_covers;
 use crate::supervise::existing::ExistingChaos;
 use crate::supervise::replacement::Overdue;
 use crate::supervise::runs;
+use crate::supervise::sidecars::FailedPods;
 use crate::supervise::stop::StopCause;
 
 /// Maximum number of objects in a status, which must fit into etcd.
@@ -119,19 +120,23 @@ impl Supervisor {
         inventory: &Inventory,
     ) -> EmergencyStopStatus {
         let existing = ExistingChaos::find(listing.objects.iter(), inventory);
-        let targets = existing.covered_by(&ActiveStop::read(stop), inventory);
+        let scope = ActiveStop::read(stop);
+        let targets = existing.covered_by(&scope, inventory);
         let cause = StopCause::of_stop(stop);
         let current = chaos::stop(&self.client, &existing, &targets, &cause).await;
-        let current = current.into_iter().map(|(progress, _)| progress).collect();
+        let mut current: Vec<_> = current.into_iter().map(|(progress, _)| progress).collect();
         for it in &targets {
-            let message = format!("this chaos is in the scope of {}", ActiveStop::read(stop));
+            let message = format!("this chaos is in the scope of {scope}");
             drop(self.events.emit(it.object, "EmergencyStop", stop.uid(), &message));
         }
         let mut earlier = stored_runs::status::<EmergencyStopStatus>(stop).objects;
         earlier.retain(|it| it.kind != RUN_KIND);
         earlier.extend(chaos::stopped_by(&existing, &stop.reference().name));
-        let mut objects =
-            chaos::with_earlier(current, earlier, &existing, listing.errors.is_empty());
+        let failed =
+            FailedPods::find(&existing, |chaos| chaos.is_covered_by(&scope, inventory), &earlier);
+        let mut unlisted = listing.errors.clone();
+        current.extend(chaos::stuck_pods(&self.client, &failed, &mut unlisted).await);
+        let mut objects = chaos::with_earlier(current, earlier, &existing, unlisted.is_empty());
 
         let since = created(stop);
         let now = (self.now)();
@@ -158,9 +163,9 @@ impl Supervisor {
             stopping,
             stopped,
             since: since.map(Rfc3339Time),
-            complete: Some(has_stopped && listing.errors.is_empty()),
+            complete: Some(has_stopped && unlisted.is_empty()),
             objects,
-            unlisted: listing.errors.clone(),
+            unlisted,
         }
     }
 

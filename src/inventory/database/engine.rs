@@ -121,7 +121,7 @@ pub(in crate::inventory) fn by_image(image: &str) -> Option<&'static str> {
 }
 
 /// Returns the name of an image without its registry and tag.
-pub(in crate::inventory) fn basename(image: &str) -> &str {
+pub(crate) fn basename(image: &str) -> &str {
     let image = image.split('@').next().unwrap_or_default();
     let name = image.rsplit('/').next().unwrap_or_default();
     name.split(':').next().unwrap_or_default()

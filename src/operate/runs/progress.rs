@@ -21,6 +21,7 @@ use crate::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::supervise::hold::SyncNotes;
 use crate::supervise::replacement::Overdue;
 use crate::supervise::runs;
+use crate::supervise::sidecars::{FailedPods, is_stuck_pod};
 use crate::supervise::stop::StopCause;
 use crate::terminal::Outcome;
 use crate::terminal::columns::{columns, qualified};
@@ -40,15 +41,14 @@ pub(super) enum Selection {
 }
 
 impl Selection {
-    fn targets<'c, 'a>(&self, existing: &'c ExistingChaos<'a>) -> Vec<&'c ChaosObject<'a>> {
+    fn has_chaos<'a>(&self, chaos: &ChaosObject<'a>, existing: &ExistingChaos<'a>) -> bool {
         match self {
-            Self::All => existing.active_families(|_| true),
-            Self::Scope(stop, inventory) => existing.covered_by(&ActiveStop::read(stop), inventory),
-            Self::Unknown(_) => Vec::new(),
-            Self::Objects(objects) => existing.active_families(|chaos| {
-                let mut lineage = existing.lineage(chaos);
-                lineage.any(|ancestor| objects.contains(ancestor.reference()))
-            }),
+            Self::All => true,
+            Self::Scope(stop, inventory) => chaos.is_covered_by(&ActiveStop::read(stop), inventory),
+            Self::Unknown(_) => false,
+            Self::Objects(objects) => {
+                existing.lineage(chaos).any(|ancestor| objects.contains(ancestor.reference()))
+            }
         }
     }
 
@@ -81,6 +81,13 @@ pub(super) struct Progress {
 }
 
 impl Progress {
+    /// Continues a stop that the server has reported on. Only that report still names the stuck pods of
+    /// an experiment that was deleted.
+    pub(super) fn continuing(server: &EmergencyStopStatus) -> Self {
+        let objects = server.objects.iter().filter(|entry| is_stuck_pod(entry)).cloned().collect();
+        Self { objects, ..Self::default() }
+    }
+
     /// Lists all chaos again, and asks for what is selected and active to be stopped.
     pub(super) async fn advance(
         &mut self,
@@ -91,7 +98,7 @@ impl Progress {
         let (listing, all_runs) = tokio::join!(chaos::list(client), list_all(client, RUN_KIND));
         let inventory = Inventory::from_objects(&listing.objects, Origin::Recorded);
         let existing = ExistingChaos::find(listing.objects.iter(), &inventory);
-        let targets = selection.targets(&existing);
+        let targets = existing.active_families(|chaos| selection.has_chaos(chaos, &existing));
         for target in &targets {
             self.syncs.add(target);
         }
@@ -103,13 +110,16 @@ impl Progress {
             })
             .map(|(progress, _)| progress.reference())
             .collect();
-        let current = current.into_iter().map(|(progress, _)| progress).collect();
+        let mut current: Vec<_> = current.into_iter().map(|(progress, _)| progress).collect();
         let (earlier_runs, mut earlier): (Vec<_>, Vec<_>) =
             self.objects.drain(..).partition(|it| it.kind == RUN_KIND);
         earlier.extend(cause.stop.iter().flat_map(|stop| chaos::stopped_by(&existing, stop)));
-        self.objects = chaos::with_earlier(current, earlier, &existing, listing.errors.is_empty());
-        self.is_partial = !matches!(selection, Selection::All);
         self.unlisted.clone_from(&listing.errors);
+        let failed =
+            FailedPods::find(&existing, |chaos| selection.has_chaos(chaos, &existing), &earlier);
+        current.extend(chaos::stuck_pods(client, &failed, &mut self.unlisted).await);
+        self.objects = chaos::with_earlier(current, earlier, &existing, self.unlisted.is_empty());
+        self.is_partial = !matches!(selection, Selection::All);
         match (selection, &all_runs) {
             (Selection::Unknown(error), _) => self.unlisted.push(error.clone()),
             (Selection::All | Selection::Scope(..), Err(error)) => {

@@ -25,7 +25,7 @@ use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::created;
 use crate::object::Object;
 use crate::operate::status::chaos::read_cluster;
-use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec, ScopeSpec};
+use crate::run::spec::stop::{EmergencyStop, EmergencyStopSpec, EmergencyStopStatus, ScopeSpec};
 use crate::supervise::stop::{CREATED_BY, StopCause};
 use crate::terminal::Outcome;
 
@@ -130,6 +130,7 @@ pub(super) async fn stop_all(
         Err(error) if has_status(&error, &[404]) => (EmergencyStop::new(&name, spec), false),
         stored => (stored?, true),
     };
+    let reported = stop.status.clone().unwrap_or_default();
     let stop = Object::new(serde_json::to_value(&stop)?)?;
     let selection = match (scope, inventory) {
         (Scope::All, _) => Selection::All,
@@ -146,7 +147,8 @@ pub(super) async fn stop_all(
     let announce = |webhook| {
         if is_stored { announcement(name, scope, webhook) } else { NOT_INSTALLED.to_owned() }
     };
-    let stopping = Stopping { selection, cause, since: since.unwrap_or_else(Timestamp::now) };
+    let since = since.unwrap_or_else(Timestamp::now);
+    let stopping = Stopping { selection, cause, since, reported };
     Box::pin(stopping.follow(&client, &announce, args, out)).await
 }
 
@@ -155,6 +157,8 @@ pub(super) struct Stopping {
     pub(super) selection: Selection,
     pub(super) cause: StopCause,
     pub(super) since: Timestamp,
+    /// The status of the EmergencyStop, if it existed before.
+    pub(super) reported: EmergencyStopStatus,
 }
 
 impl Stopping {
@@ -166,10 +170,10 @@ impl Stopping {
         args: &StopArgs,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let Self { selection, cause, since } = self;
+        let Self { selection, cause, since, reported } = self;
         let stops: Api<EmergencyStop> = Api::all(client.client());
         let started = Instant::now();
-        let mut progress = Progress::default();
+        let mut progress = Progress::continuing(reported);
         let (webhook, ()) = tokio::join!(
             Box::pin(WebhookState::check(client)),
             Box::pin(progress.advance(client, selection, cause))
@@ -233,6 +237,7 @@ async fn create(
             existing.spec.scope == spec.scope && existing.metadata.deletion_timestamp.is_none()
         }) {
             stop.metadata.creation_timestamp = existing.metadata.creation_timestamp;
+            stop.status = existing.status;
             return Ok(stop);
         }
     }

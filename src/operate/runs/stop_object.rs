@@ -16,6 +16,7 @@ use crate::inputs::lookup::{NamespacedName, NotFound, has_status};
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
 use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::stored_runs;
 use crate::object::ObjectRef;
 use crate::supervise::existing::{ChaosObject, ExistingChaos, pod_rules};
 use crate::supervise::stop::StopCause;
@@ -154,7 +155,8 @@ pub(super) async fn stop_object(
                 "you may not stop it yourself, so EmergencyStop {name} asks the server; it holds until you run `firebreak resume --stop {name}`, or resume the object"
             )
         };
-        let stopping = Stopping { selection, cause: StopCause::of_stop(&stop), since };
+        let reported = stored_runs::status(&stop);
+        let stopping = Stopping { selection, cause: StopCause::of_stop(&stop), since, reported };
         return Box::pin(stopping.follow(&client, &announce, args, out)).await;
     }
     loop {

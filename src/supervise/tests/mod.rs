@@ -6,6 +6,7 @@ mod remains;
 mod replacement;
 mod replication;
 mod runs;
+mod sidecars;
 mod stall;
 mod stop;
 
