@@ -365,12 +365,16 @@ pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluste
     remove(cluster);
     let before = all_objects(cluster);
     let guarded = "--set=webhooks.guardDeletions=true";
-    run_helm(
+    let installed = run_helm(
         cluster,
         &["install", "firebreak", &chart, namespace_flag, "--create-namespace", guarded],
     );
+    assert!(installed.contains("firebreak init policy"), "{installed}");
     let old = "--set=webhooks.matchConditions=false";
-    run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, guarded, old]);
+    let upgraded =
+        run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, guarded, old]);
+    // A new draft would put the policies back into Audit mode.
+    assert!(!upgraded.contains("firebreak init policy"), "{upgraded}");
     run_helm(
         cluster,
         &[
