@@ -75,7 +75,8 @@ struct Denials {
 impl DenialsArgs {
     fn read(&self) -> anyhow::Result<Denials> {
         let cluster = self.cluster.for_team(self.namespace.as_deref())?;
-        let records = Records::read(&cluster, &[HISTORY_PAGE], "")?;
+        let namespace = self.namespace.as_deref().unwrap_or_default();
+        let records = Records::read(&cluster, &[HISTORY_PAGE], namespace)?;
         if records.lacks_denials() {
             bail!("{}", records.gaps.join("; "));
         }
@@ -83,7 +84,7 @@ impl DenialsArgs {
         let filter = DenialFilter {
             since: now.checked_sub(self.since).ok(),
             user: self.user.as_deref().unwrap_or_default(),
-            namespace: self.namespace.as_deref().unwrap_or_default(),
+            namespace,
             reason: self.reason.as_deref().unwrap_or_default(),
             policy: self.policy.as_deref().unwrap_or_default(),
             audit: self.audit.then_some(true),

@@ -170,10 +170,12 @@ impl Records {
         let mut objects = Vec::new();
         let mut gaps = Vec::new();
         let mut from_events = None;
+        // The history is not namespaced, but a namespace's Events stand in for it.
+        let events_in = team.or((!namespace.is_empty()).then_some(namespace));
         for kind in kinds {
             let namespace = if *kind == HISTORY_PAGE { "" } else { namespace };
             let listed = list(client, kind, namespace).await;
-            if let (HISTORY_PAGE, Some(namespace), Err(error)) = (*kind, team, &listed)
+            if let (HISTORY_PAGE, Some(namespace), Err(error)) = (*kind, events_in, &listed)
                 && has_status(error, &[403])
                 && let Ok(page) = team::denials(client, namespace).await
             {
@@ -184,14 +186,8 @@ impl Records {
             match listed {
                 Ok(listed) => objects.extend(listed),
                 Err(error) if has_status(&error, &[403]) => {
-                    // The history is not namespaced, but a namespace's Events stand in for it.
-                    let other_way = if team.is_some() || !namespace.is_empty() {
-                        ""
-                    } else {
-                        ", or pass --namespace if your roles are bound only there"
-                    };
                     gaps.push(format!(
-                        "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console{other_way}"
+                        "failed to list {kind}s: {error}; ask for the ClusterRole firebreak-console"
                     ));
                 }
                 Err(error) if has_status(&error, &[404]) => gaps.push(not_installed(kind)),

@@ -400,6 +400,11 @@ fn check_commands(teams: &Teams<'_>) {
         assert!(!output.contains("rival-"), "{command}: {output}");
     }
     teams.run("team-viewer", "report guarded -o markdown", 0, "it recovers");
+
+    // This user may read the cluster but not its history, as an author who drafts experiments does.
+    teams.create("rolebinding stops-team --clusterrole=firebreak-team-viewer --user=stops");
+    teams.run("stops", "denials", 2, "ask for the ClusterRole firebreak-console");
+    teams.run("stops", "denials -n guarded", 2, "guarded/guarded-denied");
 }
 
 fn check_pages(teams: &Teams<'_>) {
