@@ -272,6 +272,9 @@ pub(crate) fn author_needs_what_the_experiment_uses(cluster: &TestCluster) {
     sandbox.create(&forged("BlastRadiusPolicy", "isolation", &json!({"teams": {"isolate": true}})));
     expect(cluster, "carol", &approved, Some("allowed to approve experimentruns"));
     expect(cluster, "carol", &foreign, Some("delete pods in namespace default"));
+    for missing in ["allowed to get secrets/login", "allowed to delete pods"] {
+        expect(cluster, "carol", &logs_in, Some(missing));
+    }
     check_each_need(&sandbox);
     check_review_rounds(&sandbox);
     expect(cluster, "carol", &logs_in, Some("get secrets/login"));

@@ -1,5 +1,6 @@
 //! Checks the permissions of authors and approvers, with concurrent SubjectAccessReviews.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use tokio::time::Instant;
@@ -23,13 +24,24 @@ pub(crate) async fn access_denial(
     let decisions =
         authorizer.decide(&request.user, permissions, Instant::now() + REVIEW_TIMEOUT).await;
     let is_granted = |permission| decisions.get(permission) == Some(&Ok(true));
-    let unmet = requirements.iter().find(|required| !required.any_of.iter().any(is_granted))?;
-    let needed = unmet.any_of.iter().map(Permission::to_string).collect::<Vec<_>>().join(" or ");
+    let mut all_unmet =
+        requirements.iter().filter(|required| !required.any_of.iter().any(is_granted));
+    let unmet = all_unmet.next()?;
+    let needed = alternatives(unmet);
     let error =
         unmet.any_of.iter().find_map(|permission| decisions.get(permission)?.as_ref().err());
-    let cause = match error {
-        Some(error) => format!("failed to check whether you may {needed}: {error}"),
-        None => format!("{}, so you must be allowed to {needed}", unmet.cause),
+    let cause = if let Some(error) = error {
+        format!("failed to check whether you may {needed}: {error}")
+    } else {
+        let mut others: BTreeSet<String> = all_unmet.map(alternatives).collect();
+        others.remove(&needed);
+        let all: Vec<String> = [needed].into_iter().chain(others).collect();
+        let all = all.join("; you must also be allowed to ");
+        format!("{}, so you must be allowed to {all}", unmet.cause)
     };
     Some(judge::deny_always(request, ReasonCode::AccountDenied, unmet.field, &cause))
+}
+
+fn alternatives(required: &Requirement) -> String {
+    required.any_of.iter().map(Permission::to_string).collect::<Vec<_>>().join(" or ")
 }
