@@ -69,8 +69,8 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
     let mut findings = webhook::check(observed, &inventory);
     findings.extend(coverage::check(observed, &inventory));
     findings.extend(backups::check(observed));
-    findings.extend(controllers::check(observed, &inventory));
     findings.extend(stops::check_daemons(&inventory));
+    findings.extend(controllers::check(observed, &inventory));
     if observed.is_installed() {
         findings.extend(permissions::check(observed, &inventory));
         findings.push(confinement::check(observed));

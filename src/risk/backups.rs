@@ -230,9 +230,10 @@ fn check_restores(freshness: Freshness<'_>, limits: Limits, findings: &mut Findi
         Some((time, _)) => {
             findings.add(Reason::RestoreNotRecent, format!("the last restore was at {time}"))
         }
-        None => {
-            findings.add(Reason::BackupNeverRestored, "no restore or restore drill is on record")
-        }
+        None => findings.add(
+            Reason::BackupNeverRestored,
+            "no successful restore or restore drill is on record",
+        ),
     };
     finding.proof(Proof::Restore).fix("schedule a restore drill");
 }

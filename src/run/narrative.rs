@@ -4,6 +4,7 @@
 use super::availability;
 use super::history::read_experiment;
 use super::plan::Plan;
+use super::restore::network::NOT_IN_FORCE;
 use super::spec::run::ExperimentRunSpec;
 use super::spec::status::{
     CheckOutcome, CheckStatus, ExperimentRunStatus, RunPhase, TimelineEntry,
@@ -142,11 +143,12 @@ impl<'a> Narrative<'a> {
         }
     }
 
-    pub(crate) fn result_name(&self, result: CheckOutcome) -> &'static str {
-        match result {
+    pub(crate) fn result_name(&self, check: &CheckStatus) -> &'static str {
+        match check.result {
             CheckOutcome::Good => "Passed",
             CheckOutcome::Waiting if self.status.outcome.is_none() => "Waiting",
             CheckOutcome::Bad | CheckOutcome::Waiting => "Failed",
+            CheckOutcome::Unknown if check.seen.starts_with(NOT_IN_FORCE) => "Warning",
             CheckOutcome::Unknown => "Not checked",
         }
     }

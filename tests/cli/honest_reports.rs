@@ -165,3 +165,15 @@ fn phases_and_events_fit_the_fault() {
         }
     }
 }
+
+#[test]
+fn isolation_that_was_found_missing_is_a_warning() {
+    for (seen, verdict) in [("not in force", "Warning"), ("not verified", "Not checked")] {
+        let world = RUNS.replace(
+            "name: Busy, result: Good, seen: no operation is in progress",
+            &format!("name: NetworkIsolation, result: Unknown, seen: {seen}"),
+        );
+        let row = format!("| NetworkIsolation | {verdict} | {seen} |");
+        assert_output(&report(&world, FAILED, "markdown"), 0, &[&row]);
+    }
+}

@@ -104,7 +104,7 @@ impl RunReport<'_> {
         let narrative = self.stored.narrative();
         let checks = narrative.checks().into_iter().filter(|check| !is_remark(check));
         let checks = checks.map(|check| {
-            let result = narrative.result_name(check.result).to_owned();
+            let result = narrative.result_name(&check).to_owned();
             [String::new(), check.name, result, check.seen]
         });
         let figures = figures(self.stored);

@@ -16,7 +16,7 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
     let narrative = run.narrative();
     let figures = figures(run);
     let checks = status.checks.iter().zip(narrative.checks()).map(|(stored, check)| {
-        let verdict = (!is_remark(&check)).then(|| narrative.result_name(check.result));
+        let verdict = (!is_remark(&check)).then(|| narrative.result_name(&check));
         json!({"name": check.name, "result": stored.result, "verdict": verdict, "seen": check.seen, "at": check.at})
     });
     let timeline = status

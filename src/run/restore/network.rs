@@ -31,6 +31,8 @@ const ADMIN_GROUP: &str = "policy.networking.k8s.io";
 
 /// Name of the run's check that says whether the policy was in force.
 pub(crate) const ISOLATION_CHECK: &str = "NetworkIsolation";
+/// Start of what that check has seen if the scratch pods were not isolated.
+pub(crate) const NOT_IN_FORCE: &str = "not in force";
 
 /// Two ports on which no scratch pod listens. The ingress policy blocks only the first, so only a
 /// plugin that enforces it makes them respond differently.
@@ -179,7 +181,7 @@ impl Isolation {
                 CheckOutcome::Unknown,
                 "not verified: a NetworkPolicy was added for the scratch pods, but none of them showed that it is enforced".to_owned(),
             ),
-            Self::NotInForce(cause) => (CheckOutcome::Unknown, format!("not in force: {cause}")),
+            Self::NotInForce(cause) => (CheckOutcome::Unknown, format!("{NOT_IN_FORCE}: {cause}")),
         };
         Check { name: ISOLATION_CHECK.to_owned(), result, seen: super::reason::one_line(&seen) }
     }
