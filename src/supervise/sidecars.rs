@@ -73,11 +73,12 @@ impl FailedPods {
         self.all.iter().map(|(namespace, _)| namespace.as_str()).collect()
     }
 
-    /// Returns the entry for a pod, if it was hit and a sidecar of it still runs the pause image.
+    /// Returns the entry for a pod, if it was hit and a sidecar of it still runs the pause image. It
+    /// may be terminating, because CloudNativePG deletes a pod whose image has changed.
     pub(crate) fn entry_for(&self, pod: &Object) -> Option<StoppedObject> {
         let reference = pod.reference();
         let key = (reference.namespace.clone(), reference.name.clone());
-        if !self.all.contains(&key) || pod.is_terminating() {
+        if !self.all.contains(&key) {
             return None;
         }
         let sidecar = stuck_sidecar(pod.value(), self.injected.contains(&key))?;

@@ -31,6 +31,12 @@ fn entry(chaos: &[Value], earlier: &[StoppedObject], pod: &Value) -> Option<Stop
     FailedPods::find(&Cluster::with(chaos).chaos(), |_| true, earlier).entry_for(&object(pod))
 }
 
+fn advise(entries: &mut [StoppedObject], database: &[Value]) {
+    let cluster = Cluster::new(database, &[]);
+    let since = now() - SignedDuration::from_secs(30);
+    Overdue { existing: &cluster.chaos(), since, now: now() }.advise(entries, &cluster.inventory);
+}
+
 #[test]
 fn pod_is_reported_only_while_its_sidecar_runs_the_pause_image() {
     let recovered = [recorded(&failure("a"), &[1], "Not Injected")];
@@ -66,11 +72,19 @@ fn advice_deletes_one_pod_with_a_short_grace_period() {
     let recovered = [recorded(&failure("a"), &[1, 2], "Not Injected")];
     let mut entries = [1, 2].map(|index| entry(&recovered, &[], &stuck_member(index)).unwrap());
     let before = entries.clone();
-    let cluster = Cluster::new(&database("Prr"), &[]);
-    let since = now() - SignedDuration::from_secs(30);
-    Overdue { existing: &cluster.chaos(), since, now: now() }
-        .advise(&mut entries, &cluster.inventory);
+    advise(&mut entries, &database("Prr"));
     let commands: Vec<_> = entries.iter().filter_map(|entry| entry.command.as_deref()).collect();
     assert_eq!(commands, ["kubectl delete pod/pg-1 -n db --grace-period=30"]);
     assert_eq!(entries.map(without_advice), before);
+}
+
+#[test]
+fn terminating_pod_is_reported_and_not_deleted_again() {
+    let recovered = [recorded(&failure("a"), &[1], "Not Injected")];
+    let mut objects = database("PrR");
+    objects[1] = merged(&stuck_member(1), &json!({"metadata": {"deletionTimestamp": now()}}));
+    let mut entries = [entry(&recovered, &[], &objects[1]).unwrap()];
+    advise(&mut entries, &objects);
+    assert_eq!(entries[0].command, None);
+    assert!(entries[0].message.contains("the pod is being deleted"), "{entries:?}");
 }

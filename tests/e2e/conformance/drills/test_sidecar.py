@@ -9,7 +9,7 @@ from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, S3, Cluster
 from conformance.drills import storage
 from conformance.drills.drill import Namespace
 from harness.results import Results
-from harness.system import run, until
+from harness.system import REPOSITORY, run, until
 
 pytestmark = pytest.mark.tools(CHAOS_MESH, CLOUDNATIVE_PG, S3)
 
@@ -45,7 +45,17 @@ def fail_standby(namespace: Namespace) -> None:
     until("the sidecar to run the pause image", has_restarted, timeout=300)
 
 
-def test_stop_names_the_pod_and_its_advice_restores_the_standby(with_storage: Cluster, results: Results) -> None:
+def advised_command(output: str, namespace: Namespace) -> str:
+    """Returns the command that a stop prints, or that of its guide if the operator has deleted the pod already."""
+    if "the pod is being deleted" in output:
+        [example] = re.findall(r"kubectl delete .* --force", (REPOSITORY / "docs/stopping.md").read_text())
+        return str(example).replace("orders-2 -n shop", f"{STANDBY} -n {namespace.name}")
+    [printed] = re.findall(r"kubectl delete .*", output)
+    return str(printed)
+
+
+@pytest.mark.parametrize("is_deleted", [False, True], ids=["left-alone", "terminating"])
+def test_advice_of_a_stop_restores_the_standby(is_deleted: bool, with_storage: Cluster, results: Results) -> None:
     cluster = with_storage
     if missing := {CHAOS_MESH, CLOUDNATIVE_PG} - set(cluster.versions()):
         pytest.skip(f"not installed: {', '.join(sorted(missing))}")
@@ -53,17 +63,20 @@ def test_stop_names_the_pod_and_its_advice_restores_the_standby(with_storage: Cl
     create_database(namespace)
     until("the standby to replicate", lambda: is_replicating(namespace))
     fail_standby(namespace)
+    if is_deleted:
+        # The operator does this if it sees the other image while the pod is still Ready.
+        namespace.kubectl("delete", "pod", STANDBY, "--wait=false")
 
     stop = ["stop", "--all", f"--namespace={namespace.name}", "--timeout=40s"]
     try:
         first = cluster.firebreak(*stop)
         assert first.returncode == 1, first.stdout + first.stderr
-        # Chaos Mesh has refused the pause, so only the EmergencyStop still knows the pod.
-        assert not namespace.get("podchaos", "fail")
+        # Unless the command has paused it first, the server has deleted it. Only the EmergencyStop then knows the pod.
+        namespace.kubectl("delete", "podchaos", "fail", "--ignore-not-found")
         repeated = cluster.firebreak(*stop)
         assert repeated.returncode == 1, repeated.stdout + repeated.stderr
         assert not is_replicating(namespace)
-        [command] = re.findall(r"kubectl delete .*", repeated.stdout)
+        command = advised_command(repeated.stdout, namespace)
         run(*cluster.enter, "sh", "-ec", command, timeout=90)
         until("the standby to replicate again", lambda: is_replicating(namespace))
         last = cluster.firebreak(*stop)
