@@ -144,6 +144,7 @@ fn dry_run(cluster: &TestCluster, object: &Value) -> Value {
 
 /// Creates the objects that backups depend on, and waits until the webhook injects backups.
 pub(crate) fn prepare_backups(cluster: &TestCluster) {
+    crate::assert_declares_upstream();
     cluster.ensure_namespace(NAMESPACE);
     cluster.apply(DEPENDENCIES);
     within(SYNC_TIMEOUT, "the BackupDefaults are accepted", || {

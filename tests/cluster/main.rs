@@ -1,7 +1,7 @@
 //! End-to-end tests against a real control plane, with the guard (the validating webhook) in its
 //! admission chain.
 //!
-//! `cargo test --test cluster` runs all tests. An argument after `--` filters them by name, or
+//! `make test-cluster` runs all tests. `cargo test --test cluster -- NAME` filters them by name, or
 //! selects one of these commands:
 //!
 //! - `playground` leaves a cluster running for manual testing.
@@ -103,6 +103,7 @@ mod version;
 mod upstream;
 mod end_to_end;
 
+use std::cell::Cell;
 use std::process::ExitCode;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -228,7 +229,8 @@ const UPSTREAM_TESTS: &[Test] = tests! {
         ambiguous_or_invalid_defaults_are_denied;
     backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
     backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
-        unprotected_databases_are_reported;
+        unprotected_databases_are_reported,
+        database_that_missed_its_backups_is_reported_and_gets_them_later;
     gitops: injected_backups_survive_every_write_method;
     rbac: every_permission_is_used_and_none_is_missing;
     storage: storage_is_probed_when_annotated;
@@ -252,6 +254,22 @@ const COMMANDS: &[Test] = &[
 /// How long each test that passed had its cluster.
 static DURATIONS: Mutex<Vec<(Duration, &str)>> = Mutex::new(Vec::new());
 
+thread_local! {
+    /// Name of the test that this thread runs.
+    static CURRENT_TEST: Cell<Option<&'static str>> = const { Cell::new(None) };
+}
+
+/// Fails a test that would not be skipped without the upstream data, even where that is present.
+fn assert_declares_upstream() {
+    if let Some(name) = CURRENT_TEST.get() {
+        assert!(needs_upstream(name), "{name} needs the upstream CRDs; add it to UPSTREAM_TESTS");
+    }
+}
+
+fn needs_upstream(name: &str) -> bool {
+    UPSTREAM_TESTS.iter().any(|(test, _)| *test == name)
+}
+
 fn main() -> ExitCode {
     let argument = std::env::args().nth(1).unwrap_or_default();
     if let Some((_, command)) = COMMANDS.iter().find(|(name, _)| *name == argument) {
@@ -270,6 +288,8 @@ fn main() -> ExitCode {
     let selected = exclusive.count() + usize::from(!concurrent.is_empty());
     let binaries = if arguments.list || selected == 0 {
         Err("no tests to run".to_owned())
+    } else if !is_requested(&arguments) {
+        Err("needs a control plane; run `make test-cluster`".to_owned())
     } else {
         Binaries::find()
     };
@@ -320,13 +340,14 @@ fn trial(
     pool: &Arc<Result<Pool, String>>,
     test: impl FnOnce(&Pool) + Send + 'static,
 ) -> Trial {
-    let skipped = skip_reason(name, pool.as_ref().as_ref().err());
+    let skipped = skip_reason(name, arguments, pool.as_ref().as_ref().err());
     if let Some(reason) = skipped.filter(|_| !arguments.list && is_selected(arguments, name)) {
         // `tests/runner` reads this line.
         println!("skipped {name}: {reason}");
     }
     let pool = Arc::clone(pool);
     let run = move || {
+        CURRENT_TEST.set(Some(name));
         let started = Instant::now();
         test(pool.as_ref().as_ref()?);
         lock(&DURATIONS).push((started.elapsed(), name));
@@ -336,10 +357,14 @@ fn trial(
 }
 
 /// Returns why a test does not run. `missing` is the reason why there is no control plane.
-fn skip_reason<'a>(name: &str, missing: Option<&'a String>) -> Option<&'a str> {
+fn skip_reason<'a>(
+    name: &str,
+    arguments: &Arguments,
+    missing: Option<&'a String>,
+) -> Option<&'a str> {
     let is_required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
     match missing {
-        Some(missing) if !is_required => Some(missing),
+        Some(missing) if !is_required || !is_requested(arguments) => Some(missing),
         _ if name.starts_with("console::") && !console::has_browser() => Some("needs chromium"),
         _ => is_ignored_for_upstream(name).then_some("needs upstream"),
     }
@@ -348,9 +373,7 @@ fn skip_reason<'a>(name: &str, missing: Option<&'a String>) -> Option<&'a str> {
 /// Whether a test needs upstream data that is missing, and that `FIREBREAK_UPSTREAM` does not
 /// require.
 fn is_ignored_for_upstream(name: &str) -> bool {
-    UPSTREAM_TESTS.iter().any(|(test, _)| *test == name)
-        && upstream::configured().is_none()
-        && !upstream::dir().is_dir()
+    needs_upstream(name) && upstream::configured().is_none() && !upstream::dir().is_dir()
 }
 
 /// Whether a test matches the filters on the command line.
@@ -359,4 +382,9 @@ fn is_selected(arguments: &Arguments, name: &str) -> bool {
         if arguments.exact { name == filter } else { name.contains(filter.as_str()) }
     };
     arguments.filter.as_ref().is_none_or(matches) && !arguments.skip.iter().any(matches)
+}
+
+/// Whether a tier or a name was given. A plain `cargo test` must not build a control plane unasked.
+fn is_requested(arguments: &Arguments) -> bool {
+    arguments.filter.is_some() || std::env::var_os("FIREBREAK_TIER").is_some()
 }

@@ -76,10 +76,10 @@ impl Tier {
     /// Returns the tier that is selected, or `None` for all tests at their full load.
     pub(crate) fn selected() -> Option<Self> {
         match std::env::var("FIREBREAK_TIER").as_deref() {
-            Err(_) => None,
+            Ok("all") | Err(_) => None,
             Ok("short") => Some(Self::Short),
             Ok("long") => Some(Self::Long),
-            Ok(other) => panic!("FIREBREAK_TIER is {other:?}, expected short or long"),
+            Ok(other) => panic!("FIREBREAK_TIER is {other:?}, expected short, long or all"),
         }
     }
 
