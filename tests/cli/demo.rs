@@ -16,11 +16,26 @@ fn story_fits_on_two_screens_and_ends_with_the_next_command() {
         "daily-backup at",
         "DeletionWithoutBackup",
         "inventory/inventory-db",
-        "firebreak risks\n",
+        " risks\n",
     ] {
         (_, rest) =
             rest.split_once(text).unwrap_or_else(|| panic!("no {text:?} in\n{}", output.out));
     }
     let height: usize = output.out.lines().map(|line| line.len().div_ceil(120).max(1)).sum();
     assert!(height <= 2 * SCREEN, "{height} lines:\n{}", output.out);
+}
+
+#[test]
+fn last_commands_work_without_firebreak_in_the_path() {
+    let dir = TempDir::with(&[]);
+    let story = dir.run(&["demo"]).out;
+    let (_, ending) = story.split_once("\nNext, ").unwrap();
+    let commands: Vec<&str> = ending.lines().filter_map(|line| line.strip_prefix("    ")).collect();
+    assert_eq!(commands.len(), 2, "{ending}");
+    for command in commands {
+        // One needs a cluster, and the other serves until it is interrupted.
+        let script = format!("{command} --help");
+        let output = dir.command("/bin/sh").args(["-c", &script]).env("PATH", "").output().unwrap();
+        assert!(output.status.success(), "{script}: {output:?}");
+    }
 }

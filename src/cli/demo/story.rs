@@ -19,6 +19,7 @@ use crate::judge::Decision;
 use crate::k8s::review::patch;
 use crate::object::Object;
 use crate::report::risks::RisksReport;
+use crate::shell::shell_quote;
 use crate::terminal::style::Paint;
 
 const REPLICA_LABEL: (&str, &str) = ("cnpg.io/instanceRole", "replica");
@@ -27,12 +28,22 @@ const OPENING: &str = "\
 A made-up shop runs six databases on Kubernetes. firebreak's real webhook guards them, here on this
 machine, and answers each request below over HTTPS.";
 
-const ENDING: &str = "\
+/// Returns the next steps. They name the binary as it was started, because after `cargo run` it is
+/// not in `PATH`.
+fn ending() -> String {
+    let program = std::env::args_os().next().and_then(|path| path.into_string().ok());
+    let program = shell_quote(program.as_deref().unwrap_or("firebreak"));
+    format!(
+        "\
 Next, see your own databases' risks. This only reads the current context, and needs nothing installed:
 
-    firebreak risks
+    {program} risks
 
-Or look at this shop in the browser with `firebreak demo --ui`.";
+Or look at this shop in the browser:
+
+    {program} demo --ui"
+    )
+}
 
 pub(super) async fn tell(out: &mut dyn Write, client: &Client, origin: &str) -> anyhow::Result<()> {
     let validate = format!("{origin}/validate");
@@ -52,7 +63,7 @@ pub(super) async fn tell(out: &mut dyn Write, client: &Client, origin: &str) -> 
     for line in RisksReport::of(&inventory, &records, "", now(), &[]).worst_cause() {
         writeln!(out, "    {line}")?;
     }
-    writeln!(out, "\n{ENDING}")?;
+    writeln!(out, "\n{}", ending())?;
     Ok(())
 }
 
