@@ -44,23 +44,26 @@ image: binary ## build the static binary and its OCI archive, firebreak.oci.tar,
 demo: ## show what firebreak does, without a cluster
 	cargo run --locked -- demo
 
-# Random cases of each property test in `make test` and `make test-fast`. `make test-long-cases` runs their full number.
+# Random cases of each property test in `make test-full` and `make test-fast`. `make test-long-cases` runs their full number.
 QUICK_CASES := 2000
 TARGET_DIR := $(or $(CARGO_TARGET_DIR),target)
 # The long tests use the test build, unless another binary is named. The static one takes longer to build than they run.
 TEST_PROGRAM := $(or $(FIREBREAK_PROGRAM),$(TARGET_DIR)/debug/firebreak)
 RELEASES := $(notdir $(patsubst %/,%,$(wildcard tests/data/released/*/)))
 
-test: ## run the unit and integration tests, and the cluster tests of the invariants and the main features
+test: ## test the main job and the core in a few minutes, with the build of `cargo run`
+	@FIREBREAK_CASES="$${FIREBREAK_CASES:-100}" tests/runner --fast layout quick
+
+test-full: ## run the unit and integration tests, and the cluster tests of the invariants and the main features
 	@FIREBREAK_TIER=short FIREBREAK_CASES="$${FIREBREAK_CASES:-$(QUICK_CASES)}" tests/runner layout unit integration cluster
 
-test-fast: ## run the quick tests: no cluster, database or upstream data, and fewer random cases
+test-fast: ## run the unit and integration tests that are quick, and need no database or upstream data
 	@FIREBREAK_CASES=$(QUICK_CASES) tests/runner --fast layout unit integration
 
 test-layout: ## run the tests of the architecture and the documentation's links, without compiling firebreak
 	@tests/runner layout
 
-test-build: ## compile the tests
+test-build: ## compile the tests of `make test-full`
 	@tests/runner --build-only layout unit integration cluster
 
 LONG_PARTS := test-long-cases test-long-cluster test-long-node test-long-kills test-long-upgrades fuzz
@@ -72,7 +75,7 @@ test-long: ## run all parts of the long tier, even after one has failed
 test-long-cases: ## run the integration tests with their full number of random cases
 	@tests/runner integration
 
-test-long-cluster: ## run the cluster tests that `make test` leaves out
+test-long-cluster: ## run the cluster tests that `make test-full` leaves out
 	@FIREBREAK_TIER=long tests/runner cluster
 
 test-long-node: ## run the end-to-end tests that CI leaves out, except for kills and upgrades
@@ -93,15 +96,15 @@ conformance: ## run the scenarios with the real tools (see docs/dev/conformance.
 	tests/e2e/python -m pytest conformance $(TESTS)
 
 test-cluster: ## run the tests that use a real control plane, which is built with Go on first use
-	cargo test --locked --test cluster
+	FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster
 
 test-cluster-versions: ## run the cluster tests on the oldest and newest supported Kubernetes
 	for version in v1.30.14 v1.36.3; do \
-	  FIREBREAK_KUBERNETES=$$version cargo test --locked --test cluster; \
+	  FIREBREAK_KUBERNETES=$$version FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster; \
 	done
 
 test-image: binary ## run the cluster tests with the static binary
-	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster
 
 e2e: ## run the end-to-end tests on a real node with real databases (needs root and Linux); TESTS selects some
 	tests/e2e/python -m pytest $(TESTS)
@@ -137,7 +140,7 @@ compat: compat-api ## check compatibility with the releases
 
 compat-api: rustdoc ## check only the Rust API: compare it with the last release's, and compile the tests of all releases against it
 	.ci/release/semver "$(RUSTDOC_JSON)"
-	.ci/release/released-tests
+	python3 .ci/release/released_tests.py
 
 advisories: ## check the dependencies against the RustSec advisory database (needs network access)
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check advisories
@@ -251,6 +254,9 @@ reproducible: ## build the static binary and its image in two directories, and f
 released: ## record the current interfaces as a compatibility baseline
 	RELEASED=$$(git rev-parse --short=8 HEAD) cargo test --locked --test main -- compat:: released::
 	git rev-parse HEAD >tests/data/released/commit
+
+released-binary: ## build the optimized binary of the last release once, for benchmarks, and print its path
+	@.ci/release/released-binary
 
 clean: ## remove build output
 	cargo clean

@@ -19,6 +19,7 @@ use serde_json::{Map, Value, json};
 
 use crate::backup::spec::{World, inject_checked, object, operators, render, schema};
 use crate::judge::spec::sections;
+use crate::support::source;
 use crate::support::upstream;
 
 /// Returns the number of random databases per kind: a twentieth of `FIREBREAK_CASES`, 5,000 by
@@ -80,7 +81,7 @@ spec: {retentionPolicy: 30d, configuration: {endpointURL: "https://minio.minio.s
 "#;
 
 fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+    source::root()
 }
 
 pub(crate) fn objects(text: &str) -> Vec<Object> {

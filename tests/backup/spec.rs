@@ -26,6 +26,7 @@ use firebreak::request::{Operation, Request};
 use serde_json::{Map, Value, json};
 
 use crate::judge::spec::{Block, Section, account, assert_spec_files, objects, option, sections};
+use crate::support::source;
 
 /// Cluster objects that injection can look up in a test.
 #[derive(Debug, Clone, Default)]
@@ -317,7 +318,7 @@ fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
 
 #[test]
 fn backup_spec_passes() {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec/backup");
+    let dir = source::root().join("tests/spec/backup");
     let entries = fs::read_dir(dir).unwrap();
     let mut paths: Vec<PathBuf> = entries.map(|it| it.unwrap().path()).collect();
     paths.sort();
@@ -326,7 +327,7 @@ fn backup_spec_passes() {
 
 #[test]
 fn shipped_defaults_match_their_documentation() {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("policies");
+    let dir = source::root().join("policies");
     let docs = ["backup-defaults", "backup-defaults-all"].map(|name| dir.join(name));
     let docs = docs.map(|doc| doc.with_extension("md"));
     assert_spec_files(&docs, |doc| {

@@ -10,6 +10,7 @@ use firebreak::cel::{
 };
 use serde_json::Value as Json;
 
+use crate::support::source;
 use crate::support::upstream;
 
 const STEPS: u64 = 1_000_000;
@@ -151,7 +152,7 @@ fn cases() -> BTreeMap<String, Json> {
 
 /// Returns the cases that are known to differ, each with its reason.
 fn known_differences() -> Vec<(String, String)> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/cel-spec/known.md");
+    let path = source::root().join("tests/data/cel-spec/known.md");
     let text = std::fs::read_to_string(path).unwrap();
     let rows = text.lines().filter_map(|row| {
         let (name, reason) = row.strip_prefix("| `")?.strip_suffix(" |")?.split_once("` | ")?;

@@ -1,6 +1,7 @@
 //! Expressions, compared with results recorded from Kubernetes: the same values, evaluation errors
 //! and compile errors.
 
+use crate::support::source;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -30,7 +31,7 @@ impl<'a> Scope<'a> for &'a Bindings {
 }
 
 fn data_dir() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/cel-kubernetes")
+    source::root().join("tests/data/cel-kubernetes")
 }
 
 fn read_data(name: &str) -> String {

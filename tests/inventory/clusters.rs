@@ -17,7 +17,7 @@ fn parse_list(text: &str) -> Vec<Object> {
 
 /// Reads the objects of the example world.
 fn example_objects() -> Vec<Object> {
-    let world = format!("{}/examples/world", env!("CARGO_MANIFEST_DIR"));
+    let world = format!("{}/examples/world", crate::support::source::root().display());
     let reading = ManifestReader::default().read(&[world], &mut std::io::empty());
     assert!(reading.failures.is_empty(), "{:?}", reading.failures);
     reading.manifests.into_iter().map(|it| it.object).collect()

@@ -13,6 +13,7 @@ use crate::inventory::clusters::{
 };
 use crate::judge::spec::{objects, sections};
 use crate::readers::mangled::{collect_paths, odd_values};
+use crate::support::source;
 
 /// Lists every database and workload with its number of members.
 fn groups(inventory: &Inventory) -> Vec<String> {
@@ -156,7 +157,7 @@ fn size_falls_back_to_the_pod_count() {
 
 /// Returns every object in the `yaml world` blocks of `tests/spec/databases`.
 fn spec_objects() -> Vec<Object> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec/databases");
+    let root = source::root().join("tests/spec/databases");
     let mut found: Vec<Object> = Vec::new();
     for entry in std::fs::read_dir(root).unwrap() {
         let path = entry.unwrap().path();

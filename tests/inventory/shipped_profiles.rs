@@ -284,7 +284,7 @@ fn profile_claims_its_members_and_no_outsider() {
 }
 
 fn shipped() -> Vec<Object> {
-    let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/profiles")).unwrap();
+    let entries = fs::read_dir(crate::support::source::root().join("profiles")).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
     paths
         .filter(|path| !path.ends_with("engines.yaml") && !path.ends_with("declarations.yaml"))

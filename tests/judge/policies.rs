@@ -12,12 +12,13 @@ use firebreak::yaml;
 
 use crate::judge::spec::objects;
 use crate::support::command::{CommandOutput, firebreak_command};
+use crate::support::source;
 use crate::support::source::root;
 
 const NAMES: [&str; 5] = ["default", "rules", "staging", "strict", "tiers"];
 
 fn policies_dir() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("policies")
+    source::root().join("policies")
 }
 
 /// Parses the policies of one file.
@@ -68,7 +69,7 @@ fn only_staging_advice_does_not_deny() {
 }
 
 pub(crate) fn example_cluster() -> Vec<Object> {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/world");
+    let dir = source::root().join("examples/world");
     let mut paths: Vec<PathBuf> =
         fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();

@@ -1,6 +1,7 @@
 //! Recorded admission traffic of the chaos tools. The controllers' bookkeeping writes pass without
 //! being judged, and every injection by a user is judged.
 
+use crate::support::source;
 use std::fs;
 use std::path::PathBuf;
 
@@ -11,7 +12,7 @@ use firebreak::webhook::review;
 
 /// Returns every recorded request, with its file name.
 pub(crate) fn recorded() -> Vec<(String, Request)> {
-    let root = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/reviews");
+    let root = source::root().join("tests/data/reviews");
     let mut requests = Vec::new();
     for scenario in fs::read_dir(root).unwrap() {
         let scenario = scenario.unwrap().path();

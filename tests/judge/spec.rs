@@ -23,6 +23,7 @@ use firebreak::yaml;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 
 use crate::support::render::{render, render_verdict};
+use crate::support::source;
 
 /// Info string of a world with a custom resource that deliberately does not fit its upstream CRD.
 pub(crate) const OFF_SCHEMA_WORLD: &str = "yaml world off-schema";
@@ -304,7 +305,7 @@ fn assert_parts_cover_all_files(names: &[&str]) {
 }
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spec")
+    source::root().join("tests/spec")
 }
 
 /// Returns the files in a directory of the specification, or the file with that name.

@@ -579,7 +579,7 @@ fn ignored_tests_name_their_prerequisite() {
         let found = reasons.filter(|(_, reason)| !reason.starts_with(" = \"needs "));
         found
             .map(|(number, _)| {
-                (number, "expected `needs …`, so that `make test` can run it".to_owned())
+                (number, "expected `needs …`, so that `make test-full` can run it".to_owned())
             })
             .collect()
     });

@@ -38,9 +38,15 @@ impl From<Output> for CommandOutput {
     }
 }
 
+/// Returns the path of the binary. cargo names it only to the tests of its own package.
+fn binary() -> PathBuf {
+    let beside_the_tests = || std::env::current_exe().unwrap().with_file_name("../firebreak");
+    option_env!("CARGO_BIN_EXE_firebreak").map_or_else(beside_the_tests, PathBuf::from)
+}
+
 /// Returns a command that runs firebreak, independent of the caller's color and terminal settings.
 pub(crate) fn firebreak_command(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_firebreak"));
+    let mut command = Command::new(binary());
     command
         .args(arguments)
         .env_remove("NO_COLOR")
