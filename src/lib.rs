@@ -58,6 +58,7 @@
 pub mod object;
 pub mod selector;
 pub mod selector_text;
+mod glob;
 pub mod request;
 mod shell;
 mod gitops;
@@ -69,6 +70,7 @@ mod operators;
 pub mod fault;
 pub mod cel;
 pub mod inventory;
+mod assessment;
 pub mod blast;
 pub mod policy;
 pub mod judge;

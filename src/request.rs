@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use crate::glob::Syntax;
 use crate::object::{Object, ObjectRef};
 
 pub use crate::compat::core_paths::request::*;
@@ -67,21 +68,7 @@ impl User {
 /// Returns true if `text` matches `pattern`, in which `*` matches any string.
 #[must_use]
 pub fn matches_glob(pattern: &str, text: &str) -> bool {
-    let mut parts = pattern.split('*');
-    let Some(mut rest) = text.strip_prefix(parts.next().unwrap_or_default()) else {
-        return false;
-    };
-    let parts: Vec<&str> = parts.collect();
-    let Some((last, inner)) = parts.split_last() else {
-        return rest.is_empty();
-    };
-    for part in inner {
-        match rest.split_once(part) {
-            Some((_, after)) => rest = after,
-            None => return false,
-        }
-    }
-    rest.ends_with(last)
+    Syntax::Star.matches(pattern, text)
 }
 
 /// Group, version and resource, as in the URL path of a request.

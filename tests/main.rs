@@ -17,6 +17,7 @@ mod support;
 mod calendar;
 mod readers;
 mod inventory;
+mod assessment;
 mod blast;
 mod cel;
 mod judge;

@@ -182,3 +182,15 @@ spec:
   selector:
     cnpg.io/cluster: eql-storage-postgresql-cluster
     cnpg.io/instanceRole: primary
+---
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata:
+  name: eql-storage-postgresql-cluster
+  namespace: eql-cnpg-cluster-projvol
+spec:
+  configuration:
+    destinationPath: s3://backups/eql
+status:
+  serverRecoveryWindow:
+    eql-storage-postgresql-cluster: {lastSuccessfulBackupTime: "2026-11-21T02:06:48Z"}

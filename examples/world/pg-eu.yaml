@@ -179,3 +179,15 @@ spec:
   selector:
     cnpg.io/cluster: pg-eu
     cnpg.io/instanceRole: primary
+---
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata:
+  name: pg-eu
+  namespace: databases
+spec:
+  configuration:
+    destinationPath: s3://backups/pg-eu
+status:
+  serverRecoveryWindow:
+    pg-eu: {lastSuccessfulBackupTime: "2026-11-21T02:11:40Z"}

@@ -233,3 +233,15 @@ status:
   phase: Running
   podIP: 10.0.1.17
   conditions: [{type: Ready, status: "True"}]
+---
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata:
+  name: test-cluster
+  namespace: cnpg-test
+spec:
+  configuration:
+    destinationPath: s3://backups/test-cluster
+status:
+  serverRecoveryWindow:
+    test-cluster: {lastSuccessfulBackupTime: "2026-11-21T02:03:05Z"}

@@ -6,12 +6,12 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::view::View;
+use crate::assessment::Assessment;
 use crate::deletion::confirmation::Confirmation;
 use crate::deletion::{self, DataLoss, Effect};
-use crate::inventory::{BackupSource, Definition, Inventory};
+use crate::inventory::{BackupSource, BackupStore, Definition, Group, Inventory, RestorePoint};
 use crate::judge::Verdict;
 use crate::operators::DatabaseOperator;
-use crate::policy::Freshness;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::request::{Operation, Request};
 use crate::run::restore::recipe;
@@ -56,27 +56,24 @@ pub(crate) fn records(
 }
 
 fn backup(loss: &DataLoss<'_>, inventory: &Inventory, now: Timestamp) -> Option<RecordedBackup> {
-    let freshness = Freshness::of(inventory, loss.group, now)?;
-    let (time, _) = freshness.last_backup()?;
+    let database = Assessment::of_data(inventory, loss.group, now)?;
+    let point = loss.backup_left(database)?.point;
     let unknown = Definition::default();
     let definition = inventory.definition(loss.id).unwrap_or(&unknown);
     let settings = Value::Object(recipe::settings(definition));
     let mut secrets = BTreeSet::new();
     recipe::add_secrets("", &settings, &mut secrets);
-    let source = &freshness.database.recovery.source;
-    let is_operators = matches!(source, BackupSource::Operator | BackupSource::Finalized { .. });
+    let is_operators = point.source.is_operators();
     let manifests = recipe::manifests(definition).filter(|_| is_operators).unwrap_or_default();
     let operator = DatabaseOperator::of(&loss.group.api_group).filter(|_| is_operators);
-    let survival = inventory.survival(loss.id);
-    let threat =
-        survival.filter(|own| loss.event.is_some_and(|event| own.outlives(event) != Some(true)));
+    let survival = database.survival(point);
+    let threat = loss.event.and_then(|event| survival.cause(event));
     Some(RecordedBackup {
-        time: Rfc3339Time(time),
-        location: location(freshness, definition),
-        threat: match threat {
-            Some(survival) => survival.cause,
-            None => (loss.effect == Effect::Backup).then(|| "the request deleted it".to_owned()),
-        },
+        time: Rfc3339Time(point.time),
+        location: location(point, loss.group, definition),
+        threat: threat
+            .or((loss.effect == Effect::Backup).then_some("the request deleted it"))
+            .map(str::to_owned),
         secrets: secrets.into_iter().collect(),
         method: operator.map_or("", |operator| operator.data.restored_with).to_owned(),
         settings: if manifests.is_empty() && definition.resource.is_some() {
@@ -88,25 +85,28 @@ fn backup(loss: &DataLoss<'_>, inventory: &Inventory, now: Timestamp) -> Option<
     })
 }
 
-fn location(Freshness { database, group, .. }: Freshness<'_>, definition: &Definition) -> String {
+fn location(point: &RestorePoint, group: &Group, definition: &Definition) -> String {
     let in_stores = || {
-        let stores = definition.stores();
+        let mut stores = definition.stores();
+        stores.retain(|(_, store)| {
+            [BackupStore::Unnamed, BackupStore::of(store)].contains(&point.store)
+        });
         let each = stores.iter().filter_map(|(_, store)| recipe::location(definition, store));
         each.reduce(|all, next| format!("{all}, or {next}"))
     };
-    let location = match &database.recovery.source {
-        BackupSource::Operator | BackupSource::Finalized { .. } => database
-            .recovery
-            .destination
-            .as_deref()
-            .map(recipe::without_credentials)
-            .or_else(in_stores),
+    let location = match &point.source {
+        BackupSource::Operator | BackupSource::Finalized { .. } => {
+            point.destination.as_deref().map(recipe::without_credentials).or_else(in_stores)
+        }
         BackupSource::Snapshot { name, .. } => {
             Some(format!("VolumeSnapshot {}/{name}", group.namespace))
         }
         BackupSource::Velero => Some("a Velero Backup".to_owned()),
         BackupSource::Repository => Some("the repository of VolSync or K8up".to_owned()),
-        BackupSource::Declared => (database.backed_up_by.as_ref())
+        BackupSource::CronJob | BackupSource::Declared => group
+            .database
+            .as_ref()
+            .and_then(|database| database.backed_up_by.as_ref())
             .map(|(namespace, name)| format!("the store of CronJob {namespace}/{name}")),
     };
     location.unwrap_or_else(|| "an unknown place".to_owned())

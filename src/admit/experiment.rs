@@ -14,7 +14,7 @@ use crate::backup::truncate_warning;
 use crate::fault::ReferencedObjects;
 use crate::judge::{ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations};
 use crate::object::Object;
-use crate::policy::{Enforcement, REFRESH_ADVICE, ReasonCode, Violation, consent_remedy};
+use crate::policy::{Enforcement, ReasonCode, Violation, consent_remedy};
 use crate::request::Request;
 use crate::run::logins;
 use crate::run::restore::warnings::warnings as drill_warnings;
@@ -69,12 +69,9 @@ pub(super) fn admit(
         let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
         return unjudged(request, problems.join("; "), false);
     }
-    // A run with an SQL probe asks the standbys themselves.
-    let trusting = (reads_members(&alone) && context.inventory.has_doubted_standbys())
-        .then(|| context.inventory.clone().trusting_standbys());
     let runs = PreviewContext {
         sanctioned: &resolved.unwrap_or(alone),
-        inventory: trusting.as_ref().unwrap_or(context.inventory),
+        inventory: context.inventory,
         policies: context.policies,
         user: context.account,
         now,
@@ -127,13 +124,6 @@ fn impatient_probe(object: &Object, spec: &SanctionedExperimentSpec) -> Option<S
             probe.name
         )
     })
-}
-
-fn reads_members(experiment: &CompiledExperiment) -> bool {
-    let spec = &experiment.spec;
-    let lists = [&spec.preflight.probes, &spec.safety.probes, &spec.recovery.probes];
-    let mut logins = lists.into_iter().flatten().filter_map(|probe| probe.sql.as_ref());
-    logins.any(|sql| sql.member_health != Some(false))
 }
 
 fn allowed(request: &Request, warnings: Vec<String>) -> Verdict {
@@ -237,9 +227,6 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
 
 /// Points a violation of a run at the field of the experiment that resolves it.
 fn locate(mut violation: Violation, sanctioned: &CompiledExperiment) -> Violation {
-    if violation.remedy == REFRESH_ADVICE {
-        return violation;
-    }
     let is_about_role =
         [ReasonCode::PrimaryAtRisk, ReasonCode::StandbysTooFew].contains(&violation.code());
     if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {

@@ -1,8 +1,9 @@
 //! Finds what keeps every run of an experiment from injecting its fault until a user acts. A target
 //! that is only recovering has no obstacles.
 
+use crate::assessment::Assessment;
 use crate::fault::FaultTarget;
-use crate::inventory::{Database, Group, Inventory, ROLE_LABEL, Writer, families};
+use crate::inventory::{Group, Inventory, ROLE_LABEL, Writer, families};
 use crate::object::Object;
 use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
 use crate::run::pin::{self, PinError, RunRef, Victim};
@@ -78,8 +79,9 @@ pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) 
     let members = group.members.iter();
     let healthy = count(members.filter(|id| inventory.pod(**id).healthy).count());
     let database = group.database.as_deref();
-    let is_settled = |it: &Database| it.unhealthy.is_none() && it.busy.is_none() && !it.paused;
-    let is_steady = healthy >= group.size.max(1) && database.is_none_or(is_settled);
+    let is_steady = healthy > 0
+        && Assessment::lasting(inventory, group)
+            .map_or(healthy >= group.size, |database| database.disturbance().is_none());
     let has_operator = has_operator(group);
     let mut found = Vec::new();
     let doubt = database.and_then(|it| it.doubt.as_ref());

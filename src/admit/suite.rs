@@ -9,6 +9,7 @@ use super::configuration::validated;
 use super::obstacles::obstacles;
 use super::windows::closed_windows;
 use super::{Context, Gap, Occasion, Ruling, experiment};
+use crate::assessment::Assessment;
 use crate::backup::truncate_warning;
 use crate::calendar::duration::format_duration;
 use crate::fault::Permission;
@@ -18,13 +19,12 @@ use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::policy::{Enforcement, PolicySet, Violation};
 use crate::request::{Request, User};
-use crate::run::logins;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::spec::suite::{ExperimentSuiteStatus, ProofState};
 use crate::run::suite::experiments::{SAMPLE_NAME, SAMPLE_NAMESPACE};
 use crate::run::suite::progress::{Cause, Observed, Planner, RunGate};
 use crate::run::suite::{Suite, join_errors};
-use crate::run::target;
+use crate::run::{logins, target};
 
 /// Maximum number of databases that are judged during admission, which has a deadline.
 const MAX_DATABASES_ON_APPLY: usize = 16;
@@ -54,11 +54,8 @@ impl StepJudge<'_> {
                 return Err((obstacle.kind.name().to_owned(), obstacle.message));
             }
             let has_no_backup = |id| {
-                inventory
-                    .group(id)
-                    .database
-                    .iter()
-                    .any(|database| database.has_nothing_to_restore())
+                Assessment::lasting(inventory, inventory.group(id))
+                    .is_some_and(Assessment::has_nothing_to_restore)
             };
             if compiled.spec.restore().is_some_and(|restore| restore.job.is_none())
                 && target::find(&compiled.spec, &compiled.namespace, inventory)

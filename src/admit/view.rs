@@ -42,14 +42,6 @@ pub(crate) fn warn_of_reservations(mut verdict: Verdict, others: &[Reservation])
 }
 
 impl View {
-    /// Counts the replicas as standbys whose operator still reports an old timeline.
-    pub(crate) fn trusting_standbys(self) -> Self {
-        if !self.inventory.has_doubted_standbys() {
-            return self;
-        }
-        Self { inventory: Arc::new(Inventory::clone(&self.inventory).trusting_standbys()), ..self }
-    }
-
     /// Decides on a request to the API server.
     pub(crate) fn admit(&self, request: &Request, now: Timestamp) -> Verdict {
         let context = Context::new(Occasion::Apply, &self.inventory, &self.policies);

@@ -10,7 +10,6 @@ use jiff::Timestamp;
 use super::check::{JudgeInput, VerdictArgs};
 use crate::admit::audit::{AuditContext, is_database, select_chaos};
 use crate::admit::{Context, admit};
-use crate::inputs::Extras;
 use crate::inputs::cluster::{read_world, split_with_profiles};
 use crate::inputs::databases::BackupContextSource;
 use crate::inputs::live::{
@@ -21,7 +20,7 @@ use crate::inputs::manifest::{Manifest, ManifestReader};
 use crate::inputs::manifest_lookup::ManifestLookup;
 use crate::inputs::policies::{PolicyOverride, ReadOptions};
 use crate::inputs::project::{HasInputs, Inputs};
-use crate::inputs::{FieldPositions, InputRequest, LoadedInputs};
+use crate::inputs::{Extras, FieldPositions, InputRequest, LoadedInputs};
 use crate::inventory::Origin;
 use crate::k8s::stored_runs::list_experiments;
 use crate::object::Object;
@@ -75,6 +74,7 @@ impl AuditArgs {
             exempt: self.verdict_args.exempt_command(&self.paths, Vec::new()),
             extra_subjects,
             revisions: None,
+            subjects_exist: self.paths.is_empty(),
         };
         self.verdict_args.judge_and_write(input, rejudge, out)
     }

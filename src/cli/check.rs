@@ -95,6 +95,8 @@ pub(super) struct JudgeInput {
     /// Additional subjects to judge. None of them is a database.
     pub(super) extra_subjects: Vec<InputRequest>,
     pub(super) revisions: Option<Revisions>,
+    /// Whether the subjects exist in the cluster, and are not about to be applied.
+    pub(super) subjects_exist: bool,
 }
 
 impl CheckArgs {
@@ -141,6 +143,7 @@ impl CheckArgs {
             loaded,
             extras,
             extra_subjects: Vec::new(),
+            subjects_exist: false,
             revisions,
         };
         args.judge_and_write(input, admit, out)
@@ -210,15 +213,7 @@ impl VerdictArgs {
         judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let JudgeInput {
-            command,
-            exempt,
-            overrides,
-            mut loaded,
-            extras,
-            extra_subjects,
-            revisions,
-        } = input;
+        let JudgeInput { command, exempt, overrides, mut loaded, extras, revisions, .. } = input;
         let no_cluster = self.inputs.meant.is_absent()?;
         if no_cluster && !self.policy.is_empty() {
             // Policies among the inputs were passed in to be checked, so validate them even though
@@ -233,8 +228,11 @@ impl VerdictArgs {
             rules.set = time.adjust(&rules.set);
             loaded.now = time.now;
         }
-        let previews = loaded.inspect_databases(&rules, backups::preview)?;
-        loaded.subjects.extend(extra_subjects);
+        let mut previews = loaded.inspect_databases(&rules, backups::preview)?;
+        for preview in previews.iter_mut().filter(|_| input.subjects_exist) {
+            preview.assess(&loaded.inventory, loaded.now);
+        }
+        loaded.subjects.extend(input.extra_subjects);
         let policies = pending.iter().filter(|object| !object.is(GROUP, backup::KIND));
         let alongside: Vec<&Object> = rules.defaults.iter().chain(policies).collect();
         let mut judged =
@@ -258,6 +256,7 @@ impl VerdictArgs {
         let output = CheckOutput {
             command,
             exempt,
+            requires_world: self.require_world,
             unrendered: extras.unrendered,
             judged,
             previews,

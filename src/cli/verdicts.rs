@@ -60,6 +60,8 @@ struct FullReport {
 
 /// All output of one invocation.
 pub(super) struct CheckOutput {
+    /// Whether an object without pods is a failure of the input, instead of a finding.
+    pub(super) requires_world: bool,
     /// The command that prints an Exemption for a denied object.
     pub(super) exempt: String,
     pub(super) unrendered: Vec<Unrendered>,
@@ -129,7 +131,7 @@ impl CheckOutput {
                 text: verdict_text(verdict, &self.exempt),
                 ..ReportEntry::from_verdict(&tree, source, positions, verdict)
             };
-            if *lacks_pods && verdict.warnings.iter().any(|warning| warning == NOT_EVALUATED) {
+            if *lacks_pods && !self.requires_world {
                 let location = entry.place.clone();
                 entry.findings.push(Finding::new(
                     "NotEvaluated",

@@ -9,9 +9,9 @@ use serde_json::{Value, json};
 use super::chaos::{self, DatabaseChaos};
 use super::params::{PAGE_SIZE, Params};
 use super::source::{Snapshot, Source};
-use crate::inventory::{Group, GroupId, Inventory, LastBackup, PodId, Writer};
+use crate::assessment::{Assessment, Health};
+use crate::inventory::{Group, GroupId, Inventory, PodId, Writer};
 use crate::operate::status::chaos::rows as chaos_rows;
-use crate::policy::Freshness;
 use crate::report::databases::report::DatabaseReport;
 use crate::report::freshness::default_rule;
 use crate::report::freshness::report::DatabaseBackups;
@@ -41,7 +41,12 @@ pub(super) fn leaders(group: &Group) -> &[PodId] {
 }
 
 /// Describes a group, with its members by zone.
-pub(super) fn drawing(group: &Group, inventory: &Inventory, marks: Marks<'_>) -> Value {
+pub(super) fn drawing(
+    group: &Group,
+    inventory: &Inventory,
+    marks: Marks<'_>,
+    now: Timestamp,
+) -> Value {
     let leaders = leaders(group);
     let mut members = group.members.clone();
     members.sort_by_key(|id| {
@@ -63,7 +68,7 @@ pub(super) fn drawing(group: &Group, inventory: &Inventory, marks: Marks<'_>) ->
         "kind": &*group.kind, "namespace": &*group.namespace, "name": &*group.name, "unit": &*group.unit,
         "size": group.size, "healthy": healthy(group, inventory), "hidden": group.members.len() - members.len(),
         "missing": (group.size as usize).saturating_sub(group.members.len()),
-        "zones": zones.collect::<Vec<_>>(), "database": DatabaseReport::new(group, inventory),
+        "zones": zones.collect::<Vec<_>>(), "database": DatabaseReport::new(group, inventory, now),
     })
 }
 
@@ -72,8 +77,7 @@ fn healthy(group: &Group, inventory: &Inventory) -> u32 {
 }
 
 pub(super) fn is_degraded(group: &Group, inventory: &Inventory) -> bool {
-    let database = group.database.as_ref().filter(|it| !it.paused);
-    database.is_some_and(|it| it.unhealthy.is_some() || healthy(group, inventory) < group.size)
+    Health::of(inventory, group).is_some_and(Health::needs_attention)
 }
 
 pub(super) fn all(inventory: &Inventory) -> impl Iterator<Item = (GroupId, &Group)> {
@@ -152,8 +156,8 @@ impl<'s> Row<'s> {
                 .map_or(0, |database| inventory.spare_members(group, database)),
             is_under_chaos,
             worst_risk: risks.get(&id).copied(),
-            backups: Freshness::of(inventory, group, snapshot.now)
-                .map(|freshness| DatabaseBackups::new(freshness, default_rule())),
+            backups: Assessment::of_data(inventory, group, snapshot.now)
+                .map(|database| DatabaseBackups::new(database, default_rule(), inventory)),
             results,
             passed: passed.len(),
             failed: failed.len(),
@@ -165,10 +169,7 @@ impl<'s> Row<'s> {
     }
 
     fn last_backup(&self) -> Option<Timestamp> {
-        match self.group.database.as_ref()?.backup {
-            LastBackup::At(time) => Some(time),
-            LastBackup::Never | LastBackup::Unknown(_) => None,
-        }
+        self.backups.as_ref()?.last_backup
     }
 
     /// Orders by what needs attention now, and then by what is known to be broken.
@@ -194,7 +195,7 @@ impl<'s> Row<'s> {
         let inventory = &*snapshot.view.inventory;
         let policies = snapshot.view.policies.policies().iter();
         let policies = policies.filter(|policy| policy.protects.covers(group, &[], inventory));
-        json!({"id": full_name(group), "drawing": drawing(group, inventory, Marks::default()),
+        json!({"id": full_name(group), "drawing": drawing(group, inventory, Marks::default(), snapshot.now),
             "risk": self.worst_risk.map(|(severity, reason)| json!({"severity": severity.name(), "reason": reason.name(), "summary": reason.meaning()})),
             "underChaos": self.is_under_chaos, "backups": self.backups, "faults": self.results,
             "policies": policies.map(|policy| &policy.name).collect::<Vec<_>>()})

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::databases::{self, Marks, drawing};
@@ -76,7 +77,8 @@ pub(super) fn chaos(snapshot: &Snapshot, params: &Params) -> Value {
         Err(error) => json!({"error": format!("{error:#}")}),
         Ok(set) => {
             let shown = set.manifests.iter().take(MAX_OBJECTS);
-            let results = shown.map(|it| describe(&judge(snapshot, &it.object, user), inventory));
+            let results = shown
+                .map(|it| describe(&judge(snapshot, &it.object, user), inventory, snapshot.now));
             json!({"results": results.collect::<Vec<_>>(), "objects": set.manifests.len()})
         }
     };
@@ -94,7 +96,7 @@ fn fixed(snapshot: &Snapshot, text: &str, user: &str) -> Option<String> {
     to_yaml(&judge::apply(&only.object, &suggestion.changes)?).ok()
 }
 
-fn describe(verdict: &Verdict, inventory: &Inventory) -> Value {
+fn describe(verdict: &Verdict, inventory: &Inventory, now: Timestamp) -> Value {
     let blast = verdict.assessment.as_ref().map(|it| &it.blast);
     let mut impacts: Vec<_> =
         blast.iter().flat_map(|it| it.impacts.iter().map(move |impact| (it, impact))).collect();
@@ -104,7 +106,7 @@ fn describe(verdict: &Verdict, inventory: &Inventory) -> Value {
             candidates: &blast.candidates,
             worst: if impact.witness.is_empty() { &blast.witness } else { &impact.witness },
         };
-        json!({"drawing": drawing(inventory.group(impact.group), inventory, marks), "hits": impact.hits,
+        json!({"drawing": drawing(inventory.group(impact.group), inventory, marks, now), "hits": impact.hits,
             "remaining": impact.remaining, "primary": impact.primary, "quorumKept": impact.quorum_kept})
     });
     let mut check =

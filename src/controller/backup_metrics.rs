@@ -8,11 +8,12 @@ use jiff::Timestamp;
 use tokio::time::sleep;
 
 use super::leader::{LeaderTask, task};
-use crate::inventory::{Inventory, LastBackup};
+use crate::assessment::{Assessment, NoBackup, ProblemKind, Thresholds};
+use crate::inventory::{Group, Inventory};
 use crate::k8s::Clock;
 use crate::k8s::view::ViewSource;
-use crate::policy::{Freshness, age_of};
-use crate::telemetry::metrics::{Family, Sample, metrics};
+use crate::risk::{Reason, is_accepted};
+use crate::telemetry::metrics::{AddedFamily, Family, Metrics, Sample, metrics};
 
 /// Interval between updates, which only read the cache.
 const UPDATE_INTERVAL: Duration = Duration::from_secs(15);
@@ -24,22 +25,61 @@ const FAMILIES: [Family; 4] = [
     Family::DatabaseRestoreTest,
 ];
 
-/// Returns the leader task that updates the gauges. They are absent while the cache is stale.
+/// Returns the leader task that updates the gauges.
 pub(crate) fn leader_task(views: &Arc<dyn ViewSource>, clock: &Clock) -> LeaderTask {
     task((Arc::clone(views), Arc::clone(clock)), |(views, clock)| async move {
         loop {
             let now = clock();
-            metrics().replace(&FAMILIES, &samples(&views.view(now).inventory, now));
+            export(metrics(), &views.view(now).inventory, now);
             sleep(UPDATE_INTERVAL).await;
         }
     })
+}
+
+/// Updates the gauges. While the cache is stale they keep their values, so that no alert ends.
+fn export(metrics: &Metrics, inventory: &Inventory, now: Timestamp) {
+    if inventory.unavailable().is_none() || inventory.groups().len() > 0 {
+        metrics.replace(&FAMILIES, &samples(inventory, now));
+        metrics.replace_by_name(AddedFamily::BackupProblem.name(), &problems(inventory, now));
+    }
+}
+
+fn labels(group: &Group, more: &[&str]) -> Vec<String> {
+    let [_, kind, namespace, name] = group.resource();
+    let database = format!("{kind} {namespace}/{name}");
+    [namespace, &database].iter().chain(more).map(ToString::to_string).collect()
+}
+
+/// Returns the labels of each problem. Those that alert come first, so that they are within the series limit.
+fn problems(inventory: &Inventory, now: Timestamp) -> Vec<Vec<String>> {
+    let mut all = BTreeSet::new();
+    for (id, group) in inventory.groups() {
+        let Some(database) = Assessment::of_data(inventory, group, now) else {
+            continue;
+        };
+        let is_new = database.data_age().is_some_and(|age| age <= Thresholds::DEFAULT.max_age);
+        for problem in database.problems(Thresholds::DEFAULT) {
+            let kind = problem.kind();
+            let name = if is_new && kind == ProblemKind::Missing {
+                "New".to_owned()
+            } else {
+                format!("{kind:?}")
+            };
+            let accepted = is_accepted(inventory, id, Reason::of_problem(&problem), now);
+            all.insert((
+                accepted || problem.is_unknown(),
+                labels(group, &[&name, &accepted.to_string()]),
+            ));
+        }
+    }
+    all.into_iter().map(|(_, labels)| labels).collect()
 }
 
 /// Returns one sample per database and family. A database with several units reports its oldest
 /// time. The oldest come first, so that they are within the series limit.
 fn samples(inventory: &Inventory, now: Timestamp) -> Vec<Sample> {
     let groups = inventory.groups();
-    let databases = groups.filter_map(|(_, group)| Freshness::of(inventory, group, now));
+    let databases = groups.filter_map(|(_, group)| Assessment::of_data(inventory, group, now));
     let mut all: Vec<Sample> = databases.flat_map(database_samples).collect();
     all.sort_by(|a, b| a.number.total_cmp(&b.number));
     let mut seen = BTreeSet::new();
@@ -47,31 +87,26 @@ fn samples(inventory: &Inventory, now: Timestamp) -> Vec<Sample> {
     all
 }
 
-fn database_samples(it: Freshness<'_>) -> Vec<Sample> {
-    let [_, kind, namespace, name] = it.group.resource();
-    let database = format!("{kind} {namespace}/{name}");
-    let sample = |family, more: &[&str], number| {
-        let labels = [&[namespace, &database], more].concat();
-        Sample { family, labels: labels.into_iter().map(str::to_owned).collect(), number }
+fn database_samples(database: Assessment<'_>) -> Vec<Sample> {
+    let sample = |family, more: &[&str], number| Sample {
+        family,
+        labels: labels(database.group, more),
+        number,
     };
-    let backup = it.last_backup().map(|(at, _)| at);
-    let restorable = it.database.recovery.latest();
-    let drill = it.last_drill().ok().flatten();
+    let drill = database.passed_drill().ok().flatten();
     let times = [
-        (Family::DatabaseBackup, backup),
-        (Family::DatabaseRestorable, restorable),
-        (Family::DatabaseRestoreTest, drill.map(|it| it.0.restored_at)),
+        (Family::DatabaseBackup, database.backed_up_at().or(database.last_recorded())),
+        (Family::DatabaseRestorable, database.restorable_until()),
+        (Family::DatabaseRestoreTest, drill.map(|(drill, _)| drill.restored_at)),
     ];
-    let times = times.into_iter().filter_map(|(family, at)| {
-        let at = at.filter(|at| age_of(*at, it.now).is_some())?;
-        Some(sample(family, &[], at.as_duration().as_secs_f64()))
+    let times = times
+        .into_iter()
+        .filter_map(|(family, time)| Some(sample(family, &[], time?.as_duration().as_secs_f64())));
+    let cause = database.latest().err().map(|gap| match gap {
+        NoBackup::Missing | NoBackup::Unusable(_) => "None",
+        NoBackup::Unknown(_) => "Unknown",
     });
-    let cause = match it.database.backup {
-        LastBackup::Never => "None",
-        LastBackup::At(_) | LastBackup::Unknown(_) => "Unknown",
-    };
-    let missing = || sample(Family::DatabaseBackupMissing, &[cause], 1.0);
-    times.chain(backup.is_none().then(missing)).collect()
+    times.chain(cause.map(|cause| sample(Family::DatabaseBackupMissing, &[cause], 1.0))).collect()
 }
 
 #[cfg(test)]
@@ -81,7 +116,6 @@ mod tests {
     use super::*;
     use crate::inventory::Origin;
     use crate::object::Object;
-    use crate::telemetry::metrics::Metrics;
 
     fn mongodb(name: &str, labels: &Value) -> Value {
         json!({"apiVersion": "psmdb.percona.com/v1", "kind": "PerconaServerMongoDB",

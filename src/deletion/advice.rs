@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::confirmation::{APPROVE, CONFIRM, annotated_object, names};
 use super::{CRD, DataLoss, subject};
+use crate::assessment::Assessment;
 use crate::gitops::{self, Deployer, FIELD_MANAGER};
-use crate::inventory::{BackupSource, Inventory};
+use crate::inventory::{BackupSource, BackupStore, Inventory};
 use crate::object::{Object, api_version};
 use crate::operators::{DatabaseOperator, cnpg};
 use crate::request::{Operation, Request};
@@ -17,11 +18,13 @@ use crate::shell::shell_quote;
 pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Option<String> {
     let database = loss.group.database.as_ref()?;
     let namespace = &loss.group.namespace;
-    if let Some((own_namespace, name)) = &database.backed_up_by {
-        let outlives = inventory.survival(loss.id);
-        loss.event
-            .is_none_or(|event| outlives.is_some_and(|own| own.outlives(event) == Some(true)))
-            .then_some(())?;
+    let assessment = Assessment::lasting(inventory, loss.group)?;
+    let would_count = |source, store| {
+        loss.event.is_none_or(|event| assessment.next_would_outlive(source, store, event))
+    };
+    if let Some((own_namespace, name)) = &database.backed_up_by
+        && would_count(BackupSource::CronJob, BackupStore::Unknown)
+    {
         return Some(format!(
             "kubectl create job --namespace {own_namespace} --from=cronjob/{name} backup-$(date +%s)"
         ));
@@ -29,19 +32,12 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
     let definition = inventory.definition(loss.id)?;
     let resource = definition.resource.as_deref()?;
     let operator = DatabaseOperator::of(&loss.group.api_group)?;
-    let survival = inventory.survival_in_stores(loss.id);
-    let is_snapshot = matches!(database.recovery.source, BackupSource::Snapshot { .. });
-    let would_count = match loss.event {
-        _ if definition.stores().is_empty() && !is_snapshot => false,
-        Some(event) => survival.outlives(event) == Some(true) && !definition.stores().is_empty(),
-        None => true,
+    let helps = |request: &Value| {
+        would_count(BackupSource::Operator, requested_store(request, resource.value()))
     };
-    if !would_count {
-        return None;
-    }
     let Some(backup) = &operator.backup else {
         let manual = &resource.value()["spec"]["backups"]["pgbackrest"]["manual"];
-        return manual.is_object().then(|| {
+        return (manual.is_object() && helps(manual)).then(|| {
             format!(
                 "kubectl annotate --overwrite --namespace {namespace} {}.{}/{} {}/pgbackrest-backup=$(date +%s)",
                 operator.plural(), operator.group, loss.group.name, operator.group
@@ -50,7 +46,7 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
     };
     let scheduled: Vec<Object> =
         definition.backup_objects.iter().map(|own| Object::clone(own)).collect();
-    let mut spec = (backup.spec)(resource, &scheduled)?;
+    let mut spec = (backup.spec)(resource, &scheduled).filter(helps)?;
     // The backup of a standby is complete only once the primary has archived more WAL.
     if operator.group == cnpg::GROUP {
         spec["target"] = json!("primary");
@@ -62,6 +58,16 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
         "spec": spec,
     });
     Some(format!("echo {} | kubectl create -f -", shell_quote(&object.to_string())))
+}
+
+/// Returns the store that the request for a backup names.
+fn requested_store(request: &Value, resource: &Value) -> BackupStore {
+    let spec = &resource["spec"];
+    let mut repositories = spec["backups"]["pgbackrest"]["repos"].as_array().into_iter().flatten();
+    repositories
+        .find(|repository| repository["name"] == request["repoName"])
+        .or_else(|| spec["backup"]["storages"].get(request["storageName"].as_str()?))
+        .map_or(BackupStore::Unnamed, BackupStore::of)
 }
 
 /// Returns the value of the annotation with which the object of a request confirms these losses too.

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::{DataLoss, Effect, Guarded};
-use crate::inventory::{ClaimState, DataVolume, Loss, PodId, Quorum, Writer};
+use crate::assessment::Loss;
+use crate::inventory::{ClaimState, DataVolume, PodId, Quorum, Writer};
 
 impl<'i> Guarded<'i> {
     /// Returns the loss if the claims that `is_deleted` selects are deleted. With an `event`, the

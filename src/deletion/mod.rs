@@ -15,9 +15,10 @@ use std::borrow::Cow;
 
 use jiff::Timestamp;
 
+use crate::assessment::Loss;
 use crate::inventory::{
-    DataVolume, DatabaseData, Group, GroupId, Inventory, Loss, Namespace, Origin,
-    RESTORE_DRILL_LABEL, shipped_profiles,
+    DataVolume, DatabaseData, Group, GroupId, Inventory, Namespace, Origin, RESTORE_DRILL_LABEL,
+    shipped_profiles,
 };
 use crate::judge::{Decision, Verdict};
 use crate::object::Object;

@@ -3,7 +3,8 @@
 use serde_json::Value;
 
 use super::{CRD, DataLoss, Effect, Guarded, writes};
-use crate::inventory::{BackupSource, DataVolume, Inventory, Loss, Owner};
+use crate::assessment::{Assessment, Loss};
+use crate::inventory::{BackupSource, DataVolume, Inventory, Owner};
 use crate::object::Object;
 use crate::operators::{ClaimDeletion, DatabaseOperator, LogicalDatabase, cnpg};
 use crate::request::Request;
@@ -103,8 +104,8 @@ fn orphans(request: &Request, object: &Object) -> bool {
 fn of_claim<'i>(namespace: &str, claim: &str, inventory: &'i Inventory) -> Option<DataLoss<'i>> {
     let database = Guarded::of(inventory.database_with_claim(namespace, claim)?, inventory)?;
     if database.data.repositories.iter().any(|name| name == claim) {
-        let definition = inventory.definition(database.id)?;
-        let is_only_store = definition.stores().len() <= 1;
+        let is_only_store =
+            !Assessment::lasting(inventory, database.group)?.has_backup_outside(claim);
         let is_retained = inventory.retains_volume_of(namespace, claim);
         return (is_only_store && !is_retained).then(|| database.loss(Effect::Backup));
     }
@@ -204,7 +205,8 @@ impl<'i> Guarded<'i> {
 
     /// Whether the deletion of its resource deletes the data of its latest backup.
     fn loses_backups(self, orphans: bool) -> bool {
-        let survival = self.inventory.survival(self.id);
+        let best = Assessment::lasting(self.inventory, self.group)
+            .and_then(|database| database.best_against(Loss::Resource));
         let is_finalized =
             self.resource().is_some_and(|own| has_finalizer(own, &["percona.com/delete-backups"]));
         let retains = |claim: &_| self.inventory.retains_volume_of(&self.group.namespace, claim);
@@ -212,7 +214,8 @@ impl<'i> Guarded<'i> {
         is_finalized
             || !orphans
                 && !is_retained
-                && survival.is_some_and(|own| own.outlives(Loss::Resource) == Some(false))
+                && best
+                    .is_some_and(|(_, survival)| survival.outlives(Loss::Resource) == Some(false))
     }
 
     /// Whether the deletion of an object of this kind deletes the data of its latest backup. Without
@@ -224,14 +227,14 @@ impl<'i> Guarded<'i> {
         object: Option<&Object>,
         orphans: bool,
     ) -> bool {
-        let Some(database) = &self.group.database else {
+        let Some(database) = Assessment::lasting(self.inventory, self.group) else {
             return false;
         };
         let is_named = |name: &str| object.is_none_or(|object| object.reference().name == name);
         let backup = self.operator().and_then(|operator| operator.backup.as_ref());
         let is_operators =
             self.group.api_group == group && backup.is_some_and(|own| own.kind == kind);
-        match &database.recovery.source {
+        database.relied_on().any(|backup| match &backup.point.source {
             BackupSource::Finalized { name, .. } => {
                 // The finalizer may have been removed since the object was cached.
                 let is_finalized = |own| BackupSource::is_finalized(own);
@@ -250,8 +253,9 @@ impl<'i> Guarded<'i> {
             | BackupSource::Operator
             | BackupSource::Velero
             | BackupSource::Repository
+            | BackupSource::CronJob
             | BackupSource::Declared => false,
-        }
+        })
     }
 }
 

@@ -7,14 +7,13 @@ use jiff::Timestamp;
 use super::confirmation::Confirmation;
 use super::describe::{MAX_NAMED, name_list};
 use super::{DataLoss, Effect, advice, subject};
-use crate::calendar::format_age;
-use crate::inventory::{Inventory, LogArchive};
+use crate::assessment::{Archive, Assessment, Backup, Flaw, NoBackup, Scenario};
+use crate::calendar::{format_age, format_duration};
+use crate::inventory::Inventory;
 use crate::judge::{self, Decision, ImpactSummary, Verdict, controller};
 use crate::operators::DatabaseOperator;
 use crate::policy::spec::added::{DeletionsSpec, Requirement};
-use crate::policy::spec::limits::BackupRule;
-use crate::policy::spec::values::DurationString;
-use crate::policy::{Enforcement, Freshness, Policy, PolicySet, ReasonCode, Violation};
+use crate::policy::{Enforcement, Policy, PolicySet, ReasonCode, Violation};
 use crate::request::{Operation, Request};
 
 const REQUIRE: &str = "deletions.require";
@@ -29,6 +28,16 @@ pub(crate) struct BackupGap {
     obstacle: Option<&'static str>,
 }
 
+impl DataLoss<'_> {
+    /// Returns the backup that has the best chance to be left.
+    pub(crate) fn backup_left<'a>(&self, database: Assessment<'a>) -> Option<Backup<'a>> {
+        match self.event {
+            Some(event) => database.best_against(event).map(|(backup, _)| backup),
+            None => database.backups().next(),
+        }
+    }
+}
+
 /// Returns what is missing, unless a backup of at most this age would outlive the loss.
 pub(crate) fn backup_gap(
     loss: &DataLoss<'_>,
@@ -37,30 +46,42 @@ pub(crate) fn backup_gap(
     now: Timestamp,
 ) -> Option<BackupGap> {
     let group = loss.group;
-    let freshness = Freshness { inventory, group, database: group.database.as_deref()?, now };
+    let database = Assessment::of(inventory, group, now)?;
     let gap = |message, is_total| Some(BackupGap { message, is_total, obstacle: None });
     if loss.effect == Effect::Backup {
         return gap(format!("{group} would lose its latest backup"), false);
     }
-    if let Some((event, (_, age))) = loss.event.zip(freshness.last_backup())
-        && let Some(survival) = inventory.survival(loss.id)
-        && survival.outlives(event) != Some(true)
+    if let Some(event) = loss.event
+        && let Some((left, survival)) = database.best_against(event)
     {
-        let is_lost = survival.outlives(event) == Some(false);
-        let verb = if is_lost { "would not" } else { "is not known to" };
-        let cause = survival.cause.unwrap_or_default();
-        let age = format_age(age);
-        return gap(
-            format!("the latest backup of {group}, from {age} ago, {verb} outlive this: {cause}"),
-            is_lost,
-        );
+        let age = format_age(left.age);
+        let is_latest = database.backed_up_at() == Some(left.point.time);
+        if let Some(cause) = survival.cause(event) {
+            let is_lost = survival.outlives(event) == Some(false);
+            let verb = if is_lost { "would not" } else { "is not known to" };
+            let which = if is_latest { "latest" } else { "safest" };
+            return gap(
+                format!(
+                    "the {which} backup of {group}, from {age} ago, {verb} outlive this: {cause}"
+                ),
+                is_lost,
+            );
+        }
+        if left.age > max_age && !is_latest {
+            let limit = format_duration(max_age);
+            return gap(
+                format!(
+                    "the latest backup of {group} that would outlive this is {age} old, which exceeds the limit of {limit}"
+                ),
+                false,
+            );
+        }
     }
-    let rule = BackupRule { max_age: Some(DurationString(max_age)), ..BackupRule::default() };
-    let problem = freshness.check_age(rule)?;
+    let problem = database.backup_within(max_age).err()?;
     Some(BackupGap {
-        is_total: problem.measured == "none",
-        obstacle: freshness.database.recovery.unusable.as_ref().map(|unusable| unusable.remedy),
-        message: problem.message,
+        is_total: matches!(database.latest(), Err(NoBackup::Missing | NoBackup::Unusable(_))),
+        obstacle: problem.flaw().and_then(Flaw::remedy),
+        message: database.describe(&problem),
     })
 }
 
@@ -91,7 +112,7 @@ impl Case<'_> {
     pub(super) fn verdict(self, all: &[DataLoss<'_>]) -> Verdict {
         let is_operator = controller::is_operator(self.request, self.inventory, self.policies);
         let losses: Vec<&DataLoss<'_>> =
-            all.iter().filter(|loss| !is_operator || Self::binds_operator(loss)).collect();
+            all.iter().filter(|loss| !is_operator || self.binds_operator(loss)).collect();
         if losses.is_empty() {
             return Verdict::passed(self.request, "an operator manages its database");
         }
@@ -124,10 +145,10 @@ impl Case<'_> {
 
     /// Whether a loss is denied even to the database's operator: that of the last copy, while the
     /// database is meant to exist and is not being restored.
-    fn binds_operator(loss: &DataLoss<'_>) -> bool {
+    fn binds_operator(self, loss: &DataLoss<'_>) -> bool {
         let operator = DatabaseOperator::of(&loss.group.api_group);
-        let is_busy =
-            loss.group.database.as_ref().is_some_and(|own| own.busy.is_some() && !own.mending);
+        let is_busy = Assessment::of(self.inventory, loss.group, self.now)
+            .is_some_and(|database| database.operation().is_some() && !database.is_repairing());
         let may_restore = is_busy && operator.is_some_and(|own| own.data.restore.is_some());
         loss.effect == Effect::AllData && loss.data.has_resource && !may_restore
     }
@@ -200,18 +221,26 @@ impl Case<'_> {
 
     fn describe_backup(self, loss: &DataLoss<'_>) -> String {
         let group = loss.group;
-        let freshness = Freshness::of(self.inventory, group, self.now);
-        let Some((_, age)) = freshness.and_then(Freshness::last_backup) else {
+        let database = Assessment::of_data(self.inventory, group, self.now);
+        let Some((database, backup)) =
+            database.zip(database.and_then(|database| loss.backup_left(database)))
+        else {
             return format!("{group} has no known backup");
         };
-        let later = match freshness.map(|own| &own.database.recovery.log) {
-            Some(LogArchive::Working | LogArchive::Until(_) | LogArchive::VerifiedAt(_)) => {
+        let later = match database.archive() {
+            Archive::Open { .. }
+                if loss.event.is_none_or(|event| database.keeps_log(Scenario::Whole(event))) =>
+            {
                 "only the later writes that are already archived can be restored"
             }
-            Some(LogArchive::Off | LogArchive::Broken(_)) => "later writes cannot be restored",
-            Some(LogArchive::Unknown(_)) | None => "later writes may be lost",
+            Archive::Off | Archive::Failing(_) | Archive::WithoutBase(_) => {
+                "later writes cannot be restored"
+            }
+            Archive::Open { .. } | Archive::Stalled(_) | Archive::Unknown(_) => {
+                "later writes may be lost"
+            }
         };
-        format!("the latest backup of {group} is from {} ago, and {later}", format_age(age))
+        format!("the latest backup of {group} is from {} ago, and {later}", format_age(backup.age))
     }
 
     fn backup_advice(self, loss: &DataLoss<'_>, gap: &BackupGap) -> String {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
+use crate::assessment::Health;
 use crate::fault::{Permission, is_granted_on};
 use crate::gitops;
 use crate::inventory::{
@@ -182,7 +183,8 @@ fn policy(policy: &Policy, observed: &Observation, inventory: &Inventory) -> Fin
 }
 
 fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inventory) -> Finding {
-    let healthy = group.members.iter().filter(|it| inventory.pod(**it).healthy).count();
+    let health = Health::of(inventory, group);
+    let healthy = health.map_or(0, Health::count_up);
     let message = format!(
         "{group} ({}): {healthy} of {} members healthy, {}",
         database.engine,
@@ -215,22 +217,13 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         fixes.push(fix.to_owned());
     } else if matches!(database.writer, Writer::Untold { .. }) && !database.paused {
         finding.details.push("every member is protected as if it were the primary".to_owned());
-        let action = if families().any(|family| group.api_group == family.group) {
-            format!(
-                "see why its operator reports no primary: `firebreak databases {}/{}`",
-                group.namespace, group.name
-            )
-        } else {
-            format!(
-                "annotate its workload with {ROLE_LABEL}=KEY=VALUE, a label that only the primary has"
-            )
-        };
-        fixes.push(format!("if no failover is in progress, {action}"));
+        fixes.push(format!("if no failover is in progress, {}", how_to_find_primary(group)));
     }
-    if let Some(reason) = database.unhealthy.as_ref().filter(|_| !database.paused) {
+    let ailing = health.filter(|health| health.needs_attention());
+    if let Some(reason) = ailing.and_then(Health::complaint) {
         finding.details.push(format!("it is unhealthy: {reason}"));
         fixes.push("repair it before any experiment".to_owned());
-    } else if !database.paused && u32::try_from(healthy).is_ok_and(|count| count < group.size) {
+    } else if ailing.is_some() {
         fixes.push(format!(
             "see which members are down: `firebreak databases {}/{}`",
             group.namespace, group.name
@@ -241,6 +234,19 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         finding.fix = Some(fixes.join("; "));
     }
     finding
+}
+
+fn how_to_find_primary(group: &Group) -> String {
+    if families().any(|family| group.api_group == family.group) {
+        format!(
+            "see why its operator reports no primary: `firebreak databases {}/{}`",
+            group.namespace, group.name
+        )
+    } else {
+        format!(
+            "annotate its workload with {ROLE_LABEL}=KEY=VALUE, a label that only the primary has"
+        )
+    }
 }
 
 fn describe_primary(database: &Database, inventory: &Inventory) -> String {

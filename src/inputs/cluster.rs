@@ -4,17 +4,16 @@ use std::path::{Path, PathBuf};
 
 use anyhow::bail;
 
-use super::files;
 use super::live::{LiveClusterArgs, LiveClusterState};
 use super::manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure};
 use super::policies::{ReadOptions, WorldPolicies, is_policy_kind};
 use super::policy_files::{PolicyFiles, valid_profiles};
-use super::team;
+use super::{files, team};
 use crate::inventory::{ClusterCache, Inventory, Origin, PROFILE, RESTORE_TEST};
 use crate::k8s::stored_runs::StoredRun;
 use crate::object::Object;
 use crate::policy::spec::GROUP;
-use crate::run::restore::diagnosis::failure_record;
+use crate::run::restore::diagnosis::stored_failure_record;
 use crate::terminal::sanitize::print_diagnostic;
 
 pub use crate::compat::cli_paths::cli_inputs_cluster::*;
@@ -298,13 +297,13 @@ pub fn inventory(manifest_set: &ManifestSet, origin: Origin) -> Inventory {
     inventory_with_profiles(manifest_set, origin, &[])
 }
 
-/// Returns what the server records about a drill that found a backup unusable. Earlier releases recorded nothing.
+/// Returns what the server records about a drill that failed. Earlier releases recorded nothing.
 fn restore_test_of_failed_drill(object: &Object) -> Option<Object> {
     let run = object.is(GROUP, "ExperimentRun").then(|| StoredRun::read(object.clone()))?.ok()?;
     let reference = object.reference();
     let record = serde_json::json!({"apiVersion": reference.api_version(), "kind": RESTORE_TEST,
         "metadata": {"name": reference.name, "namespace": reference.namespace},
-        "spec": failure_record(&reference.name, &run.status)?});
+        "spec": stored_failure_record(&reference.name, &run.status)?});
     Object::new(record).ok()
 }
 

@@ -6,22 +6,20 @@ use std::sync::Arc;
 use super::index::PodIndex;
 use super::intern::SharedStr;
 use super::jobs::{chaos_cron_jobs, jobs};
-use super::kinds;
 use super::pod::PodFacts;
 use super::select::label_selection;
 use super::service::{Service, ServiceFacts};
 use super::world::{World, namespace};
 use super::{
     Group, GroupId, Inventory, Namespace, Node, NodeId, Origin, Pod, PodId, Resources,
-    SelectionTime, Writer, budget, database, empty, expand, scaled, workload,
+    SelectionTime, Writer, budget, database, empty, expand, kinds, scaled, workload,
 };
 use crate::fault::{NetworkPolicy, ReferencedObjects};
 use crate::selector::LabelSelector;
 
 pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventory {
     let (mut pods, nodes) = pods_and_nodes(world);
-    let mut groups = groups(world, &mut pods);
-    super::restore_test::discard_failed_backups(world, &mut groups);
+    let groups = groups(world, &mut pods);
     let profiles = world.store.profiles.values();
     let owners = super::owners::OwnerFacts::of(world, &pods, &groups);
     let resources = Resources {
@@ -48,7 +46,6 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
         host_network_namespaces: host_network_namespaces(&pods),
         referenced_objects: referenced,
         invalid_profiles: profiles.filter_map(|it| it.clone().err()).collect(),
-        passed_drills: super::restore_test::passed_drills(world),
         unlistable: world.unlistable.clone(),
         ..Resources::default()
     };
@@ -136,7 +133,13 @@ fn assign_nodes(pods: &mut [Pod], nodes: &mut [Node]) {
 fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
     let databases = database::groups(world, pods).into_iter();
     let mut groups: Vec<(Group, Vec<PodId>)> = databases
-        .map(|group| {
+        .map(|mut group| {
+            let drills = super::Drills::of(world, &group);
+            if let Some(database) = &mut group.database {
+                database.backup_facts.drills = drills;
+                database.backup_facts.compact();
+                database.fill_released_fields();
+            }
             let members = group.members.clone();
             (group, members)
         })
@@ -148,7 +151,8 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
     groups.extend(workload::groups(world, pods, &claimed));
     groups.sort_by(|(a, _), (b, _)| sort_key(a).cmp(&sort_key(b)));
     for (id, (group, all)) in (0..).zip(&groups) {
-        for pod in group.profile().into_iter().flat_map(|facts| &facts.down) {
+        let stuck = group.database.iter().flat_map(|database| &database.replication.stuck);
+        for pod in group.profile().into_iter().flat_map(|facts| &facts.down).chain(stuck) {
             pods[pod.0 as usize].mark_down();
         }
         for pod in all {
@@ -278,5 +282,12 @@ fn routed_members<'g>(address: &ServiceFacts, group: &'g Group) -> &'g [PodId] {
     match group.database.as_ref().map(|it| &it.writer) {
         Some(Writer::Known(primaries)) if for_primary => primaries.as_slice(),
         _ => group.members.as_slice(),
+    }
+}
+
+impl Inventory {
+    pub(crate) fn id_of(&self, group: &Group) -> Option<GroupId> {
+        let found = self.resources.groups.binary_search_by_key(&sort_key(group), sort_key);
+        found.ok().map(|index| GroupId(super::to_u32(index)))
     }
 }

@@ -10,7 +10,7 @@ use super::kinds::{CRON_JOB, POSTGRESQL, STATEFUL_SET};
 use super::profile::is_custom_group;
 use super::workload::Workload;
 use super::world::World;
-use super::{BackupSource, Group, GroupId, Inventory, LastBackup, Owner, PodId, SharedStr};
+use super::{BackupSource, Group, GroupId, Inventory, Owner, PodId, SharedStr};
 use crate::object::group_version;
 
 /// Maximum length of a chain of owners. Owner references can form a cycle.
@@ -286,9 +286,10 @@ impl<'a> NamespaceData<'a> {
         let cron_job_of = |id: GroupId| {
             let database = self.inventory.group(id).database.as_ref()?;
             let (namespace, name) = database.backed_up_by.as_ref()?;
-            let has_dump = matches!(database.backup, LastBackup::At(_))
-                && database.recovery.source == BackupSource::Declared
-                && self.namespace == namespace;
+            let mut points = database.backup_facts.points.iter();
+            let has_dump =
+                points.next().is_some_and(|latest| latest.source == BackupSource::CronJob)
+                    && self.namespace == namespace;
             self.world.find(CRON_JOB, namespace, name).filter(|_| has_dump)
         };
         let mut claims = BTreeMap::new();

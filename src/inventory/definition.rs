@@ -7,7 +7,7 @@ use super::kinds::{CNPG, MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, OBJEC
 use super::lenient::{list, text};
 use super::owners::{OwnerFacts, owners};
 use super::world::World;
-use super::{Group, GroupId, Inventory, Owner, Pod};
+use super::{Group, GroupId, Inventory, Origin, Owner, Pod};
 use crate::object::Object;
 
 /// Start of the annotations that accept a risk. The rest is the reason of the finding.
@@ -24,6 +24,8 @@ pub(crate) struct Definition {
     pub(crate) accepted_risks: BTreeMap<String, String>,
     /// Whether its workload leaves pods as they are when its template changes.
     pub(crate) is_rolled_by_hand: bool,
+    /// Whether it is a Deployment whose update starts a new pod before the old one has stopped.
+    pub(crate) overlaps_pods: bool,
     /// The topology keys of the required anti-affinities in that template, which its pods may lack yet.
     pub(crate) template_keys: Vec<String>,
 }
@@ -87,6 +89,11 @@ impl Definition {
             backup_objects,
             accepted_risks,
             is_rolled_by_hand: workload.is_some_and(|workload| workload.is_rolled_by_hand),
+            // A cluster has the default filled in, but the snapshots of earlier releases left it out.
+            overlaps_pods: group.kind == "Deployment"
+                && workload.is_some_and(|workload| {
+                    workload.overlaps_pods.unwrap_or(world.origin == Origin::Manifests)
+                }),
             template_keys: binding.map(|rule| rule.topology_key.clone()).collect(),
         }
     }

@@ -133,15 +133,6 @@ impl Inventory {
         self.set_health(pods, |_| true);
     }
 
-    /// Marks a database as unhealthy, unless it already reports that.
-    pub(crate) fn mark_database_unhealthy(&mut self, id: super::GroupId, reason: &str) {
-        let groups = &mut Arc::make_mut(&mut self.resources).groups;
-        let group = groups.get_mut(id.0 as usize);
-        if let Some(database) = group.and_then(|it| it.database.as_mut()) {
-            database.unhealthy.get_or_insert_with(|| reason.to_owned());
-        }
-    }
-
     /// Counts the replicas of a database for its quorum, whatever timeline they report.
     pub(crate) fn ignore_timelines(&mut self, id: super::GroupId) {
         let database = self.group(id).database.as_ref();
@@ -179,45 +170,18 @@ impl Inventory {
         inventory
     }
 
-    pub(crate) fn has_doubted_standbys(&self) -> bool {
-        let mut databases = self.groups().filter_map(|(_, group)| group.database.as_deref());
-        databases.any(|database| !database.replication.doubted.is_empty())
-    }
-
     /// Returns the inventory as it will be once live chaos and the operators' work have ended.
     pub(crate) fn at_rest(&self) -> Self {
-        let mut inventory = self.without_matching(|_| true).into_owned().trusting_standbys();
+        let mut inventory = self.without_matching(|_| true).into_owned();
         let groups = Arc::make_mut(&mut inventory.resources).groups.iter_mut();
         for database in groups.filter_map(|group| group.database.as_deref_mut()) {
-            if database.busy.take().is_some() {
+            database.backup_facts.running.clear();
+            if database.operation.take().is_some() {
                 database.unhealthy = None;
             }
             database.lag = database.lag.map(|_| std::time::Duration::ZERO);
         }
         inventory
-    }
-
-    /// Counts the replicas as standbys whose old timeline may be only a stale report. Every
-    /// switchover leaves such replicas, so a drain that waited for them would never finish.
-    pub(crate) fn trusting_standbys(mut self) -> Self {
-        let is_doubted = |database: &super::Database| !database.replication.doubted.is_empty();
-        if !self.has_doubted_standbys() {
-            return self;
-        }
-        let groups = Arc::make_mut(&mut self.resources).groups.iter_mut();
-        let databases = groups.filter_map(|group| group.database.as_deref_mut());
-        for database in databases.filter(|database| is_doubted(database)) {
-            let replication = &mut database.replication;
-            replication.current_timeline = None;
-            database.standbys.append(
-                &mut replication
-                    .never_confirm
-                    .extract_if(.., |pod| replication.doubted.contains(pod))
-                    .collect(),
-            );
-            database.standbys.sort_unstable();
-        }
-        self
     }
 
     /// Returns the inventory as far as it could be read, even if no fault can be bounded in it.

@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::database::Replication;
 use super::intern::SharedStr;
 use super::profile::{ProfileFacts, VoterSet};
-use super::{DatabaseIdentity, Inventory, Owner, PodId, Recovery};
+use super::{BackupFacts, DatabaseIdentity, Inventory, Owner, PodId};
 
 /// A database or a workload.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -77,7 +77,11 @@ pub struct Database {
     pub restored: Option<Timestamp>,
     /// Whether point-in-time recovery is possible, though perhaps not to a recent time.
     pub point_in_time: Option<bool>,
-    pub(crate) recovery: Recovery,
+    pub(crate) backup_facts: BackupFacts,
+    /// The operation in progress, other than a backup.
+    pub(crate) operation: Option<String>,
+    /// Whether that operation only recovers missing members.
+    pub(crate) is_repairing: bool,
     /// Namespace and name of the CronJob that takes its backups, if any. It can be triggered on
     /// demand.
     pub backed_up_by: Option<(String, String)>,
@@ -89,7 +93,35 @@ pub struct Database {
 }
 
 impl Database {
-    /// Whether it has data of its own to back up. Sentinels have none.
+    /// Returns a database of which only the backups are known.
+    pub(crate) fn with_backups(backup_facts: BackupFacts) -> Self {
+        Self {
+            engine: String::new(),
+            recognised_by: String::new(),
+            doubt: None,
+            writer: Writer::Untold { probable: None },
+            standbys: Vec::new(),
+            quorum: Quorum::None,
+            unhealthy: None,
+            busy: None,
+            mending: false,
+            paused: false,
+            warning: None,
+            replication: Replication::default(),
+            lag: None,
+            backup: LastBackup::Never,
+            restored: None,
+            point_in_time: None,
+            backup_facts,
+            operation: None,
+            is_repairing: false,
+            backed_up_by: None,
+            backup_schedules: Vec::new(),
+            profile: None,
+        }
+    }
+
+    /// Whether it has data of its own. Sentinels have none.
     pub(crate) fn holds_data(&self) -> bool {
         self.engine != super::database::SENTINEL
     }

@@ -3,6 +3,8 @@
 //! One code path (`build`) creates it from recorded objects, from manifests alone
 //! ([`Inventory::from_objects`]), and from a watched cluster ([`ClusterCache::inventory`]).
 
+#![allow(clippy::disallowed_fields, reason = "this module reads the facts about databases")]
+
 // Source objects: which kinds, what is stored, and the effect of kinds that cannot be listed.
 mod kinds;
 mod watched;
@@ -16,6 +18,7 @@ mod expand;
 // Facts extracted from each kind.
 mod intern;
 mod lenient;
+mod data_directory;
 mod template;
 mod toleration;
 mod spread;
@@ -32,12 +35,13 @@ mod scaled;
 mod jobs;
 mod owners;
 mod group;
-mod recovery;
+mod backup_store;
+mod restore_point;
+mod backup_facts;
 mod profile;
 mod database;
 mod restore_test;
 mod definition;
-mod survival;
 
 // What only manifests show.
 mod helm;
@@ -75,6 +79,10 @@ mod trimmed_objects;
 
 pub use active::{ActiveExperiment, PastExperiment, PausedRun};
 pub(crate) use audited::is_audited;
+pub(crate) use backup_facts::{
+    BackupFacts, BackupSchedule, LogArchive, RunningBackup, ScheduleState, Unseen,
+};
+pub(crate) use backup_store::BackupStore;
 pub use budget::DisruptionBudget;
 pub(crate) use budget::PdbSpec;
 pub use cluster::ClusterCache;
@@ -99,21 +107,23 @@ pub use live::{LiveChaos, find_live, may_inject};
 pub use namespace::Namespace;
 pub use node::Node;
 pub use object_version::ObjectVersion;
-pub(crate) use planned_backups::BackupLink;
+pub(crate) use planned_backups::{BackupLink, PlannedBackup};
 pub use pod::{Owner, Pod, PodFacts, is_dropped_annotation};
 pub use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
-pub(crate) use recovery::{LogArchive, Recovery, Unusable};
+pub(crate) use restore_point::{
+    BackupSource, EncryptionKey, Lack, LogUse, RestorePoint, has_finalizer,
+};
 pub use restore_test::DatabaseIdentity;
 pub(crate) use restore_test::{
-    PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, UNCHECKED_ANNOTATION,
+    Drills, FailedDrill, PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST,
+    UNCHECKED_ANNOTATION,
 };
 pub(crate) use scheduling::Amounts;
 pub use select::{Candidates, SelectionTime};
 pub(crate) use spread::SpreadRule;
 pub(crate) use stops::{ActiveStop, STOPPED_BY_STOP, StopTarget};
 pub(crate) use storage::CEPH_MONITORS;
-pub(crate) use survival::{BackupSource, Loss, Survival, store_endpoint, store_is_volume};
 pub use template::{ContainerPort, SharedPodSpec};
 pub use toleration::Toleration;
 pub use traffic::{Traffic, TrafficDirection};
@@ -219,7 +229,6 @@ struct Resources {
     index: PodIndex,
     /// A message for each DatabaseProfile that is invalid.
     invalid_profiles: Vec<String>,
-    passed_drills: restore_test::PassedDrills,
     unlistable: UnlistableKinds,
     assumed: bool,
     from_manifests: bool,

@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::database::{BACKS_UP, includes_namespace};
+use super::database::{BACKS_UP, includes_namespace, may_include_volumes};
 use super::helm::releases;
 use super::kinds::{CRON_JOB, VOLSYNC_SOURCE};
 use super::lenient::text;
 use super::world::{World, namespace};
-use super::{Group, Inventory, Origin};
+use super::{BackupSchedule, Group, Inventory, Origin};
 use crate::object::Object;
 
 /// An object that takes backups.
@@ -19,6 +19,7 @@ pub(crate) struct PlannedBackup {
     /// Its kind and name.
     pub(crate) name: String,
     pub(crate) link: BackupLink,
+    pub(crate) schedule: BackupSchedule,
 }
 
 /// What connects a planned backup with a database.
@@ -46,65 +47,100 @@ impl PlannedBackups {
         if world.origin != Origin::Manifests {
             return all;
         }
-        for source in world.all(VOLSYNC_SOURCE) {
-            let claim = text(source.value(), "/spec/sourcePVC");
-            all.add_specific(namespace(source), claim, source.reference().to_string());
-        }
+        all.add_jobs(world);
         let store = world.store;
-        let is_active = |job: &&Object| job.value()["spec"]["suspend"] != true;
-        let workflows = store.all("argoproj.io", "CronWorkflow").map(Arc::as_ref);
-        let workflows: Vec<&Object> = workflows.filter(is_active).collect();
-        for job in world.all(CRON_JOB).filter(is_active).chain(workflows.iter().copied()) {
-            let listed = job.annotation(BACKS_UP).unwrap_or_default().split([',', ' ']);
-            for (namespace, name) in listed.filter_map(|name| name.split_once('/')) {
-                all.add_specific(namespace, name, job.reference().to_string());
-            }
+        for source in world.all(VOLSYNC_SOURCE) {
+            let spec = &source.value()["spec"];
+            // A manual trigger copies the volume once.
+            let schedule = read_schedule(spec, "/trigger/schedule")
+                .paused_if(spec["trigger"]["manual"].is_string());
+            all.add_specific(namespace(source), text(spec, "/sourcePVC"), source, schedule);
         }
-        for schedule in store.all("k8up.io", "Schedule") {
-            let filters = json!({"includedNamespaces": [namespace(schedule)]});
-            all.add_general(&filters, format!("the K8up {}", schedule.reference()));
+        for object in store.all("k8up.io", "Schedule") {
+            let spec = &object.value()["spec"];
+            let schedule =
+                read_schedule(spec, "/backup/schedule").paused_if(spec["backup"].is_null());
+            let filters = json!({"includedNamespaces": [namespace(object)]});
+            all.add_general(&filters, format!("the K8up {}", object.reference()), schedule);
         }
-        for schedule in store.all("velero.io", "Schedule") {
-            all.add_general(
-                &schedule.value()["spec"]["template"],
-                format!("the Velero {}", schedule.reference()),
-            );
+        for object in store.all("velero.io", "Schedule") {
+            all.add_velero(&object.value()["spec"], format!("the Velero {}", object.reference()));
         }
         for release in releases(world).iter().filter(|release| release.chart == "velero") {
-            for (name, schedule) in release.values["schedules"].as_object().into_iter().flatten() {
-                all.add_general(&schedule["template"], format!("the Velero schedule {name}"));
+            for (name, spec) in release.values["schedules"].as_object().into_iter().flatten() {
+                all.add_velero(spec, format!("the Velero schedule {name}"));
             }
         }
         let jobs = store.all("longhorn.io", "RecurringJob");
         for job in jobs.filter(|job| text(job.value(), "/spec/task").starts_with("backup")) {
-            all.add_general(&Value::Null, format!("the Longhorn {}", job.reference()));
+            let schedule = read_schedule(&job.value()["spec"], "/cron");
+            all.add_general(&Value::Null, format!("the Longhorn {}", job.reference()), schedule);
         }
-        // What a workflow does is in its scripts, so its name is the only hint.
-        for workflow in workflows {
-            let reference = workflow.reference();
-            if reference.name.contains("backup") && workflow.annotation(BACKS_UP).is_none() {
-                let filters = json!({"spec": {"includedNamespaces": [namespace(workflow)]}});
-                let name = format!("the {reference}");
-                all.general.push((filters, PlannedBackup { name, link: BackupLink::Name }));
-            }
-        }
+        all.general.sort_by_key(|(_, backup)| matches!(backup.link, BackupLink::Name));
         all
     }
 
-    fn add_specific(&mut self, namespace: &str, target: &str, name: String) {
-        let backup = PlannedBackup { name, link: BackupLink::Target };
+    fn add_jobs(&mut self, world: &World<'_>) {
+        let workflows = world.store.all("argoproj.io", "CronWorkflow").map(Arc::as_ref);
+        for job in world.all(CRON_JOB).chain(workflows) {
+            let schedule = read_schedule(&job.value()["spec"], "/schedule");
+            let listed = job.annotation(BACKS_UP).unwrap_or_default().split([',', ' ']);
+            for (namespace, name) in listed.filter_map(|name| name.split_once('/')) {
+                self.add_specific(namespace, name, job, schedule.clone());
+            }
+            // What a workflow does is in its scripts, so its name is the only hint.
+            let reference = job.reference();
+            if reference.kind != CRON_JOB.name()
+                && reference.name.contains("backup")
+                && job.annotation(BACKS_UP).is_none()
+            {
+                let filters = json!({"spec": {"includedNamespaces": [namespace(job)]}});
+                let name = format!("the {reference}");
+                self.general
+                    .push((filters, PlannedBackup { name, link: BackupLink::Name, schedule }));
+            }
+        }
+    }
+
+    fn add_velero(&mut self, spec: &Value, name: String) {
+        let has_volumes = may_include_volumes(&json!({"spec": spec["template"]}));
+        let mismatch = (!has_volumes).then(|| "its filters include no volumes".to_owned());
+        self.add_general(
+            &spec["template"],
+            name,
+            read_schedule(spec, "/schedule").with_mismatch(mismatch),
+        );
+    }
+
+    fn add_specific(
+        &mut self,
+        namespace: &str,
+        target: &str,
+        object: &Object,
+        schedule: BackupSchedule,
+    ) {
+        let backup = PlannedBackup {
+            name: object.reference().to_string(),
+            link: BackupLink::Target,
+            schedule,
+        };
         self.specific.entry(namespace.to_owned()).or_default().push((target.to_owned(), backup));
     }
 
-    fn add_general(&mut self, filters: &Value, name: String) {
-        let backup = PlannedBackup { name, link: BackupLink::Namespace };
+    fn add_general(&mut self, filters: &Value, name: String, schedule: BackupSchedule) {
+        let backup = PlannedBackup { name, link: BackupLink::Namespace, schedule };
         self.general.push((json!({"spec": filters}), backup));
     }
 }
 
+fn read_schedule(spec: &Value, cron: &str) -> BackupSchedule {
+    let is_paused = ["disabled", "paused", "suspend"].iter().any(|field| spec[field] == true);
+    BackupSchedule::new(text(spec, cron), "").paused_if(is_paused)
+}
+
 impl Inventory {
-    /// Returns an object in the manifests that backs up a database, or may.
-    pub(crate) fn planned_backup(&self, group: &Group) -> Option<&PlannedBackup> {
+    /// Returns the objects in the manifests that are meant to back up a database, the closest first.
+    pub(crate) fn planned_backups(&self, group: &Group) -> Vec<&PlannedBackup> {
         let planned = &self.resources.planned_backups;
         let is_own = |target: &str| {
             let mut members = group.members.iter().map(|member| self.pod(*member));
@@ -116,11 +152,12 @@ impl Inventory {
                     && format!("-{target}-").contains(&format!("-{}-", group.name))
                     && target.contains(subchart)
         };
-        let mut specific = planned.specific.get(group.namespace.as_str()).into_iter().flatten();
-        let mut general = planned.general.iter();
-        let found = specific.find(|(target, _)| is_own(target)).map(|(_, backup)| backup);
-        found.or_else(|| {
-            Some(&general.find(|(filters, _)| includes_namespace(filters, &group.namespace))?.1)
-        })
+        let specific = planned.specific.get(group.namespace.as_str()).into_iter().flatten();
+        let specific = specific.filter(|(target, _)| is_own(target)).map(|(_, backup)| backup);
+        let general = planned
+            .general
+            .iter()
+            .filter(|(filters, _)| includes_namespace(filters, &group.namespace));
+        specific.chain(general.map(|(_, backup)| backup)).collect()
     }
 }

@@ -1,5 +1,6 @@
 //! Pod data that verdicts need: the pod's own fields, and its node, owner and group.
 
+use std::num::NonZeroU32;
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -44,6 +45,8 @@ pub struct PodFacts {
     /// Whether it is assumed from a controller's template instead of observed.
     pub assumed: bool,
     pub(crate) created: Option<Timestamp>,
+    /// Unix time at which its Ready condition last changed.
+    pub(super) ready_changed: Option<NonZeroU32>,
     /// Controller from its `ownerReferences`.
     pub(super) controller: Option<Arc<Owner>>,
     /// Owner of its controller, as inferred from its labels.
@@ -164,10 +167,16 @@ impl PodFacts {
             controller: controller.map(|it| interner.owner(it)),
             controller_owner: controller_owner.map(|it| interner.owner(it)),
             created: timestamp(value, "/metadata/creationTimestamp"),
+            ready_changed: ready_changed(value),
             serves: serves(value),
             terminating: object.is_terminating(),
             ..from_spec
         }
+    }
+
+    /// Returns when a pod that is Ready became so.
+    pub(super) fn ready_since(&self) -> Option<Timestamp> {
+        Timestamp::from_second(self.ready_changed?.get().into()).ok()
     }
 
     /// Extracts facts from the metadata and spec of a pod or pod template, applying API defaults.
@@ -337,4 +346,10 @@ fn serves(pod: &Value) -> bool {
     text(pod, "/status/phase") == "Running"
         && condition(pod, "Ready") == Some("True")
         && !is_set(pod, "/metadata/deletionTimestamp")
+}
+
+fn ready_changed(pod: &Value) -> Option<NonZeroU32> {
+    let ready =
+        list(pod, "/status/conditions").iter().find(|condition| condition["type"] == "Ready")?;
+    NonZeroU32::new(timestamp(ready, "/lastTransitionTime")?.as_second().try_into().ok()?)
 }

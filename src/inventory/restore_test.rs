@@ -1,14 +1,10 @@
 //! Restore drills that passed or found a backup unusable, and the identity of the database that each belongs to.
 
-use std::collections::BTreeMap;
-
 use jiff::Timestamp;
-use serde_json::Value;
 
-use super::kinds;
 use super::lenient::{count, text, timestamp};
-use super::world::{World, namespace};
-use super::{Group, Inventory, LastBackup, Unusable};
+use super::world::World;
+use super::{Group, Inventory, kinds};
 use crate::object::Object;
 
 /// Kind of the object that records a restore drill.
@@ -59,72 +55,65 @@ pub(crate) struct PassedDrill {
     pub(crate) is_checked: bool,
 }
 
-/// Drills by the namespace and UID of their database.
-pub(super) type PassedDrills = BTreeMap<(String, String), Vec<PassedDrill>>;
-
-pub(super) fn passed_drills(world: &World<'_>) -> PassedDrills {
-    let mut found = PassedDrills::new();
-    for object in world.all(kinds::RESTORE_TEST) {
-        let value = object.value();
-        let Some(restored_at) = timestamp(value, "/spec/restoredAt") else {
-            continue;
-        };
-        let uid = text(value, "/spec/database/uid");
-        let key = (namespace(object).to_owned(), uid.to_owned());
-        found.entry(key).or_default().push(PassedDrill {
-            restored_at,
-            run: text(value, "/spec/run").to_owned(),
-            restore_seconds: count(value, "/spec/restoreSeconds"),
-            data_age_seconds: count(value, "/spec/dataAgeSeconds"),
-            is_checked: object.annotation(UNCHECKED_ANNOTATION).is_none(),
-        });
-    }
-    found
+/// A restore drill that failed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct FailedDrill {
+    pub(crate) started_at: Timestamp,
+    /// Name of the ExperimentRun.
+    pub(crate) run: String,
+    /// What it found, or else the reason of its run.
+    pub(crate) message: String,
+    /// Whether it showed that the backup is damaged or incomplete.
+    pub(crate) found_damage: bool,
 }
 
-/// Discards the backups on which a drill has failed, unless there is a newer one or a later drill has passed.
-pub(super) fn discard_failed_backups(world: &World<'_>, groups: &mut [Group]) {
-    for group in groups {
-        let Some(identity) = group.identity() else {
-            continue;
-        };
-        let records: Vec<&Value> = world
-            .with_field(kinds::RESTORE_TEST, &group.namespace, "/spec/database/uid", &identity.uid)
-            .into_iter()
-            .map(|record| &record.value()["spec"])
-            .collect();
-        let passed = records.iter().filter_map(|spec| timestamp(spec, "/restoredAt")).max();
-        let failed = records
-            .iter()
-            .filter_map(|spec| Some((timestamp(spec, "/failure/startedAt")?, &spec["failure"])))
-            .filter(|(started, _)| Some(*started) > passed)
-            .max_by_key(|(started, _)| *started);
-        if let Some((started, failure)) = failed
-            && let Some(database) = &mut group.database
-            && matches!(database.backup, LastBackup::At(finished) if finished <= started)
-        {
-            database.discard_backups(Unusable {
-                cause: format!(
-                    "the drill {} found that {}",
-                    text(failure, "/run"),
-                    text(failure, "/message")
-                ),
-                remedy: "take a new backup, and run the restore drill again",
-            });
+/// The drills of a database, and not those of an earlier one of its name.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Drills {
+    pub(crate) passed: Vec<PassedDrill>,
+    pub(crate) failed: Vec<FailedDrill>,
+}
+
+impl Drills {
+    pub(super) fn of(world: &World<'_>, group: &Group) -> Self {
+        let records = group.identity().into_iter().flat_map(|identity| {
+            world.with_field(
+                kinds::RESTORE_TEST,
+                &group.namespace,
+                "/spec/database/uid",
+                &identity.uid,
+            )
+        });
+        let mut drills = Self::default();
+        for record in records {
+            let spec = &record.value()["spec"];
+            drills.passed.extend(timestamp(spec, "/restoredAt").map(|restored_at| PassedDrill {
+                restored_at,
+                run: text(spec, "/run").to_owned(),
+                restore_seconds: count(spec, "/restoreSeconds"),
+                data_age_seconds: count(spec, "/dataAgeSeconds"),
+                is_checked: record.annotation(UNCHECKED_ANNOTATION).is_none(),
+            }));
+            for (failure, found_damage) in
+                [(&spec["failure"], true), (&spec["otherFailure"], false)]
+            {
+                drills.failed.extend(timestamp(failure, "/startedAt").map(|started_at| {
+                    FailedDrill {
+                        started_at,
+                        run: text(failure, "/run").to_owned(),
+                        message: text(failure, "/message").to_owned(),
+                        found_damage,
+                    }
+                }));
+            }
         }
+        drills
     }
 }
 
 impl Inventory {
-    /// Returns the drills that passed for this database, and not for an earlier one of its name.
-    /// Fails with the reason if RestoreTests cannot be listed.
-    pub(crate) fn passed_drills(&self, database: &Group) -> Result<&[PassedDrill], &str> {
-        if let Some(reason) = self.list_error(kinds::RESTORE_TEST.group(), RESTORE_TEST) {
-            return Err(reason);
-        }
-        let key = |it: &DatabaseIdentity| (database.namespace.to_string(), it.uid.clone());
-        let drills = &self.resources.passed_drills;
-        let found = database.identity().and_then(|it| drills.get(&key(it)));
-        Ok(found.map_or(&[], Vec::as_slice))
+    /// Returns the reason if RestoreTests cannot be listed.
+    pub(crate) fn drills_unavailable(&self) -> Option<&str> {
+        self.list_error(kinds::RESTORE_TEST.group(), RESTORE_TEST)
     }
 }

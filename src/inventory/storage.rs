@@ -34,7 +34,8 @@ impl Backend {
         let attributes = &csi["volumeAttributes"];
         Some(Self::Ceph {
             namespace: attributes["clusterID"].as_str().unwrap_or(operator).into(),
-            pool: text(attributes, "/pool").into(),
+            // With a `dataPool`, the other has only the metadata.
+            pool: attributes["dataPool"].as_str().unwrap_or(text(attributes, "/pool")).into(),
         })
     }
 }

@@ -28,6 +28,8 @@ pub struct SharedPodSpec {
     pub(crate) unlimited_memory: Option<SharedStr>,
     /// Whether an `emptyDir` is named as a volume with data is.
     pub(crate) has_data_in_empty_dir: bool,
+    /// The data directory of its server, if that is on none of its lasting volumes.
+    pub(crate) unmounted_data: Option<SharedStr>,
     pub(crate) spread: Vec<SpreadRule>,
     pub(crate) needs: PodNeeds,
     /// The program that each container runs, used to recognize databases.
@@ -68,6 +70,7 @@ impl SharedPodSpec {
             host_network: is_true(value, "/spec/hostNetwork"),
             tolerations: Toleration::from_pod(value),
             has_data_in_empty_dir: has_data_in_empty_dir(value),
+            unmounted_data: super::data_directory::unmounted(value).map(SharedStr::from),
             spread: SpreadRule::from_pod(value),
             needs: PodNeeds::read(value),
             programs: containers.iter().map(|it| ContainerSummary::read(it, interner)).collect(),

@@ -61,6 +61,7 @@ const VOLUME: Paths = &[
     "spec/csi/driver",
     "spec/csi/volumeHandle",
     "spec/csi/volumeAttributes/clusterID",
+    "spec/csi/volumeAttributes/dataPool",
     "spec/csi/volumeAttributes/pool",
     "spec/persistentVolumeReclaimPolicy",
     "status/phase",
@@ -92,6 +93,7 @@ const POD: Paths = &[
     "status/podIP",
     "status/podIPs",
     "status/nominatedNodeName",
+    "status/conditions/*/lastTransitionTime",
     "status/conditions/*/type",
     "status/conditions/*/status",
 ];
@@ -107,6 +109,7 @@ const WORKLOAD: Paths = &[
     "spec/suspend",
     "spec/parallelism",
     "spec/persistentVolumeClaimRetentionPolicy",
+    "spec/strategy",
     "spec/updateStrategy",
     "spec/volumeClaimTemplates/*/metadata/name",
     "status/replicas",
@@ -191,6 +194,7 @@ fn trim_template(pod: &Value) -> Value {
     {
         volumes.push(serde_json::json!({"name": "data", "emptyDir": {}}));
     }
+    super::data_directory::record(pod, &mut retained);
     retained
 }
 

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use super::kinds::{self, Kind, UnlistableEffect};
-use super::{Database, GroupId, Inventory, LastBackup, LogArchive};
+use super::{Database, GroupId, Inventory, LogArchive, Unseen};
 
 /// Served kinds that cannot be listed, with the reasons.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -64,17 +64,14 @@ impl Inventory {
         let database = self.group(id).database.as_ref()?;
         let kinds = || database.profile.iter().flat_map(|facts| facts.profile.kinds());
         let mut errors = self.list_errors().iter();
-        let error =
-            errors.find(|((group, kind), reason)| match kinds::unlistable_effect(group, kind) {
-                UnlistableEffect::Unbounded | UnlistableEffect::Budgets => true,
-                UnlistableEffect::Records => {
-                    database.backup_schedules.iter().any(|(text, _)| text.contains(*reason))
-                }
-                UnlistableEffect::Rights => false,
-                UnlistableEffect::Nothing => {
-                    kinds().any(|own| own.group == *group && own.kind == *kind)
-                }
-            });
+        let error = errors.find(|((group, kind), _)| match kinds::unlistable_effect(group, kind) {
+            UnlistableEffect::Unbounded | UnlistableEffect::Budgets => true,
+            UnlistableEffect::Records => database.backup_facts.list_error.is_some(),
+            UnlistableEffect::Rights => false,
+            UnlistableEffect::Nothing => {
+                kinds().any(|own| own.group == *group && own.kind == *kind)
+            }
+        });
         error.map(|(_, reason)| reason.as_str())
     }
 }
@@ -121,14 +118,12 @@ impl<'u> UnlistableLookups<'u> {
     }
 }
 
-/// Resets a database whose backup and operation records cannot be listed to the worst case: no
-/// known backup, and always busy.
+/// Forgets what was read of a database whose backup and operation records cannot all be listed.
 pub(super) fn assume_worst_case(database: &mut Database, reason: &str) {
-    database.backup = LastBackup::Unknown(reason.to_owned());
-    database.point_in_time = None;
-    database.recovery.log = LogArchive::unknown(reason);
+    let facts = &mut database.backup_facts;
+    facts.points.clear();
+    facts.unseen = Some(Unseen::Other(reason.to_owned()));
+    facts.list_error = Some(reason.to_owned());
+    facts.log = LogArchive::unknown(reason);
     database.restored = None;
-    database.busy.get_or_insert_with(|| reason.to_owned());
-    // A schedule that cannot be parsed closes every window that is derived from it.
-    database.backup_schedules.push((reason.to_owned(), None));
 }

@@ -56,6 +56,8 @@ pub(super) struct Workload {
     pub(super) terminating: bool,
     /// Whether a change of its template leaves some pods as they are until they are deleted.
     pub(super) is_rolled_by_hand: bool,
+    /// Whether its `spec.strategy`, if it has one, starts a new pod before the old one has stopped.
+    pub(super) overlaps_pods: Option<bool>,
     /// Number of updated pods and of all pods, during a rollout.
     pub(super) rollout: Option<(u32, u32)>,
 }
@@ -84,6 +86,10 @@ impl Workload {
             first_ordinal: count(value, "/spec/ordinals/start").unwrap_or(0),
             is_rolled_by_hand: value["spec"]["updateStrategy"]["type"] == "OnDelete"
                 || value["spec"]["updateStrategy"]["rollingUpdate"]["partition"].as_u64() > Some(0),
+            overlaps_pods: value["spec"].get("strategy").map(|strategy| {
+                let surge = &strategy["rollingUpdate"]["maxSurge"];
+                strategy["type"] != "Recreate" && surge != 0 && surge != "0%"
+            }),
             suspended: is_true(value, "/spec/suspend"),
             created: timestamp(value, "/metadata/creationTimestamp"),
             terminating: object.is_terminating(),

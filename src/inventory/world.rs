@@ -13,7 +13,7 @@ use super::profile::{Related, Resource, ResourceKind};
 use super::store::{ByNamespace, Store};
 use super::unlistable::{UnlistableKinds, UnlistableLookups};
 use super::workload::Workload;
-use super::{Origin, Owner};
+use super::{Origin, Owner, SharedStr};
 use crate::object::{Object, namespace_or_default};
 
 /// The objects that an inventory is built from. Of two objects with the same name, the later one
@@ -27,6 +27,8 @@ pub(super) struct World<'a> {
     pub(super) unlistable_lookups: UnlistableLookups<'a>,
     volume_copies: OnceCell<VolumeCopies>,
     archive_writers: OnceCell<ArchiveWriters>,
+    /// The number of claims in the namespaces that each filter of a Velero Backup selects.
+    pub(super) claim_counts: RefCell<BTreeMap<String, usize>>,
     pub(super) indexes: Indexes,
     /// The claims across namespaces that were counted.
     pub(super) claims: RefCell<BTreeSet<Claim>>,
@@ -42,6 +44,7 @@ impl<'a> World<'a> {
             unlistable_lookups: UnlistableLookups::new(unlistable),
             volume_copies: OnceCell::new(),
             archive_writers: OnceCell::new(),
+            claim_counts: RefCell::default(),
             indexes: Indexes::default(),
             claims: RefCell::default(),
             rejected_claims: BTreeSet::new(),
@@ -75,6 +78,16 @@ impl<'a> World<'a> {
         let ns = self.of_kind(kind).and_then(|by_namespace| by_namespace.get(ns));
         let objects = ns.into_iter().flat_map(BTreeMap::values);
         objects.map(Arc::as_ref)
+    }
+
+    /// Returns the objects of a kind in one namespace by name, for a fact that a database can do without
+    /// if they cannot be listed.
+    pub(super) fn readable_in(
+        &self,
+        kind: Kind,
+        ns: &str,
+    ) -> Option<&'a BTreeMap<SharedStr, Arc<Object>>> {
+        self.store.objects.get(kind.group())?.get(kind.name())?.get(ns)
     }
 
     /// Looks up an object by kind, namespace and name.

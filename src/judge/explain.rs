@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::render::MergedViolation;
 use super::{Assessment, Decision, ImpactSummary, JudgeContext, Verdict, merge_violations};
+use crate::assessment::Health;
 use crate::blast::{BlastRadius, Impact};
 use crate::calendar::duration::format_duration;
 use crate::fault::{self, EXTREME_LOSS, Effect, Experiment, Fault, Lifetime, Mode, Note};
@@ -137,9 +138,14 @@ pub(super) fn exemption_warnings(verdict: &Verdict) -> impl Iterator<Item = Stri
 
 /// Returns a warning for each violation that only warns, or that an Exemption lifts.
 pub(crate) fn violation_warnings(verdict: &Verdict) -> Vec<String> {
+    let exempted = exemption_warnings(verdict).map(|warning| truncate(&warning));
+    warned_violations(verdict).into_iter().chain(exempted).collect()
+}
+
+/// Returns a warning for each violation that only warns.
+pub(crate) fn warned_violations(verdict: &Verdict) -> Vec<String> {
     let warned = merge_violations(verdict.enforced(Enforcement::Warn));
-    let all = warned.iter().map(MergedViolation::summary).chain(exemption_warnings(verdict));
-    all.map(|warning| truncate(&warning)).collect()
+    warned.iter().map(|merged| truncate(&merged.summary())).collect()
 }
 
 /// Returns the warnings for a verdict, each truncated to the API server's limit.
@@ -169,7 +175,7 @@ pub(super) fn warnings(
     } else {
         let case = context.case(experiment, &assessment.blast);
         warnings.extend(policy::caveats(&case, context.policies, &verdict.violations));
-        if warned.iter().any(|merged| merged.violation.remedy == policy::STUCK_EVICTION) {
+        if !warned.is_empty() && policy::is_stuck(&verdict.violations, &case) {
             warnings.push(policy::STUCK_EVICTION.to_owned());
         }
     }
@@ -180,7 +186,7 @@ pub(super) fn warnings(
 }
 
 impl Assessment {
-    /// Returns one warning for each reachable database whose state may have been read incorrectly
+    /// Returns the warnings for each reachable database whose state may have been read incorrectly
     /// or may be out of date.
     #[must_use]
     pub fn state_warnings(&self, inventory: &Inventory) -> Vec<String> {
@@ -195,7 +201,11 @@ impl Assessment {
                 None => format!("{group}: {}", database.warning.as_ref()?),
             })
         };
-        reached.filter_map(warning).collect()
+        let assumption = |id| {
+            let group = inventory.group(id);
+            Some(format!("{group}: {}", Health::of(inventory, group)?.unverified_standbys()?))
+        };
+        reached.flat_map(|id| [warning(id), assumption(id)]).flatten().collect()
     }
 }
 

@@ -21,6 +21,7 @@ pub use denial::{compilation_verdict, forbid, refuse};
 pub(crate) use denial::{deny_always, deny_under_policies};
 pub(crate) use explain::{
     NO_MATCHING_PODS, PODS_NOT_IN_FILES, truncate as truncate_warning, violation_warnings,
+    warned_violations,
 };
 pub(crate) use parse::end_with_workflow;
 pub(crate) use reevaluate::judge_without_object;

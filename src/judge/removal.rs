@@ -49,7 +49,7 @@ impl JudgeContext<'_> {
 
     /// Judges an eviction by what could be read of the cluster.
     pub(super) fn judge_eviction(self, eviction: &Object) -> Verdict {
-        let inventory = &self.inventory.as_far_as_read().trusting_standbys();
+        let inventory = &self.inventory.as_far_as_read();
         let context = JudgeContext { inventory, ..self };
         let mut verdict =
             context.judge_parsed(fault::read_removal(eviction, self.request.grace), eviction);

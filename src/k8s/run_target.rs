@@ -4,10 +4,12 @@
 use std::collections::BTreeSet;
 
 use futures::future::join_all;
+use jiff::Timestamp;
 use serde_json::Value;
 
 use super::backup_cache::BackupCache;
 use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref};
+use crate::assessment::{Assessment, Health};
 use crate::inventory::{Group, GroupId, Inventory, PodId, Writer};
 use crate::object::Object;
 use crate::run::observed::{Member, Observation, RunSubject};
@@ -26,6 +28,7 @@ pub(crate) async fn observe(
     inventory: &Inventory,
     group: Result<GroupId, String>,
     pinned: &[PinnedPod],
+    now: Timestamp,
 ) -> Observation<RunSubject> {
     let id = match group {
         Ok(id) => id,
@@ -39,14 +42,19 @@ pub(crate) async fn observe(
                 probable_primary: probable_primary(group)
                     .map(|it| inventory.pod(it).name.to_string()),
                 failing: unrelated_failure(inventory, id, pinned),
-                ..subject(spec, group, members.collect())
+                ..subject(spec, group, Assessment::of(inventory, group, now), members.collect())
             })
         }
         Err(error) => Observation::Blind(format!("failed to read the pods of the target: {error}")),
     }
 }
 
-fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>) -> RunSubject {
+fn subject(
+    spec: &SanctionedExperimentSpec,
+    group: &Group,
+    assessment: Option<Assessment<'_>>,
+    members: Vec<Member>,
+) -> RunSubject {
     let database = group.database.as_deref();
     let paused = database.is_some_and(|it| it.paused);
     let paused = paused.then(|| "the database is paused".to_owned());
@@ -57,10 +65,11 @@ fn subject(spec: &SanctionedExperimentSpec, group: &Group, members: Vec<Member>)
         has_primary: database.is_some_and(|it| matches!(it.writer, Writer::Known(_))),
         unhealthy: paused.or_else(|| {
             let doubt = database.and_then(|it| it.doubt.clone());
-            database.and_then(|it| it.unhealthy.clone()).or(doubt)
+            // Its members were just read from the API server, which is ahead of the inventory.
+            assessment?.health().complaint().map(str::to_owned).or(doubt)
         }),
-        busy: database.and_then(|it| it.busy.clone()),
-        mending: database.is_some_and(|it| it.mending),
+        busy: assessment.and_then(Assessment::operation).map(str::to_owned),
+        mending: assessment.is_some_and(Assessment::is_repairing),
         lag: database.and_then(|it| it.lag),
         replication: None,
         probable_primary: None,
@@ -133,7 +142,8 @@ fn member(inventory: &Inventory, id: PodId, object: &Object) -> Member {
     let mut member = member_from_pod(object, primary);
     // A faulted pod can still be Ready. Only the records of the chaos tool show the fault then.
     member.hidden = member.ready && !pod.healthy && has_recorded_fault(inventory, id);
-    member.ready &= !member.hidden;
+    let health = Health::of(inventory, inventory.group(pod.group));
+    member.ready &= !member.hidden && !health.is_some_and(|health| health.is_stuck(id));
     member
 }
 

@@ -91,9 +91,10 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         size: Some("spec.instances"),
         spread: SpreadSetting::AntiAffinityType,
         budget: BudgetSetting::Flag("spec.enablePDB"),
-        backups: "first install the Barman Cloud plugin if it is missing, because the operator stops reconciling a Cluster that names a missing one, failovers included; then follow `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET` and `firebreak plan --backup`; or by hand: create an ObjectStore with its bucket and Secret; then add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member; when they are back, create a ScheduledBackup with `method: plugin`",
+        backups: "first install the Barman Cloud plugin if it is missing, because the operator stops reconciling a Cluster that names a missing one, failovers included; then follow `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET` and `firebreak plan --backup`; or by hand: create an ObjectStore with its bucket and Secret; then add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member; when they are back, create a ScheduledBackup with `cluster.name`, a `schedule` of six fields such as `0 0 2 * * *`, `method: plugin`, `pluginConfiguration.name: barman-cloud.cloudnative-pg.io`, `target: primary` and `immediate: true`",
         synchronous: "`spec.postgresql.synchronous`",
         switchover: "kubectl cnpg promote --namespace {namespace} {name} {pod}",
+        is_switchover_command: true,
         leaves_cordoned_node: true,
         members: "spec",
         separates: |spec| {

@@ -32,6 +32,7 @@ pub(super) const SETTINGS: Settings = Settings {
     backups: "first create a bucket, and a Secret with its credentials; then add a repository in it to `spec.backups.pgbackrest.repos[]`, with `schedules.full`; this may restart the members",
     synchronous: "`spec.patroni.dynamicConfiguration`",
     switchover: "kubectl exec --namespace {namespace} {pod} -- patronictl switchover --candidate {pod} --force",
+    is_switchover_command: true,
     members: "spec.instances.*",
     stores: &["spec.backups.pgbackrest.repos.*"],
     ..Settings::WORKLOAD

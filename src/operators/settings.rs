@@ -17,6 +17,8 @@ pub(crate) struct Settings {
     pub(crate) synchronous: &'static str,
     /// Instruction to promote `{pod}` of the database `{namespace}/{name}`.
     pub(crate) switchover: &'static str,
+    /// Whether that instruction is a kubectl command.
+    pub(crate) is_switchover_command: bool,
     /// Whether the operator switches over by itself when the primary's node is cordoned.
     pub(crate) leaves_cordoned_node: bool,
     /// Path, for [`values_at`], of the members' part of the resource.
@@ -66,6 +68,7 @@ impl Settings {
         backups: "take backups to storage outside the cluster; if a CronJob takes them, give it the annotation `firebreak.dev/backs-up: NAMESPACE/NAME`",
         synchronous: "the database's replication settings",
         switchover: "promote {pod} with the database's own tools",
+        is_switchover_command: false,
         leaves_cordoned_node: false,
         members: "spec",
         separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),

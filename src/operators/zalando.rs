@@ -29,6 +29,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         backups: "first give the operator a bucket and its credentials; then set `spec.enableLogicalBackup: true`, or configure WAL-G in `spec.env`, which restarts every member",
         synchronous: "`spec.patroni.synchronous_node_count`",
         switchover: super::crunchy::SETTINGS.switchover,
+        is_switchover_command: true,
         separates: |_| None,
         ..Settings::WORKLOAD
     },

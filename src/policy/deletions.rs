@@ -6,7 +6,8 @@ use jiff::Timestamp;
 
 use super::read::read_added;
 use super::spec::added::{DELETIONS, DeletionsSpec};
-use super::{DEFAULT_BACKUP_MAX_AGE, Policy, PolicySet, Violation};
+use super::{Policy, PolicySet, Violation};
+use crate::assessment::DEFAULT_BACKUP_MAX_AGE;
 use crate::inventory::{Group, Inventory};
 use crate::object::{Object, ObjectRef, Unreadable};
 use crate::request::User;

@@ -5,6 +5,7 @@ use super::spec::added::Strictness;
 use super::{
     Enforcement, Policy, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
 };
+use crate::assessment::Assessment;
 use crate::fault::is_autoscaler;
 use crate::inventory::{Inventory, PodId, Writer};
 use crate::request::Request;
@@ -151,6 +152,17 @@ fn stuck_remedy(holding: Option<&Policy>, is_eviction: bool) -> String {
     }
 }
 
+/// Whether an eviction has violations that no retry could end.
+pub(crate) fn is_stuck(violations: &[Violation], case: &PolicyCase<'_>) -> bool {
+    let target = &case.request.target;
+    let pod = case.inventory.find_pod(&target.namespace, &target.name);
+    pod.filter(|_| target.kind == "Eviction").is_some_and(|pod| {
+        let is_unread = case.inventory.list_error_of(case.inventory.pod(pod).group).is_some();
+        violations.iter().any(|found| is_unread || Resolution::of(found) != Resolution::OwnRemedy)
+            && next_step(case, pod, violations, is_unread).is_none()
+    })
+}
+
 /// Returns what would make the removal of a member less harmful, if anything can.
 fn next_step(
     case: &PolicyCase<'_>,
@@ -167,8 +179,9 @@ fn next_step(
         let object = &inventory.active().get(other.active)?.experiment.object;
         return Some(format!("retry after {object} has ended"));
     }
-    let is_down = |other: &PodId| !inventory.pod(*other).healthy;
-    if group.members.len() < group.size as usize || group.members.iter().any(is_down) {
+    let assessment = Assessment::of(inventory, group, case.now)?;
+    let health = assessment.health();
+    if health.lacks_members() {
         return Some("retry when the other members are healthy".to_owned());
     }
     if database.paused {
@@ -179,8 +192,8 @@ fn next_step(
         let proxies = inventory.proxies_of(pod.group);
         proxies.iter().any(|proxy| inventory.pod(*proxy).node_name.is_empty())
     };
-    let is_unhealthy = || database.unhealthy.is_some() && group.size > 1 && !lacks_proxy();
-    if !is_unread && (database.busy.is_some() || is_unhealthy()) {
+    let is_unhealthy = || health.complaint().is_some() && group.size > 1 && !lacks_proxy();
+    if !is_unread && (assessment.operation().is_some() || is_unhealthy()) {
         return Some("retry when the database is healthy and idle".to_owned());
     }
     let Writer::Known(primaries) = &database.writer else {
@@ -191,8 +204,5 @@ fn next_step(
         && database.standbys.iter().any(can_take_over)
         && violations.iter().any(|found| Resolution::of(found) == Resolution::Switchover);
     let name = &pod.name;
-    if helps {
-        return Some(format!("switch over from {name} to another member first, then retry"));
-    }
-    (!database.replication.doubted.is_empty()).then(|| super::REFRESH_ADVICE.to_owned())
+    helps.then(|| format!("switch over from {name} to another member first, then retry"))
 }

@@ -15,8 +15,8 @@ use crate::fault::{
     Selection, Target, Tool,
 };
 use crate::inventory::{
-    Database, Group, GroupId, Inventory, LastBackup, Origin, PodId, Quorum, Recovery, Replication,
-    Writer,
+    BackupFacts, BackupSource, Database, Group, GroupId, Inventory, Origin, PodId, Quorum,
+    RestorePoint, Writer,
 };
 use crate::object::{Object, ObjectRef};
 use crate::request::{Request, User};
@@ -120,25 +120,26 @@ pub(super) fn database(standbys: u32) -> Database {
         doubt: None,
         writer: Writer::Known(vec![PodId(0)]),
         standbys: (1..=standbys).map(PodId).collect(),
-        quorum: Quorum::None,
-        unhealthy: None,
-        busy: None,
-        mending: false,
-        paused: false,
-        warning: None,
-        lag: None,
-        backup: LastBackup::Never,
-        restored: None,
-        point_in_time: None,
-        recovery: Recovery::unreported(),
-        replication: Replication::default(),
-        backed_up_by: None,
-        backup_schedules: Vec::new(),
-        profile: None,
+        ..Database::with_backups(BackupFacts::default())
     }
 }
 
 impl Fixture {
+    #[allow(clippy::disallowed_fields, reason = "tests set the facts")]
+    pub(super) fn backup_facts(&mut self) -> &mut BackupFacts {
+        &mut self.database_mut().backup_facts
+    }
+
+    /// Gives the database one backup, which completed at this time.
+    pub(super) fn set_backup(&mut self, time: &str) {
+        let point = RestorePoint::new(
+            "Backup nightly".to_owned(),
+            time.parse().unwrap(),
+            BackupSource::Operator,
+        );
+        self.backup_facts().points = vec![point];
+    }
+
     /// Creates a case whose fault hits `hits` of `pods` healthy pods, drawn with
     /// `mode: fixed-percent`.
     pub(super) fn new(pods: u32, hits: u32) -> Self {

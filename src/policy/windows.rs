@@ -9,9 +9,9 @@ use jiff::tz::TimeZone;
 
 use super::spec::windows::{BlackoutSpec, Day, Hours, WindowsSpec};
 use super::{PolicySet, ReasonCode};
+use crate::assessment::{backup_times, parse_schedule};
 use crate::calendar::{
-    AllowedHours, Blackout, BlackoutPeriod, ClosedReason, Dialect, Schedule, WindowError, Windows,
-    zone,
+    AllowedHours, Blackout, BlackoutPeriod, ClosedReason, WindowError, Windows, zone,
 };
 use crate::inventory::Group;
 use crate::object::{Field, Unreadable};
@@ -145,11 +145,13 @@ impl PolicyWindows {
     /// Returns the blackouts for a database's scheduled backups, or an error if a backup schedule
     /// cannot be parsed. The schedules are not read if the policy has no such blackouts.
     pub(super) fn backup_blackouts(&self, group: &Group) -> Result<Windows, Unreadable> {
-        let database = group.database.iter().filter(|_| !self.backups.is_empty());
-        let schedules = database.flat_map(|database| &database.backup_schedules);
         let mut blackouts = Vec::new();
-        for (text, zone_name) in schedules {
-            let schedule = backup_schedule(text, zone_name.as_deref())?;
+        let schedules = (!self.backups.is_empty()).then(|| backup_times(group)).transpose();
+        let schedules = schedules.map_err(|error| {
+            Unreadable::new("schedule", format!("unknown: {error}"), "a cron expression")
+        })?;
+        for own in schedules.into_iter().flatten() {
+            let schedule = parse_schedule(&own.cron, own.time_zone.as_deref())?;
             blackouts.extend(self.backups.iter().map(|backup| Blackout {
                 name: backup.name.clone(),
                 period: BlackoutPeriod::Recurring {
@@ -204,17 +206,6 @@ fn weekday(day: Day) -> Weekday {
         Day::Sat => Weekday::Saturday,
         Day::Sun => Weekday::Sunday,
     }
-}
-
-/// Parses an operator's cron schedule: five fields, or six with seconds first.
-fn backup_schedule(text: &str, zone_name: Option<&str>) -> Result<Schedule, Unreadable> {
-    let invalid = |error: &dyn std::fmt::Display| {
-        Unreadable::new("schedule", format!("{text:?}"), error.to_string())
-    };
-    let zone = zone_name.map_or(Ok(TimeZone::UTC), zone).map_err(|error| invalid(&error))?;
-    Schedule::parse(text, Dialect::Standard, &zone)
-        .or_else(|_| Schedule::parse(text, Dialect::Seconds, &zone))
-        .map_err(|error| invalid(&error))
 }
 
 #[cfg(test)]

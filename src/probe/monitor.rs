@@ -130,10 +130,6 @@ impl ReplicationMonitor {
         self.shared.state().history.add_answered(names);
     }
 
-    pub(super) fn all_follow(&self) -> bool {
-        self.shared.state().history.all_follow()
-    }
-
     pub(super) fn effect(
         &self,
         targets: &[PinnedPod],

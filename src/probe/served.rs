@@ -77,14 +77,6 @@ impl Prober {
             ..ClientView::default()
         }
     }
-
-    /// Whether SQL has shown that every standby follows the primary, whatever its operator reports.
-    pub(crate) fn has_read_standbys(&self, uid: &str) -> bool {
-        let runs = self.runs();
-        runs.get(uid)
-            .and_then(|run| run.monitor.as_ref())
-            .is_some_and(super::ReplicationMonitor::all_follow)
-    }
 }
 
 impl RunState {

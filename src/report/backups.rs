@@ -2,6 +2,7 @@
 
 use std::io::Write;
 
+use jiff::Timestamp;
 use serde::Serialize;
 use similar::TextDiff;
 
@@ -10,7 +11,9 @@ use crate::backup::{self, BackupSkipReason, Companions, Injection, additions};
 use crate::inputs::databases::DatabaseQuery;
 use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest_lookup::database_kind;
-use crate::object::Object;
+use crate::inventory::Inventory;
+use crate::k8s::backup::BackupCoverage;
+use crate::object::{Object, ObjectRef};
 use crate::request::Request;
 use crate::terminal::style::Paint;
 use crate::terminal::yaml_text::to_yaml;
@@ -130,6 +133,24 @@ fn patched(request: &Request, injection: &Injection) -> Option<Object> {
 }
 
 impl BackupPreview {
+    /// Goes by the backups that an existing database has, instead of by its settings.
+    pub(crate) fn assess(&mut self, inventory: &Inventory, now: Timestamp) {
+        let configured =
+            self.missing_before.clone().map_or(BackupCoverage::Yes, BackupCoverage::No);
+        match configured.assessed(&self.before, inventory, now) {
+            BackupCoverage::Yes | BackupCoverage::Unknown(_) => self.missing_before = None,
+            BackupCoverage::No(reason) => {
+                // Defaults would add nothing to a database that has settings.
+                if self.missing_before.replace(reason.clone()).is_none() {
+                    let ObjectRef { namespace, name, .. } = self.before.reference();
+                    self.missing_after = Some(reason);
+                    self.injection.left = None;
+                    self.notes = vec![format!("see `firebreak risks {namespace}/{name}`")];
+                }
+            }
+        }
+    }
+
     /// Returns the database as submitted.
     #[must_use]
     pub fn object(&self) -> &Object {

@@ -8,9 +8,9 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde_json::Value;
 
+use super::Reason;
 use super::finding::{Finding, Findings};
-use super::{Reason, Subject};
-use crate::inventory::{ACCEPT_RISK, Group, Inventory};
+use crate::inventory::{ACCEPT_RISK, Group, GroupId, Inventory};
 use crate::policy::{did_you_mean, nearest};
 use crate::selector::LabelSelector;
 use crate::selector_text;
@@ -206,9 +206,14 @@ pub(super) fn accept(
 }
 
 /// Whether an annotation accepts a risk of a database at this time.
-pub(super) fn is_accepted(subject: &Subject<'_>, reason: Reason, now: Timestamp) -> bool {
-    let Subject { inventory, group, .. } = subject;
-    inventory.definition(subject.id).is_some_and(|definition| {
+pub(crate) fn is_accepted(
+    inventory: &Inventory,
+    id: GroupId,
+    reason: Reason,
+    now: Timestamp,
+) -> bool {
+    let group = inventory.group(id);
+    inventory.definition(id).is_some_and(|definition| {
         annotated(&definition.accepted_risks, group, inventory).into_iter().flatten().any(|risk| {
             risk.finding == reason && now < risk.acceptance.until && risk.covers(group, inventory)
         })

@@ -2,61 +2,155 @@
 
 use std::time::Duration;
 
-use serde_json::Value;
-
 use super::finding::{Findings, Proof};
 use super::{Domain, Limits, Reason, Severity, Subject, volumes};
-use crate::calendar::format_duration;
+use crate::assessment::{Assessment, Loss, NoBackup, Placement, Plan, Problem, Thresholds, age_of};
+use crate::calendar::{format_age, format_duration};
 use crate::deletion::confirmation::{CONFIRM, Confirmation};
 use crate::deletion::{self, Effect};
-use crate::inventory::{
-    BackupLink, CEPH_MONITORS, Definition, Group, Inventory, LastBackup, LogArchive, Loss, PodId,
-    Unusable, store_endpoint, store_is_volume,
-};
+use crate::inventory::{BackupLink, Definition, Group, PlannedBackup, PodId};
 use crate::operators::Settings;
-use crate::policy::spec::limits::BackupRule;
-use crate::policy::spec::values::DurationString;
-use crate::policy::{self, Freshness, age_of};
+
+const REPAIR_SCHEDULE: &str = "resume its backup schedule, or add one that uses its store";
+
+impl Reason {
+    /// Returns the reason under which a problem is reported, and can be accepted.
+    pub(crate) fn of_problem(problem: &Problem<'_>) -> Self {
+        match problem {
+            Problem::NoBackup(NoBackup::Missing) => Self::NoBackup,
+            Problem::NoBackup(NoBackup::Unknown(_)) => Self::BackupUnknown,
+            Problem::NoBackup(NoBackup::Unusable(_))
+            | Problem::Stale { .. }
+            | Problem::ArchiveFailing(_)
+            | Problem::ArchiveStalled { .. }
+            | Problem::Unscheduled(_) => Self::BackupStale,
+            Problem::DrillFailed(_) => Self::RestoreDrillFailed,
+            Problem::Stuck { .. } => Self::BackupStuck,
+        }
+    }
+}
 
 pub(super) fn check(subject: &Subject<'_>, limits: Limits, findings: &mut Findings) {
-    let freshness = Freshness::of(subject.inventory, subject.group, limits.now);
-    // The monitors of Ceph rebuild their store from one another.
-    let Some(freshness) = freshness.filter(|_| subject.database.engine != CEPH_MONITORS) else {
+    let Some(database) = Assessment::of_data(subject.inventory, subject.group, limits.now) else {
         return;
     };
-
-    let stores =
-        subject.inventory.definition(subject.id).map(Definition::stores).unwrap_or_default();
-    if let Some(Unusable { cause, remedy }) = &subject.database.recovery.unusable {
-        let evidence = format!("its latest backup does not count: {cause}");
-        findings.add(Reason::BackupStale, evidence).proof(Proof::Restore).fix(*remedy);
-    } else {
-        check_age(subject, freshness, limits, !stores.is_empty(), findings);
-    }
-    check_schedule(subject, !stores.is_empty(), findings);
-    if freshness.last_backup().is_some() {
-        if let LogArchive::Broken(cause) = &subject.database.recovery.log {
-            let evidence = format!("its log archive does not work: {cause}");
-            findings
-                .add(Reason::BackupStale, evidence)
-                .proof(Proof::Restore)
-                .fix("repair the log archiver");
-        }
-        check_restores(freshness, limits, findings);
-        if stores.is_empty() {
-            findings
-                .add(
-                    Reason::BackupUnknown,
-                    "no object that was read says where its backups are stored",
-                )
-                .about("store")
-                .fix(
-                    "verify that the backups are stored outside the cluster, and accept this risk",
-                );
+    for problem in
+        database.problems(Thresholds { max_age: limits.backup_age, ..Thresholds::DEFAULT })
+    {
+        // That no manifest shows a completed backup is said once, by the report.
+        if problem.is_unknown() && subject.inventory.is_from_manifests() {
+            report_plan(subject, database, &problem, findings);
+        } else {
+            report(subject, database, &problem, findings);
         }
     }
-    check_stores(subject, &stores, findings);
+    if database.latest().is_ok() {
+        check_restores(database, limits, findings);
+    }
+    check_stores(subject, database, findings);
     check_deletions(subject, limits, findings);
+}
+
+fn report(
+    subject: &Subject<'_>,
+    database: Assessment<'_>,
+    problem: &Problem<'_>,
+    findings: &mut Findings,
+) {
+    let minutes = |age: &Duration| format_duration(Duration::from_mins(age.as_secs().div_ceil(60)));
+    let evidence = match problem {
+        Problem::NoBackup(NoBackup::Missing) => "no backup has completed".to_owned(),
+        Problem::NoBackup(NoBackup::Unusable(flaw)) => {
+            format!("its latest backup does not count: {flaw}")
+        }
+        Problem::NoBackup(NoBackup::Unknown(_)) => database.describe(problem),
+        Problem::Stale { age, limit } => format!(
+            "the latest backup is {} old, and the limit is {}",
+            minutes(age),
+            format_duration(*limit)
+        ),
+        Problem::ArchiveFailing(cause) => format!("its log archive does not work: {cause}"),
+        Problem::ArchiveStalled { lag, .. } => format!(
+            "its log archive has stalled: the latest restorable time is {} ago",
+            minutes(lag)
+        ),
+        Problem::Unscheduled(None) => "it has no active backup schedule".to_owned(),
+        Problem::Unscheduled(Some(cause)) => format!("it has no active backup schedule: {cause}"),
+        Problem::DrillFailed(drill) => format!("the drill {} failed: {}", drill.run, drill.message),
+        Problem::Stuck { backup, age } => format!("{backup}, after {}", format_age(*age)),
+    };
+    let finding = findings.add(Reason::of_problem(problem), evidence).proof(Proof::Restore);
+    if problem.is_unknown() {
+        finding.about("age");
+    } else if matches!(problem, Problem::Unscheduled(_)) {
+        finding.about("schedule");
+    }
+    finding.fix(fix(subject, database, problem));
+}
+
+fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -> String {
+    let configure = subject.settings().backups;
+    match problem {
+        Problem::NoBackup(NoBackup::Missing) | Problem::Stale { .. } => match database.plan() {
+            Plan::Scheduled | Plan::OfTool(_) => {
+                "take a backup, and find out why its schedule has produced no recent one".to_owned()
+            }
+            Plan::Ineffective(cause) => {
+                format!("correct or resume its schedule, and take a backup: {cause}")
+            }
+            Plan::StoreOnly => REPAIR_SCHEDULE.to_owned(),
+            Plan::Missing | Plan::PossibleDump | Plan::Unseen => configure.to_owned(),
+        },
+        Problem::NoBackup(NoBackup::Unusable(flaw)) => {
+            flaw.remedy().unwrap_or("take a new backup").to_owned()
+        }
+        Problem::NoBackup(NoBackup::Unknown(_)) if subject.inventory.list_errors().is_empty() => {
+            format!("if it has no backups, {configure}")
+        }
+        Problem::NoBackup(NoBackup::Unknown(_)) => format!(
+            "read the cluster with the permission to list its backups; if it has none, {configure}"
+        ),
+        Problem::ArchiveFailing(_) | Problem::ArchiveStalled { .. } => {
+            "repair the log archiver".to_owned()
+        }
+        Problem::Unscheduled(_) => REPAIR_SCHEDULE.to_owned(),
+        Problem::DrillFailed(drill) => format!(
+            "fix what `firebreak status {}/{}` shows, and run the drill again",
+            subject.group.namespace, drill.run
+        ),
+        Problem::Stuck { .. } => {
+            "make sure that it no longer copies data, and then delete its Backup object or Job"
+                .to_owned()
+        }
+    }
+}
+
+/// Reports what manifests lack for a first backup.
+fn report_plan(
+    subject: &Subject<'_>,
+    database: Assessment<'_>,
+    unknown: &Problem<'_>,
+    findings: &mut Findings,
+) {
+    match database.plan() {
+        Plan::StoreOnly if !database.is_paused() => findings
+            .add(
+                Reason::BackupStale,
+                "it has a store and no active backup schedule, not counting BackupDefaults",
+            )
+            .about("schedule")
+            .proof(Proof::Restore)
+            .fix(REPAIR_SCHEDULE),
+        // An ineffective schedule is a problem of its own.
+        Plan::Scheduled | Plan::Ineffective(_) | Plan::StoreOnly => {}
+        Plan::OfTool(planned) => report_planned(subject.group, planned, findings),
+        Plan::Missing if subject.is_assumed => findings
+            .add(Reason::NoBackup, "the manifests configure no backup, not counting BackupDefaults")
+            .proof(Proof::Restore)
+            .fix(subject.settings().backups),
+        Plan::PossibleDump => report(subject, database, unknown, findings),
+        Plan::Missing | Plan::Unseen => report_unplanned(database.engine(), findings),
+    }
 }
 
 fn check_deletions(subject: &Subject<'_>, limits: Limits, findings: &mut Findings) {
@@ -86,100 +180,8 @@ fn check_deletions(subject: &Subject<'_>, limits: Limits, findings: &mut Finding
     ));
 }
 
-fn check_schedule(subject: &Subject<'_>, has_store: bool, findings: &mut Findings) {
-    let database = subject.database;
-    let is_missing_in_manifests = subject.is_assumed
-        && has_store
-        && database.backup_schedules.is_empty()
-        && !database.recovery.may_be_dumped;
-    if (is_missing_in_manifests || database.recovery.is_unscheduled) && !database.paused {
-        let evidence = if subject.is_assumed {
-            "it has a store and no active backup schedule, not counting BackupDefaults"
-        } else {
-            "it has no active backup schedule"
-        };
-        findings
-            .add(Reason::BackupStale, evidence)
-            .about("schedule")
-            .proof(Proof::Restore)
-            .fix("resume its backup schedule, or add one that uses its store");
-    }
-}
-
-fn check_age(
-    subject: &Subject<'_>,
-    freshness: Freshness<'_>,
-    limits: Limits,
-    has_store: bool,
-    findings: &mut Findings,
-) {
-    let database = subject.database;
-    let configure = subject.settings().backups;
-    let rule =
-        BackupRule { max_age: Some(DurationString(limits.backup_age)), ..BackupRule::default() };
-    let repair = if database.backup_schedules.is_empty() {
-        configure
-    } else {
-        "take a backup, and find out why its schedule has produced no recent one"
-    };
-    let is_unconfigured = subject.is_assumed
-        && !subject.settings().stores.is_empty()
-        && !has_store
-        && !database.recovery.may_be_dumped
-        && database.backup_schedules.is_empty()
-        && freshness.last_backup().is_none();
-    let is_unknown_in_manifests =
-        subject.inventory.is_from_manifests() && matches!(database.backup, LastBackup::Unknown(_));
-    if is_unknown_in_manifests && !database.recovery.may_be_dumped {
-        // That no manifest shows a completed backup is said once, by the report.
-        if has_store
-            || !database.backup_schedules.is_empty()
-            || is_planned(subject.group, subject.inventory, findings)
-        {
-            return;
-        }
-        if !is_unconfigured {
-            return report_unplanned(&database.engine, findings);
-        }
-    }
-    if is_unconfigured || database.backup == LastBackup::Never {
-        let evidence = if is_unconfigured {
-            "the manifests configure no backup, not counting BackupDefaults"
-        } else {
-            "no backup has completed"
-        };
-        findings.add(Reason::NoBackup, evidence).proof(Proof::Restore).fix(repair);
-    } else if let Some(problem) = freshness.check_age(rule) {
-        if problem.reason == policy::ReasonCode::BackupUnknown {
-            let fix = if subject.inventory.list_errors().is_empty() {
-                format!("if it has no backups, {configure}")
-            } else {
-                format!(
-                    "read the cluster with the permission to list its backups; if it has none, {configure}"
-                )
-            };
-            findings
-                .add(Reason::BackupUnknown, problem.message)
-                .about("age")
-                .proof(Proof::Restore)
-                .fix(fix);
-        } else {
-            let (_, age) = freshness.last_backup().unwrap_or_default();
-            let evidence = format!(
-                "the latest backup is {} old, and the limit is {}",
-                format_duration(Duration::from_mins(age.as_secs().div_ceil(60))),
-                problem.permitted
-            );
-            findings.add(Reason::BackupStale, evidence).proof(Proof::Restore).fix(repair);
-        }
-    }
-}
-
-/// Whether the manifests have another tool back up a database. Reports one that only may.
-pub(super) fn is_planned(group: &Group, inventory: &Inventory, findings: &mut Findings) -> bool {
-    let Some(planned) = inventory.planned_backup(group) else {
-        return false;
-    };
+/// Reports another tool's schedule that only may back up a database.
+pub(super) fn report_planned(group: &Group, planned: &PlannedBackup, findings: &mut Findings) {
     let evidence = format!(
         "{} may back it up, but manifests do not show whether that holds its data",
         planned.name
@@ -202,7 +204,6 @@ pub(super) fn is_planned(group: &Group, inventory: &Inventory, findings: &mut Fi
             ));
         }
     }
-    true
 }
 
 pub(super) fn report_unplanned(engine: &str, findings: &mut Findings) {
@@ -214,17 +215,14 @@ pub(super) fn report_unplanned(engine: &str, findings: &mut Findings) {
     }
 }
 
-fn check_restores(freshness: Freshness<'_>, limits: Limits, findings: &mut Findings) {
-    let drill = match freshness.last_drill() {
-        Ok(drill) => drill.map(|(drill, _)| drill.restored_at),
-        Err(cause) => {
-            return findings
-                .add(Reason::BackupUnknown, cause)
-                .about("restores")
-                .fix("grant the permission to list RestoreTests");
-        }
-    };
-    let restored = drill.max(freshness.database.restored);
+fn check_restores(database: Assessment<'_>, limits: Limits, findings: &mut Findings) {
+    if let Err(cause) = database.passed_drill() {
+        return findings
+            .add(Reason::BackupUnknown, cause)
+            .about("restores")
+            .fix("grant the permission to list RestoreTests");
+    }
+    let restored = database.last_restore();
     let finding = match restored.and_then(|time| Some((time, age_of(time, limits.now)?))) {
         Some((_, age)) if age <= limits.test_age => return,
         Some((time, _)) => {
@@ -238,49 +236,41 @@ fn check_restores(freshness: Freshness<'_>, limits: Limits, findings: &mut Findi
     finding.proof(Proof::Restore).fix("schedule a restore drill");
 }
 
-/// Returns the pods that hold a store, as far as they are known, or `None` if it is outside the cluster.
-fn holders(subject: &Subject<'_>, store: &Value) -> Option<Vec<PodId>> {
-    let Subject { inventory, group, .. } = subject;
-    if store_is_volume(store) {
-        let repo_host =
-            inventory.find_pod(&group.namespace, &format!("{}-repo-host-0", group.name));
-        return Some(repo_host.into_iter().collect());
+fn check_stores(subject: &Subject<'_>, database: Assessment<'_>, findings: &mut Findings) {
+    match database.placement() {
+        Placement::Unknown if database.latest().is_ok() => findings
+            .add(Reason::BackupUnknown, "no object that was read says where its backups are stored")
+            .about("store")
+            .fix("verify that the backups are stored outside the cluster, and accept this risk"),
+        Placement::Outside | Placement::Unknown => {}
+        Placement::Variable(address) => {
+            findings
+                .add(
+                    Reason::BackupUnknown,
+                    format!("the endpoint of its store has a variable: {address}"),
+                )
+                .about("store")
+                .fix("read the rendered manifests, or the live cluster");
+            findings.lower(Reason::BackupUnknown, Severity::Low);
+        }
+        Placement::Inside(pods) => report_in_cluster(subject, &super::distinct(pods), findings),
     }
-    inventory.backends_of_url(store_endpoint(store)?, &group.namespace)
 }
 
-fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut Findings) {
-    let mut endpoints = stores.iter().filter_map(|(_, store)| store_endpoint(store));
-    if let Some(variable) = endpoints.find(|url| url.contains(['$', '{'])) {
-        findings
-            .add(
-                Reason::BackupUnknown,
-                format!("the endpoint of its store has a variable: {variable}"),
-            )
-            .about("store")
-            .fix("read the rendered manifests, or the live cluster");
-        return findings.lower(Reason::BackupUnknown, Severity::Low);
-    }
-    let holders: Option<Vec<Vec<PodId>>> =
-        stores.iter().map(|(_, store)| holders(subject, store)).collect();
-    let (Some(holders), Some((path, _))) = (holders, stores.first()) else {
-        return;
-    };
-    let mut pods = holders.concat();
-    pods.sort_unstable();
-    pods.dedup();
+/// Reports backups that these pods hold, or unknown ones.
+fn report_in_cluster(subject: &Subject<'_>, pods: &[PodId], findings: &mut Findings) {
     let shared = [Domain::Node, Domain::Zone].into_iter().find_map(|domain| {
         let name = domain.of_pod(*subject.healthy.first()?, subject.inventory)?;
         let is_inside = |pod: &PodId| domain.of_pod(*pod, subject.inventory) == Some(name);
         subject
             .healthy
             .iter()
-            .chain(&pods)
+            .chain(pods)
             .all(is_inside)
             .then(|| format!("{}/{name}", domain.name()))
     });
-    let names = subject.names(&pods);
-    let finding = if holders.iter().any(Vec::is_empty) {
+    let names = subject.names(pods);
+    let finding = if pods.is_empty() {
         findings.add(
             Reason::BackupInCluster,
             "its backups are in a volume or Service of this cluster, on unknown nodes",
@@ -297,6 +287,9 @@ fn check_stores(subject: &Subject<'_>, stores: &[(&str, &Value)], findings: &mut
         .definition(subject.id)
         .and_then(|definition| definition.backup_objects.first())
         .map_or(subject.group.kind.as_str(), |object| &object.reference().kind);
+    let stores =
+        subject.inventory.definition(subject.id).map(Definition::stores).unwrap_or_default();
+    let path = stores.first().map_or("spec", |(path, _)| path);
     let field = path.split(".*").next().unwrap_or(path);
     finding
         .proof(Proof::Restore)

@@ -4,7 +4,8 @@ use jiff::Timestamp;
 
 use super::finding::{Finding, Findings};
 use super::{Reason, Severity, acceptance, backups, volumes};
-use crate::inventory::{ACCEPT_RISK, CEPH_MONITORS, Declared, GroupId, Inventory};
+use crate::assessment::{Plan, needs_backup, plan_of_tools};
+use crate::inventory::{ACCEPT_RISK, Declared, GroupId, Inventory};
 
 /// Returns the findings of a declared database. Their `group` has no meaning.
 pub(crate) fn assess_declared(
@@ -26,7 +27,7 @@ pub(crate) fn assess_declared(
     }
     if is_volatile && volumes::is_cache(engine) {
         findings.lower(Reason::NodeLossTakesAllMembers, Severity::Low);
-    } else if declared.has_backups.value != Some(true) && engine != CEPH_MONITORS {
+    } else if declared.has_backups.value != Some(true) && needs_backup(engine) {
         check_backups(declared, inventory, &mut findings);
     } else if declared.has_schedule.value == Some(false) {
         let field = declared.has_schedule.field.as_deref().unwrap_or_default();
@@ -71,8 +72,8 @@ fn check_size(declared: &Declared, findings: &mut Findings) {
 
 fn check_backups(declared: &Declared, inventory: &Inventory, findings: &mut Findings) {
     let Declared { group, source, has_backups, .. } = declared;
-    if backups::is_planned(group, inventory, findings) {
-        return;
+    if let Some(Plan::OfTool(planned)) = plan_of_tools(inventory, group) {
+        return backups::report_planned(group, planned, findings);
     }
     match &has_backups.field {
         Some(field) if declared.owns_backups && has_backups.value == Some(false) => findings

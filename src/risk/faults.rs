@@ -3,7 +3,7 @@
 use super::coverage::{Coverage, FaultKind};
 use super::finding::{Findings, Proof};
 use super::{Limits, Reason, Subject};
-use crate::policy::age_of;
+use crate::assessment::age_of;
 use crate::run::spec::sanctioned::TargetRole;
 use crate::run::spec::status::RunOutcome;
 

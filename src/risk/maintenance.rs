@@ -205,10 +205,16 @@ impl Consequence {
 }
 
 impl Subject<'_> {
+    /// Whether the instruction that promotes a standby is a kubectl command.
+    pub(super) fn has_switchover_command(&self, standby: PodId) -> bool {
+        self.settings().is_switchover_command
+            && !self.database.replication.unverified.contains(&standby)
+    }
+
     /// Returns the instruction that promotes a standby.
     pub(super) fn switchover(&self, standby: PodId) -> String {
         // Promoting a replica that is really behind would lose data.
-        if self.database.replication.doubted.contains(&standby) {
+        if self.database.replication.unverified.contains(&standby) {
             return "cordon its node, and wait until the operator has promoted a standby that streams".to_owned();
         }
         self.settings()

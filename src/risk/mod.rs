@@ -29,11 +29,11 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use crate::assessment::{DEFAULT_BACKUP_MAX_AGE, Health};
 use crate::inventory::{Database, Group, GroupId, Inventory, PodId, Writer};
 use crate::operators::{DatabaseOperator, Settings};
-use crate::policy::DEFAULT_BACKUP_MAX_AGE;
 use crate::run::spec::history::ReportedRun;
-pub(crate) use acceptance::AcceptedRisk;
+pub(crate) use acceptance::{AcceptedRisk, is_accepted};
 pub(crate) use coverage::Coverage;
 pub(crate) use declared::assess_declared;
 pub(crate) use drain::{DrainCheck, DrainOrder, Drains, Outage, PENDING_LABEL, Wave};
@@ -46,9 +46,6 @@ pub(crate) use maintenance::{Fate, Safety, lose};
 pub(crate) use placement::{Copies, linked_copies};
 pub(crate) use reason::{Reason, Severity, Topic};
 use scheduler::Scheduler;
-
-const OLD_TIMELINE: &str = "a replica reports an old timeline, so either it no longer replicates, or \
-    the report is from before it followed the last failover";
 
 /// The time of an assessment, and the ages that count as recent.
 #[derive(Clone, Copy)]
@@ -64,10 +61,8 @@ impl Limits {
     }
 }
 
-/// Corrects the reports that lag: a pod stays Ready for a while after its node is lost, and a replica
-/// may report an old timeline after a failover.
-pub(crate) fn as_assessed(inventory: Inventory) -> Inventory {
-    let mut inventory = inventory.trusting_standbys();
+/// Marks the pods of lost nodes as down. They stay Ready for a while.
+pub(crate) fn as_assessed(mut inventory: Inventory) -> Inventory {
     let failing = inventory.nodes().filter(|(_, node)| node.failing);
     let lost: Vec<PodId> = failing
         .flat_map(|(_, node)| node.pods.iter().copied())
@@ -107,7 +102,7 @@ pub(crate) fn assess(
                 faults::check(&subject, &coverage, limits, &mut findings);
             }
             volumes::check(&subject, &mut findings);
-            stakes::weigh(&subject, topology, &mut findings);
+            stakes::weigh(&subject, topology, limits.now, &mut findings);
         } else if let Some(engine) = inventory.engine_without_volume(id) {
             let evidence = format!(
                 "it runs {engine} without a PersistentVolumeClaim, and is not assessed further"
@@ -144,6 +139,7 @@ struct Subject<'i> {
     id: GroupId,
     group: &'i Group,
     database: &'i Database,
+    health: Health<'i>,
     operator: Option<&'static DatabaseOperator>,
     /// The members that are healthy.
     healthy: Vec<PodId>,
@@ -160,6 +156,7 @@ impl<'i> Subject<'i> {
     fn of(id: GroupId, inventory: &'i Inventory) -> Option<Self> {
         let group = inventory.group(id);
         let database = group.database.as_deref()?;
+        let health = Health::of(inventory, group)?;
         let healthy = healthy(&group.members, inventory);
         let place =
             |pod: &PodId| inventory.pod(*pod).node.map(|node| Place::of(inventory.node(node)));
@@ -168,6 +165,7 @@ impl<'i> Subject<'i> {
             id,
             group,
             database,
+            health,
             operator: DatabaseOperator::of(&group.api_group),
             places: healthy.iter().map(|pod| (*pod, place(pod).unwrap_or_default())).collect(),
             is_assumed: healthy.iter().any(|pod| inventory.pod(*pod).assumed),
@@ -204,25 +202,17 @@ impl<'i> Subject<'i> {
     }
 
     fn is_degraded(&self) -> bool {
-        self.healthy.len() < self.group.size as usize
-    }
-
-    /// Returns what the profile of a database reports, if all of its pods look healthy.
-    fn hidden_problem(&self) -> Option<&'i str> {
-        let is_hidden = self.group.profile().is_some_and(|facts| facts.errors.is_empty())
-            && !self.is_degraded();
-        self.database.unhealthy.as_deref().filter(|_| is_hidden)
+        self.health.lacks_members()
     }
 
     /// Returns the reason if the result of a loss may be wrong.
     fn doubt(&self) -> Option<&'i str> {
         let lacks_primary =
             matches!(self.database.writer, Writer::Untold { .. }) && self.healthy.len() > 1;
-        let has_doubted = !self.database.replication.doubted.is_empty();
+        let has_unverified = !self.database.replication.unverified.is_empty();
         let doubt = self.database.doubt.as_deref();
-        doubt
-            .or(lacks_primary.then_some("its primary is unknown"))
-            .or(has_doubted.then_some(OLD_TIMELINE))
+        doubt.or(lacks_primary.then_some("its primary is unknown")).or(has_unverified
+            .then_some("a standby has not reported the timeline of the last failover yet"))
     }
 
     fn names(&self, pods: &[PodId]) -> String {

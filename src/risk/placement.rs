@@ -86,10 +86,9 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
     let explain =
         format!("`firebreak databases {}/{}` shows what was read", group.namespace, group.name);
     if subject.is_degraded() {
-        let evidence = format!("{} of {} members are healthy", subject.healthy.len(), group.size);
+        let evidence = subject.health.describe_members();
         findings.add(Reason::MembersDown, evidence).fix(format!("repair the members; {explain}"));
-    }
-    if let Some(problem) = subject.hidden_problem() {
+    } else if let Some(problem) = subject.health.complaint() {
         findings
             .add(Reason::ReportsUnhealthy, problem)
             .fix(format!("repair what its operator reports; {explain}"));
@@ -118,10 +117,10 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
 
 fn check_replication(subject: &Subject<'_>, explain: &str, findings: &mut Findings) {
     let Subject { group, database, .. } = subject;
-    if !database.replication.doubted.is_empty() {
-        findings.add(Reason::ReplicationUnknown, format!("the timeline is old for {}", subject.names(&database.replication.doubted))).fix(format!(
-            "see whether they stream with `kubectl cnpg status --namespace {} {}`; to refresh the report, run CHECKPOINT on the primary and then on each of them, and change any annotation of the Cluster",
-            group.namespace, group.name
+    if let Some(assumption) = subject.health.unverified_standbys() {
+        findings.add(Reason::ReplicationUnknown, assumption).fix(format!(
+            "set `spec.probes.readiness.type: streaming`, so that only a standby that streams is Ready; or look once, with `kubectl cnpg status --namespace {} {}`",
+group.namespace, group.name
         ));
     }
     // Only a running database labels its primary, and one member has nothing to replicate to.
@@ -270,7 +269,7 @@ fn instruction(subject: &Subject<'_>, domain: Domain, harm: Harm, loss: &Loss) -
             "rehearse in staging how its copy in another region is promoted, and accept this risk"
         }
         _ if subject.is_degraded() => "repair the members that are down",
-        _ if subject.hidden_problem().is_some() && subject.group.size > 2 => {
+        _ if subject.health.complaint().is_some() && subject.group.size > 2 => {
             "repair what its operator reports"
         }
         Harm::TakesPrimary if subject.database.standbys.is_empty() => {

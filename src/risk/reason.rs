@@ -101,6 +101,7 @@ reasons! {
     DependencyDown, High, "A proxy, the storage or the operator of the database is down now.", Other;
     ClaimUnbound, High, "A PersistentVolumeClaim with data has lost its volume, or waits for one.", Other;
     DataNotPersistent, Medium, "The data is in no PersistentVolumeClaim, so it may go with its pod.", Other;
+    UpdateStartsSecondServer, Medium, "A rolling update starts a second server on the same volume.", Other;
     ReportsUnhealthy, Medium, "The operator reports a problem that the pods do not show.", Members;
     MembersDown, High, "Some members are missing or unhealthy now.", Members;
     MembersShareVolume, Critical, "Several members keep their data in one volume.", Other;
@@ -109,6 +110,8 @@ reasons! {
     ZoneSpreadNotEnforced, Medium, "Nothing makes the scheduler keep the members in different zones.", Members;
     NoBackup, Critical, "The database has no backup.", Backups;
     BackupStale, High, "The latest backup is too old or cannot be restored, none is scheduled, or the log archive does not work.", Backups;
+    RestoreDrillFailed, High, "The latest restore drill failed.", Backups;
+    BackupStuck, Medium, "A backup has been running for more than two days.", Other;
     BackupNeverRestored, Medium, "No backup has been restored.", Backups;
     RestoreNotRecent, Low, "No backup has been restored recently.", Backups;
     BackupLostWithDatabase, High, "One node or zone holds all members and every backup store.", Backups;

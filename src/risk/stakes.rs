@@ -2,14 +2,22 @@
 
 use std::collections::BTreeSet;
 
+use jiff::Timestamp;
+
 use super::finding::Findings;
 use super::reason::Topic;
 use super::{Domain, Reason, Severity, Subject};
-use crate::inventory::{Inventory, LastBackup};
+use crate::assessment::Assessment;
+use crate::inventory::Inventory;
 
 /// The findings that say that a backup may not be there when it is needed.
-const BACKUP_DOUBTS: [Reason; 4] =
-    [Reason::NoBackup, Reason::BackupStale, Reason::BackupUnknown, Reason::BackupLostWithDatabase];
+const BACKUP_DOUBTS: [Reason; 5] = [
+    Reason::NoBackup,
+    Reason::BackupStale,
+    Reason::BackupUnknown,
+    Reason::BackupLostWithDatabase,
+    Reason::RestoreDrillFailed,
+];
 
 /// The number of zones and regions that the nodes of a cluster are known to be in.
 #[derive(Clone, Copy)]
@@ -33,8 +41,14 @@ impl Topology {
     }
 }
 
-pub(super) fn weigh(subject: &Subject<'_>, topology: Topology, findings: &mut Findings) {
-    let has_backup = matches!(subject.database.backup, LastBackup::At(_))
+pub(super) fn weigh(
+    subject: &Subject<'_>,
+    topology: Topology,
+    now: Timestamp,
+    findings: &mut Findings,
+) {
+    let has_backup = Assessment::of(subject.inventory, subject.group, now)
+        .is_some_and(|database| database.latest().is_ok())
         && !BACKUP_DOUBTS.iter().any(|reason| findings.has(*reason));
     let by_design = design_severity(subject, has_backup, findings);
     let reasons: Vec<Reason> = findings.by_reason.keys().copied().collect();

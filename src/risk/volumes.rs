@@ -2,7 +2,8 @@
 
 use super::finding::Findings;
 use super::{Reason, Severity, Subject};
-use crate::inventory::{ClaimState, PodId};
+use crate::assessment::{VolumeHazard, volume_hazard};
+use crate::inventory::ClaimState;
 
 /// Engines that usually hold only what can be computed or sent again.
 const CACHES: [&str; 5] = ["dragonfly", "nats", "redis", "redis-sentinel", "valkey"];
@@ -31,22 +32,21 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
             .about(format!("pvc/{claim}"))
             .fix(fix);
     }
-    let is_ephemeral = |member: &PodId| {
-        let pod = inventory.pod(*member);
-        pod.has_data_in_empty_dir && pod.claims.is_empty()
-    };
-    let members = &subject.group.members;
-    let has_claims = inventory.data(subject.id).is_some_and(|data| !data.volumes.is_empty());
-    if !members.is_empty()
-        && members.iter().all(is_ephemeral)
-        && !has_claims
-        && subject.database.holds_data()
-    {
-        report_ephemeral(
+    match volume_hazard(inventory, subject.id) {
+        None => {}
+        Some(VolumeHazard::EmptyDir) => report_ephemeral(
             &subject.database.engine,
             "its members keep their data in an emptyDir, which goes with its pod".to_owned(),
             findings,
-        );
+        ),
+        Some(VolumeHazard::Unmounted(directory)) => findings
+            .add(Reason::DataNotPersistent, format!("its data directory {directory} is on none of its claims, so it goes with its pod"))
+            .fix(format!(
+                "first dump its data, because the next step restarts it empty; then mount its claim with `mountPath: {directory}` and a `subPath`, and load the dump"
+            )),
+        Some(VolumeHazard::SecondServer) => findings
+            .add(Reason::UpdateStartsSecondServer, "a rolling update starts a second server on its claim, which ReadWriteOnce allows on one node")
+            .fix("set `spec.strategy: {type: Recreate, rollingUpdate: null}` in its Deployment, which restarts nothing"),
     }
 }
 

@@ -175,27 +175,20 @@ impl Baseline {
         live.retain(|it| !is_delegated(&it.experiment.object));
         let mut victims = BTreeSet::new();
         let mut removed = BTreeMap::new();
-        let mut hits = BTreeMap::<GroupId, u32>::new();
+        let mut hit = BTreeSet::new();
         for active in &live {
             let blast = blast::measure(&active.experiment, &idle);
             add_victims(active, &blast, &idle, &mut victims, &mut removed);
             for impact in blast.impacts.iter().filter(|it| it.effect.takes_down()) {
-                *hits.entry(impact.group).or_default() += impact.hits;
+                hit.insert(impact.group);
             }
         }
         let mut inventory = idle.with_active(live);
         inventory.mark_healthy(&victims.into_iter().collect::<Vec<_>>());
         let mut baseline = Self { inventory, removed };
-        for (id, hits) in hits {
+        for id in hit {
             // After a failover that the fault caused, replicas report the old timeline for a while.
             baseline.inventory.ignore_timelines(id);
-            // Without an operator, nothing reports a database as unhealthy when a member fails.
-            let group = baseline.inventory.group(id);
-            let failed = baseline.other_failures(id);
-            if group.database.is_some() && failed > 0 && (failed + hits) * 2 >= group.size {
-                let reason = "another member is down, so no majority is left with this fault";
-                baseline.inventory.mark_database_unhealthy(id, reason);
-            }
         }
         baseline
     }

@@ -28,17 +28,13 @@ use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
 use crate::deletion::confirmation::signed_annotations;
 use crate::judge::{Decision, Verdict, deny_always};
-use crate::k8s::Clock;
 use crate::k8s::backup::Injector;
-use crate::k8s::probe_secrets;
-use crate::k8s::review;
 use crate::k8s::view::ViewSource;
-use crate::object::Object;
+use crate::k8s::{Clock, probe_secrets, review};
 use crate::policy::ReasonCode;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
-use crate::run::pin::STANDBYS_READ_ANNOTATION;
 use crate::supervise::hold::HELD_GROUPS;
 use crate::telemetry::metrics::{Family, metrics};
 use crate::telemetry::traces::SpanContext;
@@ -149,9 +145,6 @@ impl ValidatingWebhook {
     ) -> (Verdict, VerdictInputs) {
         let now = (self.now)();
         let mut view = self.outlook.view(now);
-        if lookups.is_some_and(|lookups| has_read_standbys(request, &lookups.account)) {
-            view = view.trusting_standbys();
-        }
         let started = Instant::now();
         let mut verdict = match lookups {
             Some(it) => it.controllers.judge(&mut view, request, now).await,
@@ -232,12 +225,6 @@ pub(crate) struct ClusterLookups {
 /// The lookups that [`with_lookups`] adds. Without them, controllers are recognized as in `check`, and only cached stops
 /// count.
 type Lookups = Option<Extension<Arc<ClusterLookups>>>;
-
-/// Whether the request is for the chaos object of a run that has seen every standby follow its primary.
-fn has_read_standbys(request: &Request, account: &str) -> bool {
-    let is_marked = |object: &Object| object.annotation(STANDBYS_READ_ANNOTATION) == Some("true");
-    request.user.name == account && request.object.as_ref().is_some_and(is_marked)
-}
 
 /// Makes these routes use `lookups`.
 pub(crate) fn with_lookups(routes: Router, lookups: ClusterLookups) -> Router {

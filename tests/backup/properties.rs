@@ -81,7 +81,7 @@ spec: {retentionPolicy: 30d, configuration: {endpointURL: "https://minio.minio.s
 "#;
 
 fn root() -> PathBuf {
-    source::root()
+    source::root().to_path_buf()
 }
 
 pub(crate) fn objects(text: &str) -> Vec<Object> {

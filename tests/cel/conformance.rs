@@ -3,15 +3,14 @@
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use firebreak::cel::{
     CostBudget, Declaration, Environment, EvalResult, Instant, Map, MapKey, Scope, Value,
 };
 use serde_json::Value as Json;
 
-use crate::support::source;
-use crate::support::upstream;
+use crate::support::{source, upstream};
 
 const STEPS: u64 = 1_000_000;
 

@@ -3,7 +3,7 @@
 
 use crate::support::source;
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use firebreak::calendar::parse_go_duration;
 use firebreak::cel::{CostBudget, Declaration, Environment, EvalResult, Scope, Value, to_json};

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
+from datetime import datetime, timedelta
 from pathlib import Path
 
 from bench_console import workload
@@ -57,7 +58,7 @@ def patroni(name: str, namespace: str) -> Iterator[Object]:
     }
 
 
-def cloudnative_pg(name: str, namespace: str) -> Iterator[Object]:
+def cloudnative_pg(name: str, namespace: str, backups: int) -> Iterator[Object]:
     metadata = {"name": name, "namespace": namespace}
     spec = {"instances": 3, "backup": {"barmanObjectStore": {"destinationPath": f"s3://backups/{name}"}}}
     yield {"apiVersion": CNPG, "kind": "Cluster", "metadata": metadata, "spec": spec}
@@ -68,9 +69,12 @@ def cloudnative_pg(name: str, namespace: str) -> Iterator[Object]:
         "metadata": metadata,
         "spec": own | {"schedule": "0 0 2 * * *"},
     }
-    status = {"phase": "completed", "stoppedAt": LAST_NIGHT}
-    yield {"apiVersion": CNPG, "kind": "Backup", "metadata": metadata, "spec": own, "status": status}
-    _, *pods = workload(
+        for hours in range(backups):
+        stopped = datetime.fromisoformat(LAST_NIGHT) - timedelta(hours=hours)
+        status = {"phase": "completed", "stoppedAt": stopped.isoformat()}
+        numbered = metadata | {"name": f"{name}-{hours}"}
+        yield {"apiVersion": CNPG, "kind": "Backup", "metadata": numbered, "spec": own, "status": status}
+_, *pods = workload(
         name, namespace, 3, {"cluster-name": name, "cnpg.io/cluster": name, "cnpg.io/podRole": "instance"}
     )
     for pod in pods:
@@ -80,8 +84,8 @@ def cloudnative_pg(name: str, namespace: str) -> Iterator[Object]:
         yield pod
 
 
-def world(databases: int, only_cloudnative_pg: bool) -> Iterator[Object]:
-    nodes = databases * 2 // 5
+def world(databases: int, only_cloudnative_pg: bool, backups: int) -> Iterator[Object]:
+    nodes = max(3, databases * 2 // 5)
     pods = 0
     for index in range(nodes):
         labels = {"topology.kubernetes.io/zone": f"zone-{index % 3}", "topology.kubernetes.io/region": "region"}
@@ -89,8 +93,9 @@ def world(databases: int, only_cloudnative_pg: bool) -> Iterator[Object]:
     for index in range(databases):
         name = f"db-{index}"
         namespace = f"team-{index // 5}"
-        database = cloudnative_pg if only_cloudnative_pg or index % 2 else patroni
-        for item in [*database(name, namespace), *workload(f"app-{index}", namespace, 17, {"app": name})]:
+        is_operated = only_cloudnative_pg or index % 2
+        database = cloudnative_pg(name, namespace, backups) if is_operated else patroni(name, namespace)
+        for item in [*database, *workload(f"app-{index}", namespace, 17, {"app": name})]:
             if item["kind"] == "Pod":
                 item["spec"]["nodeName"] = f"node-{(pods + index) % nodes}"
                 pods += 1
@@ -116,9 +121,9 @@ def least_cpu(directory: str, arguments: list[str], expected: str) -> float:
     return min(times)
 
 
-def measure(size: int, only_cloudnative_pg: bool) -> dict[str, float]:
+def measure(size: int, only_cloudnative_pg: bool, backups: int) -> dict[str, float]:
     with tempfile.TemporaryDirectory() as directory:
-        items = [*world(size, only_cloudnative_pg)]
+        items = [*world(size, only_cloudnative_pg, backups)]
         Path(directory, "world.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
         Path(directory, "chaos.json").write_text(json.dumps(CHAOS))
         return {
@@ -129,10 +134,14 @@ def measure(size: int, only_cloudnative_pg: bool) -> dict[str, float]:
 
 if __name__ == "__main__":
     small, large = [int(argument) for argument in sys.argv[1:]] or [500, 5000]
-    print(f"| Databases | Command | {small} | {large} | Ratio |\n| --- | --- | --- | --- | --- |")
-    for label, only_cloudnative_pg in [("Patroni and CloudNativePG", False), ("CloudNativePG", True)]:
-        first = measure(small, only_cloudnative_pg)
-        second = measure(large, only_cloudnative_pg)
-        for name in COMMANDS:
+        print("| Databases | Command | Few | Many | Ratio |\n| --- | --- | --- | --- | --- |")
+    for kinds, sizes, only_cloudnative_pg, backups in [
+        ("Patroni and CloudNativePG", (small, large), False, 1),
+        ("CloudNativePG", (small, large), True, 1),
+        ("CloudNativePG with 1,000 Backups each", (5, 50), True, 1000),
+    ]:
+        label = f"{sizes[0]} and {sizes[1]} of {kinds}"
+        first, second = (measure(size, only_cloudnative_pg, backups) for size in sizes)
+for name in COMMANDS:
             times = f"{first[name]:.2f} s | {second[name]:.2f} s"
             print(f"| {label} | {name} | {times} | {second[name] / first[name]:.1f}x |", flush=True)

@@ -2,7 +2,6 @@
 //! ones.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
 use firebreak::inventory::{Inventory, Origin, Writer};
 use firebreak::object::Object;

@@ -74,6 +74,16 @@ fn systems() -> Vec<System> {
     systems.map(parse).collect()
 }
 
+/// Returns the objects of each state of each profile.
+pub(crate) fn worlds_by_profile() -> Vec<Vec<Vec<Object>>> {
+    let mut worlds: BTreeMap<String, Vec<_>> = BTreeMap::new();
+    for system in systems() {
+        let states = system.states.iter().map(|state| system.objects(state));
+        worlds.entry(system.profile.clone()).or_default().extend(states);
+    }
+    worlds.into_values().collect()
+}
+
 /// Builds an owner reference from `apiVersion kind name`.
 fn reference(text: &str) -> Value {
     let parts: Vec<&str> = text.split(' ').collect();

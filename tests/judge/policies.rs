@@ -4,7 +4,7 @@
 //! `docs/policy-tests.md`). `UPDATE=1` rewrites the expected output.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use firebreak::object::Object;
 use firebreak::policy::{Enforcement, PolicySet};

@@ -3,7 +3,6 @@
 
 use crate::support::source;
 use std::fs;
-use std::path::PathBuf;
 
 use firebreak::fault::Accounts;
 use firebreak::judge::{RequestClass, classify_request};

@@ -453,6 +453,19 @@ fn core_does_no_io() {
     });
 }
 
+/// `.clippy.toml` does the same for the fields of `Database`.
+#[test]
+fn only_the_assessment_reads_the_facts_about_backups() {
+    const FACTS: [&str; 5] = ["BackupFacts", "Lack", "LastBackup", "LogArchive", "ScheduleState"];
+    assert_no_findings(&SOURCES, |file| {
+        let may_read = is_in(file, &["src/inventory/", "src/assessment/", "src/compat/"]);
+        let is_fact = |path: &CodePath<'_>| {
+            !may_read && FACTS.iter().any(|fact| path.segments.contains(fact))
+        };
+        path_findings(file, is_fact, |path| format!("`{path}` is a raw fact: ask the assessment"))
+    });
+}
+
 #[test]
 fn architecture_page_lists_modules_in_order() {
     let document = source("docs/dev/architecture.md").text;

@@ -44,7 +44,7 @@ pub(super) fn released(file: &str, now: impl FnOnce() -> String) -> Vec<ProjectF
         .map(|release| release.file_name().into_string().unwrap())
         .map(|release| source(&format!("{BASELINES}/{release}/{file}")))
         .collect();
-    assert!(files.len() >= 3, "a baseline is missing");
+    assert!(files.len() >= 4, "a baseline is missing");
     files
 }
 
@@ -298,4 +298,21 @@ fn stored_suite_identities_and_accepted_risks_are_read_as_before() {
         "exemptions": report(&["report", "--since=30d"])["exemptions"],
     });
     assert_eq!(lost(&parse(&source(&format!("{directory}/read.json")).text), &now), [""; 0]);
+}
+
+/// The released server wrote `history.yaml`, and `deleted.json` is the released binary's report on it.
+#[test]
+fn stored_deletion_records_confirmations_and_consent_are_read_as_before() {
+    let file = |name: &str| format!("{BASELINES}/299a4912/stored/{name}");
+    let report = |command: &[&str]| {
+        run(&[command, &["--now=2027-01-01T00:00:00Z", "--format=json"]].concat()).json()
+    };
+    let deleted = report(&["backups", "--deleted", "--world", &file("history.yaml")]);
+    assert_eq!(lost(&parse(&source(&file("deleted.json")).text), &deleted), [""; 0]);
+
+    let checked = report(&["check", &file("requests.yaml"), "--world", &file("world.yaml")]);
+    let results = checked["results"].as_array().unwrap().iter();
+    let reasons: Vec<_> =
+        results.map(|result| result["violations"][0]["reason"].as_str()).collect();
+    assert_eq!(reasons, [None, Some("DeletionUnconfirmed"), None, Some("AccountDenied")]);
 }

@@ -42,7 +42,6 @@ mod blast;
 #[path = "../judge"]
 mod judge {
     mod messages;
-    mod ordinary;
     mod policies;
     mod recorded_traffic;
     mod restore_tests;

@@ -14,7 +14,8 @@ use crate::inputs::cluster::read_world;
 use crate::inputs::manifest::ManifestReader;
 use crate::inputs::policies::ReadOptions;
 use crate::inventory::{Group, Inventory};
-use crate::k8s::dynamic::with_timeout;
+use crate::k8s::dynamic::{Consistency, DynamicClient, with_timeout};
+use crate::k8s::stored_runs::firebreak_ref;
 use crate::object::Object;
 use crate::policy::{did_you_mean, nearest};
 use crate::terminal::sanitize::print_diagnostic;
@@ -56,6 +57,25 @@ impl DatabaseArgs {
             let hint = did_you_mean(nearest(wanted, all.iter().map(|group| group.name.as_str())));
             anyhow!("found no database named {wanted:?}{hint}")
         })
+    }
+
+    /// Returns the SanctionedExperiments of a namespace.
+    pub(super) fn experiments(&self, namespace: &str) -> anyhow::Result<Vec<Object>> {
+        let cluster = &self.scope.cluster;
+        let kind = firebreak_ref("SanctionedExperiment", namespace, "");
+        if cluster.world.is_empty() {
+            let listed = cluster.live.with_client(async |client| {
+                DynamicClient::new(client).list(&kind, "", Consistency::Latest).await
+            })?;
+            return listed.map_err(|error| anyhow!("{error}"));
+        }
+        let world = read_world(&ManifestReader::default(), &cluster.world)?;
+        let objects = world.manifests.into_iter().map(|manifest| manifest.object);
+        Ok(objects
+            .filter(|object| {
+                object.is(&kind.group, &kind.kind) && object.reference().namespace == namespace
+            })
+            .collect())
     }
 
     /// Describes what a Secret lacks, or why that is unknown. A key that starts with `*` is a suffix.

@@ -4,19 +4,28 @@ use std::io::Write;
 
 use anyhow::anyhow;
 use clap::Args;
+use serde::Deserialize as _;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
-use crate::inventory::Group;
+use crate::assessment::Assessment;
+use crate::inventory::{Group, Inventory};
+use crate::object::Object;
 use crate::run::logins::with_real_names;
 use crate::run::restore::warnings::{login, missing_roles};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
 use crate::run::spec::restore::RestoreMethod;
+use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::suite::experiments::{MYSQL_TABLES, POSTGRES_TABLES};
+use crate::run::target;
 use crate::terminal::Outcome;
 use crate::terminal::yaml_text::{UniqueNames, scalar};
 
-const RPO: &str = "      # To fail if the restored data is more than an hour old:
-      # rpo: 1h
+const RPO: &str = "      # The drill does not pass with older data.
+      rpo: 26h
+";
+
+const DATA_TIME: &str =
+    "      # To measure that by the newest row, and not by the time of the backup:
       # dataTimeQuery: SELECT max(created_at) FROM orders
 ";
 
@@ -46,7 +55,8 @@ impl DrillArgs {
         let group = self.database.find(&inventory)?;
         let namespace = group.namespace.as_str();
         let rbac = inventory.referenced_objects();
-        let text = drill(group);
+        let (name, existing) = self.unused_name(group, &inventory);
+        let text = drill(group, &name);
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
             anyhow!("failed to write a drill for {group}: {}", errors.join("; "))
@@ -68,17 +78,46 @@ impl DrillArgs {
                 "replace the Job's command: firebreak cannot restore {group} by itself"
             )),
         }
-        if group.database.iter().any(|database| database.has_nothing_to_restore()) {
+        if Assessment::lasting(&inventory, group).is_some_and(Assessment::has_nothing_to_restore) {
             steps.push(format!("take a backup: {group} has none"));
         }
+        steps.extend(existing);
         write_with_steps(out, &text, steps)?;
         Ok(Outcome::Fine)
+    }
+
+    /// Returns a name that replaces no experiment, and a step for each drill that the database has already.
+    fn unused_name(&self, group: &Group, inventory: &Inventory) -> (String, Vec<String>) {
+        let namespace = &group.namespace;
+        let mut names = UniqueNames::default();
+        let mut name = names.next(&group.name, "restore", MAX_NAME_LEN);
+        let experiments = match self.database.experiments(namespace) {
+            Ok(experiments) => experiments,
+            Err(error) => {
+                let step = format!(
+                    "check that this replaces no SanctionedExperiment {namespace}/{name}: {error}"
+                );
+                return (name, vec![step]);
+            }
+        };
+        while experiments.iter().any(|experiment| experiment.reference().name == name) {
+            name = names.next(&group.name, "restore", MAX_NAME_LEN);
+        }
+        let is_its_drill = |experiment: &&Object| {
+            SanctionedExperimentSpec::deserialize(&experiment.value()["spec"]).is_ok_and(|spec| {
+                spec.restore().is_some()
+                    && target::find(&spec, namespace, inventory).ok() == inventory.id_of(group)
+            })
+        };
+        let steps = experiments.iter().filter(is_its_drill).map(|drill| {
+            format!("check that you need another drill: {group} already has {}", drill.reference())
+        });
+        (name, steps.collect())
     }
 }
 
 /// Returns a SanctionedExperiment as YAML.
-fn drill(group: &Group) -> String {
-    let name = UniqueNames::default().next(&group.name, "restore", MAX_NAME_LEN);
+fn drill(group: &Group, name: &str) -> String {
     let method = RestoreMethod::OPERATORS.into_iter().find(|method| {
         let first = method.kinds().first();
         first.is_some_and(|(api_group, _, kind)| {
@@ -88,14 +127,14 @@ fn drill(group: &Group) -> String {
     let checks = |query: &str| {
         format!(
             "      # Add queries that only complete data can pass. Each returns one value.\n      \
-             assertions:\n        - {{name: has-tables, min: 1, query: {}}}\n{RPO}",
+             assertions:\n        - {{name: has-tables, min: 1, query: {}}}\n{RPO}{DATA_TIME}",
             scalar(query)
         )
     };
     let body = match method {
         Some(RestoreMethod::CloudNativePG | RestoreMethod::Crunchy) => checks(POSTGRES_TABLES),
         Some(RestoreMethod::PerconaXtraDB) => checks(MYSQL_TABLES),
-        Some(RestoreMethod::Job) | None => JOB.to_owned(),
+        Some(RestoreMethod::Job) | None => format!("{RPO}{JOB}"),
     };
     let unit = match group.unit.as_str() {
         "" => String::new(),
@@ -119,7 +158,7 @@ spec:
     restore:
       rto: 1h
 {body}",
-        scalar(&name),
+        scalar(name),
         scalar(&group.namespace),
         scalar(kind.trim_end_matches('.')),
         scalar(&group.name),

@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 use std::io::Write;
 
 use clap::Args;
+use jiff::Timestamp;
 
 use super::{SYSTEM_NAMESPACES, ScopeArgs, comment_list, is_system};
-use crate::inventory::{Database, Group, Inventory, LastBackup, Writer};
+use crate::assessment::{Assessment, NoBackup};
+use crate::inventory::{Group, Inventory, Writer};
 use crate::selector_text::is_dns_label;
 use crate::terminal::Outcome;
 use crate::terminal::yaml_text::{list, scalar};
@@ -83,7 +85,9 @@ impl PolicyArgs {
         let (inventory, _) = self.scope.read(super::ReadOptions::new(false))?;
         let groups = self.scope.groups(&inventory);
         write!(out, "{INTRODUCTION}")?;
-        for policy in [self.system(&inventory), self.workloads(&groups), self.databases(&groups)] {
+        for policy in
+            [self.system(&inventory), self.workloads(&groups), self.databases(&inventory, &groups)]
+        {
             write!(out, "---\n{policy}")?;
         }
         Ok(Outcome::Fine)
@@ -131,23 +135,24 @@ impl PolicyArgs {
         text + WORKLOAD_LIMITS
     }
 
-    fn databases(&self, groups: &[&Group]) -> String {
-        let databases = groups.iter().filter_map(|it| Some((*it, it.database.as_deref()?)));
-        let databases: Vec<(&Group, &Database)> = databases.collect();
+    fn databases(&self, inventory: &Inventory, groups: &[&Group]) -> String {
+        let now = Timestamp::now();
+        let databases: Vec<_> =
+            groups.iter().filter_map(|group| Assessment::of(inventory, group, now)).collect();
         let mut text = "# Additional limits for every database, including future ones. ".to_owned();
         text += if databases.is_empty() {
             "None was recognized yet.\n"
         } else {
             "These were recognized:\n"
         };
-        text += &comment_list(databases.iter().map(|(group, it)| describe(group, it)));
+        text += &comment_list(databases.iter().copied().map(describe));
         text += &self.header("-databases");
         text += "  protects:\n    databases: [\"*\"]\n";
         if !self.scope.namespaces.is_empty() {
             text.extend(["    namespaces: ", &list(&self.scope.namespaces), "\n"]);
         }
         text += DATABASE_LIMITS;
-        let has_backup = |(_, it): &(&Group, &Database)| matches!(it.backup, LastBackup::At(_));
+        let has_backup = |database: &Assessment<'_>| database.latest().is_ok();
         text += if !databases.is_empty() && databases.iter().all(has_backup) {
             "      # Age of the latest completed backup.\n      backup: {maxAge: 1d2h}\n"
         } else {
@@ -157,15 +162,16 @@ impl PolicyArgs {
     }
 }
 
-fn describe(group: &Group, database: &Database) -> String {
-    let primary = match database.writer {
-        Writer::Untold { .. } => ", primary unknown, so every member counts as the primary",
-        Writer::Known(_) | Writer::Any { .. } => "",
+fn describe(database: Assessment<'_>) -> String {
+    let group = database.group;
+    let primary = match group.database.as_ref().map(|facts| &facts.writer) {
+        Some(Writer::Untold { .. }) => ", primary unknown, so every member counts as the primary",
+        Some(Writer::Known(_) | Writer::Any { .. }) | None => "",
     };
-    let backup = match database.backup {
-        LastBackup::At(_) => "",
-        LastBackup::Never => ", no backup",
-        LastBackup::Unknown(_) => ", backups unknown",
+    let backup = match database.latest() {
+        Ok(_) => "",
+        Err(NoBackup::Missing | NoBackup::Unusable(_)) => ", no backup",
+        Err(NoBackup::Unknown(_)) => ", backups unknown",
     };
     format!("{group}: size {}{primary}{backup}", group.size)
 }

@@ -19,8 +19,7 @@ use crate::inventory::Inventory;
 use crate::judge::{NO_MATCHING_PODS, Verdict};
 use crate::policy::PolicySet;
 use crate::policy::spec::GROUP;
-use crate::report::VERSION;
-use crate::report::footer;
+use crate::report::{VERSION, footer};
 use crate::request::{Request, User};
 use crate::run::sanctioned::{KIND, is_restore_drill};
 use crate::run::suite::{self, Suite};
@@ -96,7 +95,7 @@ impl PlanArgs {
                         &verdict.subject.kind,
                     );
                 } else {
-                    let plan = plan(subject.source.clone(), &verdict, inventory);
+                    let plan = plan(subject.source.clone(), &verdict, inventory, loaded.now);
                     summary.count(&plan);
                     results.push(plan);
                 }
@@ -175,9 +174,9 @@ fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
     }
 }
 
-fn plan(source: SourceLocation, verdict: &Verdict, inventory: &Inventory) -> Plan {
+fn plan(source: SourceLocation, verdict: &Verdict, inventory: &Inventory, now: Timestamp) -> Plan {
     if let Some(assessment) = &verdict.assessment {
-        return report::plan(source, assessment, inventory);
+        return report::plan_at(source, assessment, inventory, now);
     }
     let problem = verdict.warnings.first();
     let problem = problem.map_or("unreadable", String::as_str);

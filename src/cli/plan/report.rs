@@ -1,9 +1,10 @@
 //! JSON output of `plan`. The format is a stable API.
 
+use jiff::Timestamp;
 use serde::Serialize;
 
 use crate::inputs::location::{InputFailure, SourceLocation};
-use crate::inventory::{Inventory, LastBackup, PodId};
+use crate::inventory::{Inventory, PodId};
 use crate::judge::Assessment;
 use crate::object::ObjectRef;
 use crate::report::{NotJudged, ReportedObject};
@@ -117,6 +118,15 @@ impl PlanSummary {
 /// Builds the plan for an object that was read and measured.
 #[must_use]
 pub fn plan(source: SourceLocation, assessment: &Assessment, inventory: &Inventory) -> Plan {
+    plan_at(source, assessment, inventory, Timestamp::now())
+}
+
+pub(super) fn plan_at(
+    source: SourceLocation,
+    assessment: &Assessment,
+    inventory: &Inventory,
+    now: Timestamp,
+) -> Plan {
     let experiment = &assessment.experiment;
     let blast = &assessment.blast;
     let names = |pods: &[PodId]| pods.iter().map(|pod| pod_name(inventory, *pod)).collect();
@@ -129,7 +139,7 @@ pub fn plan(source: SourceLocation, assessment: &Assessment, inventory: &Invento
     Plan {
         source,
         object: ReportedObject::from(&experiment.object),
-        groups: blast.impacts.iter().map(|impact| group(impact, inventory)).collect(),
+        groups: blast.impacts.iter().map(|impact| group(impact, inventory, now)).collect(),
         pods: names(&blast.candidates),
         nodes: sorted(nodes.map(|node| inventory.node(*node).name.to_string()).collect()),
         duration: blast.lifetime.and_then(duration),
@@ -161,7 +171,7 @@ pub fn unreadable(source: SourceLocation, object: &ObjectRef, problem: &str) -> 
     }
 }
 
-fn group(impact: &crate::blast::Impact, inventory: &Inventory) -> GroupPlan {
+fn group(impact: &crate::blast::Impact, inventory: &Inventory, now: Timestamp) -> GroupPlan {
     let group = inventory.group(impact.group);
     let database = group.database.as_ref();
     GroupPlan {
@@ -171,7 +181,8 @@ fn group(impact: &crate::blast::Impact, inventory: &Inventory) -> GroupPlan {
         unit: Some(group.unit.to_string()).filter(|unit| !unit.is_empty()),
         engine: database.map(|it| it.engine.clone()),
         recognised_by: database.map(|it| it.recognised_by.clone()),
-        backup: database.and_then(|it| completion_time(&it.backup)),
+        backup: crate::assessment::Assessment::of(inventory, group, now)
+            .and_then(|database| Some(database.backed_up_at()?.to_string())),
         restored: database.and_then(|it| it.restored).map(|at| at.to_string()),
         size: impact.size,
         healthy: impact.healthy,
@@ -179,13 +190,6 @@ fn group(impact: &crate::blast::Impact, inventory: &Inventory) -> GroupPlan {
         remaining: impact.remaining,
         primary_at_risk: impact.primary,
         quorum_kept: impact.quorum_kept,
-    }
-}
-
-fn completion_time(backup: &LastBackup) -> Option<String> {
-    match backup {
-        LastBackup::At(at) => Some(at.to_string()),
-        LastBackup::Never | LastBackup::Unknown(_) => None,
     }
 }
 

@@ -13,10 +13,13 @@ pub(super) enum Change<'p> {
     Removed(Removal),
 }
 
+#[derive(Clone)]
 pub(super) struct Removal {
     pub(super) pruning: Pruning,
-    /// A sentence on what the commit does, and who deletes the object.
-    pub(super) cause: String,
+    /// Names what is removed.
+    pub(super) subject: String,
+    /// The parts of the cause before and after that name.
+    pub(super) phrases: [String; 2],
 }
 
 fn is_same_file(one: &str, other: &str) -> bool {
@@ -72,22 +75,26 @@ fn removal(
     let renamed = added.iter().find(|new| {
         new.object.reference().kind == *kind && is_same_file(&new.source.file, &old.source.file)
     });
-    let what = match (moved.map(|new| &new.deployer), renamed.map(|new| new.object.reference())) {
-        (Some(Some(other)), _) => format!("moves it to {other}"),
-        (Some(None), _) => "no longer deploys it".to_owned(),
-        (None, Some(new)) if new == old.object.reference() => {
-            "changes the name or namespace of its release".to_owned()
-        }
-        (None, Some(new)) => {
-            format!("renames it to {}", new.to_string().trim_start_matches(kind).trim())
-        }
-        (None, None) => "removes it".to_owned(),
+    let (verb, detail) =
+        match (moved.map(|new| &new.deployer), renamed.map(|new| new.object.reference())) {
+            (Some(Some(other)), _) => ("moves", format!(" to {other}")),
+            (Some(None), _) => ("no longer deploys", String::new()),
+            (None, Some(new)) if new == old.object.reference() => {
+                ("gives", " another release name or namespace".to_owned())
+            }
+            (None, Some(new)) => {
+                ("renames", format!(" to {}", new.to_string().trim_start_matches(kind).trim()))
+            }
+            (None, None) => ("removes", String::new()),
+        };
+    let ending_with = |pruning, outcome: &str| Removal {
+        pruning,
+        subject: "it".to_owned(),
+        phrases: [format!("the commit {verb} "), format!("{detail}, {outcome}")],
     };
     let Some(deployer) = &old.deployer else {
-        return Removal {
-            pruning: if has_deployers { Pruning::Manual } else { Pruning::Automatic },
-            cause: format!("the commit {what}, so a tool that prunes would delete it"),
-        };
+        let pruning = if has_deployers { Pruning::Manual } else { Pruning::Automatic };
+        return ending_with(pruning, "so a tool that prunes would delete it");
     };
     let successors = || deployers.iter().filter(|new| new.is_same(deployer));
     let successor = successors()
@@ -100,5 +107,12 @@ fn removal(
         (Pruning::Manual, _) => format!("{deployer} deletes it once a user prunes"),
         (Pruning::Never, _) => format!("{deployer} leaves it in the cluster"),
     };
-    Removal { pruning, cause: format!("the commit {what}, and {who}") }
+    ending_with(pruning, &format!("and {who}"))
+}
+
+impl Removal {
+    /// Says what the commit does, and what follows from that.
+    pub(super) fn cause(&self) -> String {
+        self.phrases.join(&self.subject)
+    }
 }

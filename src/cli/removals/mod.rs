@@ -12,7 +12,7 @@ use crate::inputs::cluster::is_cluster_state;
 use crate::inputs::repository::RepositoryObjects;
 use crate::inputs::repository::pruning::{Deployer, Placed, Pruning};
 use crate::inventory::{Group, GroupId, Inventory, Origin, chart_engine};
-use crate::judge::{ImpactSummary, Verdict, violation_warnings};
+use crate::judge::{ImpactSummary, Verdict, warned_violations};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY, VERSION};
 use crate::policy::{Enforcement, PolicySet, ReasonCode, Violation};
@@ -192,7 +192,7 @@ impl Comparison<'_> {
             let violation = engine.map(|engine| Violation {
                 message: format!(
                     "{}; that uninstalls the chart {chart}, and may destroy its {engine} database",
-                    removal.cause
+                    removal.cause()
                 ),
                 remedy: remedy.to_owned(),
                 enforcement: Enforcement::Warn,
@@ -226,8 +226,11 @@ impl Comparison<'_> {
                 self.judge(&request(Operation::Delete, object, None, Some(release)), cluster)
             })
             .map(|verdict| {
-                let cause = removal.cause.replacen(" it", &format!(" {release}"), 1);
-                pruned(verdict, &Removal { cause, pruning: removal.pruning }, Some(release))
+                pruned(
+                    verdict,
+                    &Removal { subject: release.to_string(), ..removal.clone() },
+                    Some(release),
+                )
             })
             .collect()
     }
@@ -319,7 +322,7 @@ fn pruned(mut verdict: Verdict, removal: &Removal, deployer: Option<&Deployer>) 
     if removal.pruning == Pruning::Never {
         verdict.set_violations(Vec::new());
         return Verdict {
-            headline: vec![removal.cause.as_str().into()],
+            headline: vec![removal.cause().as_str().into()],
             warnings: Vec::new(),
             ..verdict
         };
@@ -335,15 +338,13 @@ fn pruned(mut verdict: Verdict, removal: &Removal, deployer: Option<&Deployer>) 
     }
     let strictest =
         if removal.pruning == Pruning::Manual { Enforcement::Warn } else { Enforcement::Deny };
-    with_cause(verdict, &removal.cause, strictest)
+    with_cause(verdict, &removal.cause(), strictest)
 }
 
 /// Puts the commit's part into each violation, because some formats show nothing else.
 fn with_cause(mut verdict: Verdict, cause: &str, strictest: Enforcement) -> Verdict {
-    let of_violations = violation_warnings(&verdict);
-    verdict
-        .warnings
-        .retain(|warning| !of_violations.contains(warning) || warning.contains("Exemption"));
+    let of_violations = warned_violations(&verdict);
+    verdict.warnings.retain(|warning| !of_violations.contains(warning));
     let mut violations = std::mem::take(&mut verdict.violations);
     for violation in &mut violations {
         violation.message = format!("{cause}; {}", violation.message);

@@ -229,6 +229,7 @@ impl Auditor {
         match backup_coverage(&self.injector, &backup_cache).await {
             Some(databases) => {
                 let with_backup_result = |(database, coverage): (Object, BackupCoverage)| {
+                    let coverage = coverage.assessed(&database, &view.inventory, (self.now)());
                     let with_backup_result = vec![backup_result(&coverage)];
                     (Arc::new(database), with_backup_result)
                 };

@@ -14,13 +14,13 @@ use serde_json::Value;
 
 use super::runs::of_run;
 use crate::admit::view::View;
+use crate::assessment::{Assessment, DEFAULT_BACKUP_MAX_AGE, ProblemKind, Thresholds};
 use crate::identity::{self, AUTHOR};
 use crate::inventory::{ActiveStop, Inventory};
 use crate::k8s::stored_runs::{self, StoredRun, created};
 use crate::object::Object;
-use crate::policy::spec::limits::BackupRule;
-use crate::policy::spec::values::{DurationString, Rfc3339Time};
-use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness, ReasonCode};
+use crate::policy::spec::values::Rfc3339Time;
+use crate::risk;
 use crate::run::sanctioned::approval_command;
 use crate::run::spec::notification::{Event, NotificationEvent, NotificationRouteSpec};
 use crate::run::spec::outbox::Notification;
@@ -160,21 +160,31 @@ impl Sources {
     }
 
     fn stale_backups(&self, route: &NotificationRouteSpec) -> impl Iterator<Item = Notification> {
-        let rule = BackupRule {
-            max_age: route.backup_max_age.or(Some(DurationString(DEFAULT_BACKUP_MAX_AGE))),
-            ..BackupRule::default()
-        };
+        let max_age = route.backup_max_age.map_or(DEFAULT_BACKUP_MAX_AGE, |age| age.0);
         let inventory = &self.view.inventory;
-        inventory.groups().filter_map(move |(_, group)| {
-            let it = Freshness::of(inventory, group, self.now).filter(|it| !it.database.paused)?;
-            let problem = it.check_age(rule).filter(|it| it.reason == ReasonCode::BackupStale)?;
-            let last = it.last_backup().map_or(0, |(at, _)| at.as_second());
+        inventory.groups().filter_map(move |(id, group)| {
+            let database = Assessment::of_data(inventory, group, self.now)
+                .filter(|database| !database.is_paused())?;
+            let problems = database.problems(Thresholds { max_age, ..Thresholds::DEFAULT });
+            let problem = problems.iter().find(|problem| {
+                let reason = risk::Reason::of_problem(problem);
+                [risk::Reason::NoBackup, risk::Reason::BackupStale].contains(&reason)
+                    && !risk::is_accepted(inventory, id, reason, self.now)
+            })?;
+            // One problem must not hide a later one with the same backup.
+            let last = database.last_recorded().map_or(0, Timestamp::as_second);
+            let kind = problem.kind();
+            let last = if [ProblemKind::Missing, ProblemKind::Stale].contains(&kind) {
+                last.to_string()
+            } else {
+                format!("{last} {kind:?}")
+            };
             let new = Notification::new(
                 NotificationEvent::BackupStale,
                 group,
                 last,
                 self.now,
-                problem.message,
+                database.describe(problem),
             );
             Some(new.in_namespaces([&*group.namespace]))
         })

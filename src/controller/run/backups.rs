@@ -7,9 +7,9 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::backup_objects;
-use super::{backup_jobs, backup_manual};
-use crate::inventory::{self, Group};
+use super::{backup_jobs, backup_manual, backup_objects};
+use crate::assessment::{Assessment, NoBackup};
+use crate::inventory::Group;
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::dynamic::{ApiError, DynamicClient, named_ref};
 use crate::k8s::stored_runs::LoadedRun;
@@ -60,44 +60,39 @@ fn reference(method: &BackupMethod<'_>, group: &Group, name: &str) -> ObjectRef 
 pub(super) async fn observe(
     client: &DynamicClient,
     loaded: &LoadedRun,
-    group: Option<&Group>,
+    database: Assessment<'_>,
     cache: &BackupCache,
 ) -> BackupState {
-    let Some(group) = group else {
-        return BackupState::Unknown("the database is not in the inventory".to_owned());
-    };
     let requested = loaded.run.status.backup.as_ref();
-    let requested = requested.filter(|it| it.finished_at.is_none());
-    let newest = group.database.as_deref().map(|it| &it.backup);
-    if let Some(name) = requested.and_then(|it| it.name.as_deref()) {
-        return observe_requested(client, group, name, loaded, cache).await;
+    let requested = requested.filter(|backup| backup.finished_at.is_none());
+    if let Some(name) = requested.and_then(|backup| backup.name.as_deref()) {
+        return observe_requested(client, database, name, loaded, cache).await;
     }
-    match newest {
-        Some(inventory::LastBackup::At(finished)) => {
-            BackupState::At { finished: *finished, own: false }
-        }
-        Some(inventory::LastBackup::Never) => BackupState::Never,
-        Some(inventory::LastBackup::Unknown(message)) => BackupState::Unknown(message.clone()),
-        None => BackupState::Unknown(format!("{group} is not a recognized database")),
+    match database.latest() {
+        Ok(backup) => BackupState::At { finished: backup.point.time, own: false },
+        Err(NoBackup::Missing) => BackupState::Never,
+        Err(NoBackup::Unusable(flaw)) => BackupState::Unknown(flaw.to_string()),
+        Err(NoBackup::Unknown(cause)) => BackupState::Unknown(cause),
     }
 }
 
 async fn observe_requested(
     client: &DynamicClient,
-    group: &Group,
+    database: Assessment<'_>,
     name: &str,
     loaded: &LoadedRun,
     cache: &BackupCache,
 ) -> BackupState {
+    let group = database.group;
     let method = match backup_method(group) {
         Ok(method) => method,
         Err(message) => return BackupState::Failed(message),
     };
     match client.get(&reference(&method, group, name)).await {
-        Ok(Some(found)) => backup_state(&method, group, &found, name, &loaded.run.uid),
+        Ok(Some(found)) => backup_state(&method, database, &found, name, &loaded.run.uid),
         Ok(None) => {
             let since = loaded.run.status.since.map(|it| it.0);
-            missing_backup_state(&method, group, since, cache)
+            missing_backup_state(&method, database, since, cache)
         }
         Err(failure) => BackupState::Unknown(failure.to_string()),
     }
@@ -107,7 +102,7 @@ async fn observe_requested(
 /// `uid`.
 fn backup_state(
     method: &BackupMethod<'_>,
-    group: &Group,
+    database: Assessment<'_>,
     found: &Object,
     name: &str,
     uid: &str,
@@ -121,7 +116,7 @@ fn backup_state(
                 "backup {name} already exists and does not belong to this run"
             ))
         }
-        BackupMethod::Object(kind) => kind.backup_state(found, newest(group)),
+        BackupMethod::Object(kind) => kind.backup_state(found, database.backed_up_at()),
         BackupMethod::Job(..) => backup_jobs::backup_state(found),
     }
 }
@@ -130,27 +125,19 @@ fn backup_state(
 /// failed. A Job may be deleted as soon as it finishes, but its CronJob records when that was.
 fn missing_backup_state(
     method: &BackupMethod<'_>,
-    group: &Group,
+    database: Assessment<'_>,
     since: Option<Timestamp>,
     cache: &BackupCache,
 ) -> BackupState {
-    match (method, newest(group)) {
+    match (method, database.backed_up_at()) {
         (BackupMethod::Object(kind), _) => {
-            let reason = kind.unsupported_reason(group, cache);
+            let reason = kind.unsupported_reason(database.group, cache);
             reason.map_or(BackupState::Never, BackupState::Failed)
         }
         (BackupMethod::Job(..), Some(finished)) if since.is_some_and(|since| finished >= since) => {
             BackupState::At { finished, own: true }
         }
         _ => BackupState::Never,
-    }
-}
-
-/// Returns the completion time of the newest backup that produced data.
-fn newest(group: &Group) -> Option<Timestamp> {
-    match group.database.as_deref().map(|it| &it.backup) {
-        Some(inventory::LastBackup::At(finished)) => Some(*finished),
-        Some(inventory::LastBackup::Never | inventory::LastBackup::Unknown(_)) | None => None,
     }
 }
 
@@ -356,6 +343,10 @@ mod tests {
             found.unwrap_or_else(|| panic!("no {kind}")).1
         }
 
+        fn database(&self) -> Assessment<'_> {
+            Assessment::lasting(&self.inventory, self.group()).unwrap()
+        }
+
         /// Returns the request body that is sent to the API server.
         fn request_body(&self, method: &BackupMethod<'_>) -> Value {
             let it = reference(method, self.group(), "drill-1");
@@ -383,7 +374,7 @@ mod tests {
             found["metadata"]["creationTimestamp"] = json!("2026-10-01T10:00:00Z");
             found["status"] = read(status).remove(0);
             let found = Object::new(found).unwrap();
-            backup_state(method, self.group(), &found, "drill-1", "u")
+            backup_state(method, self.database(), &found, "drill-1", "u")
         }
     }
 
@@ -409,13 +400,13 @@ mod tests {
     fn unconfigured_backup_fails_immediately() {
         for case in &CASES {
             let world = case.world(false);
-            let group = world.group();
-            let state = match backup_method(group) {
+            let database = world.database();
+            let state = match backup_method(database.group) {
                 Err(message) => BackupState::Failed(message),
                 Ok(BackupMethod::Manual) => {
-                    backup_state(&BackupMethod::Manual, group, &world.objects[0], "drill-1", "u")
+                    backup_state(&BackupMethod::Manual, database, &world.objects[0], "drill-1", "u")
                 }
-                Ok(method) => missing_backup_state(&method, group, None, &world.cache),
+                Ok(method) => missing_backup_state(&method, database, None, &world.cache),
             };
             assert!(matches!(state, BackupState::Failed(_)), "{}: {state:?}", case.kind);
         }

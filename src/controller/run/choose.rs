@@ -28,8 +28,6 @@ pub(super) struct SelectionContext<'a> {
     pub(super) group: GroupId,
     pub(super) now: jiff::Timestamp,
     pub(super) account: &'a str,
-    /// Whether SQL has shown that every standby follows the primary.
-    pub(super) has_read_standbys: bool,
 }
 
 /// Chooses the targets of a run, and checks with dry runs that the fault would be admitted.
@@ -107,13 +105,7 @@ fn pin_template(
     let victims = as_victims(members);
     let pinned_object =
         pin::pin_template(template, &victims, run, inventory, inventory.referenced_objects());
-    let pinned_object = pinned_object.map_err(|error| refused(error.to_string()))?;
-    if !(context.has_read_standbys && inventory.has_doubted_standbys()) {
-        return Ok(pinned_object);
-    }
-    let mut value = pinned_object.value().clone();
-    value["metadata"]["annotations"][pin::STANDBYS_READ_ANNOTATION] = "true".into();
-    Object::new(value).map_err(|error| refused(error.to_string()))
+    pinned_object.map_err(|error| refused(error.to_string()))
 }
 
 fn chaos_object(object: &Object) -> ChaosObject {

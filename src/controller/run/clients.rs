@@ -4,10 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use jiff::Timestamp;
-
 use super::{ReplicaRole, Scheduler};
-use crate::admit::view::View;
 use crate::fault::Action;
 use crate::inventory::Inventory;
 use crate::k8s::stored_runs::LoadedRun;
@@ -77,12 +74,6 @@ fn expected_effect(loaded: &LoadedRun) -> Option<ExpectedEffect> {
 }
 
 impl Scheduler {
-    /// Returns the view with which a run is judged. What its database says outranks its operator's status.
-    pub(super) fn view_for(&self, uid: &str, now: Timestamp) -> View {
-        let view = self.views.view(now);
-        if self.prober.has_read_standbys(uid) { view.trusting_standbys() } else { view }
-    }
-
     pub(super) fn client_view(
         &self,
         loaded: &LoadedRun,

@@ -64,10 +64,11 @@ impl Scheduler {
                 let mut open = snapshot.runs.clone();
                 open.retain(|it| !it.is_finished());
                 has_open_runs = !open.is_empty();
-                let view = self.views.view((self.now)());
+                let now = (self.now)();
+                let view = self.views.view(now);
                 let objects = self.views.whole();
                 let inputs =
-                    |run: &StoredRun| triggers::of_run(run, &snapshot.stops, &view, &objects);
+                    |run: &StoredRun| triggers::of_run(run, &snapshot.stops, &view, &objects, now);
                 let due = open.into_iter().filter(|run| queue.start(run.uid(), inputs(run)));
                 in_flight
                     .extend(due.map(|run| self.reconcile_as_leader(run, Arc::clone(&snapshot))));

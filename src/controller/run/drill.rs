@@ -13,7 +13,7 @@ use crate::inventory::UNCHECKED_ANNOTATION;
 use crate::k8s::dynamic::ApiError;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::Object;
-use crate::policy::spec::restore_test::{RestoreTestSpec, TestedDatabase};
+use crate::policy::spec::restore_test::{FAILURE_FIELDS, RestoreTestSpec, TestedDatabase};
 use crate::run::advance::{DrillEffect, advance_drill};
 use crate::run::observed::{Observation, Observed};
 use crate::run::restore::Scratch;
@@ -111,7 +111,9 @@ impl Scheduler {
             let mut patch = json!({"metadata": {"annotations": {UNCHECKED_ANNOTATION: unchecked}}, "spec": spec});
             // Null removes what an earlier drill found.
             patch["spec"]["dataAgeSeconds"] = json!(spec.data_age_seconds);
-            patch["spec"]["failure"] = Value::Null;
+            for field in FAILURE_FIELDS {
+                patch["spec"][field] = Value::Null;
+            }
             patch
         };
         let mut object = json!({"apiVersion": target.api_version(), "kind": target.kind,

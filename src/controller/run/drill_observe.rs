@@ -13,6 +13,7 @@ use crate::inventory::RESTORE_TEST;
 use crate::k8s::dynamic::{ApiError, Consistency, kind_ref, with_timeout};
 use crate::k8s::stored_runs::{LoadedRun, firebreak_ref};
 use crate::object::{Object, ObjectRef};
+use crate::policy::spec::restore_test::FAILURE_FIELDS;
 use crate::probe::RunProbes;
 use crate::run::advance::DrillObserved;
 use crate::run::observed::{Member, ProbeResult};
@@ -96,17 +97,30 @@ impl Scheduler {
                 }
                 observed.instance = instance;
             }
-            (RunPhase::Reverting, _) => match self.remains(scratch, method).await {
-                Err(error) if error.has_code(403) => observed.is_forbidden = true,
-                remains => {
-                    observed.instance = remains?;
-                    observed.is_forbidden = self.is_cleanup_forbidden(&observed.instance).await;
-                }
-            },
+            (RunPhase::Reverting, _) => observed = self.observe_cleanup(scratch, method).await?,
             (RunPhase::Closing, _) => observed.recorded = self.is_recorded(loaded).await?,
             _ => {}
         }
         Ok((observed, probes))
+    }
+
+    async fn observe_cleanup(
+        &self,
+        scratch: Scratch<'_>,
+        method: Option<RestoreMethod>,
+    ) -> Result<DrillObserved, ApiError> {
+        let instance = match self.remains(scratch, method).await {
+            Err(error) if error.has_code(403) => {
+                return Ok(DrillObserved { is_forbidden: true, ..DrillObserved::default() });
+            }
+            remains => remains?,
+        };
+        Ok(DrillObserved {
+            retained_volumes: self.retained_volumes(&instance),
+            is_forbidden: self.is_cleanup_forbidden(&instance).await,
+            instance,
+            ..DrillObserved::default()
+        })
     }
 
     pub(super) async fn list(
@@ -153,6 +167,18 @@ impl Scheduler {
             Direction::BOTH.map(|direction| NamespacePolicies { scratch, all }.own(direction));
         remains.policies = policies.into_iter().flatten().cloned().collect();
         Ok(remains)
+    }
+
+    fn retained_volumes(&self, instance: &Instance) -> Vec<String> {
+        let inventory = self.views.view((self.now)()).inventory;
+        instance
+            .claims
+            .iter()
+            .filter(|claim| {
+                inventory.retains_volume_of(&claim.reference().namespace, &claim.reference().name)
+            })
+            .filter_map(|claim| Some(claim.at(&["spec", "volumeName"])?.as_str()?.to_owned()))
+            .collect()
     }
 
     /// Whether firebreak may not delete what remains. Other roles let it read those objects.
@@ -266,9 +292,9 @@ impl Scheduler {
         let found = self.client.get(&it).await?;
         if status.outcome == Some(RunOutcome::Failed) {
             let name = &loaded.run.name;
-            return Ok(
-                found.is_some_and(|record| record.value()["spec"]["failure"]["run"] == *name)
-            );
+            return Ok(found.is_some_and(|record| {
+                FAILURE_FIELDS.iter().any(|field| record.value()["spec"][field]["run"] == *name)
+            }));
         }
         let at = found.and_then(|it| it.at(&["spec", "restoredAt"])?.as_str()?.parse().ok());
         let valid = revert.requested_at.0.as_second()..=(self.now)().as_second();

@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 
 use futures::future::try_join_all;
+use jiff::Timestamp;
 use serde_json::Value;
 
 use super::Scheduler;
 use super::drill_observe::scratch_of;
+use crate::assessment::{Archive, Assessment};
 use crate::inventory::{DatabaseIdentity, Inventory};
 use crate::k8s::dynamic::{ApiError, named_ref};
 use crate::k8s::stored_runs::LoadedRun;
@@ -103,6 +105,7 @@ impl Scheduler {
             None => Vec::new(),
         };
         let started = loaded.run.status.restore.as_ref().map(|it| it.started_at.0);
+        let database = Assessment::of(&inventory, group, now);
         let restore = Restore {
             scratch,
             spec,
@@ -110,10 +113,7 @@ impl Scheduler {
                 name: &group.name,
                 resource: resource.as_ref().map_or(&Value::Null, Object::value),
                 members: group.members.iter().map(|id| inventory.pod(*id)).collect(),
-                never_backed_up: group
-                    .database
-                    .iter()
-                    .any(|database| database.has_nothing_to_restore()),
+                never_backed_up: database.is_some_and(Assessment::has_nothing_to_restore),
                 backups: &backups,
                 services: &self.list(SERVICE, scratch, "").await?,
                 network_policies: &self.all_network_policies(scratch.namespace).await?,
@@ -122,9 +122,23 @@ impl Scheduler {
             started_at: started.unwrap_or(now),
             time_to_check: loaded.run.plan.recovery,
         };
-        let manifests = restore.manifests(method);
+        let mut manifests = restore.manifests(method);
+        if let Ok(manifests) = &mut manifests {
+            let backup = database.and_then(|database| backup_time(database, method));
+            manifests.backup_finished_at = manifests.backup_finished_at.or(backup);
+        }
         Ok(manifests.map(|it| (first_status(&restore, method, &it, group.identity()), it)))
     }
+}
+
+/// Returns the time of the latest backup. For a Job that is the time of its data, so there is none if it could replay a log.
+fn backup_time(database: Assessment<'_>, method: RestoreMethod) -> Option<Timestamp> {
+    let has_log = matches!(database.archive(), Archive::Open { .. });
+    if method == RestoreMethod::Job {
+        return database.backed_up_at().filter(|_| !has_log);
+    }
+    let mut points = database.backups().map(|backup| backup.point);
+    Some(points.find(|point| point.source.is_operators())?.time)
 }
 
 fn database_ports(inventory: &Inventory) -> BTreeSet<u32> {

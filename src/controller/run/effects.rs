@@ -14,8 +14,7 @@ use crate::run::spec::sanctioned::SubjectSpec;
 use crate::run::spec::status::ChaosObject;
 use crate::run::state::FINALIZER;
 use crate::run::suite::SUITE_LABEL;
-use crate::run::target;
-use crate::run::tool;
+use crate::run::{target, tool};
 
 /// Annotation of a run with the name of the EmergencyStop that it created.
 const HALTED_BY_ANNOTATION: &str = "firebreak.dev/halted-by";
@@ -60,7 +59,7 @@ impl Scheduler {
             RunEffect::BackUp(name) => self.back_up(loaded, name).await,
             RunEffect::Reserve => {
                 let now = (self.now)();
-                let view = self.view_for(&loaded.run.uid, now);
+                let view = self.views.view(now);
                 Ok(self.reservations.reserve(loaded, &view, now).await?)
             }
             RunEffect::Release => Ok(self.reservations.release(loaded).await?),

@@ -4,10 +4,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use jiff::Timestamp;
+
 use super::caches::RunSnapshot;
 use super::sweep::LeftoverCounts;
 use super::{ReplicaRole, Scheduler};
-use crate::inventory::{Inventory, LastBackup};
+use crate::assessment::Assessment;
+use crate::inventory::Inventory;
 use crate::k8s::stored_runs;
 use crate::k8s::stored_runs::{LoadedRun, StoredRun, created};
 use crate::object::Object;
@@ -90,8 +93,8 @@ impl Scheduler {
     /// Publishes the gauges of experiments, runs and EmergencyStops.
     pub(super) fn record_gauges(&self, experiments: &[Arc<Object>], snapshot: &RunSnapshot) {
         let inventory = self.views.view((self.now)()).inventory;
-        let experiments =
-            exported(experiments, snapshot).map(|it| gauge_experiment(it, &inventory));
+        let experiments = exported(experiments, snapshot)
+            .map(|it| gauge_experiment(it, &inventory, (self.now)()));
         let experiments: Vec<ExperimentGaugeInput> = experiments.collect();
         let mut runs: Vec<&StoredRun> = snapshot.runs.iter().map(Arc::as_ref).collect();
         runs.sort_by_key(|run| std::cmp::Reverse(run.created()));
@@ -138,7 +141,11 @@ fn experiment_labels(object: &Object, spec: Option<&SanctionedExperimentSpec>) -
     ExperimentLabels::new(&it.namespace, &it.name, spec)
 }
 
-fn gauge_experiment(object: &Object, inventory: &Inventory) -> ExperimentGaugeInput {
+fn gauge_experiment(
+    object: &Object,
+    inventory: &Inventory,
+    now: Timestamp,
+) -> ExperimentGaugeInput {
     let spec = spec(object);
     let namespace = &object.reference().namespace;
     ExperimentGaugeInput {
@@ -147,7 +154,7 @@ fn gauge_experiment(object: &Object, inventory: &Inventory) -> ExperimentGaugeIn
         suspended: spec.as_ref().is_some_and(|it| it.suspend),
         scenario: object.annotation(SCENARIO).map(str::to_owned),
         status: stored_runs::status(object),
-        target: spec.and_then(|spec| target(&spec, namespace, inventory)),
+        target: spec.and_then(|spec| target(&spec, namespace, inventory, now)),
     }
 }
 
@@ -155,6 +162,7 @@ fn target(
     spec: &SanctionedExperimentSpec,
     namespace: &str,
     inventory: &Inventory,
+    now: Timestamp,
 ) -> Option<TargetGaugeInput> {
     let id = target::find(spec, namespace, inventory).ok()?;
     let group = inventory.group(id);
@@ -166,9 +174,7 @@ fn target(
         minimum: target::min_healthy(spec, group),
         desired: group.size,
         lag: database.and_then(|it| it.lag).map(|it| it.as_secs_f64()),
-        backup: database.and_then(|it| match it.backup {
-            LastBackup::At(finished) => Some(finished),
-            LastBackup::Never | LastBackup::Unknown(_) => None,
-        }),
+        backup: Assessment::of(inventory, group, now)
+            .and_then(|database| database.backed_up_at().or(database.last_recorded())),
     })
 }

@@ -12,7 +12,8 @@ use super::emergency_stop::{Stops, stop_reason};
 use super::policy_recheck::current_denial;
 use super::{ReplicaRole, Scheduler, backups, changes, evidence, pending_rules};
 use crate::admit::view::View;
-use crate::inventory::{Group, GroupId};
+use crate::assessment::Assessment;
+use crate::inventory::{Group, GroupId, Inventory};
 use crate::k8s::backup_cache::BackupCache;
 use crate::k8s::dynamic::{ApiError, Consistency, kind_ref};
 use crate::k8s::run_target;
@@ -29,8 +30,7 @@ use crate::run::observed::{
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
 use crate::run::spec::status::{RunPhase, UndoAction};
-use crate::run::target;
-use crate::run::tool;
+use crate::run::{target, tool};
 
 /// Kinds that a run may create, directly or indirectly, in addition to the objects of chaos tools.
 pub(super) const CREATED_KINDS: [(&str, &str, &str); 3] =
@@ -50,7 +50,7 @@ impl Scheduler {
             return unobserved();
         }
         let spec = &loaded.spec;
-        let view = self.view_for(&loaded.run.uid, now);
+        let view = self.views.view(now);
         let inventory = &view.inventory;
         let namespace = &loaded.run.namespace;
         let before = &loaded.run.status.before;
@@ -59,12 +59,12 @@ impl Scheduler {
         let pinned = loaded.run.status.pinned.as_deref().unwrap_or_default();
         let cache = self.views.beside();
         let (subject, object, put_back, leftovers, promise, backup) = tokio::join!(
-            run_target::observe(&self.client, spec, inventory, group, pinned),
+            run_target::observe(&self.client, spec, inventory, group, pinned, now),
             self.observe_chaos_object(loaded),
             self.observe_restored(loaded),
             self.has_leftovers(loaded),
             self.reservations.observe(loaded, &view, now),
-            self.observe_backup(loaded, id.map(|id| inventory.group(id)), &cache),
+            self.observe_backup(loaded, inventory, id, &cache),
         );
         let object = evidence::with_confirmation(&self.client, loaded, object, role).await;
         let subject = self.with_generation(subject, id.map(|id| inventory.group(id)), phase);
@@ -101,10 +101,17 @@ impl Scheduler {
     async fn observe_backup(
         &self,
         loaded: &LoadedRun,
-        group: Option<&Group>,
+        inventory: &Inventory,
+        id: Option<GroupId>,
         cache: &BackupCache,
     ) -> BackupState {
-        let found = backups::observe(&self.client, loaded, group, cache).await;
+        let Some(group) = id.map(|id| inventory.group(id)) else {
+            return BackupState::Unknown("the database is not in the inventory".to_owned());
+        };
+        let Some(database) = Assessment::of(inventory, group, (self.now)()) else {
+            return BackupState::Unknown(format!("{group} is not a recognized database"));
+        };
+        let found = backups::observe(&self.client, loaded, database, cache).await;
         let refused = self.backup_errors.get(&loaded.run.uid);
         match refused.filter(|_| found == BackupState::Never) {
             Some(message) => BackupState::Failed(message),
@@ -299,13 +306,8 @@ impl Scheduler {
         if status.phase != RunPhase::Reserving || status.pinned.is_some() {
             return None;
         }
-        let context = SelectionContext {
-            view,
-            group: group?,
-            now: (self.now)(),
-            account: &self.account,
-            has_read_standbys: self.prober.has_read_standbys(&loaded.run.uid),
-        };
+        let context =
+            SelectionContext { view, group: group?, now: (self.now)(), account: &self.account };
         Some(choose::choose(&self.client, loaded, subject.value()?, context).await)
     }
 }

@@ -18,8 +18,7 @@ use serde_json::Value;
 use super::emergency_stop::Stops;
 use super::measure::annotate;
 use super::metrics::record_transition;
-use super::recovery;
-use super::{ReplicaRole, Scheduler};
+use super::{ReplicaRole, Scheduler, recovery};
 use crate::admit::view::View;
 use crate::controller::queue::Requeue;
 use crate::inventory::Inventory;
@@ -33,8 +32,7 @@ use crate::run::effect::RunEffect;
 use crate::run::observed::Observed;
 use crate::run::spec::clients::CLIENTS;
 use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
-use crate::run::target;
-use crate::run::{Step, advance};
+use crate::run::{Step, advance, target};
 
 /// Phases in which a fault may be in effect. Every replica checks whether a run in one of them must
 /// stop.
@@ -122,7 +120,7 @@ impl Scheduler {
         if role == ReplicaRole::Any && !IN_EFFECT_PHASES.contains(&stored.status.phase) {
             return Ok(immediately);
         }
-        let view = self.view_for(stored.uid(), (self.now)());
+        let view = self.views.view((self.now)());
         let referenced = view.inventory.referenced_objects();
         let Some(mut loaded) = LoadedRun::load(stored.clone(), referenced) else {
             return Ok(self.requeue_at(self.freeze(&stored).await?));

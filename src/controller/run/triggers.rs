@@ -2,8 +2,11 @@
 
 use std::sync::Arc;
 
+use jiff::Timestamp;
+
 use super::emergency_stop::Stops;
 use crate::admit::view::View;
+use crate::assessment::Assessment;
 use crate::controller::queue::hash_of;
 use crate::inventory::{Group, Inventory, PodId};
 use crate::k8s::stored_runs::{StoredRun, chaos_object_ref, resource_version};
@@ -12,7 +15,13 @@ use crate::run::target::{self, is_primary};
 
 /// Hashes what a run reacts to: its spec and phase, the stops and policies, its target, and its
 /// chaos object. The rest of its status is left out, because every observation changes that.
-pub(super) fn of_run(run: &StoredRun, stops: &Stops, view: &View, objects: &[Arc<Object>]) -> u64 {
+pub(super) fn of_run(
+    run: &StoredRun,
+    stops: &Stops,
+    view: &View,
+    objects: &[Arc<Object>],
+    now: Timestamp,
+) -> u64 {
     let own = (
         run.object.at(&["spec"]),
         run.object.at(&["metadata", "annotations"]),
@@ -28,7 +37,7 @@ pub(super) fn of_run(run: &StoredRun, stops: &Stops, view: &View, objects: &[Arc
     let target = run.experiment().and_then(|spec| {
         target::find_for_run(spec, run.namespace(), &run.status.before, inventory).ok()
     });
-    let target = target.map(|id| of_group(inventory.group(id), inventory));
+    let target = target.map(|id| of_group(inventory.group(id), inventory, now));
     let chaos_object = run.status.chaos_object.as_ref().map(chaos_object_ref);
     let chaos_object =
         chaos_object.and_then(|own| objects.iter().find(|it| *it.reference() == own));
@@ -36,7 +45,7 @@ pub(super) fn of_run(run: &StoredRun, stops: &Stops, view: &View, objects: &[Arc
     hash_of((own, stops, view.policies.edition(), target, chaos_object))
 }
 
-fn of_group(group: &Group, inventory: &Inventory) -> u64 {
+fn of_group(group: &Group, inventory: &Inventory, now: Timestamp) -> u64 {
     let database = group.database.as_deref();
     let member = |id: &PodId| {
         let pod = inventory.pod(*id);
@@ -44,7 +53,7 @@ fn of_group(group: &Group, inventory: &Inventory) -> u64 {
         (pod.name.as_str(), pod.ip.as_str(), pod.healthy, primary)
     };
     let members: Vec<_> = group.members.iter().map(member).collect();
-    let state = database.map(|it| (it.unhealthy.is_some(), it.busy.is_some(), it.paused));
+    let state = Assessment::of(inventory, group, now).map(Assessment::disturbance);
     hash_of((group.size, members, state))
 }
 

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use ignore::WalkBuilder;
-use regex::Regex;
 use serde_json::Value;
 
 use super::argo;
 use super::deployers::{Deployment, RENDER_IT, Source, Target, is_set, items, not_applied};
 use super::kustomization::{directory, git_root};
 use super::unrendered::Problem;
+use crate::glob::Syntax;
 use crate::inputs::files::read_file;
 use crate::inputs::manifest::Manifest;
 use crate::yaml;
@@ -137,10 +137,13 @@ fn generate(generator: &Value, set: &Manifest) -> Vec<Parameters> {
 fn from_git(generator: &Value, root: &Path) -> Vec<Parameters> {
     let wants_files = is_set(&generator["files"]);
     let patterns = &generator[if wants_files { "files" } else { "directories" }];
-    let compile = |is_exclusion: bool| -> Vec<Regex> {
+    let compile = |is_exclusion: bool| -> Vec<String> {
         let entries = items(patterns).filter(|entry| (entry["exclude"] == true) == is_exclusion);
-        entries.filter_map(|entry| argo::glob(entry["path"].as_str()?, wants_files)).collect()
+        entries
+            .filter_map(|entry| Some(entry["path"].as_str()?.trim_start_matches("./").to_owned()))
+            .collect()
     };
+    let syntax = if wants_files { Syntax::Shell } else { Syntax::Path };
     let included = compile(false);
     let excluded = compile(true);
     if included.is_empty() || is_set(&generator["pathParamPrefix"]) {
@@ -149,8 +152,8 @@ fn from_git(generator: &Value, root: &Path) -> Vec<Parameters> {
     let mut all = Vec::new();
     for entry in WalkBuilder::new(root).sort_by_file_path(Path::cmp).build().flatten() {
         let path = entry.path().strip_prefix(root).unwrap_or(entry.path());
-        let matches = |patterns: &[Regex]| {
-            patterns.iter().any(|pattern| pattern.is_match(&path.to_string_lossy()))
+        let matches = |patterns: &[String]| {
+            patterns.iter().any(|pattern| syntax.matches(pattern, &path.to_string_lossy()))
         };
         if entry.path().is_file() != wants_files || !matches(&included) || matches(&excluded) {
             continue;

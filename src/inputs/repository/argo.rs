@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use regex::Regex;
 use serde_json::{Map, Value, json};
 
 use super::deployer_build::{Build, Edits, Release, Values};
@@ -11,6 +10,7 @@ use super::deployers::{
 };
 use super::kustomization::{self, directory, git_root};
 use super::unrendered::Problem;
+use crate::glob::Syntax;
 use crate::inputs::files::{find_by_extension, read_file};
 use crate::inputs::manifest::Manifest;
 use crate::yaml;
@@ -95,9 +95,11 @@ pub(super) fn deployment(
 
 /// Returns whether Argo CD reads a file, by its path in a directory with these options.
 fn file_filter(options: &Value) -> impl Fn(&Path) -> bool + use<> {
-    let patterns = |key: &str| -> Vec<Regex> {
+    let patterns = |key: &str| -> Vec<String> {
         let list = options[key].as_str().unwrap_or_default().trim_matches(['{', '}']);
-        list.split_terminator(',').filter_map(|pattern| glob(pattern.trim(), true)).collect()
+        list.split_terminator(',')
+            .map(|pattern| pattern.trim().trim_start_matches("./").to_owned())
+            .collect()
     };
     let included = patterns("include");
     let excluded = patterns("exclude");
@@ -107,21 +109,13 @@ fn file_filter(options: &Value) -> impl Fn(&Path) -> bool + use<> {
         .as_str()
         .is_none_or(|list| list.trim_matches(['{', '}']).contains(['{', '}', '[']));
     move |file| {
-        let matches = |patterns: &[Regex]| {
-            patterns.iter().any(|pattern| pattern.is_match(&file.to_string_lossy()))
+        let matches = |patterns: &[String]| {
+            patterns.iter().any(|pattern| Syntax::Shell.matches(pattern, &file.to_string_lossy()))
         };
         (recurses || file.components().count() == 1)
             && (includes_all || included.is_empty() || matches(&included))
             && !matches(&excluded)
     }
-}
-
-/// Compiles a pattern with `*` and `?`. In that of a file, they also match `/`.
-pub(super) fn glob(pattern: &str, is_for_files: bool) -> Option<Regex> {
-    let any = if is_for_files { "." } else { "[^/]" };
-    let escaped = regex::escape(pattern.trim_start_matches("./"));
-    let translated = escaped.replace(r"\*", &format!("{any}*")).replace(r"\?", any);
-    Regex::new(&format!("^{translated}$")).ok()
 }
 
 /// Whether a URL has the owner and name of a remote of the deployer's repository.

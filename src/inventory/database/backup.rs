@@ -1,4 +1,4 @@
-//! Determines the last backup of a database, and whether a backup or restore is in progress.
+//! Reads the records of backups and restores.
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::Evidence;
 use crate::inventory::kinds::Kind;
 use crate::inventory::lenient::{list, text, timestamp};
-use crate::inventory::{LastBackup, Origin};
+use crate::inventory::{BackupFacts, BackupSource, LogUse, RestorePoint, RunningBackup, Unseen};
 use crate::object::Object;
 
 /// Schema of a kind that records backups or restores. Fields are given as JSON pointers, and states
@@ -34,6 +34,15 @@ const RESTORE_PROGRESS: [&str; 4] = [
     "/status/startTime",
     "/status/startTimestamp",
     "/status/lastTransition",
+];
+
+/// Times at which the objects of backups say that they were requested or started.
+const BACKUP_STARTS: [&str; 5] = [
+    "/metadata/creationTimestamp",
+    "/status/start",
+    "/status/startTime",
+    "/status/startTimestamp",
+    "/status/startedAt",
 ];
 
 impl CompletedOperation {
@@ -70,35 +79,26 @@ impl OperationSchema {
         }
     }
 
-    /// Returns the successful backups.
-    pub(super) fn successes(&self, evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
-        let objects = self.succeeded(evidence);
-        objects.map(|it| self.completed(it)).collect()
-    }
-
-    /// Describes an operation that has neither succeeded nor failed yet.
+    /// Describes a restore that has neither succeeded nor failed yet.
     pub(super) fn unfinished(&self, evidence: &Evidence<'_>) -> Option<String> {
-        self.first_unfinished(evidence).map(|(_, unfinished)| unfinished)
+        self.running(evidence).into_iter().next().map(|running| running.description)
     }
 
-    /// Returns the first object that has neither succeeded nor failed yet, with a description of
-    /// its state.
-    pub(super) fn first_unfinished<'e>(
-        &self,
-        evidence: &Evidence<'e>,
-    ) -> Option<(&'e Object, String)> {
-        let finished = |object: &Object| {
-            let state = self.state(object.value());
-            state == self.succeeded || self.failed.contains(&state)
+    /// Returns the operations that have neither succeeded nor failed yet.
+    pub(super) fn running(&self, evidence: &Evidence<'_>) -> Vec<RunningBackup> {
+        let objects = evidence.referencing(self.kind, self.database_name);
+        let describe = |object: &Object| {
+            let progress = match self.state(object.value()) {
+                state if state == self.succeeded || self.failed.contains(&state) => return None,
+                "" => "has not started".to_owned(),
+                state => format!("is \"{state}\""),
+            };
+            Some(match text(object.value(), "/status/instanceID/podName") {
+                "" => RunningBackup::of(object, &progress),
+                pod => RunningBackup::of(object, &format!("{progress}, from {pod}")),
+            })
         };
-        let mut objects =
-            evidence.referencing(self.kind, self.database_name).filter(|it| !finished(it));
-        let object = objects.next()?;
-        let unfinished = match self.state(object.value()) {
-            "" => format!("{} has not started", kind_and_name(object)),
-            state => format!("{} is \"{state}\"", kind_and_name(object)),
-        };
-        Some((object, unfinished))
+        objects.filter_map(describe).collect()
     }
 
     fn state<'v>(&self, object: &'v Value) -> &'v str {
@@ -116,60 +116,69 @@ pub(super) fn kind_and_name(object: &Object) -> String {
     format!("{} {}", object.reference().kind, object.reference().name)
 }
 
-/// Returns the newest valid backup. Backups of an earlier database with the same name, and those
-/// from before the last restore, are ignored.
-pub(super) fn newest(
-    evidence: &Evidence<'_>,
-    backups: &[CompletedOperation],
-    restores: &[CompletedOperation],
-) -> LastBackup {
-    let found = newest_since(evidence.created(), backups, restores);
-    found.unwrap_or_else(|| match evidence.resource {
-        _ if evidence.world.origin == Origin::Manifests => unknown_in_manifests(),
-        None => LastBackup::Unknown("its custom resource is not in the inventory".to_owned()),
-        Some(_) => LastBackup::Never,
-    })
-}
-
-/// Returns the time before which backups hold other data: those of an earlier database with the
-/// same name, or those that a restore replaced.
-pub(super) fn valid_since(
-    created: Option<Timestamp>,
-    restores: &[CompletedOperation],
-) -> Option<Timestamp> {
-    latest(restores).max(created)
-}
-
-/// Returns the completion time of the oldest backup since a time.
-pub(super) fn oldest<'b>(
-    since: Option<Timestamp>,
-    backups: impl IntoIterator<Item = &'b CompletedOperation>,
-) -> Option<Timestamp> {
-    let times = backups.into_iter().filter_map(|it| it.finished_at);
-    times.filter(|at| Some(*at) >= since).min()
-}
-
-/// Returns the backup state for an inventory built from manifests.
-pub(super) fn unknown_in_manifests() -> LastBackup {
-    LastBackup::Unknown("manifests contain no backup history".to_owned())
-}
-
-/// Returns the newest backup since the database was created and since its last restore, or `None`
-/// if there is none.
-pub(super) fn newest_since(
-    created: Option<Timestamp>,
-    backups: &[CompletedOperation],
-    restores: &[CompletedOperation],
-) -> Option<LastBackup> {
-    let unknown = |it: &CompletedOperation| {
-        LastBackup::Unknown(format!("{} has no valid completion time", it.description))
-    };
-    if let Some(restore) = restores.iter().find(|it| it.finished_at.is_none()) {
-        return Some(unknown(restore));
+impl RunningBackup {
+    /// Describes the object of a backup in progress. The phrase follows its name.
+    pub(super) fn of(object: &Object, progress: &str) -> Self {
+        let time = |pointer| timestamp(object.value(), pointer);
+        let started = if object.reference().kind == "CronJob" {
+            // A Job that was created by hand leaves the time of an earlier one.
+            time("/status/lastScheduleTime")
+                .filter(|at| Some(*at) > time("/status/lastSuccessfulTime"))
+        } else {
+            BACKUP_STARTS.into_iter().filter_map(time).max()
+        };
+        Self { description: format!("{} {progress}", kind_and_name(object)), started }
     }
-    let since = valid_since(created, restores);
-    let times = backups.iter().filter_map(|it| it.finished_at);
-    let times = times.filter(|at| since.is_none_or(|since| *at >= since));
-    let newest = times.max().map(LastBackup::At);
-    newest.or_else(|| backups.iter().find(|it| it.finished_at.is_none()).map(unknown))
+}
+
+impl BackupFacts {
+    /// Starts the facts of a database that was created and restored at these times.
+    pub(super) fn starting(created: Option<Timestamp>, restores: &[CompletedOperation]) -> Self {
+        match restores.iter().find(|restore| restore.finished_at.is_none()) {
+            // Any backup may be from before that restore.
+            Some(restore) => Self {
+                since: Some(Timestamp::MAX),
+                unseen: Some(undated(restore)),
+                ..Self::default()
+            },
+            None => Self { since: latest(restores).max(created), ..Self::default() },
+        }
+    }
+
+    /// Adds a backup, and returns it for more details. One of an earlier database with the same name,
+    /// or from before the last restore, holds other data and is left out.
+    pub(super) fn add(
+        &mut self,
+        backup: CompletedOperation,
+        source: BackupSource,
+    ) -> Option<&mut RestorePoint> {
+        let Some(time) = backup.finished_at else {
+            self.unseen = Some(undated(&backup));
+            return None;
+        };
+        if Some(time) < self.since {
+            return None;
+        }
+        self.points.push(RestorePoint::new(backup.description, time, source));
+        self.points.last_mut()
+    }
+
+    /// Records why there may be more backups, unless there is a reason already.
+    pub(super) fn may_have_more(&mut self, reason: Option<String>) {
+        self.unseen = self.unseen.take().or(reason.map(Unseen::Other));
+    }
+
+    /// Returns the time of the oldest complete backup after a time that the log can be replayed on.
+    pub(super) fn oldest_base(&self, after: Option<Timestamp>) -> Option<Timestamp> {
+        self.points
+            .iter()
+            .filter(|point| point.log_use != LogUse::None && point.lack.is_none())
+            .map(|point| point.time)
+            .filter(|time| Some(*time) > after)
+            .min()
+    }
+}
+
+fn undated(operation: &CompletedOperation) -> Unseen {
+    Unseen::Other(format!("{} has no valid completion time", operation.description))
 }

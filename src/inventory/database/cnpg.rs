@@ -2,11 +2,11 @@
 
 use serde_json::Value;
 
-use super::cnpg_backup::{ARCHIVING, BACKUPS, backup, check_archive, recovery, schedules, warning};
+use super::cnpg_backup::{self, ARCHIVE_FAILS, ARCHIVING};
 use super::cnpg_pods::expand;
 use super::cnpg_replica::Topology;
 use super::cnpg_restore::{HEALTHY, restored};
-use super::replication::{CommitWait, exclude_old_timelines};
+use super::replication::CommitWait;
 use super::{Evidence, Family, SupportedVersions, VersionSource};
 use crate::inventory::kinds::{CNPG, FAILOVER_QUORUM};
 use crate::inventory::lenient::{condition, count, is_true, list, text};
@@ -66,12 +66,9 @@ fn member_of(pod: &Pod) -> Option<&str> {
 fn database(evidence: &Evidence<'_>) -> Database {
     let writers = writers(evidence);
     let standbys = standbys(evidence, &writers);
-    let backup = backup(evidence);
-    let recovery = recovery(evidence, &backup);
     let mut database = Database {
         engine: "postgresql".to_owned(),
         recognised_by: evidence.recognised_by("cnpg.io/cluster and podRole"),
-        doubt: None,
         writer: if writers.is_empty() {
             Writer::Untold { probable: None }
         } else {
@@ -80,28 +77,18 @@ fn database(evidence: &Evidence<'_>) -> Database {
         standbys,
         quorum: Quorum::Standbys(standbys_needed(evidence)),
         unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
-        busy: busy(evidence),
-        mending: is_recovering(evidence),
+        operation: busy(evidence),
+        is_repairing: is_recovering(evidence),
         paused: evidence.annotation("cnpg.io/hibernation") == "on",
-        warning: warning(evidence, &backup),
         replication: commit_wait(evidence).into(),
-        lag: None,
-        backup,
         restored: restored(evidence),
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: schedules(evidence),
+        ..Database::with_backups(cnpg_backup::facts(evidence))
     };
-    check_archive(evidence, &mut database);
+    let synchronous = &evidence.value()["spec"]["postgresql"]["synchronous"];
     database.replication.is_relaxed =
-        text(evidence.value(), "/spec/postgresql/synchronous/dataDurability") == "preferred";
+        synchronous.is_null() || synchronous["dataDurability"] == "preferred";
     database.replication.topology = Topology::of(evidence).map(Box::new);
-    let outdated = on_old_timeline(evidence);
-    database.replication.doubted =
-        database.standbys.iter().copied().filter(|standby| outdated.contains(standby)).collect();
-    exclude_old_timelines(&mut database, &evidence.members, &outdated);
+    super::cnpg_timeline::apply(evidence, &mut database);
     database
 }
 
@@ -142,16 +129,6 @@ fn standbys(evidence: &Evidence<'_>, writers: &[PodId]) -> Vec<PodId> {
     standbys
 }
 
-/// Returns the instances that report an older timeline than the cluster. Zero means unknown.
-fn on_old_timeline(evidence: &Evidence<'_>) -> Vec<PodId> {
-    let status = &evidence.value()["status"];
-    let older = 1..count(status, "/timelineID").unwrap_or(0);
-    evidence.members_where(|pod| {
-        let reported = &status["instancesReportedState"][pod.name.as_str()];
-        count(reported, "/timeLineID").is_some_and(|timeline| older.contains(&timeline))
-    })
-}
-
 /// Returns the standbys that a commit waits for. `dataDurability: preferred` makes no difference,
 /// because a standby that is cut off may stay ready.
 fn commit_wait(evidence: &Evidence<'_>) -> CommitWait {
@@ -188,7 +165,8 @@ fn standbys_needed(evidence: &Evidence<'_>) -> u32 {
     let resource = evidence.value();
     let synchronous = "/spec/postgresql/synchronous";
     let Some(settings) = resource.pointer(synchronous).filter(|it| !it.is_null()) else {
-        return count(resource, "/spec/minSyncReplicas").unwrap_or(0);
+        // The operator lowers `minSyncReplicas` to the number of standbys that are ready.
+        return 0;
     };
     let number = count(settings, "/number").unwrap_or(evidence.size);
     // With `dataDurability: preferred`, commits wait only for the standbys that are available.
@@ -262,7 +240,7 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
         Some("none of its instances is ready".to_owned())
     } else {
         let failing = condition(resource, ARCHIVING) == Some("False");
-        failing.then(|| "WAL archiving is failing".to_owned())
+        failing.then(|| ARCHIVE_FAILS.to_owned())
     }
 }
 
@@ -273,23 +251,12 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
     if !target.is_empty() && current != target {
         return Some(format!("its primary is switching from \"{current}\" to \"{target}\""));
     }
-    if BUSY_PHASES.iter().any(|prefix| phase.starts_with(prefix)) {
-        return Some(format!("its phase is \"{phase}\""));
-    }
-    running_backup(evidence)
+    let is_busy = BUSY_PHASES.iter().any(|prefix| phase.starts_with(prefix));
+    is_busy.then(|| format!("its phase is \"{phase}\""))
 }
 
 fn is_recovering(evidence: &Evidence<'_>) -> bool {
     let phase = text(evidence.value(), "/status/phase");
     let mut prefixes = RECOVERY_PHASES.iter();
-    prefixes.any(|it| phase.starts_with(it)) && running_backup(evidence).is_none()
-}
-
-/// Describes an unfinished backup and the pod that it is taken from.
-fn running_backup(evidence: &Evidence<'_>) -> Option<String> {
-    let (backup, unfinished) = BACKUPS.first_unfinished(evidence)?;
-    match text(backup.value(), "/status/instanceID/podName") {
-        "" => Some(unfinished),
-        pod => Some(format!("{unfinished}, from {pod}")),
-    }
+    prefixes.any(|it| phase.starts_with(it))
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::cnpg_backup::{ARCHIVING, IN_TREE, enabled};
+use crate::inventory::BackupStore;
 use crate::inventory::kinds::{CNPG, OBJECT_STORE};
 use crate::inventory::lenient::{condition, list, text};
 use crate::inventory::world::{World, namespace};
@@ -67,6 +68,17 @@ impl<'w> Archive<'w> {
     /// Returns the endpoint and the destination path, if known.
     pub(super) fn location(&self, world: &World<'w>) -> Option<[&'w str; 2]> {
         self.location_among(&|namespace, name| world.find(OBJECT_STORE, namespace, name))
+    }
+
+    pub(super) fn backup_store(&self, world: &World<'w>) -> BackupStore {
+        match self.store {
+            Store::Inline(settings) => BackupStore::of(settings),
+            Store::Object(namespace, name) => {
+                world.find(OBJECT_STORE, namespace, name).map_or(BackupStore::Unknown, |store| {
+                    BackupStore::of(&store.value()["spec"]["configuration"])
+                })
+            }
+        }
     }
 
     fn location_among(&self, find_store: FindStore<'_, 'w>) -> Option<[&'w str; 2]> {

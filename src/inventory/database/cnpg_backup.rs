@@ -1,18 +1,18 @@
 //! Backup state of a CloudNativePG Cluster, from Backup objects, the Cluster status and the
 //! ObjectStores of plugins.
 
-use std::time::Duration;
-
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
 
 use super::Evidence;
-use super::backup::{CompletedOperation, OperationSchema, latest, newest, oldest};
+use super::backup::OperationSchema;
 use super::cnpg_archive::{Archive, Store};
 use super::cnpg_first_backup::may_precede_archive;
-use crate::inventory::kinds::{CNPG_BACKUP, CNPG_SCHEDULE, OBJECT_STORE, VOLUME_SNAPSHOT};
-use crate::inventory::lenient::{condition, is_set, is_true, list, text, timestamp};
-use crate::inventory::{BackupSource, Database, LastBackup, LogArchive, Recovery, Unusable};
+use crate::inventory::kinds::{CNPG_BACKUP, OBJECT_STORE, VOLUME_SNAPSHOT};
+use crate::inventory::lenient::{condition, count, is_set, is_true, list, text, timestamp};
+use crate::inventory::{
+    BackupFacts, BackupSource, BackupStore, Lack, LogArchive, LogUse, RestorePoint,
+};
 use crate::object::Object;
 
 pub(super) const BACKUPS: OperationSchema = OperationSchema {
@@ -26,13 +26,18 @@ pub(super) const BACKUPS: OperationSchema = OperationSchema {
 
 pub(super) const ARCHIVING: &str = "ContinuousArchiving";
 
+pub(super) const ARCHIVE_FAILS: &str = "WAL archiving is failing";
+
 pub(super) const SNAPSHOT: &str = "volumeSnapshot";
 
 /// Pointer to the in-tree object store for backups and WAL, which needs no plugin.
 pub(super) const IN_TREE: &str = "/spec/backup/barmanObjectStore";
 
 /// Difference between the times that a Backup and its Cluster report for the same backup.
-const STATUS_TOLERANCE: Duration = Duration::from_secs(1);
+const STATUS_TOLERANCE: SignedDuration = SignedDuration::from_secs(1);
+
+/// Pointer to the last backup in a recovery window of an ObjectStore.
+const LAST_IN_STORE: &str = "/lastSuccessfulBackupTime";
 
 /// Whether WAL archiving is configured.
 fn archives_wal(evidence: &Evidence<'_>) -> bool {
@@ -53,51 +58,6 @@ fn has_wal(evidence: &Evidence<'_>) -> bool {
     archives_wal(evidence) || evidence.resource.is_some_and(has_archive) && !skips_wal(evidence)
 }
 
-fn is_archive_failing(evidence: &Evidence<'_>) -> bool {
-    has_wal(evidence) && condition(evidence.value(), ARCHIVING) == Some("False")
-}
-
-/// Overrides the operator's record of a backup whose WAL is not safe in the archive. A volume
-/// snapshot needs none from there.
-pub(super) fn check_archive(evidence: &Evidence<'_>, database: &mut Database) {
-    let (Some(cluster), LastBackup::At(newest)) = (evidence.resource, recorded_backup(evidence))
-    else {
-        return;
-    };
-    let snapshot = BACKUPS.succeeded(evidence).find(|backup| {
-        method(backup) == SNAPSHOT && BACKUPS.completed(backup).finished_at == Some(newest)
-    });
-    if let Some(backup) = snapshot {
-        database.recovery.source = snapshot_source(evidence, backup);
-    }
-    let is_snapshot = snapshot.is_some();
-    let other = evidence.world.archive_writers().other(cluster, evidence.world);
-    if let Some(other) = other.filter(|_| has_wal(evidence)) {
-        let cause = format!("{other} writes its WAL to the same archive");
-        if is_snapshot {
-            database.recovery.log = LogArchive::Broken(cause);
-            database.point_in_time = Some(false);
-        } else {
-            let remedy =
-                "give each of the two Clusters a new serverName, and then take a backup of each";
-            database.discard_backups(Unusable { cause, remedy });
-        }
-    } else if is_archive_failing(evidence) && !is_snapshot {
-        database.backup = unarchived();
-        database.recovery.unusable = Some(Unusable {
-            cause: "its WAL archiving fails".to_owned(),
-            remedy: "repair what the Cluster's ContinuousArchiving condition reports",
-        });
-    } else if !is_snapshot && let Some(backup) = may_precede_archive(evidence, newest) {
-        database.discard_backups(Unusable {
-            cause: format!(
-                "{backup} came from a standby, and may need WAL from before the archive was added"
-            ),
-            remedy: "create a Backup with `target: primary`, or pass a restore drill",
-        });
-    }
-}
-
 fn snapshot_source(evidence: &Evidence<'_>, backup: &Object) -> BackupSource {
     let name = &backup.reference().name;
     let label = "/metadata/labels/cnpg.io~1backupName";
@@ -105,10 +65,6 @@ fn snapshot_source(evidence: &Evidence<'_>, backup: &Object) -> BackupSource {
         Some(snapshot) => BackupSource::of_snapshot(snapshot, evidence.world),
         None => BackupSource::Snapshot { name: name.clone(), is_owned: true, is_retained: None },
     }
-}
-
-fn unarchived() -> LastBackup {
-    LastBackup::Unknown("the WAL that the backup needs is not known to be archived".to_owned())
 }
 
 pub(super) fn method(backup: &Object) -> &str {
@@ -121,170 +77,173 @@ pub(super) fn enabled(plugin: &Value) -> bool {
     plugin.pointer("/enabled") != Some(&Value::Bool(false))
 }
 
-/// Returns the facts of point-in-time recovery. Retention removes backups from the store, so the
-/// first recoverability point that it reports overrides the Backup objects.
-pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery {
-    let (usable, former) = completed_backups(evidence);
-    let log = match condition(evidence.value(), ARCHIVING) {
-        _ if !archives_wal(evidence) && !is_archive_failing(evidence) => LogArchive::Off,
-        _ if *newest == LastBackup::Never && !former.is_empty() => LogArchive::broken(
-            "its backups are not in the archive that it uses now; take a new one",
-        ),
-        Some("True") => LogArchive::Working,
-        Some(_) => LogArchive::broken("its ContinuousArchiving condition is not True"),
-        None => LogArchive::unknown("it has no ContinuousArchiving condition"),
-    };
-    let earliest = first_recoverable(evidence).or_else(|| oldest(evidence.created(), &usable));
-    evidence.recovery(log, newest, earliest)
-}
-
-/// Returns the first recoverability point that the archive reports.
-pub(super) fn first_recoverable(evidence: &Evidence<'_>) -> Option<Timestamp> {
-    let first = "/firstRecoverabilityPoint";
-    // An earlier point belongs to an earlier database that used the same archive.
-    reported_times(evidence, first, first, &completed_backups(evidence).1)
-        .into_iter()
-        .filter(|point| Some(*point) >= evidence.created())
-        .min()
-}
-
-/// Returns the newest backup. It is usable only together with the WAL written while it was taken.
-pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
-    match recorded_backup(evidence) {
-        LastBackup::At(_)
-            if archives_wal(evidence) && condition(evidence.value(), ARCHIVING) != Some("True") =>
-        {
-            unarchived()
-        }
-        newest @ (LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_)) => newest,
-    }
-}
-
-fn recorded_backup(evidence: &Evidence<'_>) -> LastBackup {
-    let (mut backups, former) = completed_backups(evidence);
-    if has_wal(evidence) {
-        let in_status = "/lastSuccessfulBackup";
-        let in_store = "/lastSuccessfulBackupTime";
-        let reported = reported_times(evidence, in_status, in_store, &former);
-        backups.extend(reported.into_iter().map(|at| CompletedOperation {
-            description: format!("Cluster {}", evidence.name),
-            finished_at: Some(at),
-        }));
-    }
-    newest(evidence, &backups, &[])
-}
-
-/// Returns why a completed Backup does not count, if there is no other.
-pub(super) fn warning(evidence: &Evidence<'_>, newest: &LastBackup) -> Option<String> {
-    if *newest != LastBackup::Never {
-        return None;
-    }
-    let (_, former) = completed_backups(evidence);
-    let backup = former.first()?;
-    let cause = if has_wal(evidence) {
-        "is not in the archive that the Cluster uses now, or the status does not list it there yet; the next backup settles that"
-    } else {
-        "cannot be restored, because the Cluster archives no WAL"
-    };
-    Some(format!("{} {cause}", backup.description))
-}
-
-/// Returns the completed Backups that can be restored with the Cluster's archive, and the others.
-/// Only a volume snapshot needs no WAL from there.
-fn completed_backups(
-    evidence: &Evidence<'_>,
-) -> (Vec<CompletedOperation>, Vec<CompletedOperation>) {
+pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
     let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
-    let mut usable = Vec::new();
-    let mut former = Vec::new();
+    let mut facts = BackupFacts {
+        schedules: super::cnpg_schedule::schedules(evidence),
+        running: BACKUPS.running(evidence),
+        major_version: count(evidence.value(), "/status/pgDataImageInfo/majorVersion"),
+        log: log_archive(evidence),
+        log_store: archives.first().map(|archive| archive.backup_store(evidence.world)),
+        ..evidence.backup_facts(&[])
+    };
     for backup in BACKUPS.succeeded(evidence) {
-        let is_usable = method(backup) == SNAPSHOT
-            || evidence.resource.is_none()
-            || has_wal(evidence) && is_in(&archives, backup, evidence);
-        let list = if is_usable { &mut usable } else { &mut former };
-        list.push(BACKUPS.completed(backup));
+        add_backup(evidence, &archives, backup, &mut facts);
     }
-    (usable, former)
+    let first_recoverable = archives
+        .iter()
+        .filter(|_| has_wal(evidence))
+        .filter_map(|archive| add_reported(evidence, archive, &mut facts))
+        .min();
+    // Retention removes backups from the store, so its report overrides the Backup objects.
+    facts.earliest = first_recoverable.or_else(|| facts.oldest_base(None));
+    add_lack_of_archive(evidence, first_recoverable, &mut facts);
+    facts
 }
 
-/// Whether a Backup may be in one of these archives. An in-tree Backup names its location. One of
-/// the plugin does not, but the plugin reports the range of the backups of each server.
-fn is_in<'e>(archives: &[Archive<'e>], backup: &'e Object, evidence: &Evidence<'e>) -> bool {
-    let status = &backup.value()["status"];
-    if is_set(status, "/destinationPath") {
-        return Archive::inline(status, evidence.name).is_among(archives, evidence.world);
+fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
+    match condition(evidence.value(), ARCHIVING) {
+        Some("False") if has_wal(evidence) => LogArchive::broken(ARCHIVE_FAILS),
+        _ if !archives_wal(evidence) => LogArchive::Off,
+        Some("True") => LogArchive::Working,
+        Some(_) => LogArchive::unknown("its ContinuousArchiving condition is not True"),
+        None => LogArchive::unknown("it has no ContinuousArchiving condition"),
     }
-    let has_backups = |archive: &Archive<'_>| {
-        let Store::Object(namespace, name) = archive.store else {
-            return true;
-        };
-        let store = evidence.world.find(OBJECT_STORE, namespace, name);
-        store.is_none_or(|store| is_set(window(store, archive.server), "/lastSuccessfulBackupTime"))
+}
+
+fn add_backup<'e>(
+    evidence: &Evidence<'e>,
+    archives: &[Archive<'e>],
+    backup: &'e Object,
+    facts: &mut BackupFacts,
+) {
+    let Some(point) = facts.add(BACKUPS.completed(backup), BackupSource::Operator) else {
+        return;
     };
-    archives.is_empty() || archives.iter().any(has_backups)
+    point.major_version = count(backup.value(), "/status/majorVersion");
+    if method(backup) == SNAPSHOT {
+        point.source = snapshot_source(evidence, backup);
+    } else if evidence.resource.is_some() {
+        point.log_use = LogUse::Required;
+        match store_of(evidence, archives, backup) {
+            Ok(store) => point.store = store,
+            Err(lack) => point.lack = Some(lack),
+        }
+    }
 }
 
-fn window<'s>(store: &'s Object, server: &str) -> &'s Value {
-    &store.value()["status"]["serverRecoveryWindow"][server]
+/// Finds a Backup in the Cluster's archives. An in-tree Backup names its location. One of the plugin
+/// does not, but the plugin reports the range of the backups of each server.
+fn store_of<'e>(
+    evidence: &Evidence<'e>,
+    archives: &[Archive<'e>],
+    backup: &'e Object,
+) -> Result<BackupStore, Lack> {
+    let status = &backup.value()["status"];
+    if !has_wal(evidence) {
+        return Err(Lack::Log);
+    }
+    if is_set(status, "/destinationPath") {
+        let own = Archive::inline(status, evidence.name);
+        let is_present = own.is_among(archives, evidence.world);
+        return is_present.then(|| own.backup_store(evidence.world)).ok_or(Lack::PresentArchive);
+    }
+    let Some(archive @ Archive { store: Store::Object(namespace, name), .. }) = archives.first()
+    else {
+        return Ok(BackupStore::Unnamed);
+    };
+    let Some(store) = evidence.world.find(OBJECT_STORE, namespace, name) else {
+        let lack = Lack::Store(format!("ObjectStore {name}"));
+        return if evidence.is_recorded() { Err(lack) } else { Ok(BackupStore::Unknown) };
+    };
+    let windows = &store.value()["status"]["serverRecoveryWindow"];
+    let is_unchanged = |object: &Object| object.generation() == Some(1);
+    if is_set(&windows[archive.server], LAST_IN_STORE)
+        || is_unchanged(store) && evidence.resource.is_some_and(is_unchanged)
+    {
+        Ok(archive.backup_store(evidence.world))
+    } else if is_set(&windows[evidence.name], LAST_IN_STORE) {
+        Err(Lack::PresentArchive)
+    } else {
+        Err(Lack::Confirmation(
+            "is not confirmed yet, because the status of its ObjectStore does not list it",
+        ))
+    }
 }
 
-/// Returns the time at `in_status` in the status of the Cluster, and those at `in_store` in the
-/// recovery window of each enabled plugin.
-fn reported_times(
-    evidence: &Evidence<'_>,
-    in_status: &str,
-    in_store: &str,
-    former: &[CompletedOperation],
-) -> Vec<Timestamp> {
-    let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
-    let reported = |archive: &Archive<'_>| match archive.store {
+/// Adds the last backup that the status of an archive reports, unless a Backup describes it already.
+/// Returns the first recoverability point.
+fn add_reported<'e>(
+    evidence: &Evidence<'e>,
+    archive: &Archive<'e>,
+    facts: &mut BackupFacts,
+) -> Option<Timestamp> {
+    let (status, last) = match archive.store {
         Store::Object(namespace, name) => {
             let store = evidence.world.find(OBJECT_STORE, namespace, name)?;
-            timestamp(window(store, archive.server), in_store)
+            (&store.value()["status"]["serverRecoveryWindow"][archive.server], LAST_IN_STORE)
         }
-        // The status describes the former archive until the first backup into the new one.
-        Store::Inline(_) => timestamp(&evidence.value()["status"], in_status)
-            .filter(|at| latest(former).is_none_or(|left| left + STATUS_TOLERANCE < *at)),
+        Store::Inline(_) => (&evidence.value()["status"], "/lastSuccessfulBackup"),
     };
-    archives.iter().filter_map(reported).collect()
-}
-
-pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<(String, Option<String>)> {
-    let objects = evidence.referencing(CNPG_SCHEDULE, "/spec/cluster/name");
-    let running = objects.filter(|it| !is_true(it.value(), "/spec/suspend"));
-    let schedule = |it: &Object| (to_standard_cron(text(it.value(), "/spec/schedule")), None);
-    running.map(schedule).collect()
-}
-
-/// Converts a CloudNativePG schedule to five-field cron. CloudNativePG puts seconds first and makes
-/// the day of the week optional: `0 2 * * *` is minute 2 of every hour.
-fn to_standard_cron(schedule: &str) -> String {
-    let fields: Vec<&str> = schedule.split_whitespace().collect();
-    let is_number = |second: &str| second.parse::<u32>().is_ok();
-    match *fields.as_slice() {
-        [second, minute, hour, day, month] if is_number(second) => {
-            format!("{minute} {hour} {day} {month} *")
-        }
-        [second, minute, hour, day, month, weekday] if is_number(second) => {
-            format!("{minute} {hour} {day} {month} {weekday}")
-        }
-        // These five fields start with seconds, so they must not parse as standard cron.
-        [_, _, _, _, _] => format!("{schedule} *"),
-        _ => schedule.to_owned(),
+    // The status describes the former archive, or major version, until the next backup.
+    let is_inline = matches!(archive.store, Store::Inline(_));
+    let former = facts
+        .points
+        .iter()
+        .filter(|point| {
+            is_inline && point.lack.is_some()
+                || point.major_version.is_some() && point.major_version < facts.major_version
+        })
+        .map(|point| point.time)
+        .max();
+    let is_present = |time: &Timestamp| {
+        Some(*time) >= evidence.created()
+            && former.is_none_or(|former| time.duration_since(former) > STATUS_TOLERANCE)
+    };
+    let first = timestamp(status, "/firstRecoverabilityPoint").filter(is_present);
+    let is_described = |time: &Timestamp| {
+        facts.points.iter().any(|point| {
+            point.time.duration_since(*time).abs() <= STATUS_TOLERANCE && point.lack.is_none()
+        })
+    };
+    if let Some(time) =
+        timestamp(status, last).filter(|time| is_present(time) && !is_described(time))
+    {
+        let name = "the last backup in its archive".to_owned();
+        facts.points.push(RestorePoint {
+            store: archive.backup_store(evidence.world),
+            store_used_since: first.unwrap_or(time),
+            log_use: LogUse::Required,
+            ..RestorePoint::new(name, time, BackupSource::Operator)
+        });
     }
+    first
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn schedule_conversion_drops_the_seconds_field() {
-        assert_eq!(to_standard_cron("0 0 2 * * *"), "0 2 * * *");
-        assert_eq!(to_standard_cron("0 0 1 * * 0"), "0 1 * * 0");
-        assert_eq!(to_standard_cron("0 2 * * *"), "2 * * * *");
-        assert_eq!(to_standard_cron("*/5 0 2 * * *"), "*/5 0 2 * * *");
-        assert_eq!(to_standard_cron("*/5 0 2 * *"), "*/5 0 2 * * *");
-        assert_eq!(to_standard_cron("@daily"), "@daily");
+/// Records what the archive lacks for all backups that need it.
+fn add_lack_of_archive(
+    evidence: &Evidence<'_>,
+    first_recoverable: Option<Timestamp>,
+    facts: &mut BackupFacts,
+) {
+    let needs_archive =
+        |point: &RestorePoint| point.log_use == LogUse::Required && point.lack.is_none();
+    let cluster = evidence.resource.filter(|_| has_wal(evidence) && !facts.points.is_empty());
+    let other =
+        cluster.and_then(|cluster| evidence.world.archive_writers().other(cluster, evidence.world));
+    let newest =
+        facts.points.iter().filter(|point| needs_archive(point)).map(|point| point.time).max();
+    let lack = if let Some(other) = other {
+        facts.log = LogArchive::Broken(format!("{other} writes its WAL to the same archive"));
+        Lack::OwnArchive(other.to_string())
+    } else if newest.and_then(|newest| may_precede_archive(evidence, newest, first_recoverable))
+        == Some(true)
+    {
+        Lack::FirstSegment
+    } else {
+        return;
+    };
+    for point in facts.points.iter_mut().filter(|point| needs_archive(point)) {
+        point.lack = Some(lack.clone());
     }
 }

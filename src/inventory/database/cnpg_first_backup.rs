@@ -7,7 +7,6 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::Evidence;
-use super::backup::kind_and_name;
 use super::cnpg_backup::{BACKUPS, SNAPSHOT, method};
 use crate::inventory::kinds::RESTORE_TEST;
 use crate::inventory::lenient::{count, text, timestamp};
@@ -16,8 +15,13 @@ use crate::object::Object;
 /// A first Backup that is created this soon after its Cluster was applied together with it.
 const SAME_APPLY: SignedDuration = SignedDuration::from_secs(30);
 
-/// Names the Backup that finished at `newest`, if nothing shows that its first segment is archived.
-pub(super) fn may_precede_archive(evidence: &Evidence<'_>, newest: Timestamp) -> Option<String> {
+/// Whether nothing shows that the first segment of the Backup that finished at `newest` is archived.
+/// Returns `None` if the records are too incomplete to suspect it.
+pub(super) fn may_precede_archive(
+    evidence: &Evidence<'_>,
+    newest: Timestamp,
+    first_recoverable: Option<Timestamp>,
+) -> Option<bool> {
     let cluster = evidence.resource?;
     let created = |backup: &Object| timestamp(backup.value(), "/metadata/creationTimestamp");
     let backups: Vec<&Object> = BACKUPS
@@ -36,11 +40,10 @@ pub(super) fn may_precede_archive(evidence: &Evidence<'_>, newest: Timestamp) ->
             segment < start || segment == start && !is_from_standby(other, cluster)
         })
     });
-    let is_doubted = may_be_added
-        && !is_covered
-        && !has_earlier_backup(evidence, first)
-        && !was_restored_since(evidence, newest);
-    is_doubted.then(|| kind_and_name(last))
+    let has_earlier_backup = first_recoverable.is_some_and(|point| point < first);
+    Some(
+        may_be_added && !is_covered && !has_earlier_backup && !was_restored_since(evidence, newest),
+    )
 }
 
 /// Returns the name of the first WAL segment that a backup needs, without its timeline.
@@ -59,11 +62,6 @@ fn is_from_standby(backup: &Object, cluster: &Object) -> bool {
         && count(cluster.value(), "/spec/instances") > Some(1)
         && !pod.is_empty()
         && !was_primary
-}
-
-/// Whether the archive holds a backup from before the first Backup object that still exists.
-fn has_earlier_backup(evidence: &Evidence<'_>, first: Timestamp) -> bool {
-    super::cnpg_backup::first_recoverable(evidence).is_some_and(|point| point < first)
 }
 
 fn was_restored_since(evidence: &Evidence<'_>, finished: Timestamp) -> bool {

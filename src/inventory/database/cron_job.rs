@@ -1,6 +1,6 @@
 //! CronJobs that take backups.
 
-use super::backup::CompletedOperation;
+use super::backup::{CompletedOperation, kind_and_name};
 use super::pod_set::{COMPONENT_LABELS, INSTANCE_LABELS, NAME_LABELS};
 use super::workload_role::backs_up;
 use crate::inventory::claims::mounted_claims;
@@ -9,13 +9,14 @@ use crate::inventory::kinds::{CRON_JOB, Kind};
 use crate::inventory::lenient::{is_true, list, text, timestamp};
 use crate::inventory::lookup::key_of;
 use crate::inventory::world::{World, namespace};
+use crate::inventory::{BackupFacts, BackupSchedule, BackupSource, Lack, RunningBackup};
 use crate::object::Object;
 
 /// Annotation on a CronJob that lists the databases it backs up, each as `namespace/name`.
 pub(in crate::inventory) const BACKS_UP: &str = "firebreak.dev/backs-up";
 
 /// The CronJobs that back up one database.
-pub(super) struct BackupCronJobs<'c>(Vec<&'c Object>);
+pub(super) struct BackupCronJobs<'c>(pub(super) Vec<&'c Object>);
 
 /// Labels by which a Helm chart's CronJob is matched to a database.
 pub(super) struct ChartSelector<'c> {
@@ -30,9 +31,11 @@ pub(super) struct ChartSelector<'c> {
 }
 
 impl<'c> BackupCronJobs<'c> {
-    /// Returns the CronJobs whose annotation lists the database.
-    pub(super) fn annotated(world: &World<'c>, database: &NamedDatabase<'_>) -> Self {
-        Self(database.listing(CRON_JOB, BACKS_UP, world))
+    /// Returns the CronJobs whose annotation lists the database, or whose command dumps it.
+    pub(super) fn of(world: &World<'c>, database: &NamedDatabase<'_>) -> Self {
+        let mut cron_jobs = database.listing(CRON_JOB, BACKS_UP, world);
+        cron_jobs.extend(super::dumps::dumping_only(world, database));
+        Self(cron_jobs)
     }
 
     /// Adds the backup CronJobs that the database's chart creates.
@@ -53,42 +56,39 @@ impl<'c> BackupCronJobs<'c> {
         self
     }
 
-    /// Describes a CronJob that is currently running.
-    pub(super) fn running(&self) -> Option<String> {
-        let mut cron_jobs = self.0.iter();
-        let running = cron_jobs.find(|it| !list(it.value(), "/status/active").is_empty())?;
-        Some(format!("CronJob {} is running", running.reference().name))
+    pub(super) fn running(&self) -> Vec<RunningBackup> {
+        let active =
+            self.0.iter().filter(|cron_job| !list(cron_job.value(), "/status/active").is_empty());
+        active.map(|cron_job| RunningBackup::of(cron_job, "is running")).collect()
     }
 
-    /// Returns the schedule and time zone of each CronJob that is not suspended.
-    pub(super) fn schedules(&self) -> Vec<(String, Option<String>)> {
-        let active = self.0.iter().filter(|it| !is_true(it.value(), "/spec/suspend"));
-        let schedule = |it: &&Object| {
-            let zone = text(it.value(), "/spec/timeZone");
-            let zone = (!zone.is_empty()).then(|| zone.to_owned());
-            (text(it.value(), "/spec/schedule").to_owned(), zone)
-        };
-        active.map(schedule).collect()
+    pub(super) fn schedules(&self) -> impl Iterator<Item = BackupSchedule> {
+        self.0.iter().map(|cron_job| {
+            let spec = &cron_job.value()["spec"];
+            BackupSchedule::new(text(spec, "/schedule"), text(spec, "/timeZone"))
+                .paused_if(is_true(spec, "/suspend"))
+        })
     }
 
-    /// Returns the last successful run of each CronJob that has one, unless a claim that it writes to is gone.
-    pub(super) fn successes(&self, world: &World<'_>) -> Vec<CompletedOperation> {
-        // A namespace without any claim may be one whose claims were not read.
-        let has_its_claims = |cron_job: &&&Object| {
-            let stored = world.store.claims.get(namespace(cron_job)).filter(|all| !all.is_empty());
-            stored.is_none_or(|all| {
+    /// Adds the last successful run of each CronJob that has one.
+    pub(super) fn add_successes(&self, world: &World<'_>, facts: &mut BackupFacts) {
+        for cron_job in &self.0 {
+            let time = |pointer| timestamp(cron_job.value(), pointer);
+            let finished_at = time("/status/lastSuccessfulTime");
+            let run = CompletedOperation { description: kind_and_name(cron_job), finished_at };
+            let Some(point) = finished_at.and_then(|_| facts.add(run, BackupSource::CronJob))
+            else {
+                continue;
+            };
+            point.store_used_since = time("/metadata/creationTimestamp").unwrap_or(point.time);
+            // A namespace without any claim may be one whose claims were not read.
+            let claims = world.store.claims.get(namespace(cron_job)).filter(|all| !all.is_empty());
+            let gone = claims.and_then(|claims| {
                 mounted_claims(cron_job)
-                    .all(|name| all.get(name).is_some_and(|claim| !claim.is_terminating))
-            })
-        };
-        let success = |it: &&Object| {
-            let at = timestamp(it.value(), "/status/lastSuccessfulTime")?;
-            Some(CompletedOperation {
-                description: format!("CronJob {}", it.reference().name),
-                finished_at: Some(at),
-            })
-        };
-        self.0.iter().filter(has_its_claims).filter_map(success).collect()
+                    .find(|name| claims.get(*name).is_none_or(|claim| claim.is_terminating))
+            });
+            point.lack = gone.map(|name| Lack::Store(format!("PersistentVolumeClaim {name}")));
+        }
     }
 
     pub(super) fn first(&self) -> Option<&'c Object> {

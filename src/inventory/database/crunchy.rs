@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::backup::{latest, newest, oldest, valid_since};
+use super::backup::latest;
 use super::evidence::Evidence;
 use super::family::Family;
 use super::instances::{self, OperatorProfile, ROLE};
@@ -43,32 +43,19 @@ fn member_of<'p>(world: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
 
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
-    let backups = pgbackrest::backups(evidence);
     let restores = pgbackrest::restores(evidence);
-    let backup = newest(evidence, &backups, &restores);
-    let earliest = oldest(valid_since(evidence.created(), &restores), &backups);
-    let recovery = evidence.recovery(pgbackrest::log_archive(evidence), &backup, earliest);
     let mut database = Database {
         engine: "postgresql".to_owned(),
         recognised_by: evidence.recognised_by("postgres-operator.crunchydata.com/cluster and data"),
-        doubt: None,
         writer: patroni::writer(evidence, ROLE),
         standbys: patroni::standbys(evidence, ROLE),
         quorum: patroni::quorum(evidence, PATRONI, PARAMETERS),
         unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
-        busy: busy(evidence),
-        mending: false,
+        operation: busy(evidence),
         paused: is_true(resource, "/spec/shutdown") || is_true(resource, "/spec/paused"),
-        warning: None,
         replication: patroni::commit_wait(evidence, PATRONI, PARAMETERS).into(),
-        lag: None,
-        backup,
         restored: latest(&restores),
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: pgbackrest::schedules(resource),
+        ..Database::with_backups(pgbackrest::facts(evidence, &restores))
     };
     patroni::apply_member_status(&mut database, evidence.members());
     database
@@ -142,7 +129,7 @@ fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let updating = updated < sum_over_instance_sets(resource, "/replicas");
     let updating = updating.then(|| "its instances are being updated".to_owned());
     let mut pending = REQUESTS.iter().filter_map(pending);
-    pgbackrest::running(evidence).or_else(|| pending.next()).or(updating)
+    pgbackrest::running_restore(evidence).or_else(|| pending.next()).or(updating)
 }
 
 const PROFILE: OperatorProfile = OperatorProfile {

@@ -22,6 +22,17 @@ const DUMP_PROGRAMS: [&str; 8] = [
     "pg_dumpall",
 ];
 
+/// Options with which a dump leaves out data.
+const PARTIAL_DUMPS: [&str; 7] = [
+    "--collection",
+    "--globals-only",
+    "--no-data",
+    "--roles-only",
+    "--schema-only",
+    "--table",
+    "--where",
+];
+
 /// Annotation of a stored CronJob, with the hosts that it seems to dump. Its commands are not stored.
 const DUMPED_HOSTS: &str = "firebreak.dev/dumped-hosts";
 
@@ -92,12 +103,24 @@ fn k8up_path(pod: &PodFacts) -> Option<String> {
     Some(format!("/{}-{container}{extension}", pod.namespace))
 }
 
-/// Describes a job in the database's namespace that seems to dump it.
-pub(super) fn dump_job(world: &World<'_>, database: &NamedDatabase<'_>) -> Option<String> {
-    let is_own = |host: &str| {
-        let mut suffixes = database.names.iter().filter_map(|name| host.strip_prefix(name));
-        suffixes.any(|suffix| SERVICE_SUFFIXES.contains(&suffix))
-    };
+/// Returns the CronJobs that dump a database and name no other host. One that names two may be
+/// writing into this one.
+pub(super) fn dumping_only<'w>(world: &World<'w>, database: &NamedDatabase<'_>) -> Vec<&'w Object> {
+    let mut cron_jobs = dumping(world, database);
+    cron_jobs.retain(|cron_job| {
+        let mut hosts = cron_job.annotation(DUMPED_HOSTS).unwrap_or_default().split(',');
+        cron_job.annotation(BACKS_UP).is_none() && hosts.all(|host| is_host_of(database, host))
+    });
+    cron_jobs
+}
+
+fn is_host_of(database: &NamedDatabase<'_>, host: &str) -> bool {
+    let mut suffixes = database.names.iter().filter_map(|name| host.strip_prefix(name));
+    suffixes.any(|suffix| SERVICE_SUFFIXES.contains(&suffix))
+}
+
+/// Returns the CronJobs in the database's namespace that name it beside a dump program.
+fn dumping<'w>(world: &World<'w>, database: &NamedDatabase<'_>) -> Vec<&'w Object> {
     let dumped_by = |cron_job: &Object| {
         let hosts = cron_job.annotation(DUMPED_HOSTS).into_iter().flat_map(|list| list.split(','));
         let names = hosts.flat_map(|host| SERVICE_SUFFIXES.map(|suffix| host.strip_suffix(suffix)));
@@ -105,7 +128,13 @@ pub(super) fn dump_job(world: &World<'_>, database: &NamedDatabase<'_>) -> Optio
     };
     let wanted: Vec<String> =
         database.names.iter().map(|name| key_of(database.namespace, name)).collect();
-    let cron_job = world.lookup(CRON_JOB, DUMPED_HOSTS, dumped_by, &wanted).into_iter().next();
+    world.lookup(CRON_JOB, DUMPED_HOSTS, dumped_by, &wanted)
+}
+
+/// Describes a job in the database's namespace that seems to dump it.
+pub(super) fn dump_job(world: &World<'_>, database: &NamedDatabase<'_>) -> Option<String> {
+    let is_own = |host: &str| is_host_of(database, host);
+    let cron_job = dumping(world, database).into_iter().next();
     // In a cluster, the release has created its CronJob.
     let release = || {
         world
@@ -116,7 +145,9 @@ pub(super) fn dump_job(world: &World<'_>, database: &NamedDatabase<'_>) -> Optio
                 world.origin == Origin::Manifests && namespace(release) == database.namespace
             })
             .find(|release| {
-                dumped_hosts(&release.value()["spec"]["values"]).into_iter().any(is_own)
+                dumped_hosts(&release.value()["spec"]["values"], database.namespace)
+                    .into_iter()
+                    .any(is_own)
             })
     };
     let job = kind_and_name(cron_job.or_else(release)?);
@@ -132,21 +163,21 @@ pub(in crate::inventory) fn note_dumped_hosts(object: &Object, stored: &mut Valu
     if !object.is(CRON_JOB.group(), CRON_JOB.name()) {
         return;
     }
-    let hosts = dumped_hosts(&object.value()["spec"]["jobTemplate"]);
+    let hosts = dumped_hosts(&object.value()["spec"]["jobTemplate"], namespace(object));
     if !hosts.is_empty() {
         let note = json!({"metadata": {"annotations": {DUMPED_HOSTS: hosts.join(",")}}});
         json_patch::merge(stored, &note);
     }
 }
 
-/// Returns the first label of each host that is named beside a dump program: after `-h`, `--host`
-/// or a variable such as `PGHOST`, or in a URL.
-fn dumped_hosts(job: &Value) -> Vec<&str> {
+/// Returns each host that is named beside a program that dumps all data: after `-h`, `--host` or a
+/// variable such as `PGHOST`, or in a URL. A Service in `namespace` has its short name.
+fn dumped_hosts<'j>(job: &'j Value, namespace: &str) -> Vec<&'j str> {
     let mut words = Vec::new();
     collect_words(job, &mut words);
     let is_dump =
         |word: &&str| word.rsplit('/').next().is_some_and(|name| DUMP_PROGRAMS.contains(&name));
-    if !words.iter().any(is_dump) {
+    if !words.iter().any(is_dump) || words.iter().any(|word| PARTIAL_DUMPS.contains(word)) {
         return Vec::new();
     }
     let after_option = words.windows(2).filter_map(|pair| match *pair {
@@ -162,11 +193,15 @@ fn dumped_hosts(job: &Value) -> Vec<&str> {
     });
     after_option
         .chain(in_url)
-        .filter_map(|address| address.split(['.', ':', '/']).next())
+        .filter_map(|address| address.split([':', '/']).next())
+        .map(|host| match host.split_once('.') {
+            Some((name, domain)) if domain.split('.').next() == Some(namespace) => name,
+            Some(_) | None => host,
+        })
         .filter(|host| {
             !host.is_empty()
                 && host.chars().all(|letter| {
-                    letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-'
+                    letter.is_ascii_lowercase() || letter.is_ascii_digit() || "-.".contains(letter)
                 })
         })
         .collect()
@@ -204,6 +239,8 @@ mod tests {
             (script("/usr/bin/mysqldump --host=\"ledger\" -phunter2"), vec!["ledger"]),
             (script("mongodump --uri mongodb://app:hunter2@docs-rs0:27017/x"), vec!["docs-rs0"]),
             (script("pg_dump -h $DATABASE"), vec![]),
+            (script("pg_dump -h orders-rw --schema-only"), vec![]),
+            (script("pg_dump -h orders-rw.staging"), vec!["orders-rw.staging"]),
             (script("psql -h orders-rw"), vec![]),
             (json!({"args": ["pg_dumpall"], "env": {"PGHOST": "orders-r"}}), vec!["orders-r"]),
             (json!({"args": ["pg_dumpall"], "env": [{"name": "PGHOST", "value": "a"}]}), vec!["a"]),
@@ -212,7 +249,7 @@ mod tests {
                 vec![],
             ),
         ] {
-            assert_eq!(dumped_hosts(&job), expected, "{job}");
+            assert_eq!(dumped_hosts(&job, "shop"), expected, "{job}");
         }
     }
 }

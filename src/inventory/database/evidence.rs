@@ -3,10 +3,11 @@
 use jiff::Timestamp;
 use serde_json::Value;
 
+use super::backup::CompletedOperation;
 use crate::inventory::kinds::Kind;
 use crate::inventory::lenient::{is_set, timestamp};
 use crate::inventory::world::World;
-use crate::inventory::{LastBackup, LogArchive, Origin, Owner, Pod, PodId, Recovery, to_u32};
+use crate::inventory::{BackupFacts, Origin, Owner, Pod, PodId, Unseen, to_u32};
 use crate::object::Object;
 
 /// The objects and pods in the inventory that belong to one database.
@@ -42,15 +43,13 @@ impl<'e> Evidence<'e> {
         timestamp(self.value(), "/metadata/creationTimestamp")
     }
 
-    /// Returns the facts of point-in-time recovery, which are unknown without the resource.
-    pub(super) fn recovery(
-        &self,
-        log: LogArchive,
-        newest: &LastBackup,
-        earliest: Option<Timestamp>,
-    ) -> Recovery {
-        let missing = || LogArchive::unknown("its custom resource is not in the inventory");
-        Recovery::new(self.resource.map_or_else(missing, |_| log), newest, earliest)
+    /// Starts the facts about its backups.
+    pub(super) fn backup_facts(&self, restores: &[CompletedOperation]) -> BackupFacts {
+        let mut facts = BackupFacts::starting(self.created(), restores);
+        if !self.is_recorded() {
+            facts.unseen.get_or_insert(Unseen::Manifests);
+        }
+        facts
     }
 
     /// Returns the members with their IDs.

@@ -10,11 +10,10 @@ use super::supported::SupportedVersions;
 use super::{FAMILIES, replicas, reset_stale_primary};
 use crate::inventory::kinds::Kind;
 use crate::inventory::unlistable::assume_worst_case;
-use crate::inventory::workload::ANNOTATION_PREFIX;
-use crate::inventory::workload::controller;
+use crate::inventory::workload::{ANNOTATION_PREFIX, controller};
 use crate::inventory::world::{World, namespace};
 use crate::inventory::{
-    Database, DatabaseIdentity, Group, Labels, Pod, PodId, RESTORE_DRILL_LABEL,
+    Database, DatabaseIdentity, Group, Labels, LogArchive, Pod, PodId, RESTORE_DRILL_LABEL,
 };
 use crate::object::Object;
 
@@ -136,6 +135,11 @@ impl Family {
         };
         world.unlistable_lookups.take();
         let mut database = (self.database)(&evidence);
+        if resource.is_none() {
+            let reason = "its custom resource is not in the inventory";
+            database.backup_facts.log = LogArchive::unknown(reason);
+            database.backup_facts.may_have_more(Some(reason.to_owned()));
+        }
         if let Some(reason) = world.unlistable_lookups.take() {
             assume_worst_case(&mut database, &reason);
         } else {

@@ -4,16 +4,19 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::backup::{OperationSchema, newest};
-use super::innodb_restore::restored;
-use super::replication::Replication;
+use super::backup::OperationSchema;
+use super::innodb_restore::{profile, restored};
 use super::{Evidence, Family, SupportedVersions, VersionSource, desired_pods};
 use crate::inventory::expand::with_stateful_set_labels;
 use crate::inventory::kinds::{INNODB_CLUSTER, MYSQL_BACKUP};
 use crate::inventory::lenient::{count, list, map, text};
 use crate::inventory::world::namespace;
-use crate::inventory::{Database, LogArchive, Owner, Pod, PodId, Quorum, Writer};
+use crate::inventory::{
+    BackupFacts, BackupSchedule, BackupSource, BackupStore, Database, LogArchive, Owner, Pod,
+    PodId, Quorum, Writer,
+};
 use crate::object::Object;
+use crate::operators::values_at;
 
 pub(super) const FAMILY: Family = Family {
     resource: INNODB_CLUSTER,
@@ -66,30 +69,15 @@ pub(super) fn is_read_replica(pod: &Pod) -> bool {
 }
 
 fn database(evidence: &Evidence<'_>) -> Database {
-    let resource = evidence.value();
-    let backup = newest(evidence, &BACKUPS.successes(evidence), &[]);
-    let recovery = evidence.recovery(LogArchive::Off, &backup, None);
     Database {
         engine: "mysql".to_owned(),
         recognised_by: evidence.recognised_by("mysql.oracle.com/cluster and component"),
-        doubt: None,
         writer: writer(evidence),
         standbys: standbys(evidence),
         quorum: Quorum::Majority(evidence.votes()),
         unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
-        busy: BACKUPS.unfinished(evidence),
-        mending: false,
-        paused: false,
-        warning: None,
-        replication: Replication::default(),
-        lag: None,
-        backup,
         restored: restored(evidence),
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: schedules(resource),
+        ..Database::with_backups(backup_facts(evidence))
     }
 }
 
@@ -157,16 +145,33 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     (online < size).then(|| format!("{online} of its {size} instances are online"))
 }
 
-/// Returns the enabled backup schedules. Their CronJobs only request a backup.
-fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
-    let schedules = list(resource, "/spec/backupSchedules").iter();
-    let enabled = schedules.filter(|it| it.pointer("/enabled") != Some(&Value::Bool(false)));
-    let schedule = |it: &Value| {
-        let zone = text(it, "/timeZone");
-        let zone = (!zone.is_empty()).then(|| zone.to_owned());
-        (text(it, "/schedule").to_owned(), zone)
-    };
-    enabled.map(schedule).collect()
+fn backup_facts(evidence: &Evidence<'_>) -> BackupFacts {
+    let mut facts = evidence.backup_facts(&[]);
+    for backup in BACKUPS.succeeded(evidence) {
+        if let Some(point) = facts.add(BACKUPS.completed(backup), BackupSource::Operator)
+            && let Some(profile) = profile(evidence, backup.value())
+            && let Some(storage) = values_at(profile, "*.storage").first()
+        {
+            point.store = BackupStore::of(storage);
+        }
+    }
+    // Their CronJobs only request a backup.
+    let schedules = list(evidence.value(), "/spec/backupSchedules").iter().map(|schedule| {
+        let mut profiles = list(evidence.value(), "/spec/backupProfiles").iter();
+        let named = schedule["backupProfileName"].as_str();
+        let missing = named.filter(|name| profiles.all(|profile| profile["name"] != *name));
+        BackupSchedule::new(text(schedule, "/schedule"), text(schedule, "/timeZone"))
+            .paused_if(schedule["enabled"] == false)
+            .with_mismatch(missing.map(|name| {
+                format!("a schedule names the backup profile {name}, which is not defined")
+            }))
+    });
+    BackupFacts {
+        schedules: schedules.collect(),
+        running: BACKUPS.running(evidence),
+        log: LogArchive::Off,
+        ..facts
+    }
 }
 
 /// A component of a cluster: its servers, its routers or a set of read replicas.

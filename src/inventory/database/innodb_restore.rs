@@ -62,7 +62,7 @@ fn dumps<'e>(evidence: &Evidence<'e>) -> Vec<DumpLocation<'e>> {
 }
 
 /// Returns the profile of a backup: inline, or by name from the database's `backupProfiles`.
-fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> {
+pub(super) fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> {
     let name = text(backup, "/spec/backupProfileName");
     let inline = backup.pointer("/spec/backupProfile");
     let mut profiles = list(evidence.value(), "/spec/backupProfiles").iter();

@@ -84,12 +84,9 @@ fn topology(evidence: &Evidence<'_>) -> Topology {
 fn database(evidence: &Evidence<'_>) -> Database {
     let topology = topology(evidence);
     let writer = writer(evidence, topology);
-    let backup = mariadb_backup::backup(evidence);
-    let recovery = mariadb_backup::recovery(evidence, &backup);
     Database {
         engine: "mariadb".to_owned(),
         recognised_by: evidence.recognised_by("app.kubernetes.io/name and k8s.mariadb.com/role"),
-        doubt: None,
         standbys: standbys(evidence, topology, &writer),
         quorum: match topology {
             Topology::Standalone => Quorum::None,
@@ -97,23 +94,16 @@ fn database(evidence: &Evidence<'_>) -> Database {
             Topology::Galera | Topology::Unknown => Quorum::Majority(evidence.votes()),
         },
         unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence, &writer)),
-        busy: busy(evidence),
-        mending: false,
+        operation: busy(evidence),
         paused: is_suspended(evidence.value()),
-        warning: None,
         replication: Replication {
             sole_writer: (topology == Topology::Galera).then_some(SoleWriter::Routed),
             ..commit_wait(evidence, topology).into()
         },
         lag: lag(evidence, topology, &writer),
-        backup,
         restored: mariadb_backup::restored(evidence),
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: mariadb_backup::schedules(evidence),
         writer,
+        ..Database::with_backups(mariadb_backup::facts(evidence))
     }
 }
 

@@ -4,17 +4,20 @@
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::backup::{CompletedOperation, kind_and_name, latest, newest, oldest, valid_since};
+use super::backup::{CompletedOperation, kind_and_name, latest};
 use super::{Evidence, restored_copy};
 use crate::inventory::kinds::{
-    CRON_JOB, JOB, Kind, MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RESTORE,
-    VOLUME_SNAPSHOT,
+    CRON_JOB, JOB, Kind, MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RECOVERY,
+    MARIADB_RESTORE, VOLUME_SNAPSHOT,
 };
 use crate::inventory::lenient::{condition, is_set, is_true, list, text, timestamp};
 use crate::inventory::lookup::key_of;
 use crate::inventory::workload::controller;
 use crate::inventory::world::namespace;
-use crate::inventory::{LastBackup, LogArchive, Origin, Recovery};
+use crate::inventory::{
+    BackupFacts, BackupSchedule, BackupSource, BackupStore, LogArchive, LogUse, Origin,
+    RestorePoint, RunningBackup,
+};
 use crate::object::Object;
 
 const PHYSICAL: Kind = MARIADB_PHYSICAL_BACKUP;
@@ -31,41 +34,59 @@ const ARTIFACT_KINDS: [(Kind, &str); 3] = [
 
 const PHYSICAL_BACKUP_LABEL: &str = "physicalbackup.k8s.mariadb.com/name";
 
-/// Returns the newest backup that is known to have succeeded.
-pub(super) fn backup(evidence: &Evidence<'_>) -> LastBackup {
-    let all = backups(evidence).into_iter();
-    let (partial, objects): (Vec<&Object>, Vec<&Object>) = all.partition(|it| is_partial(it));
-    let successes: Vec<CompletedOperation> =
-        objects.iter().flat_map(|it| successes(evidence, it)).collect();
-    let latest_backup = newest(evidence, &successes, &restores(evidence));
-    if latest_backup != LastBackup::Never {
-        return latest_backup;
+pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
+    let mut facts = evidence.backup_facts(&restores(evidence));
+    for backup in backups(evidence) {
+        facts.schedules.extend(schedule(backup));
+        for (artifact, at) in artifacts(evidence, backup) {
+            if evidence.is_recorded() && is_running(artifact) {
+                facts.running.push(RunningBackup::of(artifact, "is running"));
+            }
+            if !succeeded(artifact, at) {
+                continue;
+            }
+            if let Some(omission) = omission(backup) {
+                facts.may_have_more(Some(omission));
+            } else if let Some(point) = facts.add(success((artifact, at)), BackupSource::Operator) {
+                locate(point, backup, artifact, evidence);
+            }
+        }
+        facts.may_have_more(has_unknown_outcome(evidence, backup).then(|| {
+            format!(
+                "{} ran, but none of the objects that it created is in the inventory",
+                kind_and_name(backup)
+            )
+        }));
     }
-    let bootstrap = bootstrap_backup(evidence).and_then(|it| it.finished_at);
-    let unknown_outcome = || {
-        let unknown_outcome = objects.iter().find(|it| has_unknown_outcome(evidence, it))?;
-        Some(LastBackup::Unknown(format!(
-            "{} ran, but none of the objects that it created is in the inventory",
-            kind_and_name(unknown_outcome)
-        )))
-    };
-    let partial_backup = || {
-        let mut partial = partial.iter();
-        let partial_backup = partial
-            .find(|it| artifacts(evidence, it).any(|(artifact, at)| succeeded(artifact, at)))?;
-        Some(LastBackup::Unknown(format!(
-            "{} covers only the databases that it lists; omit spec.databases to back up all of them",
-            kind_and_name(partial_backup)
-        )))
-    };
-    let bootstrap = bootstrap.map(LastBackup::At);
-    let fallback = bootstrap.or_else(unknown_outcome).or_else(partial_backup);
-    fallback.unwrap_or(latest_backup)
+    facts.earliest = facts.oldest_base(None);
+    if let Some(CompletedOperation { description, finished_at: Some(time) }) =
+        bootstrap_backup(evidence)
+    {
+        let point = RestorePoint::new(description, time, BackupSource::Operator);
+        facts.points.push(RestorePoint { store: BackupStore::Unknown, ..point });
+    }
+    facts.log_store = Some(log_store(evidence));
+    BackupFacts { log: log_archive(evidence), ..facts }
 }
 
-/// Whether a backup lists specific databases. There is no way to check that the list is complete.
-fn is_partial(backup: &Object) -> bool {
-    !list(backup.value(), "/spec/databases").is_empty()
+fn locate(point: &mut RestorePoint, backup: &Object, artifact: &Object, evidence: &Evidence<'_>) {
+    point.store = BackupStore::of(&backup.value()["spec"]["storage"]);
+    if artifact.reference().kind == VOLUME_SNAPSHOT.name() {
+        point.source = BackupSource::of_snapshot(artifact, evidence.world);
+    }
+    if backup.reference().kind == LOGICAL.name() {
+        point.log_use = LogUse::None;
+    }
+}
+
+/// Says so if a backup lists specific databases. There is no way to check that the list is complete.
+fn omission(backup: &Object) -> Option<String> {
+    (!list(backup.value(), "/spec/databases").is_empty()).then(|| {
+        format!(
+            "{} covers only the databases that it lists; omit spec.databases to back up all of them",
+            kind_and_name(backup)
+        )
+    })
 }
 
 /// Returns the backups of this database. A `mariaDbRef` may point to another kind or another
@@ -124,11 +145,14 @@ pub(in crate::inventory) fn is_artifact(object: &Object) -> bool {
 
 fn successes<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> Vec<CompletedOperation> {
     let succeeded = artifacts(evidence, backup).filter(|(object, at)| succeeded(object, at));
-    let success = |(object, at): (&Object, &str)| CompletedOperation {
-        description: kind_and_name(object),
-        finished_at: timestamp(object.value(), at),
-    };
     succeeded.map(success).collect()
+}
+
+fn success((artifact, at): (&Object, &str)) -> CompletedOperation {
+    CompletedOperation {
+        description: kind_and_name(artifact),
+        finished_at: timestamp(artifact.value(), at),
+    }
 }
 
 fn succeeded(object: &Object, at: &str) -> bool {
@@ -218,17 +242,12 @@ fn complete_condition(value: &Value) -> Option<&Value> {
     conditions.find(|it| text(it, "/type") == "Complete" && text(it, "/status") == "True")
 }
 
-/// Describes a backup or restore that is running or about to start.
+/// Describes a restore that is running, or a backup that is about to start.
 pub(super) fn unfinished(evidence: &Evidence<'_>) -> Option<String> {
     if evidence.world.origin == Origin::Manifests {
         return None;
     }
     let backups = backups(evidence);
-    let created = backups.iter().flat_map(|it| artifacts(evidence, it));
-    let mut running = created.filter(|(object, _)| is_running(object));
-    if let Some((object, _)) = running.next() {
-        return Some(format!("{} is running", kind_and_name(object)));
-    }
     let mut restores = referring(evidence, RESTORE);
     if let Some(restore) = restores.find(|it| complete_condition(it.value()).is_none()) {
         return Some(format!("{} has not finished", kind_and_name(restore)));
@@ -270,33 +289,38 @@ fn is_due<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
     requested || (fresh && !waits)
 }
 
-/// Returns the facts of point-in-time recovery, which starts from a physical backup. In a cluster,
-/// enabling it is not enough: a log must have been archived already.
-pub(super) fn recovery(evidence: &Evidence<'_>, newest: &LastBackup) -> Recovery {
+/// Returns the state of the binary log archive. In a cluster, enabling it is not enough: a log must
+/// have been archived already.
+fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
     let resource = evidence.value();
-    let log = match timestamp(resource, "/status/pointInTimeRecovery/lastArchivedTime") {
+    let is_archived = condition(resource, "BinlogsArchived");
+    match timestamp(resource, "/status/pointInTimeRecovery/lastArchivedTime") {
         _ if text(resource, "/spec/pointInTimeRecoveryRef/name").is_empty() => LogArchive::Off,
-        _ if condition(resource, "BinlogsArchived") == Some("False") => {
+        _ if is_archived == Some("False") => {
             LogArchive::broken("its BinlogsArchived condition is False")
         }
         _ if !evidence.is_recorded() => LogArchive::Working,
+        Some(at) if is_archived == Some("True") => LogArchive::LastWrite(at),
         Some(at) => LogArchive::Until(at),
         None => LogArchive::broken("no binary log has been archived yet"),
-    };
-    let physical = referring(evidence, PHYSICAL).flat_map(|it| successes(evidence, it));
-    let since = valid_since(evidence.created(), &restores(evidence));
-    evidence.recovery(log, newest, oldest(since, &physical.collect::<Vec<_>>()))
+    }
 }
 
-/// Returns the schedules of the backups that are not suspended.
-pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<(String, Option<String>)> {
-    let objects = backups(evidence).into_iter();
-    let schedule = |object: &Object| {
-        let value = object.value();
-        let cron = text(value, "/spec/schedule/cron");
-        let zone = text(value, "/spec/timeZone");
-        let active = !cron.is_empty() && !is_true(value, "/spec/schedule/suspend");
-        active.then(|| (cron.to_owned(), (!zone.is_empty()).then(|| zone.to_owned())))
-    };
-    objects.filter_map(schedule).collect()
+fn log_store(evidence: &Evidence<'_>) -> BackupStore {
+    let name = text(evidence.value(), "/spec/pointInTimeRecoveryRef/name");
+    let archives = evidence.world.readable_in(MARIADB_RECOVERY, evidence.namespace);
+    let archive = archives.and_then(|archives| archives.get(name));
+    archive.map_or(BackupStore::Unknown, |archive| {
+        BackupStore::of(&archive.value()["spec"]["storage"])
+    })
+}
+
+fn schedule(backup: &Object) -> Option<BackupSchedule> {
+    let spec = &backup.value()["spec"];
+    let cron = text(spec, "/schedule/cron");
+    (!cron.is_empty()).then(|| {
+        BackupSchedule::new(cron, text(spec, "/timeZone"))
+            .paused_if(is_true(spec, "/schedule/suspend"))
+            .with_mismatch(omission(backup))
+    })
 }

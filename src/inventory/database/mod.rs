@@ -18,6 +18,8 @@ mod cnpg_archive;
 mod cnpg_backup;
 mod cnpg_first_backup;
 mod cnpg_restore;
+mod cnpg_schedule;
+mod cnpg_timeline;
 mod cnpg_replica;
 mod crunchy;
 mod percona_pg;
@@ -79,9 +81,8 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::lenient::count;
-use super::workload;
 use super::world::World;
-use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
+use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32, workload};
 use crate::object::Object;
 pub(super) use cnpg_archive::ArchiveWriters;
 pub(crate) use cnpg_archive::{changes_archive, other_archive_writer, starts_archiving};
@@ -97,7 +98,7 @@ use family::Family;
 pub(crate) use replication::{CommitWait, Replication, SYNCHRONOUS, SoleWriter};
 pub(crate) use supported::parse_major_minor;
 use supported::{SupportedVersions, VersionSource};
-pub(super) use velero_filters::includes_namespace;
+pub(super) use velero_filters::{includes_namespace, may_include_volumes};
 pub(super) use volumes::VolumeCopies;
 
 pub use role::ROLE_LABEL;

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::Evidence;
 use super::backup::OperationSchema;
+use crate::inventory::BackupSchedule;
 use crate::inventory::lenient::{count, is_true, list, text};
 
 /// States in which the operator is stopping, or has stopped, the database.
@@ -56,15 +57,14 @@ pub(super) fn stale_status(evidence: &Evidence<'_>) -> Option<String> {
     is_stale.then(|| "its operator has not observed the current generation yet".to_owned())
 }
 
-/// Returns why the database is busy: an unfinished restore or backup, members being added, or a
+/// Returns why the database is busy: an unfinished restore, members being added, or a
 /// rollout of one of the StatefulSets `sets`.
 pub(super) fn busy(
     evidence: &Evidence<'_>,
-    records: &[OperationSchema],
+    restores: &OperationSchema,
     sets: &[String],
 ) -> Option<String> {
-    let mut records = records.iter();
-    let unfinished = records.find_map(|it| it.unfinished(evidence));
+    let unfinished = restores.unfinished(evidence);
     let initializing = text(evidence.value(), "/status/state") == "initializing";
     let initializing = || initializing.then(|| INITIALIZING.to_owned());
     let mut sets = sets.iter();
@@ -77,18 +77,22 @@ pub(super) fn is_recovering(evidence: &Evidence<'_>, busy: Option<&str>, sets: &
     busy == Some(INITIALIZING) && sets.iter().all(|set| evidence.rollout(set).is_none())
 }
 
-/// Returns the schedules of these backups. They use the operator's time zone.
-pub(super) fn schedules<'v>(
-    backups: impl Iterator<Item = &'v Value>,
-) -> Vec<(String, Option<String>)> {
-    backups.map(|it| (text(it, "/schedule").to_owned(), None)).collect()
-}
-
-/// Returns the scheduled backups that the resource lists, if backups are enabled.
-pub(super) fn scheduled_backups<'v>(
-    resource: &'v Value,
+/// Returns the schedules at a pointer. They use the operator's time zone.
+pub(super) fn schedules(
+    resource: &Value,
     pointer: &str,
-) -> impl Iterator<Item = &'v Value> {
-    let on = is_true(resource, "/spec/backup/enabled");
-    list(resource, pointer).iter().filter(move |_| on)
+    is_enabled: impl Fn(&Value) -> bool,
+) -> Vec<BackupSchedule> {
+    let read = |schedule: &Value| {
+        let storage = schedule["storageName"].as_str();
+        let missing = storage.filter(|name| resource["spec"]["backup"]["storages"][name].is_null());
+        BackupSchedule::new(text(schedule, "/schedule"), "")
+            .paused_if(!is_enabled(schedule))
+            .with_mismatch(
+                missing.map(|name| {
+                    format!("a schedule names the storage {name}, which is not defined")
+                }),
+            )
+    };
+    list(resource, pointer).iter().map(read).collect()
 }

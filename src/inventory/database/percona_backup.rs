@@ -1,28 +1,31 @@
 //! Backup state from the Backup and Restore objects of Percona's operators.
 
+use std::collections::BTreeMap;
+
 use jiff::Timestamp;
+use serde_json::Value;
 
 use super::Evidence;
-use super::backup::{CompletedOperation, OperationSchema, latest, newest, oldest, valid_since};
-use crate::inventory::lenient::{condition, timestamp};
-use crate::inventory::{BackupSource, LastBackup, LogArchive, Recovery};
+use super::backup::{CompletedOperation, OperationSchema, latest};
+use crate::inventory::kinds::PSMDB_BACKUP;
+use crate::inventory::lenient::{condition, text, timestamp};
+use crate::inventory::{
+    BackupFacts, BackupSchedule, BackupSource, BackupStore, Lack, LogArchive, RestorePoint,
+};
 use crate::object::Object;
 
+const STORAGE_TYPES: [&str; 5] = ["azure", "filesystem", "gcs", "minio", "s3"];
 const CREATED: &str = "/metadata/creationTimestamp";
 
 /// The successful backups and restores of one database.
 pub(super) struct BackupHistory {
-    pub(super) newest: LastBackup,
+    pub(super) facts: BackupFacts,
     /// Time of the last restore.
     pub(super) restored: Option<Timestamp>,
     /// The latest restorable time that any backup reports.
     pub(super) restorable_until: Option<Timestamp>,
     /// Whether the log has a gap since the newest backup.
     pub(super) has_gap: bool,
-    /// Completion time of the oldest backup that no gap in the log follows.
-    earliest: Option<Timestamp>,
-    source: BackupSource,
-    destination: Option<String>,
 }
 
 impl BackupHistory {
@@ -38,32 +41,32 @@ impl BackupHistory {
         let undated = undated.filter(|it| time(it, restores.finished_at).is_none());
         let requested = undated.filter_map(|it| time(it, CREATED)).max();
         let is_later = |it: &&Object| time(it, CREATED).is_none_or(|at| Some(at) >= requested);
-        let objects: Vec<&Object> = backups.succeeded(evidence).filter(is_later).collect();
-        let completed: Vec<_> = objects.iter().map(|it| backups.completed(it)).collect();
+        let mut objects: Vec<&Object> = backups.succeeded(evidence).filter(is_later).collect();
+        objects.sort_by_cached_key(|backup| time(backup, backups.finished_at));
         let restore = |it| CompletedOperation::restore(it, restores.finished_at);
         let restores: Vec<_> = restores.succeeded(evidence).map(restore).collect();
 
-        let newest = newest(evidence, &completed, &restores);
-        let since = valid_since(evidence.created(), &restores);
+        let mut facts = evidence.backup_facts(&restores);
+        let mut bases = BTreeMap::new();
+        for backup in &objects {
+            let source = BackupSource::of_percona(backup, evidence.name);
+            if let Some(point) = facts.add(backups.completed(backup), source) {
+                locate(point, backup.value(), evidence);
+                link_to_base(point, backup.value(), &mut bases);
+            }
+        }
         let before_gap = |it: &&&Object| condition(it.value(), "PITRReady") == Some("False");
         let gaps = objects.iter().filter(before_gap);
         let gap = gaps.filter_map(|it| time(it, backups.finished_at)).max();
-        let after_gap = completed.iter().filter(|it| it.finished_at > gap);
+        facts.earliest = facts.oldest_base(gap);
+        facts.running = backups.running(evidence);
         let restorable = objects.iter();
         let restorable = restorable.filter_map(|it| time(it, "/status/latestRestorableTime"));
-        let last = objects.iter().max_by_key(|backup| time(backup, backups.finished_at));
         Self {
-            source: last.map_or(BackupSource::Operator, |backup| {
-                BackupSource::of_percona(backup, evidence.name)
-            }),
-            destination: last
-                .and_then(|backup| backup.at(&["status", "destination"])?.as_str())
-                .map(str::to_owned),
             restored: latest(&restores),
-            restorable_until: restorable.max().filter(|at| Some(*at) >= since),
-            has_gap: gap.is_some_and(|at| newest == LastBackup::At(at)),
-            earliest: oldest(since, after_gap),
-            newest,
+            restorable_until: restorable.max().filter(|at| Some(*at) >= facts.since),
+            has_gap: facts.points.last().is_some_and(|newest| Some(newest.time) == gap),
+            facts,
         }
     }
 
@@ -73,11 +76,41 @@ impl BackupHistory {
         self.restorable_until.map_or_else(unknown, LogArchive::Until)
     }
 
-    pub(super) fn recovery(&self, evidence: &Evidence<'_>, log: LogArchive) -> Recovery {
-        Recovery {
-            source: self.source.clone(),
-            destination: self.destination.clone(),
-            ..evidence.recovery(log, &self.newest, self.earliest)
+    pub(super) fn into_facts(self, log: LogArchive, schedules: Vec<BackupSchedule>) -> BackupFacts {
+        BackupFacts { schedules, log, ..self.facts }
+    }
+}
+
+/// Sets the store of a backup. Its status has the settings from when it was taken.
+fn locate(point: &mut RestorePoint, backup: &Value, evidence: &Evidence<'_>) {
+    let status = &backup["status"];
+    point.destination = status["destination"].as_str().map(str::to_owned);
+    point.store = match text(backup, "/spec/storageName") {
+        _ if text(status, "/destination").starts_with("pvc/") => BackupStore::Volume(String::new()),
+        _ if status["storage"].is_object() => BackupStore::of(&status["storage"]),
+        _ if STORAGE_TYPES.iter().any(|kind| status[kind].is_object()) => BackupStore::of(status),
+        "" => BackupStore::Unnamed,
+        name => BackupStore::of(&evidence.value()["spec"]["backup"]["storages"][name]),
+    };
+    point.key = super::psmdb::encryption_key(evidence, backup);
+    super::pgbackrest::locate(point, text(backup, "/spec/repoName"), evidence.value());
+}
+
+/// Ties an incremental backup to the last full one in its storage, whose deletion takes it along.
+fn link_to_base<'b>(
+    point: &mut RestorePoint,
+    backup: &'b Value,
+    bases: &mut BTreeMap<&'b str, BackupSource>,
+) {
+    let storage = text(backup, "/spec/storageName");
+    let is_mongodb = backup["kind"] == PSMDB_BACKUP.name();
+    match (text(backup, "/spec/type"), bases.get(storage)) {
+        ("incremental", None) => point.lack = Some(Lack::Base),
+        ("incremental", Some(base)) if point.source == BackupSource::Operator => {
+            point.source = base.clone();
         }
+        ("incremental", Some(_)) => {}
+        (kind, _) if is_mongodb && kind != "incremental-base" => {}
+        _ => drop(bases.insert(storage, point.source.clone())),
     }
 }

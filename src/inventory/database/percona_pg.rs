@@ -17,7 +17,7 @@ use crate::inventory::kinds::{
 use crate::inventory::lenient::{condition, count, is_true, text};
 use crate::inventory::workload::controller;
 use crate::inventory::world::World;
-use crate::inventory::{Database, LogArchive, Pod};
+use crate::inventory::{BackupFacts, Database, LogArchive, Pod, RunningBackup};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
@@ -71,33 +71,42 @@ pub(super) fn manages_pod(world: &World<'_>, pod: &Pod, name: &str) -> bool {
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
     let history = BackupHistory::of(evidence, &BACKUPS, &RESTORES);
-    let log = backups_enabled(resource).then(|| history.reported_log());
-    let recovery = history.recovery(evidence, log.unwrap_or(LogArchive::Off));
     let busy = busy(evidence);
     let mut database = Database {
         engine: "postgresql".to_owned(),
         recognised_by: evidence.recognised_by("postgres-operator.crunchydata.com/cluster and data"),
-        doubt: None,
         writer: patroni::writer(evidence, ROLE),
         standbys: patroni::standbys(evidence, ROLE),
         quorum: patroni::quorum(evidence, PATRONI, PARAMETERS),
         unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
-        mending: percona::is_recovering(evidence, busy.as_deref(), &[]),
-        busy,
+        is_repairing: percona::is_recovering(evidence, busy.as_deref(), &[]),
+        operation: busy,
         paused: percona::paused(resource),
-        warning: None,
         replication: patroni::commit_wait(evidence, PATRONI, PARAMETERS).into(),
-        lag: None,
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backup: history.newest,
         restored: history.restored,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: pgbackrest::schedules(resource),
+        ..Database::with_backups(backup_facts(evidence, history))
     };
     patroni::apply_member_status(&mut database, evidence.members());
     database
+}
+
+fn backup_facts(evidence: &Evidence<'_>, history: BackupHistory) -> BackupFacts {
+    let resource = evidence.value();
+    let log = match history.restorable_until {
+        _ if !backups_enabled(resource) => LogArchive::Off,
+        Some(last_commit) => LogArchive::LastWrite(last_commit),
+        None => history.reported_log(),
+    };
+    let schedules = pgbackrest::schedules(resource).into_iter();
+    let schedules = schedules.map(|schedule| schedule.paused_if(backups_disabled(resource)));
+    let mut facts = history.into_facts(log, schedules.collect());
+    let announced = evidence.annotation("pgv2.percona.com/backup-in-progress");
+    if facts.running.is_empty() && !announced.is_empty() {
+        let description = format!("backup {announced} is in progress");
+        facts.running.push(RunningBackup { description, started: None });
+    }
+    facts.running.extend(pgbackrest::running_backups(evidence));
+    facts
 }
 
 fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
@@ -128,13 +137,9 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
 
 fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let initializing = text(evidence.value(), "/status/state") == "initializing";
-    let backup = evidence.annotation("pgv2.percona.com/backup-in-progress");
-    let backup = (!backup.is_empty()).then(|| format!("backup {backup} is in progress"));
     RESTORES
         .unfinished(evidence)
-        .or_else(|| BACKUPS.unfinished(evidence))
-        .or(backup)
-        .or_else(|| pgbackrest::running(evidence))
+        .or_else(|| pgbackrest::running_restore(evidence))
         .or_else(|| upgrade(evidence))
         .or_else(|| initializing.then(|| percona::INITIALIZING.to_owned()))
 }

@@ -1,11 +1,15 @@
 //! pgBackRest settings and status, as exposed by the PostgreSQL operators.
 
+use jiff::Timestamp;
 use serde_json::Value;
 
-use super::backup::{CompletedOperation, latest};
+use super::backup::CompletedOperation;
 use super::evidence::Evidence;
-use crate::inventory::LogArchive;
 use crate::inventory::lenient::{count, is_true, list, text, timestamp};
+use crate::inventory::{
+    BackupFacts, BackupSchedule, BackupSource, BackupStore, EncryptionKey, Lack, LogArchive,
+    RestorePoint, RunningBackup,
+};
 
 const SCHEDULES: [&str; 3] = ["full", "differential", "incremental"];
 
@@ -15,12 +19,12 @@ pub(super) fn has_repository(resource: &Value) -> bool {
 }
 
 /// Returns the schedules of all repositories.
-pub(super) fn schedules(resource: &Value) -> Vec<(String, Option<String>)> {
+pub(super) fn schedules(resource: &Value) -> Vec<BackupSchedule> {
     let repositories = list(resource, "/spec/backups/pgbackrest/repos").iter();
     let repo_schedules =
         |it| SCHEDULES.map(|kind| text(it, &format!("/schedules/{kind}")).to_owned());
     let all = repositories.flat_map(repo_schedules).filter(|it| !it.is_empty());
-    all.map(|schedule| (schedule, None)).collect()
+    all.map(|schedule| BackupSchedule::new(&schedule, "")).collect()
 }
 
 /// Returns the backup jobs in the status, each with a description.
@@ -39,35 +43,77 @@ fn restore<'e>(evidence: &Evidence<'e>) -> Option<(String, &'e Value)> {
     Some((format!("restore {}", text(restore, "/id")), restore))
 }
 
-/// Returns the successful backups in the status that are in a repository of the spec. The initial
-/// backup for creating replicas ended when its condition became true.
-pub(super) fn backups(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
+/// Returns the facts in the status of a PostgresCluster.
+pub(super) fn facts(evidence: &Evidence<'_>, restores: &[CompletedOperation]) -> BackupFacts {
     let resource = evidence.value();
-    let reported = list(resource, "/status/pgbackrest/repos");
-    let is_in_use = |name: &str| {
-        let is_named = |repo: &&Value| text(repo, "/name") == name;
-        let mut specified = list(resource, "/spec/backups/pgbackrest/repos").iter();
-        // The operator creates the stanza again after the location of a repository has changed.
-        let status = reported.iter().find(is_named);
-        name.is_empty()
-            || specified.any(|repo| is_named(&repo))
-                && status.is_none_or(|status| status["stanzaCreated"] != false)
-    };
+    let mut facts = evidence.backup_facts(restores);
+    for (backup, repository) in backups(evidence) {
+        if let Some(point) = facts.add(backup, BackupSource::Operator) {
+            locate(point, repository, resource);
+        }
+    }
+    let in_use = facts.points.iter().filter(|point| point.lack.is_none());
+    BackupFacts {
+        log: log_archive(evidence, in_use.map(|point| point.time).max()),
+        earliest: facts.oldest_base(None),
+        schedules: schedules(resource),
+        running: running_backups(evidence),
+        ..facts
+    }
+}
+
+/// Sets the store and the key of a backup from the name of its repository, which may be empty.
+pub(super) fn locate(point: &mut RestorePoint, name: &str, resource: &Value) {
+    if name.is_empty() || resource.is_null() {
+        return;
+    }
+    let find =
+        |pointer| list(resource, pointer).iter().find(|repository| repository["name"] == name);
+    // The operator creates the stanza again after the location of a repository has changed.
+    let has_moved =
+        find("/status/pgbackrest/repos").is_some_and(|status| status["stanzaCreated"] == false);
+    match find("/spec/backups/pgbackrest/repos").filter(|_| !has_moved) {
+        Some(repository) => point.store = BackupStore::of(repository),
+        None => point.lack = Some(Lack::Store(format!("the repository {name}"))),
+    }
+    let cipher =
+        resource["spec"]["backups"]["pgbackrest"]["global"][format!("{name}-cipher-type")].as_str();
+    point.key = cipher.filter(|cipher| *cipher != "none").map(|_| EncryptionKey {
+        holder: format!("the Secret with {name}-cipher-pass"),
+        is_owned: false,
+    });
+}
+
+/// Returns the successful backups in the status, each with its repository. The initial backup for
+/// creating replicas ended when its condition became true.
+fn backups<'e>(evidence: &Evidence<'e>) -> Vec<(CompletedOperation, &'e str)> {
+    let resource = evidence.value();
     let mut conditions = list(resource, "/status/conditions").iter();
     let created = conditions
         .find(|found| found["type"] == "PGBackRestReplicaCreate" && found["status"] == "True");
-    let initial = reported
+    let initial = list(resource, "/status/pgbackrest/repos")
         .iter()
         .filter(|repo| is_true(repo, "/replicaCreateBackupComplete"))
-        .filter(|repo| is_in_use(text(repo, "/name")))
-        .map(|repo| CompletedOperation {
-            description: format!("the initial backup in {}", text(repo, "/name")),
-            finished_at: created.and_then(|condition| timestamp(condition, "/lastTransitionTime")),
+        .map(|repo| {
+            let name = text(repo, "/name");
+            let finished_at =
+                created.and_then(|condition| timestamp(condition, "/lastTransitionTime"));
+            (
+                CompletedOperation {
+                    description: format!("the initial backup in {name}"),
+                    finished_at,
+                },
+                name,
+            )
         });
+    // Only the manual backup has an ID, and its repository is in the spec.
+    let repository = |job: &'e Value| match text(job, "/id") {
+        "" => text(job, "/repo"),
+        _ => text(resource, "/spec/backups/pgbackrest/manual/repoName"),
+    };
     jobs(evidence)
         .into_iter()
-        .filter(|(_, job)| is_in_use(text(job, "/repo")))
-        .filter_map(success)
+        .filter_map(|(description, job)| Some((success((description, job))?, repository(job))))
         .chain(initial)
         .collect()
 }
@@ -89,24 +135,27 @@ fn success((description, job): (String, &Value)) -> Option<CompletedOperation> {
         .then(|| CompletedOperation { description, finished_at: timestamp(job, "/completionTime") })
 }
 
-/// Describes a restore or backup that the status reports as in progress.
-pub(super) fn running(evidence: &Evidence<'_>) -> Option<String> {
-    let in_progress = |job: &Value| {
-        let unfinished = job.pointer("/finished") == Some(&Value::Bool(false));
-        unfinished || count(job, "/active").unwrap_or(0) > 0
-    };
-    let all = restore(evidence).into_iter().chain(jobs(evidence));
-    let mut running = all.filter(|(_, job)| in_progress(job));
-    running.next().map(|(description, _)| format!("{description} is running"))
+fn in_progress((description, job): (String, &Value)) -> Option<RunningBackup> {
+    (job["finished"] == false || count(job, "/active") > Some(0)).then(|| RunningBackup {
+        description: format!("{description} is running"),
+        started: timestamp(job, "/startTime"),
+    })
+}
+
+pub(super) fn running_restore(evidence: &Evidence<'_>) -> Option<String> {
+    Some(in_progress(restore(evidence)?)?.description)
+}
+
+pub(super) fn running_backups(evidence: &Evidence<'_>) -> Vec<RunningBackup> {
+    jobs(evidence).into_iter().filter_map(in_progress).collect()
 }
 
 /// Returns the state of the WAL archive. The status does not report it, but a backup succeeds only
 /// once its WAL is archived.
-pub(super) fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
+fn log_archive(evidence: &Evidence<'_>, verified: Option<Timestamp>) -> LogArchive {
     if !has_repository(evidence.value()) {
         return LogArchive::Off;
     }
-    let verified = latest(&backups(evidence));
     let failed_since = |(_, job): &(String, &Value)| {
         let failed = count(job, "/failed") > Some(0) && count(job, "/succeeded") <= Some(0);
         failed && timestamp(job, "/startTime") > verified

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::backup::CompletedOperation;
-use super::external_backups::ExternalBackups;
 use super::profile_quorum::Quorums;
 use super::profiled::ProfileMatch;
 use super::release::{DatabaseRelease, ReleaseMember};
@@ -15,7 +14,7 @@ use crate::inventory::profile::{
     Resource, ResourceKind,
 };
 use crate::inventory::world::World;
-use crate::inventory::{Database, LastBackup, PodId, Replication, Writer, to_u32};
+use crate::inventory::{BackupFacts, BackupSource, Database, PodId, Unseen, Writer, to_u32};
 use crate::object::Object;
 
 /// Assumption of a database whose size is only the number of its pods.
@@ -80,11 +79,7 @@ impl<'c> ProfileContext<'c> {
     }
 
     /// Returns the state of the database and its desired size.
-    pub(super) fn database(
-        &mut self,
-        world: &World<'_>,
-        mut backups: ExternalBackups<'_>,
-    ) -> (Database, u32) {
+    pub(super) fn database(&mut self, world: &World<'_>, mut backups: Database) -> (Database, u32) {
         let mut errors = Vec::new();
         let writer = record(self.writer(world), &mut errors);
         let writer = writer.unwrap_or_else(|| self.unknown_writer());
@@ -100,7 +95,7 @@ impl<'c> ProfileContext<'c> {
         let unhealthy = or_error(self.unhealthy());
         let busy = or_error(self.busy());
         let lag = record(self.lag(), &mut errors).flatten();
-        let backup = self.backup(&mut backups, &mut errors);
+        self.add_backup(&mut backups.backup_facts, &mut errors);
         let workloads = &self.release.workloads;
         let database = Database {
             engine: self.profile.engine.clone(),
@@ -110,19 +105,12 @@ impl<'c> ProfileContext<'c> {
             standbys,
             quorum: quorums.quorum,
             unhealthy,
-            busy: busy.or_else(|| backups.running()),
-            mending: false,
+            operation: busy.or(backups.operation),
             warning: quorums.warning().map(|warning| self.describe(&warning)),
             paused: workloads.iter().all(|it| it.set.is_scaled_to_zero()),
             lag,
-            backup,
-            restored: backups.restored(),
-            point_in_time: None,
-            recovery: backups.recovery(),
-            replication: Replication::default(),
-            backed_up_by: backups.backed_up_by(),
-            backup_schedules: backups.schedules(),
             profile: Some(Box::new(self.facts(quorums, errors))),
+            ..backups
         };
         (database, size)
     }
@@ -325,21 +313,21 @@ impl<'c> ProfileContext<'c> {
         Ok(lags.and_then(|it| it.into_iter().max()))
     }
 
-    /// Returns the newest backup from the profile or any other source.
-    fn backup(&self, backups: &mut ExternalBackups<'_>, errors: &mut Vec<String>) -> LastBackup {
+    /// Adds the backup that the profile reads.
+    fn add_backup(&self, facts: &mut BackupFacts, errors: &mut Vec<String>) {
         let times = self.each(self.profile.last_backup.as_ref(), Evaluator::time);
-        let oldest = times.map(|it| it.into_iter().min());
-        if let Ok(Some(Some(at))) = oldest {
-            backups.add(CompletedOperation {
-                description: format!("the profile {}", self.profile.name),
-                finished_at: Some(at),
-            });
-        }
-        errors.extend(oldest.clone().err());
-        match (backups.newest(), oldest) {
-            (found @ LastBackup::At(_), _) | (found, Ok(None | Some(Some(_)))) => found,
-            (_, Ok(Some(None))) => LastBackup::Never,
-            (_, Err(error)) => LastBackup::Unknown(self.describe(&error)),
+        match times.map(|times| times.into_iter().min()) {
+            Ok(None) => {}
+            Ok(Some(None)) => facts.unseen = None,
+            Ok(Some(finished_at)) => {
+                let description =
+                    format!("the backup that the profile {} reads", self.profile.name);
+                facts.add(CompletedOperation { description, finished_at }, BackupSource::Declared);
+            }
+            Err(error) => {
+                facts.unseen = Some(Unseen::Other(self.describe(&error)));
+                errors.push(error);
+            }
         }
     }
 }

@@ -5,12 +5,11 @@ use serde_json::Value;
 use super::assumed::{COMPONENT, Component, INSTANCE, MANAGED_BY, NAME, PART_OF};
 use super::backup::OperationSchema;
 use super::percona_backup::BackupHistory;
-use super::replication::Replication;
 use super::{Evidence, Family, SupportedVersions, VersionSource, percona};
 use crate::inventory::kinds::{PS, PS_BACKUP, PS_CLUSTER_SET, PS_RESTORE};
 use crate::inventory::lenient::{count, is_set, is_true, list, text};
 use crate::inventory::world::{World, namespace};
-use crate::inventory::{Database, LogArchive, Pod, PodId, Quorum, Writer};
+use crate::inventory::{BackupStore, Database, LogArchive, Pod, PodId, Quorum, Writer};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
@@ -59,8 +58,13 @@ fn member_of<'p>(_: &World<'_>, pod: &'p Pod) -> Option<&'p str> {
 
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
-    let history = BackupHistory::of(evidence, &BACKUPS, &RESTORES);
-    let recovery = history.recovery(evidence, log_archive(evidence));
+    let mut history = BackupHistory::of(evidence, &BACKUPS, &RESTORES);
+    let log = log_archive(evidence);
+    history.facts.log_store =
+        resource.pointer("/spec/backup/pitr/binlogServer/storage").map(BackupStore::of);
+    let schedules = percona::schedules(resource, "/spec/backup/schedule", |_| {
+        is_true(resource, "/spec/backup/enabled")
+    });
     let labelled = evidence.members_where(|pod| pod.label(PRIMARY) == "true");
     let busy = busy(evidence, &labelled);
     let role = match ClusterSet::of(evidence) {
@@ -71,7 +75,6 @@ fn database(evidence: &Evidence<'_>) -> Database {
     Database {
         engine: "mysql".to_owned(),
         recognised_by: format!("{recognised_by}{role}"),
-        doubt: None,
         standbys: standbys(evidence, &labelled),
         quorum: if is_asynchronous(resource) {
             Quorum::Standbys(1)
@@ -80,23 +83,12 @@ fn database(evidence: &Evidence<'_>) -> Database {
         },
         // Its CRD has no `status.observedGeneration`.
         unhealthy: evidence.unknown_health().or_else(|| percona::not_ready(evidence)),
-        mending: percona::is_recovering(evidence, busy.as_deref(), &stateful_sets(evidence)),
-        busy,
+        is_repairing: percona::is_recovering(evidence, busy.as_deref(), &stateful_sets(evidence)),
+        operation: busy,
         writer: writer(evidence, labelled),
         paused: percona::paused(resource),
-        warning: None,
-        replication: Replication::default(),
-        lag: None,
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backup: history.newest,
         restored: history.restored,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: percona::schedules(percona::scheduled_backups(
-            resource,
-            "/spec/backup/schedule",
-        )),
+        ..Database::with_backups(history.into_facts(log, schedules))
     }
 }
 
@@ -142,7 +134,7 @@ fn stateful_sets(evidence: &Evidence<'_>) -> [String; 1] {
 }
 
 fn busy(evidence: &Evidence<'_>, labelled: &[PodId]) -> Option<String> {
-    let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &stateful_sets(evidence));
+    let busy = percona::busy(evidence, &RESTORES, &stateful_sets(evidence));
     let multiple_primaries = || match labelled {
         [] | [_] => None,
         [_, _, ..] => {

@@ -7,16 +7,17 @@ use super::assumed::{COMPONENT, INSTANCE, NAME};
 use super::backup::OperationSchema;
 use super::family::Units;
 use super::percona_backup::BackupHistory;
-use super::replication::Replication;
 use super::replset::{
     ARBITER, CONFIG, HIDDEN, NON_VOTING, REPLSET, ROLES, desired_units, expand, non_voting_unit,
     replsets,
 };
 use super::{Evidence, Family, SupportedVersions, VersionSource, ordinal, percona, supported};
 use crate::inventory::kinds::{PSMDB, PSMDB_BACKUP, PSMDB_RESTORE};
-use crate::inventory::lenient::{is_true, text};
+use crate::inventory::lenient::{is_true, list, text};
 use crate::inventory::world::World;
-use crate::inventory::{Database, LogArchive, Pod, PodId, Quorum, Writer};
+use crate::inventory::{
+    BackupStore, Database, EncryptionKey, LogArchive, Pod, PodId, Quorum, Writer, has_finalizer,
+};
 
 pub(super) const FAMILY: Family = Family {
     resource: PSMDB,
@@ -70,35 +71,30 @@ fn unit(pod: &Pod) -> String {
 
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
-    let history = BackupHistory::of(evidence, &BACKUPS, &RESTORES);
-    let recovery = history.recovery(evidence, log_archive(evidence, &history));
+    let mut history = BackupHistory::of(evidence, &BACKUPS, &RESTORES);
+    let log = log_archive(evidence, &history);
+    let mut storages =
+        resource["spec"]["backup"]["storages"].as_object().into_iter().flat_map(|all| all.values());
+    history.facts.log_store =
+        storages.find(|storage| is_true(storage, "/main")).map(BackupStore::of);
+    let schedules = percona::schedules(resource, "/spec/backup/tasks", |task| {
+        is_true(resource, "/spec/backup/enabled") && is_true(task, "/enabled")
+    });
     let primaries = primaries(evidence);
     let busy = busy(evidence, &primaries);
     let recognised_by = "app.kubernetes.io/name, component and replset";
     let base = Database {
         engine: "mongodb".to_owned(),
         recognised_by: evidence.recognised_by(recognised_by),
-        doubt: None,
         writer: Writer::Known(Vec::new()),
         standbys: Vec::new(),
         quorum: Quorum::None,
         unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
-        mending: percona::is_recovering(evidence, busy.as_deref(), &stateful_sets(evidence)),
-        busy,
+        is_repairing: percona::is_recovering(evidence, busy.as_deref(), &stateful_sets(evidence)),
+        operation: busy,
         paused: percona::paused(resource),
-        warning: None,
-        replication: Replication::default(),
-        lag: None,
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backup: history.newest,
         restored: history.restored,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: percona::schedules(
-            percona::scheduled_backups(resource, "/spec/backup/tasks")
-                .filter(|it| is_true(it, "/enabled")),
-        ),
+        ..Database::with_backups(history.into_facts(log, schedules))
     };
     if evidence.replset() != evidence.unit {
         return base;
@@ -235,7 +231,7 @@ fn stateful_sets(evidence: &Evidence<'_>) -> Vec<String> {
 }
 
 fn busy(evidence: &Evidence<'_>, primaries: &[PodId]) -> Option<String> {
-    let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &stateful_sets(evidence));
+    let busy = percona::busy(evidence, &RESTORES, &stateful_sets(evidence));
     let multiple_primaries = || match primaries {
         [] | [_] => None,
         [_, _, ..] => {
@@ -271,4 +267,26 @@ fn supports_main_storage(resource: &Value) -> bool {
     let version = text(resource, "/spec/crVersion");
     version.is_empty()
         || supported::parse_major_minor(version).is_some_and(|release| release >= (1, 20))
+}
+
+/// Returns the key of a backup that copies the data files, which the operator encrypts by default.
+pub(super) fn encryption_key(evidence: &Evidence<'_>, backup: &Value) -> Option<EncryptionKey> {
+    let resource = evidence.resource.filter(|resource| resource.is(PSMDB.group(), PSMDB.name()))?;
+    let spec = &resource.value()["spec"];
+    let is_plain =
+        |replset: &Value| text(replset, "/configuration").contains("enableEncryption: false");
+    if ["", "logical"].contains(&text(backup, "/spec/type"))
+        || !text(spec, "/secrets/vault").is_empty()
+        || list(spec, "/replsets").iter().all(is_plain)
+    {
+        return None;
+    }
+    let default = format!("{}-mongodb-encryption-key", evidence.name);
+    let name = spec["secrets"]["encryptionKey"].as_str().unwrap_or(&default);
+    let finalizers = ["percona.com/delete-psmdb-pvc", "delete-psmdb-pvc"];
+    Some(EncryptionKey {
+        holder: format!("Secret {name}"),
+        is_owned: name == default
+            && finalizers.iter().any(|finalizer| has_finalizer(resource, finalizer)),
+    })
 }

@@ -6,8 +6,8 @@ use super::percona_backup::BackupHistory;
 use super::replication::{CommitWait, Replication, SoleWriter};
 use super::{Evidence, Family, SupportedVersions, VersionSource, ordinal, percona};
 use crate::inventory::kinds::{PXC, PXC_BACKUP, PXC_RESTORE};
-use crate::inventory::lenient::{count, is_true, list, text};
-use crate::inventory::{Database, LogArchive, Pod, PodId, Quorum, Writer};
+use crate::inventory::lenient::{count, is_true, text};
+use crate::inventory::{BackupStore, Database, LogArchive, Pod, PodId, Quorum, Writer};
 use crate::object::Object;
 
 pub(super) const FAMILY: Family = Family {
@@ -52,37 +52,32 @@ fn member_of(pod: &Pod) -> Option<&str> {
 
 fn database(evidence: &Evidence<'_>) -> Database {
     let resource = evidence.value();
-    let history = BackupHistory::of(evidence, &BACKUPS, &RESTORES);
-    let recovery = history.recovery(evidence, log_archive(evidence, &history));
+    let mut history = BackupHistory::of(evidence, &BACKUPS, &RESTORES);
+    let log = log_archive(evidence, &history);
+    let log_storage = text(resource, "/spec/backup/pitr/storageName");
+    history.facts.log_store =
+        Some(BackupStore::of(&resource["spec"]["backup"]["storages"][log_storage]));
+    let schedules = percona::schedules(resource, "/spec/backup/schedule", |_| true);
     let sets = [format!("{}-pxc", evidence.name)];
-    let busy = percona::busy(evidence, &[RESTORES, BACKUPS], &sets);
-    let schedules = list(resource, "/spec/backup/schedule").iter();
+    let busy = percona::busy(evidence, &RESTORES, &sets);
     let has_proxy =
         is_true(resource, "/spec/haproxy/enabled") || is_true(resource, "/spec/proxysql/enabled");
     Database {
         engine: "mysql".to_owned(),
         recognised_by: evidence.recognised_by("app.kubernetes.io/name and component"),
-        doubt: None,
         writer: Writer::Any { probable: probable_writer(evidence) },
         standbys: evidence.members.clone(),
         quorum: Quorum::Majority(evidence.votes()),
         unhealthy: evidence.unknown_health().or_else(|| percona::unhealthy(evidence)),
-        mending: percona::is_recovering(evidence, busy.as_deref(), &sets),
-        busy,
+        is_repairing: percona::is_recovering(evidence, busy.as_deref(), &sets),
+        operation: busy,
         paused: percona::paused(resource),
-        warning: None,
         replication: Replication {
             sole_writer: has_proxy.then_some(SoleWriter::Routed),
             ..CommitWait::All.into()
         },
-        lag: None,
-        point_in_time: recovery.is_possible(),
-        recovery,
-        backup: history.newest,
         restored: history.restored,
-        backed_up_by: None,
-        profile: None,
-        backup_schedules: percona::schedules(schedules),
+        ..Database::with_backups(history.into_facts(log, schedules))
     }
 }
 

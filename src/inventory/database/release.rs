@@ -3,22 +3,21 @@
 use std::collections::BTreeMap;
 
 use super::engine::{self, ReplicationModel};
-use super::external_backups::ExternalBackups;
 use super::pod_set::{INSTANCE_LABELS, PodSet};
 use super::profile_facts::ProfileContext;
 use super::profiled::ProfileMatch;
-use super::reset_stale_primary;
 use super::role::{LabelledPrimary, labelled_primary};
 use super::search_cluster::SearchNode;
 use super::sentinel::{self, Sentinels};
 use super::workload_role::{self, WorkloadRole};
+use super::{external_backups, reset_stale_primary};
 use crate::inventory::profile::Evaluator;
 use crate::inventory::unlistable::assume_worst_case;
 use crate::inventory::workload::ANNOTATION_PREFIX;
 use crate::inventory::world::World;
 use crate::inventory::{
-    Database, DatabaseIdentity, Group, Labels, Pod, PodId, Quorum, RESTORE_DRILL_LABEL,
-    Replication, Writer, to_u32,
+    Database, DatabaseIdentity, Group, Labels, Pod, PodId, Quorum, RESTORE_DRILL_LABEL, Writer,
+    to_u32,
 };
 
 /// One workload of a database, and the reason it was detected as such.
@@ -123,7 +122,7 @@ impl<'s> DatabaseRelease<'s> {
         let ((mut database, size), resource) = match &self.profile {
             Some(matched) => {
                 let evaluator = evaluators.get(matched.position)?;
-                let backups = ExternalBackups::of(world, self, all);
+                let backups = external_backups::of_release(world, self, all);
                 let mut context = ProfileContext::new(world, self, matched, evaluator);
                 (context.database(world, backups), context.sole_resource())
             }
@@ -175,7 +174,6 @@ impl<'s> DatabaseRelease<'s> {
         let fails_over =
             self.elects_primary() || if needs_sentinels { sentinel_quorum } else { role.moves };
         let writer = self.writer(&role, self.elects_primary() || sentinel_quorum);
-        let backups = ExternalBackups::of(world, self, all);
         Database {
             engine: self.engine.clone(),
             recognised_by: self.recognised_by(&writer, fails_over),
@@ -184,19 +182,8 @@ impl<'s> DatabaseRelease<'s> {
             quorum: self.quorum(&writer, role.moves),
             writer,
             unhealthy: self.unhealthy(&role, sentinels),
-            busy: backups.running(),
-            mending: false,
             paused: self.workloads.iter().all(|it| it.set.is_scaled_to_zero()),
-            warning: None,
-            lag: None,
-            backup: backups.newest(),
-            restored: backups.restored(),
-            point_in_time: None,
-            recovery: backups.recovery(),
-            replication: Replication::default(),
-            backed_up_by: backups.backed_up_by(),
-            backup_schedules: backups.schedules(),
-            profile: None,
+            ..external_backups::of_release(world, self, all)
         }
     }
 

@@ -50,9 +50,10 @@ pub(crate) struct Replication {
     pub(crate) never_confirm: Vec<PodId>,
     /// The members that count for the quorum, if others are on an old timeline.
     pub(crate) current_timeline: Option<VoterSet>,
-    /// Replicas that are no standbys only because of a timeline that their operator may have read
-    /// before they followed the last failover.
-    pub(crate) doubted: Vec<PodId>,
+    /// Standbys whose old timeline their operator may have read before they followed the last failover.
+    pub(crate) unverified: Vec<PodId>,
+    /// Replicas that were still on an old timeline long after it. They count as down.
+    pub(crate) stuck: Vec<PodId>,
     /// The facts that link a CloudNativePG Cluster to its replica clusters and its source.
     pub(crate) topology: Option<Box<Topology>>,
 }

@@ -1,5 +1,7 @@
 //! Velero backups and restores, which cover entire namespaces.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use super::backup::{CompletedOperation, kind_and_name};
@@ -7,10 +9,10 @@ use super::velero_filters::{
     ANY_NAMESPACE, includes_namespace, includes_volumes, may_include_volumes, named_namespaces,
 };
 use super::volumes::DataVolumes;
-use crate::inventory::Pod;
 use crate::inventory::kinds::{VELERO_BACKUP, VELERO_RESTORE};
 use crate::inventory::lenient::{count, is_true, string_map, text, timestamp};
 use crate::inventory::world::{World, namespace};
+use crate::inventory::{BackupFacts, BackupSource, Lack, Pod, RunningBackup};
 use crate::object::Object;
 
 /// Terminal phases.
@@ -26,7 +28,9 @@ const FILE_COPY_OPT_OUT: &str = "backup.velero.io/backup-volumes-excludes";
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Coverage {
     Incomplete,
-    /// It has enough snapshots for the volumes that it has no copy of.
+    /// It has enough snapshots for the volumes that it has no copy of, but they may be of other volumes.
+    SomeSnapshots,
+    /// It has a snapshot or a copy of every claim in its namespaces.
     Snapshots,
     Copies,
 }
@@ -71,7 +75,7 @@ impl<'v> VeleroOperations<'v> {
                 if phase(backup) == "Completed"
                     && missing <= snapshots(backup.value(), opts_out) =>
             {
-                Coverage::Snapshots
+                snapshot_coverage(backup, world)
             }
             Some(_) | None => Coverage::Incomplete,
         };
@@ -86,7 +90,7 @@ impl<'v> VeleroOperations<'v> {
             let is_held = finished.any(|(backup, coverage)| {
                 Some(backup.reference()) == source
                     && match coverage {
-                        Coverage::Incomplete => false,
+                        Coverage::Incomplete | Coverage::SomeSnapshots => false,
                         Coverage::Snapshots => restores_snapshots(restore.value()),
                         Coverage::Copies => true,
                     }
@@ -108,16 +112,22 @@ impl<'v> VeleroOperations<'v> {
         }
     }
 
-    /// Returns the backups that hold the database's volumes.
-    pub(super) fn successes(&self) -> Vec<CompletedOperation> {
-        self.finished
-            .iter()
-            .filter(|(_, coverage)| *coverage != Coverage::Incomplete)
-            .map(|(backup, _)| CompletedOperation {
+    /// Adds the backups that hold the database's volumes, or may.
+    pub(super) fn add_successes(&self, facts: &mut BackupFacts) {
+        for (backup, coverage) in &self.finished {
+            let completed = CompletedOperation {
                 description: format!("Velero {}", kind_and_name(backup)),
                 finished_at: timestamp(backup.value(), COMPLETED_AT),
-            })
-            .collect()
+            };
+            if *coverage != Coverage::Incomplete
+                && let Some(point) = facts.add(completed, BackupSource::Velero)
+            {
+                point.expires = timestamp(backup.value(), "/status/expiration");
+                point.lack = (*coverage == Coverage::SomeSnapshots).then_some(Lack::Confirmation(
+                    "has snapshots of only some volumes, and does not say of which",
+                ));
+            }
+        }
     }
 
     /// Describes a backup of the namespace that finished without the database's volumes, as Velero
@@ -148,14 +158,12 @@ impl<'v> VeleroOperations<'v> {
         self.confirmed.iter().copied().map(restore).collect()
     }
 
-    /// Describes a backup or restore that is in progress.
-    pub(super) fn running(&self) -> Option<String> {
-        let mut all = self.inbound.iter().chain(&self.backups);
-        let running = all.find(|object| !TERMINAL_PHASES.contains(&phase(object)))?;
-        Some(match phase(running) {
-            "" => format!("Velero {} has not started", kind_and_name(running)),
-            phase => format!("Velero {} is \"{phase}\"", kind_and_name(running)),
-        })
+    pub(super) fn running_restore(&self) -> Option<String> {
+        Some(self.inbound.iter().copied().find_map(in_progress)?.description)
+    }
+
+    pub(super) fn running_backups(&self) -> impl Iterator<Item = RunningBackup> {
+        self.backups.iter().copied().filter_map(in_progress)
     }
 }
 
@@ -220,4 +228,37 @@ fn snapshots(backup: &Value, opts_out: bool) -> usize {
 
 fn phase(object: &Object) -> &str {
     text(object.value(), "/status/phase")
+}
+
+fn in_progress(object: &Object) -> Option<RunningBackup> {
+    let mut running = match phase(object) {
+        phase if TERMINAL_PHASES.contains(&phase) => return None,
+        "" => RunningBackup::of(object, "has not started"),
+        phase => RunningBackup::of(object, &format!("is \"{phase}\"")),
+    };
+    running.description.insert_str(0, "Velero ");
+    Some(running)
+}
+
+/// Compares the number of a backup's snapshots and copies with that of the claims that the pods of its
+/// namespaces mount.
+fn snapshot_coverage(backup: &Object, world: &World<'_>) -> Coverage {
+    let spec = &backup.value()["spec"];
+    let count_claims = || {
+        let included =
+            world.store.pods.iter().filter(|(name, _)| includes_namespace(backup.value(), name));
+        included
+            .map(|(_, pods)| {
+                pods.values().flat_map(|pod| pod.claims.iter()).collect::<BTreeSet<_>>().len()
+            })
+            .sum()
+    };
+    let filter = format!("{} {}", spec["includedNamespaces"], spec["excludedNamespaces"]);
+    let claims = *world.claim_counts.borrow_mut().entry(filter).or_insert_with(count_claims);
+    let copies = world.volume_copies().count_in(&backup.reference().name);
+    if snapshots(backup.value(), true) + copies >= claims {
+        Coverage::Snapshots
+    } else {
+        Coverage::SomeSnapshots
+    }
 }

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::glob::Syntax;
 use crate::inventory::lenient::list;
 
 /// Pointers to the included and the excluded namespaces.
@@ -47,42 +48,14 @@ pub(super) fn named_namespaces(object: &Value) -> Vec<String> {
 /// Whether a backup or restore includes a namespace.
 pub(in crate::inventory) fn includes_namespace(object: &Value, namespace: &str) -> bool {
     let [included, excluded] = NAMESPACES.map(|pointer| strings(object, pointer));
-    let is_in = |patterns: &[&str]| patterns.iter().any(|pattern| matches(pattern, namespace));
+    let is_in = |patterns: &[&str]| {
+        patterns.iter().any(|pattern| Syntax::Shell.matches(pattern, namespace))
+    };
     (included.is_empty() || is_in(&included)) && !is_in(&excluded)
 }
 
-/// Matches a name against a pattern with `*`, `?` and classes such as `[a-c1]`.
-fn matches(pattern: &str, name: &str) -> bool {
-    let name = name.as_bytes();
-    // Whether the pattern so far matches the start of the name that has this length.
-    let mut matched: Vec<bool> = (0..=name.len()).map(|length| length == 0).collect();
-    let mut symbols = pattern.bytes();
-    while let Some(symbol) = symbols.next() {
-        if symbol == b'*' {
-            matched
-                .iter_mut()
-                .skip_while(|is_matched| !**is_matched)
-                .for_each(|later| *later = true);
-            continue;
-        }
-        let class: Vec<u8> = match symbol {
-            b'[' => symbols.by_ref().take_while(|symbol| *symbol != b']').collect(),
-            _ => vec![symbol],
-        };
-        let accepts = |letter: &u8| {
-            let is_in_range = |range: &[u8]| matches!(*range, [first, b'-', last] if (first..=last).contains(letter));
-            symbol == b'?'
-                || class.windows(3).any(is_in_range)
-                || class.contains(letter) && (*letter != b'-' || class.len() < 3)
-        };
-        let longer = matched.iter().zip(name).map(|(before, letter)| *before && accepts(letter));
-        matched = std::iter::once(false).chain(longer).collect();
-    }
-    matched.last() == Some(&true)
-}
-
 /// Whether the filters of a backup or restore let any volume through.
-pub(super) fn may_include_volumes(object: &Value) -> bool {
+pub(in crate::inventory) fn may_include_volumes(object: &Value) -> bool {
     let included = strings(object, "/spec/includedResources");
     included.is_empty()
         || included.iter().any(|resource| {
@@ -122,11 +95,11 @@ mod tests {
     #[test]
     fn namespace_patterns_are_globs() {
         for pattern in ["*", "db-1", "d*", "*-1", "*b*1*", "db??", "db-[0-9]", "[cd]b-[a-c1]"] {
-            assert!(matches(pattern, "db-1"), "{pattern}");
+            assert!(Syntax::Shell.matches(pattern, "db-1"), "{pattern}");
         }
         for pattern in ["", "db", "db?", "kube-*", "*-2", "db-[2-9]", "db[a-z]1", "db-[]", "db-1?"]
         {
-            assert!(!matches(pattern, "db-1"), "{pattern}");
+            assert!(!Syntax::Shell.matches(pattern, "db-1"), "{pattern}");
         }
         let both = json!({"spec": {"includedNamespaces": ["d*"], "excludedNamespaces": ["db?"]}});
         assert!(includes_namespace(&both, "db") && !includes_namespace(&both, "db1"));
@@ -156,11 +129,11 @@ mod tests {
         for name in words("ab") {
             for pattern in words("ab*?") {
                 let expected = reference(pattern.as_bytes(), name.as_bytes());
-                assert_eq!(matches(&pattern, &name), expected, "{pattern} on {name}");
+                assert_eq!(Syntax::Shell.matches(&pattern, &name), expected, "{pattern} on {name}");
             }
             // Velero rejects most of these. They must only be answered.
             for pattern in words("[]-é").iter().filter(|pattern| pattern.starts_with(']')) {
-                assert!(!matches(pattern, &name), "{pattern} on {name}");
+                assert!(!Syntax::Shell.matches(pattern, &name), "{pattern} on {name}");
             }
         }
     }

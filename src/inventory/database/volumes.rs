@@ -1,6 +1,6 @@
 //! The volumes that hold a database's data, and the copies that backup tools have made of them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use serde_json::Value;
@@ -10,7 +10,6 @@ use super::backup::CompletedOperation;
 use super::engine::ReplicationModel;
 use super::release::DatabaseRelease;
 use super::workload_role::WorkloadRole;
-use crate::inventory::BackupSource;
 use crate::inventory::kinds::{
     K8UP_SNAPSHOT, Kind, VELERO_DATA_UPLOAD, VELERO_POD_VOLUME_BACKUP, VOLSYNC_SOURCE,
     VOLUME_SNAPSHOT,
@@ -18,6 +17,7 @@ use crate::inventory::kinds::{
 use crate::inventory::lenient::{text, timestamp};
 use crate::inventory::store::Store;
 use crate::inventory::world::{World, namespace};
+use crate::inventory::{BackupFacts, BackupSource};
 use crate::object::Object;
 use crate::operators::DATABASE_OPERATORS;
 
@@ -84,17 +84,24 @@ const POD_VOLUME_BACKUP: CopyKind = CopyKind {
 /// The complete copies of one PersistentVolumeClaim.
 #[derive(Debug, Default)]
 struct ClaimCopies {
-    /// Time of the newest one that is not a part of a Velero Backup.
-    newest: Option<Timestamp>,
-    /// Name of the VolumeSnapshot, if the newest one is that.
-    snapshot: Option<String>,
+    /// Time of the newest one in a repository of VolSync or K8up.
+    in_repository: Option<Timestamp>,
+    /// Time and name of each VolumeSnapshot.
+    snapshots: Vec<(Timestamp, String)>,
+    /// Whether VolSync is set up to copy it.
+    has_source: bool,
     /// Names of the Velero Backups that have one.
-    velero_backups: Vec<String>,
+    velero_backups: BTreeSet<String>,
 }
 
-/// The complete copies in the cluster, by namespace and PersistentVolumeClaim.
+/// The complete copies in the cluster.
 #[derive(Debug, Default)]
-pub(in crate::inventory) struct VolumeCopies(BTreeMap<String, BTreeMap<String, ClaimCopies>>);
+pub(in crate::inventory) struct VolumeCopies {
+    /// By namespace and PersistentVolumeClaim.
+    claims: BTreeMap<String, BTreeMap<String, ClaimCopies>>,
+    /// The number of copies in each Velero Backup.
+    counts: BTreeMap<String, usize>,
+}
 
 impl VolumeCopies {
     /// Indexes the copies. A kind that cannot be listed only means fewer backups.
@@ -126,22 +133,32 @@ impl VolumeCopies {
         let named = value.pointer(source.claim).unwrap_or(&Value::Null);
         let names = named.as_array().into_iter().flatten().chain([named]);
         for claim in names.filter_map(|name| name.as_str()?.strip_prefix(source.claim_prefix)) {
-            let claims = self.0.entry(namespace.to_owned()).or_default();
+            let claims = self.claims.entry(namespace.to_owned()).or_default();
             let copies = claims.entry(claim.to_owned()).or_default();
             if source.is_velero {
                 let backup = object.controller().map(|(_, name)| name);
                 let backup = backup.or(object.label("velero.io/backup-name"));
-                copies.velero_backups.extend(backup.map(str::to_owned));
-            } else if timestamp(value, source.time) > copies.newest {
-                copies.newest = timestamp(value, source.time);
-                copies.snapshot =
-                    (source.kind == VOLUME_SNAPSHOT).then(|| object.reference().name.clone());
+                if let Some(backup) =
+                    backup.filter(|name| copies.velero_backups.insert((*name).to_owned()))
+                {
+                    *self.counts.entry(backup.to_owned()).or_default() += 1;
+                }
+            } else if source.kind == VOLUME_SNAPSHOT {
+                let name = object.reference().name.clone();
+                copies.snapshots.extend(timestamp(value, source.time).map(|time| (time, name)));
+            } else {
+                copies.in_repository = copies.in_repository.max(timestamp(value, source.time));
+                copies.has_source |= source.kind == VOLSYNC_SOURCE;
             }
         }
     }
 
+    pub(super) fn count_in(&self, velero_backup: &str) -> usize {
+        self.counts.get(velero_backup).copied().unwrap_or(0)
+    }
+
     fn get(&self, namespace: &str, claim: &str) -> Option<&ClaimCopies> {
-        self.0.get(namespace)?.get(claim)
+        self.claims.get(namespace)?.get(claim)
     }
 }
 
@@ -182,32 +199,54 @@ impl DataVolumes {
         }
     }
 
-    /// Returns the backup that copies outside Velero form. A member is covered if each of its
-    /// volumes has a copy, and the oldest of those determines the time.
-    pub(super) fn copied(&self, world: &World<'_>) -> Option<CompletedOperation> {
-        let copies = world.volume_copies();
-        let members = self.members.iter().map(|claims| {
-            let times = claims.iter().map(|claim| copies.get(&self.namespace, claim)?.newest);
-            times.min().flatten()
-        });
-        let at = if self.needs_all { members.min() } else { members.max() };
-        Some(CompletedOperation {
-            description: "a copy of its volumes".to_owned(),
-            finished_at: Some(at.flatten()?),
-        })
+    /// Adds the backups that copies outside Velero form: the newest of all, and the newest of each sort
+    /// that would outlive more.
+    pub(super) fn add_copies(&self, world: &World<'_>, facts: &mut BackupFacts) {
+        let sorts: [fn(&BackupSource) -> bool; 4] = [
+            |source| *source == BackupSource::Repository,
+            |source| matches!(source, BackupSource::Snapshot { is_retained: Some(true), .. }),
+            |source| matches!(source, BackupSource::Snapshot { is_owned: false, .. }),
+            |_| true,
+        ];
+        let mut copies: Vec<_> =
+            sorts.into_iter().filter_map(|sort| self.newest_copy(world, sort)).collect();
+        copies.dedup();
+        for (time, source) in copies {
+            let description = "a copy of its volumes".to_owned();
+            facts.add(CompletedOperation { description, finished_at: Some(time) }, source);
+        }
     }
 
-    /// Returns the origin of the copy that was made at a time.
-    pub(super) fn source_of_copy(&self, at: Timestamp, world: &World<'_>) -> BackupSource {
-        self.members
-            .iter()
-            .flatten()
+    /// A member is covered if each of its volumes has a copy, and the oldest of those determines the time.
+    fn newest_copy(
+        &self,
+        world: &World<'_>,
+        is_wanted: fn(&BackupSource) -> bool,
+    ) -> Option<(Timestamp, BackupSource)> {
+        let of_claim = |claim: &String| {
+            let copies = world.volume_copies().get(&self.namespace, claim)?;
+            let snapshots = copies.snapshots.iter().filter_map(|(time, name)| {
+                let snapshot = world.find(VOLUME_SNAPSHOT, &self.namespace, name)?;
+                Some((*time, BackupSource::of_snapshot(snapshot, world)))
+            });
+            snapshots
+                .chain(copies.in_repository.map(|time| (time, BackupSource::Repository)))
+                .filter(|(_, source)| is_wanted(source))
+                .max_by_key(|(time, _)| *time)
+        };
+        let time_of =
+            |copy: &Option<(Timestamp, BackupSource)>| copy.as_ref().map(|(time, _)| *time);
+        let members =
+            self.members.iter().map(|claims| claims.iter().map(of_claim).min_by_key(time_of)?);
+        if self.needs_all { members.min_by_key(time_of)? } else { members.max_by_key(time_of)? }
+    }
+
+    /// Whether VolSync is set up to copy any of them.
+    pub(super) fn have_source(&self, world: &World<'_>) -> bool {
+        let claims = self.members.iter().flatten();
+        claims
             .filter_map(|claim| world.volume_copies().get(&self.namespace, claim))
-            .filter(|copies| copies.newest == Some(at))
-            .find_map(|copies| {
-                world.find(VOLUME_SNAPSHOT, &self.namespace, copies.snapshot.as_ref()?)
-            })
-            .map_or(BackupSource::Repository, |snapshot| BackupSource::of_snapshot(snapshot, world))
+            .any(|copies| copies.has_source)
     }
 
     /// Returns the number of volumes that a Velero Backup needs and has neither a PodVolumeBackup
@@ -215,7 +254,7 @@ impl DataVolumes {
     pub(super) fn missing_from(&self, world: &World<'_>, backup: &str) -> Option<usize> {
         let is_missing = |claim: &&String| {
             let copies = world.volume_copies().get(&self.namespace, claim);
-            copies.is_none_or(|copies| !copies.velero_backups.iter().any(|name| name == backup))
+            copies.is_none_or(|copies| !copies.velero_backups.contains(backup))
         };
         let members = self.members.iter().filter(|claims| !claims.is_empty());
         let missing = members.map(|claims| claims.iter().filter(is_missing).count());

@@ -1,11 +1,11 @@
 //! Zalando's `postgresql` resource: a leader and its replicas in one StatefulSet, managed by
 //! Patroni.
 
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::attest::{LAST_BACKUP, attested_by_resource};
-use super::backup::{CompletedOperation, newest};
-use super::cron_job::namespaced_name;
+use super::attest::LAST_BACKUP;
+use super::cron_job::{BackupCronJobs, namespaced_name};
 use super::evidence::Evidence;
 use super::family::Family;
 use super::restored_copy::latest_copy;
@@ -13,11 +13,10 @@ use super::supported::SupportedVersions;
 use super::{desired_pods, patroni};
 use crate::inventory::expand::{suffix, with_stateful_set_labels};
 use crate::inventory::kinds::{CRON_JOB, POSTGRESQL, POSTGRESQL_CONFIGURATION};
-use crate::inventory::lenient::{count, is_set, is_true, list, map, text, timestamp};
+use crate::inventory::lenient::{count, is_set, is_true, list, map, text};
 use crate::inventory::world::{World, namespace};
-use crate::inventory::{Database, LastBackup, Owner, Pod, Recovery};
+use crate::inventory::{BackupFacts, BackupSchedule, Database, Owner, Pod};
 use crate::object::Object;
-use jiff::Timestamp;
 
 pub(super) const FAMILY: Family = Family {
     resource: POSTGRESQL,
@@ -100,24 +99,16 @@ fn database(evidence: &Evidence<'_>) -> Database {
     let mut database = Database {
         engine: "postgresql".to_owned(),
         recognised_by: evidence.recognised_by("application and cluster-name"),
-        doubt: None,
         writer: patroni::writer(evidence, names.role),
         standbys: patroni::standbys(evidence, names.role),
         quorum: patroni::quorum(evidence, PATRONI, PARAMETERS),
         unhealthy: evidence.unknown_health().or_else(|| unhealthy(evidence)),
-        busy: busy(evidence, &names),
-        mending: false,
+        operation: busy(evidence),
         paused: count(resource, INSTANCES) == Some(0),
-        warning: None,
         replication: patroni::commit_wait(evidence, PATRONI, PARAMETERS).into(),
-        lag: None,
-        backup: backup(evidence, &names),
         restored: restored(evidence, &names),
-        point_in_time: None,
-        recovery: Recovery::unreported(),
         backed_up_by: backup_cron_job(evidence, &names).map(namespaced_name),
-        profile: None,
-        backup_schedules: schedules(evidence, &names),
+        ..Database::with_backups(backup_facts(evidence, &names))
     };
     patroni::apply_member_status(&mut database, evidence.members());
     database
@@ -147,15 +138,9 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     })
 }
 
-fn busy(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Option<String> {
-    const BUSY_STATES: &[&str] = &["Creating", "Updating"];
+fn busy(evidence: &Evidence<'_>) -> Option<String> {
     let state = text(evidence.value(), STATE);
-    if BUSY_STATES.contains(&state) {
-        return Some(format!("its status is \"{state}\""));
-    }
-    let dump = backup_cron_job(evidence, names)?;
-    let runs = !list(dump.value(), "/status/active").is_empty();
-    runs.then(|| format!("CronJob {} is running", dump.reference().name))
+    ["Creating", "Updating"].contains(&state).then(|| format!("its status is \"{state}\""))
 }
 
 /// Returns the logical backup CronJob.
@@ -168,22 +153,18 @@ fn backup_cron_job<'e>(evidence: &Evidence<'e>, names: &NamingConfig<'_>) -> Opt
     evidence.world.find(CRON_JOB, evidence.namespace, name)
 }
 
-/// Returns the newest logical or user-attested backup. Physical backups are not visible.
-fn backup(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> LastBackup {
-    let dump = backup_cron_job(evidence, names).and_then(|dump| {
-        let at = timestamp(dump.value(), "/status/lastSuccessfulTime")?;
-        let what = format!("CronJob {}", dump.reference().name);
-        Some(CompletedOperation { description: what, finished_at: Some(at) })
-    });
-    let backups: Vec<CompletedOperation> =
-        attested_by_resource(evidence.resource).into_iter().chain(dump).collect();
-    match newest(evidence, &backups, &[]) {
-        LastBackup::Never => LastBackup::Unknown(format!(
+/// Returns the facts about the logical backups. Physical backups are not visible.
+fn backup_facts(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> BackupFacts {
+    let mut facts = evidence.backup_facts(&[]);
+    let cron_job = BackupCronJobs(Vec::from_iter(backup_cron_job(evidence, names)));
+    cron_job.add_successes(evidence.world, &mut facts);
+    facts.may_have_more(evidence.resource.map(|_| {
+        format!(
             "its operator does not report physical backups; have the backup tool annotate the \
              database with {LAST_BACKUP}"
-        )),
-        backup @ (LastBackup::At(_) | LastBackup::Unknown(_)) => backup,
-    }
+        )
+    }));
+    BackupFacts { running: cron_job.running(), schedules: schedules(evidence, names), ..facts }
 }
 
 /// Returns when a backup of this database was last restored into another one that is running. A
@@ -215,7 +196,7 @@ fn is_running(evidence: &Evidence<'_>, names: &NamingConfig<'_>, other: &Object)
     text(other.value(), STATE) == "Running" && evidence.pods.iter().any(is_leader)
 }
 
-fn schedules(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Vec<(String, Option<String>)> {
+fn schedules(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Vec<BackupSchedule> {
     let resource = evidence.value();
     if !is_true(resource, "/spec/enableLogicalBackup") {
         return Vec::new();
@@ -224,7 +205,9 @@ fn schedules(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Vec<(String, 
     let desired = text(resource, "/spec/logicalBackupSchedule");
     let schedule = [live, desired, "30 00 * * *"];
     let schedule = schedule.into_iter().find(|it| !it.is_empty());
-    schedule.map(|it| (it.to_owned(), None)).into_iter().collect()
+    let is_suspended =
+        backup_cron_job(evidence, names).is_some_and(|job| is_true(job.value(), "/spec/suspend"));
+    schedule.map(|cron| BackupSchedule::new(cron, "").paused_if(is_suspended)).into_iter().collect()
 }
 
 fn expand(object: &Object) -> Vec<Pod> {

@@ -3,11 +3,14 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use jiff::Timestamp;
 use tokio::time::Instant;
 
 use super::injector::Injector;
 use super::queries::{BackupQuery, QueryContext, QueryResult, QueryResults, watched_namespaces};
+use crate::assessment::{Assessment, NoBackup};
 use crate::backup::unprotected_reason;
+use crate::inventory::Inventory;
 use crate::k8s::backup_cache::BackupCache;
 use crate::object::Object;
 
@@ -25,7 +28,30 @@ pub enum BackupCoverage {
     Unknown(String),
 }
 
-/// Determines whether a database has backups from the results so far. Also returns the lookups that
+impl BackupCoverage {
+    /// Replaces what the settings of a database promise with its assessment, if it is in a cluster.
+    /// The settings then only explain why it has no backup.
+    pub(crate) fn assessed(self, database: &Object, inventory: &Inventory, now: Timestamp) -> Self {
+        let reference = database.reference();
+        let worst = inventory
+            .groups_in(&reference.namespace)
+            .filter(|(_, unit)| unit.is_resource(reference) && !inventory.is_from_manifests())
+            .filter_map(|(_, unit)| Assessment::of(inventory, unit, now))
+            .map(|unit| unit.latest().err().filter(|_| !unit.group.is_scratch))
+            .max_by_key(Option::is_some);
+        match (worst, self) {
+            (Some(None), _) => Self::Yes,
+            (Some(Some(NoBackup::Unusable(flaw))), _) => {
+                Self::No(format!("the latest does not count: {flaw}"))
+            }
+            (Some(Some(NoBackup::Unknown(cause))), _) => Self::Unknown(cause),
+            (None, configured) | (_, configured @ Self::No(_)) => configured,
+            (Some(Some(NoBackup::Missing)), _) => Self::No("none has completed".to_owned()),
+        }
+    }
+}
+
+/// Determines whether a database is configured for backups from the results so far. Also returns the lookups that
 /// are still missing.
 pub(crate) fn coverage_of(
     database: &Object,

@@ -1,5 +1,6 @@
 //! Database limits: primary, quorum, state and replication lag.
 
+use crate::assessment::Assessment;
 use crate::calendar::format_duration;
 use crate::inventory::{Database, Pod, PodId, Quorum, ROLE_LABEL, Writer};
 use crate::policy::context::{LimitContext, ReachedGroup};
@@ -93,7 +94,7 @@ fn primary_violation(db: DatabaseContext<'_>) -> Violation {
         Writer::Any { .. } | Writer::Untold { .. } => "any member".to_owned(),
     };
     let cause = db.context.cause();
-    let is_alone = db.database.standbys.is_empty() && db.database.replication.doubted.is_empty();
+    let is_alone = db.database.standbys.is_empty();
     let message = match (&db.database.writer, &db.database.doubt) {
         (Writer::Known(_), _) if is_alone => format!(
             "{cause} can hit {measured}, the primary of {}, and there is no standby to take over",
@@ -217,18 +218,8 @@ fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
     let other = db.context.wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
     match other.filter(|_| !is_primary_at_risk(db)) {
         Some(remedy) => Violation { remedy, ..db.violation(reason, limit) },
-        None => match refresh_advice(db) {
-            Some(remedy) => Violation { remedy, ..db.violation(reason, limit) },
-            None => db.spare_primary_violation(reason, limit),
-        },
+        None => db.spare_primary_violation(reason, limit),
     }
-}
-
-/// Says how to refresh the state of replicas that do not count only because of an old timeline.
-pub(crate) const REFRESH_ADVICE: &str = "the operator reports an old timeline for a replica, which may be out of date after a failover; run CHECKPOINT on the primary and then on each replica, change any annotation of the Cluster, and retry";
-
-fn refresh_advice(db: DatabaseContext<'_>) -> Option<String> {
-    (!db.database.replication.doubted.is_empty()).then(|| REFRESH_ADVICE.to_owned())
 }
 
 pub(super) fn quorum(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -252,7 +243,6 @@ fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
         remedy.unwrap_or_default()
     };
     let other = db.context.wait_for_other_remedy(impact, impact.size.saturating_sub(needs));
-    let other = other.or_else(|| refresh_advice(db).filter(|_| impact.voters_lost.is_some()));
     let remedy = other.map_or_else(fewer, |advice| Remedy { advice, ..Remedy::default() });
     Violation {
         measured: remaining.to_string(),
@@ -272,9 +262,8 @@ pub(super) fn state(context: &LimitContext<'_>) -> Vec<Violation> {
         if db.limits.state == DatabaseState::Any {
             return None;
         }
-        let paused = db.database.paused.then(|| "it is paused".to_owned());
-        let cause =
-            db.database.unhealthy.clone().or_else(|| db.database.busy.clone()).or(paused)?;
+        let case = db.context.case;
+        let cause = Assessment::of(case.inventory, db.reached.group, case.now)?.disturbance()?;
         Some(Violation {
             message: format!("{} is not healthy and idle: {cause}", db.reached.group),
             measured: cause,
@@ -325,6 +314,8 @@ pub(super) fn lag(context: &LimitContext<'_>) -> Vec<Violation> {
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::disallowed_fields, reason = "tests set the facts")]
+
     use std::time::Duration;
 
     use serde_json::json;
@@ -443,7 +434,7 @@ mod tests {
         Fixture::database(3, 1).assert_satisfies(&healthy);
         let changes: [fn(&mut Database); 3] = [
             |database| database.unhealthy = Some("1 of 3 members is ready".to_owned()),
-            |database| database.busy = Some("a backup is running".to_owned()),
+            |database| database.operation = Some("a backup is running".to_owned()),
             |database| database.paused = true,
         ];
         for change in changes {

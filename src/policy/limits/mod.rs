@@ -15,7 +15,6 @@ mod unlisted;
 mod windows;
 
 pub(crate) use caveats::caveats;
-pub(crate) use database::REFRESH_ADVICE;
 
 use std::fmt;
 

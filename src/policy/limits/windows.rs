@@ -136,12 +136,13 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
+    use crate::inventory::BackupSchedule;
     use crate::policy::fixture::Fixture;
 
     /// Returns the violation for a five-minute fault at this time on Saturday 2026-11-21.
     fn violation_at(hour: &str, windows: &Value) -> Option<Violation> {
         let mut fixture = Fixture::database(3, 1);
-        fixture.database_mut().backup_schedules.push(("0 2 * * *".to_owned(), None));
+        fixture.backup_facts().schedules.push(BackupSchedule::new("0 2 * * *", ""));
         fixture.now = format!("2026-11-21T{hour}:00Z").parse().unwrap();
         let violations = fixture.violations(&json!({"windows": windows}));
         assert!(violations.len() < 2, "{violations:#?}");
@@ -233,7 +234,7 @@ mod tests {
     #[test]
     fn invalid_backup_schedule_fails_closed() {
         let mut fixture = Fixture::database(3, 1);
-        fixture.database_mut().backup_schedules.push(("often".to_owned(), None));
+        fixture.backup_facts().schedules.push(BackupSchedule::new("often", ""));
         let blackout = json!({"name": "backups", "fromDatabaseBackups": true});
         let violations = fixture.violations(&json!({"windows": {"blackouts": [blackout]}}));
         assert_eq!(violations[0].code(), ReasonCode::Blackout);

@@ -10,10 +10,9 @@ use super::record::{
     boolean, int, items, nullable_duration, nullable_record, nullable_timestamp, record,
     string_list, text, view,
 };
+use crate::assessment::{Archive, Assessment, NoBackup, Thresholds};
 use crate::blast::Impact;
-use crate::inventory::{Database, Group, Inventory, LastBackup, PodId, Quorum, Writer};
-use crate::policy::spec::limits::BackupRule;
-use crate::policy::{Freshness, age_of};
+use crate::inventory::{Database, Group, Inventory, PodId, Quorum, Writer};
 
 /// Worst case for one database or workload.
 #[derive(Debug)]
@@ -39,15 +38,16 @@ struct DatabaseView<'c> {
     database: &'c Database,
     group: &'c Group,
     inventory: &'c Inventory,
+    assessment: Assessment<'c>,
+    problem: Option<String>,
     backup: BackupView<'c>,
 }
 
 /// Newest backup of a database.
 #[derive(Debug)]
 struct BackupView<'c> {
-    backup: &'c LastBackup,
+    assessment: Assessment<'c>,
     restored: Option<Timestamp>,
-    now: Timestamp,
 }
 
 impl<'c> GroupImpact<'c> {
@@ -63,12 +63,16 @@ impl<'c> GroupImpact<'c> {
                 needs: database.quorum.needs(),
                 kept: impact.quorum_kept.unwrap_or(true),
             }),
-            database: database.map(|database| DatabaseView {
-                database,
-                group,
-                inventory,
-                backup: BackupView { backup: &database.backup, restored: database.restored, now },
-            }),
+            database: database.zip(Assessment::of(inventory, group, now)).map(
+                |(database, assessment)| DatabaseView {
+                    assessment,
+                    problem: assessment.health().problem(),
+                    database,
+                    group,
+                    inventory,
+                    backup: BackupView { assessment, restored: database.restored },
+                },
+            ),
             members: OnceLock::new(),
         }
     }
@@ -83,33 +87,24 @@ impl<'c> GroupImpact<'c> {
 impl BackupView<'_> {
     /// Returns the time since the backup finished, or `None` if there is none or it is unknown.
     fn age(&self) -> Option<Duration> {
-        match self.backup {
-            LastBackup::At(finished) => age_of(*finished, self.now),
-            LastBackup::Never | LastBackup::Unknown(_) => None,
-        }
+        Some(self.assessment.backups().next()?.age)
     }
 
     fn known(&self) -> bool {
-        *self.backup == LastBackup::Never || self.age().is_some()
+        !matches!(self.assessment.latest(), Err(NoBackup::Unknown(_)))
     }
 
     fn finished_at(&self) -> Option<Timestamp> {
-        match self.backup {
-            LastBackup::At(finished) if self.known() => Some(*finished),
-            LastBackup::At(_) | LastBackup::Never | LastBackup::Unknown(_) => None,
-        }
+        self.assessment.backed_up_at()
     }
 }
 
 impl<'c> DatabaseView<'c> {
     fn has_recent_log(&self) -> bool {
-        let freshness = Freshness {
-            inventory: self.inventory,
-            group: self.group,
-            database: self.database,
-            now: self.backup.now,
-        };
-        freshness.check_point_in_time(BackupRule::default()).is_none()
+        matches!(
+            self.assessment.archive_within(Thresholds::DEFAULT.max_archive_lag),
+            Archive::Open { .. }
+        )
     }
 
     /// Returns the names of the members that may be the primary.
@@ -169,13 +164,13 @@ record! {
         "writerKnown": "bool", |it| boolean(matches!(it.database.writer, Writer::Known(_))),
             "True if the primary is known.",
             "blast.groups.all(group, group.database == null || group.database.writerKnown)";
-        "healthy": "bool", |it| boolean(it.database.unhealthy.is_none()),
-            "True if the database reports itself as healthy.",
+        "healthy": "bool", |it| boolean(it.problem.is_none()),
+            "True if all members are healthy, and its operator reports no problem.",
             "blast.groups.all(group, group.database == null || group.database.healthy)";
-        "unhealthy": "string", |it| text(it.database.unhealthy.as_deref().unwrap_or_default()),
+        "unhealthy": "string", |it| text(it.problem.as_deref().unwrap_or_default()),
             "Reason why the database is unhealthy; empty if it is healthy.",
             "blast.groups.all(group, group.database == null || group.database.unhealthy == '')";
-        "busy": "string", |it| text(it.database.busy.as_deref().unwrap_or_default()),
+        "busy": "string", |it| text(it.assessment.operation().unwrap_or_default()),
             "Operation in progress, such as a backup; empty if there is none.",
             "blast.groups.all(group, group.database == null || group.database.busy == '')";
         "paused": "bool", |it| boolean(it.database.paused),
@@ -287,24 +282,5 @@ mod tests {
         let group_impact =
             GroupImpact::new(&fixture.blast.impacts[0], &fixture.inventory, fixture.now);
         assert_eq!(group_impact.hit_percent(), 25);
-    }
-
-    #[test]
-    fn backup_is_known_unless_unreported_or_in_the_future() {
-        let at = |text: &str| text.parse::<Timestamp>().unwrap();
-        let now = at("2026-11-21T10:00:00Z");
-        let earlier = at("2026-11-21T09:00:00Z");
-        let later = at("2026-11-22T10:00:00Z");
-        let cases = [
-            (LastBackup::At(earlier), true, Some(earlier)),
-            (LastBackup::At(later), false, None),
-            (LastBackup::Never, true, None),
-            (LastBackup::Unknown("not reported".to_owned()), false, None),
-        ];
-        for (backup, known, finished) in cases {
-            let backup_view = BackupView { backup: &backup, restored: None, now };
-            assert_eq!(backup_view.known(), known, "{backup:?}");
-            assert_eq!(backup_view.finished_at(), finished, "{backup:?}");
-        }
     }
 }

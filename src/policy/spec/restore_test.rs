@@ -19,7 +19,7 @@ use super::values::Rfc3339Time;
     namespaced,
     category = "firebreak",
     derive = "PartialEq",
-    doc = "The last restore drill that passed for one database in this namespace, and a later one that found its backup unusable. Written only by firebreak.",
+    doc = "The last restore drill that passed for one database in this namespace, and later ones that failed. Written only by firebreak.",
     printcolumn = r#"{"name": "Database", "type": "string", "jsonPath": ".spec.database.name"}"#,
     printcolumn = r#"{"name": "Restored", "type": "date", "jsonPath": ".spec.restoredAt"}"#,
     printcolumn = r#"{"name": "Seconds", "type": "integer", "jsonPath": ".spec.restoreSeconds"}"#,
@@ -51,7 +51,10 @@ pub struct TestedDatabase {
     pub uid: String,
 }
 
-/// Returns the CRD with `spec.failure`, which the released struct lacks. A database whose drills
+/// The fields of the spec that record a failed drill: one that found damage, and any other.
+pub(crate) const FAILURE_FIELDS: [&str; 2] = ["failure", "otherFailure"];
+
+/// Returns the CRD with the fields for failures, which the released struct lacks. A database whose drills
 /// have only failed has no other field but `spec.database`.
 pub(crate) fn crd() -> CustomResourceDefinition {
     let property = |kind: &str, description: &str| JSONSchemaProps {
@@ -60,24 +63,22 @@ pub(crate) fn crd() -> CustomResourceDefinition {
         ..JSONSchemaProps::default()
     };
     let fields = [
-        ("startedAt", "Time at which the restore started. Backups until then do not count."),
+        ("startedAt", "Time at which the restore started."),
         ("run", "Name of the ExperimentRun, which may since have been deleted."),
-        ("message", "What is wrong with the backup."),
+        ("message", "What is wrong with the backup, or else the reason of the run."),
     ];
     let fields = fields.map(|(name, meaning)| (name.to_owned(), property("string", meaning)));
-    let failure = JSONSchemaProps {
-        properties: Some(fields.into()),
-        ..property(
-            "object",
-            "A drill that found the latest backup damaged or incomplete. One that passes removes it.",
-        )
-    };
+    let failures = [
+"A drill that found the latest backup damaged or incomplete. Backups until then do not count. A drill that passes removes it.",
+"A drill that failed in another way, such as an assertion. A drill that passes removes it.",
+].map(|meaning| JSONSchemaProps { properties: Some(fields.clone().into()), ..property("object", meaning) });
     let mut crd = RestoreTest::crd();
     for version in &mut crd.spec.versions {
         let root = version.schema.as_mut().and_then(|schema| schema.open_api_v3_schema.as_mut());
         if let Some(spec) = root.and_then(|root| root.properties.as_mut()?.get_mut("spec")) {
             spec.required = Some(vec!["database".to_owned()]);
-            spec.properties.get_or_insert_default().insert("failure".to_owned(), failure.clone());
+            let names = FAILURE_FIELDS.map(str::to_owned);
+            spec.properties.get_or_insert_default().extend(names.into_iter().zip(failures.clone()));
         }
         version.additional_printer_columns.get_or_insert_default().push(
             CustomResourceColumnDefinition {

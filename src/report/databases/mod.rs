@@ -1,5 +1,6 @@
 //! `firebreak databases`: lists the recognized databases, or explains one.
 
+mod assessment;
 pub(crate) mod report;
 mod text;
 pub(crate) mod fleet;
@@ -8,6 +9,7 @@ use std::io::Write;
 
 use anyhow::bail;
 use clap::Args;
+use jiff::Timestamp;
 
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::lookup::NotFound;
@@ -33,6 +35,9 @@ pub(crate) struct DatabasesArgs {
     /// Files or directories with DatabaseProfiles to use in addition to those of the cluster
     #[arg(long, visible_alias = "profile")]
     policy: Vec<String>,
+    /// Time at which to measure ages, in RFC 3339 format. Defaults to the current time
+    #[arg(long)]
+    now: Option<Timestamp>,
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: TableFormat,
@@ -47,8 +52,11 @@ impl DatabasesArgs {
     }
 
     fn report(&self, inventory: &Inventory) -> anyhow::Result<DatabasesReport> {
-        let groups = select(inventory, self.namespace.as_deref(), self.name.as_deref())?;
-        let describe = |group: &Group| DatabaseReport::new(group, inventory);
+        let mut groups = select(inventory, self.namespace.as_deref(), self.name.as_deref())?;
+        // The copy of a restore drill is shown only by name.
+        groups.retain(|group| !group.is_scratch || self.name.is_some());
+        let now = self.now.unwrap_or_else(Timestamp::now);
+        let describe = |group: &Group| DatabaseReport::new(group, inventory, now);
         Ok(DatabasesReport {
             version: super::VERSION,
             databases: groups.into_iter().filter_map(describe).collect(),
@@ -120,6 +128,9 @@ pub(crate) fn select<'i>(
 
 impl HasInputs for DatabasesArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
+        Inputs {
+            as_of: Some(&mut self.now),
+            ..Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
+        }
     }
 }

@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 use serde::Serialize;
 
+use super::assessment::AssessmentReport;
+use crate::assessment::{Assessment, NoBackup};
 use crate::calendar::format_duration;
-use crate::inventory::{
-    Database, Group, Inventory, LastBackup, PodId, Quorum, SoleWriter, Sources, Writer,
-};
+use crate::inventory::{Database, Group, Inventory, PodId, Quorum, SoleWriter, Sources, Writer};
 
 #[derive(Serialize)]
 pub(super) struct DatabasesReport {
@@ -48,6 +48,7 @@ pub(crate) struct DatabaseReport {
     pub(super) warning: Option<String>,
     #[serde(with = "SourcesReport")]
     pub(super) sources: Sources,
+    pub(super) assessment: AssessmentReport,
 }
 
 #[derive(Serialize)]
@@ -93,7 +94,9 @@ pub(super) struct QuorumReport {
 
 impl DatabaseReport {
     /// Returns `None` for a workload that is not a database.
-    pub(crate) fn new(group: &Group, inventory: &Inventory) -> Option<Self> {
+    pub(crate) fn new(group: &Group, inventory: &Inventory, now: Timestamp) -> Option<Self> {
+        let assessment = Assessment::of(inventory, group, now)?;
+        let needs_backup = Assessment::of_data(inventory, group, now).is_some();
         let database = group.database.as_deref()?;
         let (leader, leaders) = match &database.writer {
             Writer::Known(leaders) => (LeaderState::Known, leaders.as_slice()),
@@ -105,7 +108,7 @@ impl DatabaseReport {
             MemberReport {
                 name: pod.name.to_string(),
                 node: pod.node_name.to_string(),
-                healthy: pod.healthy,
+                healthy: assessment.health().is_up(*id),
                 leader: leaders.contains(id),
                 standby: database.standbys.contains(id),
             }
@@ -123,15 +126,13 @@ impl DatabaseReport {
             has_unmarked_primary: database.replication.sole_writer == Some(SoleWriter::Unmarked),
             quorums: quorums(group, database, inventory),
             may_lose: inventory.spare_members(group, database),
-            unhealthy: database.unhealthy.clone(),
-            busy: database.busy.clone(),
+            unhealthy: assessment.health().complaint().map(str::to_owned),
+            busy: assessment.operation().map(str::to_owned),
             paused: database.paused,
             lag: database.lag.map(format_duration),
-            last_backup: match database.backup {
-                LastBackup::At(at) => Some(at),
-                LastBackup::Never | LastBackup::Unknown(_) => None,
-            },
-            unknown: unknown(database),
+            last_backup: assessment.backed_up_at(),
+            assessment: AssessmentReport::new(assessment, needs_backup),
+            unknown: unknown(database, assessment, needs_backup),
             assumptions: database.assumptions().to_vec(),
             warning: database.warning.clone(),
             sources: inventory.sources(group, database),
@@ -160,7 +161,7 @@ fn quorums(group: &Group, database: &Database, inventory: &Inventory) -> Vec<Quo
     all
 }
 
-fn unknown(database: &Database) -> Vec<String> {
+fn unknown(database: &Database, assessment: Assessment<'_>, needs_backup: bool) -> Vec<String> {
     let mut unknown = match &database.profile {
         Some(facts) => facts.errors.clone(),
         None => database.doubt.iter().cloned().collect(),
@@ -169,7 +170,8 @@ fn unknown(database: &Database) -> Vec<String> {
         unknown
             .push("the leader is unknown, so every member is protected as the leader".to_owned());
     }
-    if let LastBackup::Unknown(reason) = &database.backup {
+    unknown.extend(assessment.health().unverified_standbys());
+    if needs_backup && let Err(NoBackup::Unknown(reason)) = assessment.latest() {
         unknown.push(format!("the last backup is unknown: {reason}"));
     }
     unknown

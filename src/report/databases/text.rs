@@ -2,6 +2,7 @@
 
 use std::io::{Result, Write};
 
+use super::assessment::AssessmentReport;
 use super::report::{DatabaseReport, DatabasesReport, LeaderState, MemberReport, QuorumReport};
 use crate::object::escape_to_one_line;
 use crate::terminal::columns::columns;
@@ -56,7 +57,7 @@ pub(super) fn row(database: &DatabaseReport, format: TableFormat) -> [String; 12
         leader(database),
         quorum(database),
         may_lose(database),
-        state(database).0.to_owned(),
+        database.assessment.state.clone(),
         database.kind.clone(),
         database.lag.clone().unwrap_or("unknown".into()),
         database.last_backup.map_or("-".into(), |at| format!("{at:.0}")),
@@ -77,16 +78,15 @@ pub(super) fn explain(out: &mut dyn Write, databases: &[DatabaseReport]) -> Resu
         });
         writeln!(out, "{}", columns(&members.collect::<Vec<_>>()))?;
         write!(out, "{}", columns(&facts(it)))?;
+        write_assessment(out, &it.assessment)?;
     }
     Ok(())
 }
 
 fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
     let sources = &it.sources;
-    let state = match state(it) {
-        (state, Some(reason)) => format!("{state}: {reason}"),
-        (state, None) => state.to_owned(),
-    };
+    let AssessmentReport { state, cause, .. } = &it.assessment;
+    let state = cause.as_ref().map_or(state.clone(), |cause| format!("{state}: {cause}"));
     let backup = it.last_backup.map(|at| format!("{at:.0}"));
     let members = format!("{} of {} are ready", ready(it), it.size);
     let facts = [
@@ -166,14 +166,28 @@ fn quorum(it: &DatabaseReport) -> String {
     joined(it.quorums.iter().map(describe))
 }
 
-fn state(it: &DatabaseReport) -> (&'static str, Option<&str>) {
-    let lacks_quorum = |it: &QuorumReport| it.healthy < it.needs as usize;
-    match (&it.unhealthy, &it.busy) {
-        _ if it.paused => ("Paused", None),
-        (Some(reason), _) => ("Unhealthy", Some(reason)),
-        _ if it.quorums.iter().any(lacks_quorum) => ("NoQuorum", None),
-        (None, Some(operation)) => ("Busy", Some(operation)),
-        (None, None) if ready(it) < it.size as usize => ("Degraded", None),
-        (None, None) => ("Healthy", None),
+fn write_assessment(out: &mut dyn Write, assessment: &AssessmentReport) -> Result<()> {
+    let word = |answer| match answer {
+        Some(true) => "yes",
+        Some(false) => "no",
+        None => "unknown",
+    };
+    writeln!(
+        out,
+        "\nServing: {}. Redundant: {}. Backed up: {}.",
+        word(assessment.serving),
+        word(assessment.redundant),
+        if assessment.needs_backup { word(assessment.backed_up) } else { "not needed" }
+    )?;
+    for problem in &assessment.backup_problems {
+        writeln!(out, "  {}", escape_to_one_line(problem))?;
     }
+    if assessment.losses.is_empty() {
+        return Ok(());
+    }
+    let losses = assessment.losses.iter().map(|loss| [loss.lost, &loss.gone, &loss.left]);
+    let header = ["LOST, WITH ITS VOLUMES", "GONE", "LEFT"];
+    let rows: Vec<_> =
+        [header].into_iter().chain(losses).map(|row| row.map(str::to_owned)).collect();
+    write!(out, "\n{}", columns(&rows))
 }

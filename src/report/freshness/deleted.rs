@@ -8,10 +8,10 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::BackupsArgs;
+use crate::assessment::age_of;
 use crate::calendar::format_age;
 use crate::inputs::records::Records;
 use crate::object::escape_to_one_line;
-use crate::policy::age_of;
 use crate::report::VERSION;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::deletion::DeletionRecord;

@@ -11,6 +11,7 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::databases::select;
+use crate::assessment::{Assessment, DEFAULT_BACKUP_MAX_AGE};
 use crate::calendar::parse_own_duration;
 use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::fleet::{Fleet, FleetCommand};
@@ -18,7 +19,6 @@ use crate::inputs::policies::PolicyOverride;
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
 use crate::policy::spec::values::DurationString;
-use crate::policy::{DEFAULT_BACKUP_MAX_AGE, Freshness};
 use crate::terminal::Outcome;
 use crate::terminal::output::TableFormat;
 use crate::terminal::sanitize::{print_diagnostic, sanitize_text, write_sanitized};
@@ -83,12 +83,12 @@ impl BackupsArgs {
         let groups = select(&inventory, namespace, name)?;
         let now = self.now.unwrap_or_else(Timestamp::now);
         let groups = groups.into_iter();
-        let databases = groups.filter_map(|it| Freshness::of(&inventory, it, now));
-        let databases: Vec<Freshness<'_>> = databases.collect();
-        if let Some(Err(reason)) = databases.first().map(|it| it.last_drill()) {
+        let databases = groups.filter_map(|it| Assessment::of_data(&inventory, it, now));
+        let databases: Vec<Assessment<'_>> = databases.collect();
+        if let Some(Err(reason)) = databases.first().map(|it| it.passed_drill()) {
             print_diagnostic(&format!("{reason}; restore tests are not shown"));
         }
-        let describe = |it| DatabaseBackups::new(it, self.rule());
+        let describe = |it| DatabaseBackups::new(it, self.rule(), &inventory);
         let workloads = super::databases::count_workloads(&inventory, namespace);
         let mut report =
             BackupsReport::new(databases.into_iter().map(describe).collect(), now, workloads);

@@ -3,9 +3,11 @@
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::inventory::{BackupSource, LastBackup, LogArchive, Loss, Survival};
+use crate::assessment::{self, Archive, Assessment, Evidence, Loss, NoBackup, Survival};
+use crate::inventory::Inventory;
+use crate::policy::ReasonCode;
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
-use crate::policy::{BackupProblem, Freshness, ReasonCode};
+use crate::risk::Reason;
 
 #[derive(Serialize)]
 pub(super) struct BackupsReport {
@@ -41,11 +43,15 @@ pub(crate) struct DatabaseBackups {
     pub(super) schedules: Vec<Schedule>,
     /// Whether a backup exists; `None` if that is unknown.
     pub(super) backed_up: Option<bool>,
-    pub(super) last_backup: Option<Timestamp>,
+    pub(crate) last_backup: Option<Timestamp>,
     pub(super) last_backup_age_seconds: Option<u64>,
     pub(super) recovery_window: RecoveryWindow,
     pub(super) last_restore_test: Option<RestoreTestReport>,
-    /// What the last backup would outlive; `None` without one.
+    /// The run of the latest drill, if it failed.
+    pub(super) failed_drill: Option<String>,
+    /// Whether it has backups, of which none counts.
+    pub(super) unusable: bool,
+    /// What a recent backup would outlive; `None` without one.
     pub(super) outlives: Option<Outlives>,
     pub(super) evidence: Option<BackupEvidence>,
     pub(super) problems: Vec<Problem>,
@@ -74,7 +80,7 @@ impl From<Survival> for Outlives {
             namespace: survival.outlives(Loss::Namespace),
             cluster: survival.outlives(Loss::Cluster),
             lost_with,
-            cause: survival.cause,
+            cause: survival.first_threat().and_then(|loss| survival.cause(loss)).map(str::to_owned),
         }
     }
 }
@@ -150,33 +156,31 @@ impl DatabaseBackups {
         !self.problems.is_empty()
     }
 
-    pub(crate) fn new(freshness: Freshness<'_>, rule: BackupRule) -> Self {
-        let group = freshness.group;
-        let database = freshness.database;
-        let (last_backup, age) = freshness.last_backup().unzip();
-        let schedules = database.backup_schedules.iter().cloned();
-        let schedules = schedules.map(|(cron, time_zone)| Schedule { cron, time_zone });
-        let drill = freshness.last_drill().ok().flatten();
+    pub(crate) fn new(database: Assessment<'_>, rule: BackupRule, inventory: &Inventory) -> Self {
+        let group = database.group;
+        let latest = database.latest();
+        let backup = latest.as_ref().ok();
+        let drill = database.passed_drill().ok().flatten();
         Self {
             kind: group.kind.to_string(),
             namespace: group.namespace.to_string(),
             name: group.name.to_string(),
             unit: (!group.unit.is_empty()).then(|| group.unit.to_string()),
-            engine: database.engine.clone(),
-            paused: database.paused,
-            // A schedule that cannot be listed is stored as the reason for that.
-            schedules: schedules
-                .filter(
-                    |it| !matches!(&database.backup, LastBackup::Unknown(why) if *why == it.cron),
-                )
+            engine: database.engine().to_owned(),
+            paused: database.is_paused(),
+            schedules: database
+                .schedules()
+                .map(|schedule| Schedule {
+                    cron: schedule.cron.clone(),
+                    time_zone: schedule.time_zone.clone(),
+                })
                 .collect(),
-            backed_up: match database.backup {
-                LastBackup::Never => Some(false),
-                LastBackup::At(_) | LastBackup::Unknown(_) => age.map(|_| true),
-            },
-            last_backup,
-            last_backup_age_seconds: age.map(|it| it.as_secs()),
-            recovery_window: recovery_window(freshness),
+            backed_up: (!matches!(latest, Err(NoBackup::Unknown(_)))).then_some(latest.is_ok()),
+            unusable: matches!(latest, Err(NoBackup::Unusable(_))),
+            last_backup: backup.map(|backup| backup.point.time),
+            last_backup_age_seconds: backup.map(|backup| backup.age.as_secs()),
+            recovery_window: recovery_window(&database.archive()),
+            failed_drill: database.failed_drill().map(|drill| drill.run.clone()),
             last_restore_test: drill.map(|(drill, age)| RestoreTestReport {
                 restored_at: drill.restored_at,
                 age_seconds: age.as_secs(),
@@ -185,59 +189,57 @@ impl DatabaseBackups {
                 data_age_seconds: drill.data_age_seconds,
                 data_checked: drill.is_checked,
             }),
-            outlives: freshness.survival().map(Outlives::from),
-            evidence: last_backup.map(|_| match drill {
-                Some(_) => BackupEvidence::Restored,
-                None if database.recovery.source == BackupSource::Declared => {
-                    BackupEvidence::Declared
-                }
-                None => BackupEvidence::Recorded,
+            outlives: database.best_survival(rule.thresholds().max_age).map(Outlives::from),
+            evidence: backup.map(|backup| match database.evidence(*backup) {
+                Evidence::Restored => BackupEvidence::Restored,
+                Evidence::Recorded => BackupEvidence::Recorded,
+                Evidence::Declared => BackupEvidence::Declared,
             }),
-            problems: problems(freshness, rule),
+            problems: problems(database, rule, inventory),
         }
     }
 }
 
-fn recovery_window(freshness: Freshness<'_>) -> RecoveryWindow {
-    let recovery = &freshness.database.recovery;
-    let (state, from) = match recovery.log {
-        LogArchive::Off => (WindowState::Off, None),
-        LogArchive::Broken(_) => (WindowState::Broken, None),
-        LogArchive::Unknown(_) => (WindowState::Unknown, None),
-        LogArchive::Working | LogArchive::Until(_) | LogArchive::VerifiedAt(_) => {
-            (WindowState::Open, recovery.earliest)
+fn recovery_window(archive: &Archive) -> RecoveryWindow {
+    let without_times = |state| RecoveryWindow { state, from: None, until: None };
+    match *archive {
+        Archive::Open { from, until } => RecoveryWindow { state: WindowState::Open, from, until },
+        Archive::Off => without_times(WindowState::Off),
+        Archive::Failing(_) | Archive::WithoutBase(_) | Archive::Stalled(_) => {
+            without_times(WindowState::Broken)
         }
+        Archive::Unknown(_) => without_times(WindowState::Unknown),
+    }
+}
+
+/// Returns the problems of the assessment, and what the rule requires beyond them.
+fn problems(database: Assessment<'_>, rule: BackupRule, inventory: &Inventory) -> Vec<Problem> {
+    let allows_unknown = rule.on_unknown == OnUnknown::Allow;
+    let is_required_anyway = |problem: &assessment::Problem<'_>| {
+        rule.require_point_in_time
+            && matches!(
+                problem,
+                assessment::Problem::ArchiveFailing(_) | assessment::Problem::ArchiveStalled { .. }
+            )
     };
-    let until = recovery.latest();
-    RecoveryWindow {
-        state,
-        from: from.filter(|from| until.is_none_or(|until| *from <= until)),
-        until,
-    }
-}
-
-fn problems(freshness: Freshness<'_>, rule: BackupRule) -> Vec<Problem> {
-    let is_unknown = |it: &BackupProblem| it.reason == ReasonCode::BackupUnknown;
-    let database = freshness.database;
-    let is_in_use = database.recovery.log != LogArchive::Off
-        && database.backup != LastBackup::Never
-        && database.recovery.unusable.is_none();
-    let counts = |it: &BackupProblem| rule.require_point_in_time || is_in_use && !is_unknown(it);
-    let all = [
-        freshness.check_age(rule),
-        freshness.check_point_in_time(rule).filter(counts),
-        freshness.check_restore_test(rule),
-    ];
-    let all = all.into_iter().flatten();
-    let mut problems: Vec<Problem> = all
-        .filter(|problem| rule.on_unknown != OnUnknown::Allow || !is_unknown(problem))
-        .map(|problem| Problem { reason: problem.reason.name(), message: problem.message })
-        .collect();
-    if problems.is_empty() && database.recovery.is_unscheduled && !database.paused {
-        problems.push(Problem {
-            reason: ReasonCode::BackupStale.name(),
-            message: format!("{} has no active backup schedule", freshness.group),
+    let found = database
+        .problems(rule.thresholds())
+        .into_iter()
+        .filter(|problem| !(is_required_anyway(problem) || allows_unknown && problem.is_unknown()))
+        .map(|problem| {
+            // This command names a missing backup as policies do.
+            let reason =
+                Some(Reason::of_problem(&problem)).filter(|reason| *reason != Reason::NoBackup);
+            Problem {
+                reason: reason.unwrap_or(Reason::BackupStale).name(),
+                message: database.describe(&problem),
+            }
         });
-    }
-    problems
+    let required =
+        [rule.check_point_in_time(database), rule.check_restore_test(database, inventory)]
+            .into_iter()
+            .flatten()
+            .filter(|problem| !allows_unknown || problem.reason != ReasonCode::BackupUnknown)
+            .map(|problem| Problem { reason: problem.reason.name(), message: problem.message });
+    found.chain(required).collect()
 }

@@ -85,6 +85,7 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; WIDE] {
     let schedules = schedules.reduce(|all, it| format!("{all}; {it}"));
     let backup = match (it.last_backup_age_seconds, it.backed_up) {
         (Some(age), _) => ago(age),
+        (None, _) if it.unusable => "unusable".to_owned(),
         (None, Some(_)) => "never".to_owned(),
         (None, None) => "unknown".to_owned(),
     };
@@ -97,20 +98,22 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; WIDE] {
         schedules.unwrap_or_else(|| "-".to_owned()),
         backup,
         window(&it.recovery_window, now),
-        drill.map_or_else(
-            || "-".to_owned(),
-            |drill| {
-                let note = if drill.data_checked { "" } else { ", unchecked" };
-                format!("{}{note}", ago(drill.age_seconds))
-            },
-        ),
+        match drill {
+            _ if it.failed_drill.is_some() => "failed".to_owned(),
+            Some(drill) if drill.data_checked => ago(drill.age_seconds),
+            Some(drill) => format!("{}, unchecked", ago(drill.age_seconds)),
+            None => "-".to_owned(),
+        },
         it.evidence.map_or("-".into(), |evidence| format!("{evidence:?}").to_lowercase()),
         outlives.map_or("-", |outlives| outlives.lost_with.as_deref().unwrap_or("none")).to_owned(),
         state.to_owned(),
         it.kind.clone(),
         it.engine.clone(),
         it.last_backup.map_or("-".into(), |at| format!("{at:.0}")),
-        drill.map_or("-".into(), |drill| drill.run.clone()),
+        it.failed_drill
+            .as_ref()
+            .or(drill.map(|drill| &drill.run))
+            .map_or("-".into(), String::clone),
         outlives.and_then(|outlives| outlives.cause.as_deref()).unwrap_or("-").to_owned(),
     ]
 }

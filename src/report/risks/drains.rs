@@ -41,7 +41,7 @@ impl RisksArgs {
         for switchover in &wave.switchovers {
             let group = inventory.group(switchover.group);
             let instruction = &switchover.instruction;
-            steps.push(if instruction.starts_with("kubectl ") {
+            steps.push(if switchover.is_command {
                 step(&format!("Switch over {group}"), Some(flags.add_to(instruction)))
             } else {
                 step(&format!("Switch over {group}: {instruction}"), None)

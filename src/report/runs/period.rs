@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 
 use super::chart::to_f64;
 use super::coverage::Coverage;
+use crate::assessment::{Assessment, NoBackup};
 use crate::identity::{self, APPROVER, AUTHOR, REQUESTER};
 use crate::inputs::records::{DenialFilter, Records};
-use crate::inventory::{Inventory, LastBackup};
+use crate::inventory::Inventory;
 use crate::object::Object;
-use crate::policy::Freshness;
 use crate::policy::spec::{EXEMPTION, GROUP};
 use crate::report::VERSION;
 use crate::report::risks::report_of;
@@ -97,22 +97,18 @@ impl Period<'_> {
         let coverage = Coverage::new(runs.iter().copied(), self.inventory);
         let groups = inventory.groups().filter(|it| self.includes(&it.1.namespace));
         let databases = groups.filter_map(|(id, group)| {
-            let it = Freshness::of(inventory, group, self.until)?;
-            let drill = it.last_drill().ok().flatten().map(|(it, _)| {
+            let it = Assessment::of_data(inventory, group, self.until)?;
+            let drill = it.passed_drill().ok().flatten().map(|(it, _)| {
                 json!({"restoredAt": it.restored_at, "restoreSeconds": it.restore_seconds, "dataAgeSeconds": it.data_age_seconds, "dataChecked": it.is_checked})
             });
-            let backup = match it.last_backup() {
-                Some(_) => "Completed",
-                None if it.database.backup == LastBackup::Never => "None",
-                None => "Unknown",
-            };
+            let backup = match it.latest() { Ok(_) => "Completed", Err(NoBackup::Missing | NoBackup::Unusable(_)) => "None", Err(NoBackup::Unknown(_)) => "Unknown",};
             Some(json!({
                 "kind": &*group.kind, "namespace": &*group.namespace, "name": &*group.name,
                 "unit": (!group.unit.is_empty()).then_some(&*group.unit),
                 "totals": totals(coverage.runs(id)),
                 "faults": coverage.last_results(id, inventory),
                 "backup": backup,
-                "lastBackup": it.last_backup().map(|it| it.0),
+                "lastBackup": it.backed_up_at(),
                 "lastRestoreTest": drill,
             }))
         });

@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
-use super::{Domain, Subject, acceptance};
+use super::{Domain, Reason, Subject, acceptance, volumes};
+use crate::assessment::{VolumeHazard, volume_hazard};
 use crate::inventory::{ACCEPT_RISK, GroupId, Inventory, NodeId, PodId};
 use crate::policy::PolicySet;
 use budgets::Budgets;
@@ -108,12 +109,38 @@ impl<'i> Drains<'i> {
             by_group.entry(inventory.pod(pod).group).or_default().push(pod);
         }
         for (id, pods) in by_group {
+            self.check_erasure(id, &pods, &mut check);
             match Subject::of(id, inventory) {
                 Some(subject) => self.check_database(&subject, &pods, &moves, purpose, &mut check),
                 None => check.outages.extend(self.outage_of_workload(id, &pods, &moves)),
             }
         }
         check
+    }
+
+    /// Reports data that would go with the evicted pods. That of a cache, or with an accepted risk, may.
+    fn check_erasure(&self, id: GroupId, pods: &[PodId], check: &mut DrainCheck) {
+        let inventory = self.inventory;
+        let group = inventory.group(id);
+        // Nothing shows that the pods of a mere workload replicate.
+        let has_copy = group.database.is_some()
+            && super::healthy(&group.members, inventory).len() > pods.len();
+        if has_copy || !volume_hazard(inventory, id).is_some_and(VolumeHazard::goes_with_pod) {
+            return;
+        }
+        let engine = group.database.as_ref().map(|database| database.engine.as_str());
+        let reason = Reason::DataNotPersistent;
+        let erased =
+            format!("the drain erases the data of {group}, which is on no PersistentVolumeClaim");
+        if engine.or(inventory.engine_without_volume(id)).is_some_and(volumes::is_cache)
+            || acceptance::is_accepted(inventory, id, reason, self.now)
+        {
+            return check.notes.push(erased);
+        }
+        check.block(
+            format!("{erased}; move the data to one, or accept its loss with the annotation {ACCEPT_RISK}{}", reason.name()),
+            false,
+        );
     }
 
     fn evicted_from(&self, node: NodeId) -> impl Iterator<Item = PodId> {
@@ -133,7 +160,7 @@ impl<'i> Drains<'i> {
         if let Some(harm) = loss.harm.filter(|_| loss.is_outage()) {
             let reason = harm.reason(Domain::Node);
             let is_unavoidable = purpose == Purpose::Gate && pods.len() == 1;
-            let is_accepted = acceptance::is_accepted(subject, reason, self.now);
+            let is_accepted = acceptance::is_accepted(self.inventory, subject.id, reason, self.now);
             if subject.is_degraded() || !is_unavoidable && !is_accepted {
                 let way_out = if subject.is_degraded() {
                     "repair its other members first".to_owned()

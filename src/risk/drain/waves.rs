@@ -50,6 +50,7 @@ pub(crate) struct Switchover {
     pub(crate) from: PodId,
     pub(crate) to: PodId,
     pub(crate) instruction: String,
+    pub(crate) is_command: bool,
 }
 
 struct Planner<'d, 'i> {
@@ -254,6 +255,7 @@ impl Planner<'_, '_> {
                     from: primary,
                     to,
                     instruction: subject.switchover(to),
+                    is_command: subject.has_switchover_command(to),
                 });
                 (primary, done) = (to, index + 1);
             }

@@ -14,16 +14,17 @@ use crate::calendar::format_duration;
 use crate::object::Object;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::{Check, Observation, Observed};
-use crate::run::restore::Manifests;
-use crate::run::restore::Scratch;
 use crate::run::restore::checks::{Answer, seconds};
-use crate::run::restore::diagnosis::failure_record;
+use crate::run::restore::diagnosis::{DIAGNOSIS_CHECK, failure_record};
 use crate::run::restore::network::{ISOLATION_CHECK, Isolation};
 use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::{self, Ending};
+use crate::run::restore::{Manifests, Scratch};
 use crate::run::spec::restore::{RestoreSpec, RestoreStatus};
 use crate::run::spec::status::{CheckOutcome, RunOutcome, RunPhase};
 use crate::run::state::Run;
+
+const RETAINED_VOLUME: &str = "VolumeRetained";
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Polling interval while checking and deleting, which are short.
@@ -45,6 +46,8 @@ pub(crate) struct DrillObserved {
     pub(crate) widening: Vec<Object>,
     /// Any news on whether the instance can connect to databases.
     pub(crate) isolation: Option<Isolation>,
+    /// The PersistentVolumes that are kept when the instance's claims are deleted.
+    pub(crate) retained_volumes: Vec<String>,
     /// Whether firebreak has lost the role that lets it delete the instance.
     pub(crate) is_forbidden: bool,
     /// The answers to the queries, or why there are none yet. Only the leader has them.
@@ -84,7 +87,10 @@ pub(crate) fn advance_drill(
             RunPhase::Pending => pending::step(&mut drill.transition),
             RunPhase::Preflight => drill.start(),
             RunPhase::Injecting | RunPhase::Active => drill.follow(),
-            RunPhase::Reverting => drill.delete(),
+            RunPhase::Reverting => {
+                drill.record_retained_volumes();
+                drill.delete();
+            }
             RunPhase::Closing => drill.close(),
             RunPhase::Closed => closing::step_closed(&mut drill.transition),
             RunPhase::BackingUp | RunPhase::Reserving | RunPhase::Verifying => {
@@ -108,13 +114,47 @@ struct Drill<'a> {
 
 impl Drill<'_> {
     /// Ends the drill, after deleting its instance if it may have one.
-    fn end(&mut self, Ending { reason, message }: &Ending) {
+    fn end(&mut self, Ending { reason, message, diagnosis }: &Ending) {
+        if let Some(diagnosis) = diagnosis.filter(|_| reason::outcome(reason) == RunOutcome::Failed)
+        {
+            self.set_check(Check {
+                name: DIAGNOSIS_CHECK.to_owned(),
+                result: CheckOutcome::Bad,
+                seen: diagnosis.to_owned(),
+            });
+        }
         let transition = &mut self.transition;
         if (RunPhase::Injecting..RunPhase::Reverting).contains(&transition.run.status.phase) {
             transition.next.message = Some(message.clone());
             transition.enter_reverting(reason, message);
         } else {
             transition.close(reason::outcome(reason), reason, message);
+        }
+    }
+
+    fn set_check(&mut self, check: Check) {
+        let check = check_status(&self.transition, check, Rfc3339Time(self.transition.now));
+        let checks = &mut self.transition.next.checks;
+        checks.retain(|other| other.name != check.name);
+        checks.push(check);
+    }
+
+    /// Names the volumes that will outlive their claims, before those are deleted.
+    fn record_retained_volumes(&mut self) {
+        for volume in
+            self.observed.value().into_iter().flat_map(|observed| &observed.retained_volumes)
+        {
+            let name = format!("{RETAINED_VOLUME}:{volume}");
+            if self.transition.next.checks.iter().any(|check| check.name == name) {
+                continue;
+            }
+            let seen = format!(
+                "a copy of the data stays in PersistentVolume {volume} until its persistentVolumeReclaimPolicy is set to Delete"
+            );
+            self.transition.emit_event(RETAINED_VOLUME, &seen);
+            let result = self.transition.next.message.take().map(|message| message + "; ");
+            self.transition.next.message = Some(result.unwrap_or_default() + &seen);
+            self.set_check(Check { name, result: CheckOutcome::Unknown, seen });
         }
     }
 
@@ -217,11 +257,7 @@ impl Drill<'_> {
     /// Updates the check that says whether the instance can connect to databases.
     fn record_isolation(&mut self, observed: &DrillObserved) {
         if let Some(isolation) = &observed.isolation {
-            let at = Rfc3339Time(self.transition.now);
-            let check = check_status(&self.transition, isolation.check(), at);
-            let checks = &mut self.transition.next.checks;
-            checks.retain(|other| other.name != ISOLATION_CHECK);
-            checks.push(check);
+            self.set_check(isolation.check());
         }
         if !observed.widening.is_empty() {
             self.effect = Some(DrillEffect::Delete(observed.widening.clone()));
@@ -314,7 +350,7 @@ impl Drill<'_> {
         transition.next.revert = Some(revert);
     }
 
-    /// Records a drill that passed or found the backup unusable, and closes the run.
+    /// Records a drill that passed or failed, and closes the run.
     fn close(&mut self) {
         let transition = &mut self.transition;
         let status = &transition.run.status;

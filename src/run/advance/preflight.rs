@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use super::replication;
 use super::transition::Transition;
+use crate::assessment::age_of;
 use crate::calendar::{format_duration, format_measured};
-use crate::policy::age_of;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::narrative::{Reported, preflight_summary};
 use crate::run::observed::{BackupState, Check, Observation, ProbeResult, RunSubject};

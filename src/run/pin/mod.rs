@@ -27,8 +27,6 @@ pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 pub const RUN_UID_LABEL: &str = "firebreak.dev/run-uid";
 /// Annotation with the run's fence.
 pub const FENCE_ANNOTATION: &str = "firebreak.dev/fence";
-/// Annotation of a chaos object whose run has seen every standby follow the primary.
-pub(crate) const STANDBYS_READ_ANNOTATION: &str = "firebreak.dev/standbys-read";
 /// Label set on every object that firebreak creates.
 pub const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
@@ -235,10 +233,6 @@ fn mark(value: &mut Value, run: RunRef<'_>) {
     metadata["labels"][RUN_UID_LABEL] = json!(run.uid);
     metadata["labels"][MANAGED_BY.0] = json!(MANAGED_BY.1);
     metadata["annotations"][FENCE_ANNOTATION] = json!(run.fence);
-    // Only the run may say so, and not its template.
-    if let Some(annotations) = metadata["annotations"].as_object_mut() {
-        annotations.remove(STANDBYS_READ_ANNOTATION);
-    }
 }
 
 /// Whether the target is the remote end of the traffic that Chaos Mesh disrupts. The template

@@ -54,8 +54,6 @@ pub(super) struct Baseline {
     pub(super) connected: u64,
     /// Members of a Galera or Group Replication cluster.
     pub(super) view_size: usize,
-    /// Whether the last round showed one writer, and a replication source on every other member.
-    all_follow: bool,
 }
 
 /// Whether two observations of a member show the same process in the same state.
@@ -116,7 +114,7 @@ impl History {
 
     fn add_to_baseline(&mut self, round: &Round) {
         let states = round.states().map(|(_, state)| state);
-        for state in states.clone() {
+        for state in states {
             let lag = self.lag(state, round.started).max(self.slot_lag(state, round.started));
             let connected = state.standbys.map_or(0, |standbys| standbys.connected);
             let view_size = state.view.as_ref().map_or(0, |view| view.size);
@@ -125,21 +123,11 @@ impl History {
             baseline.connected = baseline.connected.max(connected);
             baseline.view_size = baseline.view_size.max(view_size);
         }
-        let writers = states.clone().filter(|state| state.writable).count();
-        let has_source =
-            |state: &&ServerState| matches!(state.link, Link::Streaming | Link::NeedsGrant(_));
-        let replicas = states.filter(has_source).count();
-        self.baseline.all_follow = writers == 1 && writers + replicas == round.samples.len();
     }
 
     /// Notes that the fault may be in effect from now on.
     pub(crate) fn close_baseline(&mut self) {
         self.baseline.is_closed = true;
-    }
-
-    /// Whether every member was seen to follow the one primary just before the fault.
-    pub(crate) fn all_follow(&self) -> bool {
-        self.baseline.all_follow
     }
 
     /// Returns the time for which a primary has been ahead of what all its standbys have received.

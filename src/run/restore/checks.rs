@@ -13,7 +13,7 @@ use crate::calendar::{format_duration, format_measured};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::observed::Check;
 use crate::run::spec::probe::{ProbeSpec, SqlSpec, SqlTlsMode};
-use crate::run::spec::restore::{AssertionSpec, RestoreSpec, RestoreStatus};
+use crate::run::spec::restore::{AssertionSpec, RestoreMethod, RestoreSpec, RestoreStatus};
 use crate::run::spec::sanctioned::TargetRole;
 use crate::run::spec::status::CheckOutcome;
 
@@ -83,8 +83,13 @@ impl RestoreSpec {
         status.data_age_seconds = age;
         let [took, old] =
             [status.restore_seconds, age].map(|it| Duration::from_secs(it.unwrap_or(0)));
+        // An operator replays the log on its backup.
+        let is_dump = status.method == RestoreMethod::Job;
         let described = match (data_time, age) {
             (Some(_), _) => format!("the recovered data is {} old", format_measured(old)),
+            (None, Some(_)) if is_dump => {
+                format!("the latest backup is {} old", format_measured(old))
+            }
             (None, Some(_)) => {
                 format!("the recovered data is at most {} old", format_measured(old))
             }
@@ -102,7 +107,7 @@ impl RestoreSpec {
         }
         match (self.rto.filter(|it| took > it.0), self.rpo) {
             (Some(rto), _) => missed(RTO_EXCEEDED, "RTO", rto.0),
-            (None, Some(rpo)) if data_time.is_some() && old > rpo.0 => {
+            (None, Some(rpo)) if (data_time.is_some() || is_dump) && old > rpo.0 => {
                 missed(RPO_EXCEEDED, "RPO", rpo.0)
             }
             (None, Some(rpo)) if age.is_none() || old > rpo.0 => {
@@ -220,7 +225,8 @@ mod tests {
     ) -> (&'static str, Option<u64>) {
         let spec: RestoreSpec = serde_json::from_value(spec).unwrap();
         let at = |time: &str| format!("2026-10-01T{time}Z");
-        let status = json!({"method": "CloudNativePG", "instance": "i", "restoreSeconds": 60,
+        let method = if spec.job.is_some() { "Job" } else { "CloudNativePG" };
+        let status = json!({"method": method, "instance": "i", "restoreSeconds": 60,
             "startedAt": at("10:00:00"), "backupFinishedAt": at("08:00:00"),
             "pointInTime": point.map(at)});
         let mut status: RestoreStatus = serde_json::from_value(status).unwrap();
@@ -237,6 +243,8 @@ mod tests {
             (json!({"rto": "59s"}), None, None, (RTO_EXCEEDED, Some(7200))),
             (json!({"rpo": "2h"}), None, None, (RESTORED, Some(7200))),
             (json!({"rpo": "1h"}), None, None, (DATA_AGE_UNKNOWN, Some(7200))),
+            (json!({"rpo": "1h", "job": {}}), None, None, (RPO_EXCEEDED, Some(7200))),
+            (json!({"rpo": "2h", "job": {}}), None, None, (RESTORED, Some(7200))),
             (json!({"rpo": "1h"}), None, nine, (RESTORED, Some(3600))),
             (json!({"rpo": "59m"}), None, nine, (RPO_EXCEEDED, Some(3600))),
             (json!({"rpo": "1s"}), None, Some("10:00:30"), (RESTORED, Some(0))),

@@ -70,19 +70,38 @@ const CAUSES: [Cause; 4] = [
 const RESTORED_SEGMENT: &str = "restored log file ";
 const SEGMENT_NAME_LEN: usize = 24;
 
-/// Returns the spec of a RestoreTest for a run that has found the latest backup unusable. Only a
-/// diagnosis shows that: a restore also fails for lack of memory, or for a mistake in its script.
+/// Name of the run's check that holds the diagnosis.
+pub(crate) const DIAGNOSIS_CHECK: &str = "RestoreLog";
+
+/// Returns the spec of a RestoreTest for a drill that failed.
 pub(crate) fn failure_record(run: &str, status: &ExperimentRunStatus) -> Option<Value> {
-    let restore = status.restore.as_ref().filter(|restore| restore.point_in_time.is_none())?;
-    let source = restore.source.as_ref()?;
-    let message = status.message.as_deref()?;
+    let check = status.checks.iter().find(|check| check.name == DIAGNOSIS_CHECK);
+    record(run, status, check.map(|check| check.seen.as_str()))
+}
+
+/// Does the same for a stored run, which may be of a release that kept the diagnosis only in the message.
+pub(crate) fn stored_failure_record(run: &str, status: &ExperimentRunStatus) -> Option<Value> {
+    let message = status.message.as_deref().unwrap_or_default();
     let cause = CAUSES.iter().find(|cause| {
         status.reason.as_deref() == Some(cause.reason) && message.contains(cause.message)
-    })?;
-    (status.outcome == Some(RunOutcome::Failed)).then(|| {
-        json!({"database": {"name": source.name, "uid": source.uid},
-            "failure": {"startedAt": restore.started_at, "run": run, "message": cause.message}})
-    })
+    });
+    cause.map_or_else(
+        || failure_record(run, status),
+        |cause| record(run, status, Some(cause.message)),
+    )
+}
+
+/// Only a diagnosis shows that the latest backup is unusable. A restore also fails for lack of
+/// memory, or for a mistake in its script.
+fn record(run: &str, status: &ExperimentRunStatus, diagnosis: Option<&str>) -> Option<Value> {
+    let restore = status.restore.as_ref().filter(|_| status.outcome == Some(RunOutcome::Failed))?;
+    let source = restore.source.as_ref()?;
+    let damage = diagnosis.filter(|_| restore.point_in_time.is_none());
+    let field = if damage.is_some() { "failure" } else { "otherFailure" };
+    // The run's message may quote the result of a query, and more people may read this.
+    let message = damage.or(status.reason.as_deref());
+    Some(json!({"database": {"name": source.name, "uid": source.uid},
+        field: {"startedAt": restore.started_at, "run": run, "message": message}}))
 }
 
 /// Returns the ending of a drill whose restore failed with this log, if the log shows why.
@@ -91,7 +110,7 @@ pub(crate) fn diagnose(log: &str) -> Option<Ending> {
     let cause = causes.find(|cause| cause.signs.iter().any(|sign| log.contains(sign)))?;
     let segment = last_segment(log).map(|name| format!(" (the last one restored was {name})"));
     let message = format!("{}{}", cause.message, segment.unwrap_or_default());
-    Some(Ending::new(cause.reason, message))
+    Some(Ending { diagnosis: Some(cause.message), ..Ending::new(cause.reason, message) })
 }
 
 /// Returns the last WAL segment that PostgreSQL restored. CloudNativePG logs JSON, which escapes

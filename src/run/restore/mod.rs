@@ -290,6 +290,7 @@ impl Restore<'_> {
         let pods: Vec<&Value> =
             blueprint.job_labels.iter().chain([&blueprint.pod_labels]).collect();
         if let Some(widened) = policies.widened(Direction::Egress, &pods) {
+            policies.require_consent(widened, &pods)?;
             return Ok((Vec::new(), Isolation::widening(widened)));
         }
         let missing = Direction::BOTH

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::fields::items;
-use super::reason::Ending;
+use super::reason::{Ending, NOT_ISOLATED};
 use super::{Kind, Scratch, strings};
 use crate::object::Object;
 use crate::run::observed::Check;
@@ -18,7 +18,7 @@ use crate::selector::LabelSelector;
 
 pub(crate) const NETWORK_POLICY: Kind = ("networking.k8s.io", "v1", "NetworkPolicy");
 
-/// Policies of other APIs that a NetworkPolicy can widen. Their selectors are not read.
+/// Policies of other APIs that a NetworkPolicy can widen.
 pub(crate) const NAMESPACED_PLUGIN_POLICIES: [Kind; 2] =
     [("cilium.io", "v2", "CiliumNetworkPolicy"), ("crd.projectcalico.org", "v1", "NetworkPolicy")];
 pub(crate) const CLUSTER_PLUGIN_POLICIES: [Kind; 4] = [
@@ -28,6 +28,9 @@ pub(crate) const CLUSTER_PLUGIN_POLICIES: [Kind; 4] = [
     (ADMIN_GROUP, "v1alpha2", "ClusterNetworkPolicy"),
 ];
 const ADMIN_GROUP: &str = "policy.networking.k8s.io";
+
+/// Annotation on a policy of another API, by which its owner lets drills run under that policy alone.
+const CONSENT_ANNOTATION: &str = "firebreak.dev/allow-drills";
 
 /// Name of the run's check that says whether the policy was in force.
 pub(crate) const ISOLATION_CHECK: &str = "NetworkIsolation";
@@ -72,6 +75,20 @@ impl Direction {
         self.policy_type().to_lowercase()
     }
 
+    /// Whether a policy of another API may restrict any pod in this direction. Selectors are not read.
+    fn may_be_restricted_by(self, policy: &Object) -> bool {
+        let field = self.field();
+        let mut specs = items(&policy.value()["specs"]).chain(policy.value().get("spec"));
+        specs.any(|spec| {
+            !spec[&field].is_null()
+            || !spec[format!("{field}Deny")].is_null()
+            || spec["enableDefaultDeny"][&field] == true
+            || items(&spec["types"]).any(|listed| listed == self.policy_type())
+            // Calico's default for a policy without rules.
+            || self == Self::Ingress && spec["egress"].is_null()
+        })
+    }
+
     /// Whether a NetworkPolicy isolates a pod with these labels in this direction.
     fn isolates(self, policy: &Object, labels: &Value) -> bool {
         let selector = LabelSelector::read(&policy.spec().get("podSelector")).ok();
@@ -99,10 +116,32 @@ impl<'a> NamespacePolicies<'a> {
     pub(crate) fn widened(self, direction: Direction, pods: &[&Value]) -> Option<&'a Object> {
         let name = self.name(direction);
         self.all.iter().find(|policy| {
-            !is_standard(policy)
-                || policy.reference().name != name
-                    && pods.iter().any(|labels| direction.isolates(policy, labels))
+            if !is_standard(policy) {
+                return direction.may_be_restricted_by(policy);
+            }
+            policy.reference().name != name
+                && pods.iter().any(|labels| direction.isolates(policy, labels))
         })
+    }
+
+    /// Ends a drill that gets no policy because of `widened`, unless a NetworkPolicy is known to apply
+    /// to its pods instead, or the owner of a policy has consented.
+    pub(super) fn require_consent(self, widened: &Object, pods: &[&Value]) -> Result<(), Ending> {
+        let decides = |policy: &Object| {
+            if is_standard(policy) {
+                pods.iter().any(|labels| Direction::Egress.isolates(policy, labels))
+            } else {
+                policy.annotation(CONSENT_ANNOTATION) == Some("true")
+            }
+        };
+        if self.all.iter().any(decides) {
+            return Ok(());
+        }
+        let message = format!(
+            "the copy could connect to your databases: a NetworkPolicy for it could widen {}; to run drills without one, annotate that policy with {CONSENT_ANNOTATION}=true",
+            widened.reference()
+        );
+        Err(Ending::new(NOT_ISOLATED, message))
     }
 
     /// Builds the instance's policy for a direction. `declared` has the ports that the cluster's

@@ -78,11 +78,13 @@ pub(crate) fn outcome(reason: &str) -> RunOutcome {
 pub(crate) struct Ending {
     pub(crate) reason: &'static str,
     pub(crate) message: String,
+    /// What the log of the restore shows to be wrong.
+    pub(crate) diagnosis: Option<&'static str>,
 }
 
 impl Ending {
     pub(crate) fn new(reason: &'static str, message: impl AsRef<str>) -> Self {
-        Self { reason, message: one_line(message.as_ref()) }
+        Self { reason, message: one_line(message.as_ref()), diagnosis: None }
     }
 
     /// Returns the ending for an API server's refusal, if a ResourceQuota caused it.

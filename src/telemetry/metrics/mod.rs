@@ -31,6 +31,7 @@ use tokio::time::Instant;
 
 use exemplars::Exemplars;
 use series::FamilySeries;
+pub(crate) use table::AddedFamily;
 use table::MetricKind;
 pub use table::{FAMILIES, Family, FamilyId};
 
@@ -211,7 +212,7 @@ mod tests {
     #[test]
     fn added_family_is_recorded_under_its_own_name() {
         let metrics = Metrics::default();
-        let family = table::AddedFamily::DatabaseRisk;
+        let family = AddedFamily::DatabaseRisk;
         metrics.set(family, &["shop", "orders", "NoBackup", "Critical", "false"], 1.0);
         assert!(metrics.encode().contains(&format!("\n{}{{", family.name())));
     }

@@ -70,7 +70,7 @@ impl FamilySeries {
         if let Some((_, metric)) = series.get(&hash) {
             metric.record(value);
         } else if series.len() < MAX_SERIES
-            || [AddedFamily::DatabaseRisk, AddedFamily::SuiteDatabase]
+            || [AddedFamily::DatabaseRisk, AddedFamily::SuiteDatabase, AddedFamily::BackupProblem]
                 .map(AddedFamily::name)
                 .contains(&self.info.name)
                 && series.len() < MAX_RISK_SERIES

@@ -389,13 +389,13 @@ families! {
         "1 if firebreak observed the fault of the last non-skipped run, and 0 if it could not verify it.";
     /// Completion time of each database's newest backup.
     DatabaseBackup => "firebreak_database_backup_timestamp_seconds", MetricKind::ByLeader, ["namespace", "database"],
-        "Unix time at which the latest backup of a database completed. Absent if no backup is known.";
+        "Unix time at which the latest backup of a database completed: the latest that counts, or else the latest on record. Absent if there is none.";
     /// Databases without a known backup.
     DatabaseBackupMissing => "firebreak_database_backup_missing", MetricKind::ByLeader, ["namespace", "database", "cause"],
         "1 for each database without a known backup. The cause is None (it has no backup) or Unknown (firebreak cannot determine whether it has one).";
     /// End of each database's recovery window.
     DatabaseRestorable => "firebreak_database_restorable_timestamp_seconds", MetricKind::ByLeader, ["namespace", "database"],
-        "Latest Unix time that a database is known to be restorable to from its log archive. Absent if no time is reported.";
+        "Latest Unix time that a database is known to be restorable to from its log archive, or that of its last backup once the archive fails. Absent if a working archive reports no time.";
     /// Time of each database's last restore drill that passed.
     DatabaseRestoreTest => "firebreak_database_restore_test_timestamp_seconds", MetricKind::ByLeader, ["namespace", "database"],
         "Unix time at which a restore drill of a database last passed. Absent if none has.";
@@ -413,4 +413,7 @@ families! {
         "1 for each database of an ExperimentSuite, with its state. It is overdue if it has been unproven for longer than the suite's period, or three runs of a step in a row proved nothing.";
     BackupsPending => "firebreak_database_backups_pending", MetricKind::ByLeader, ["namespace", "database"],
         "1 for each database that was created under a BackupDefaults and has not got its backups.";
+    BackupProblem => "firebreak_database_backup_problem", MetricKind::ByLeader,
+        ["namespace", "database", "problem", "accepted"],
+        "1 for each problem that firebreak backups reports: Missing, Unusable, Stale, Archive, Unscheduled, DrillFailed, Stuck or Unknown. A database without a backup has New instead of Missing for its first 26 hours.";
 }

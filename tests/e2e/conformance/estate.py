@@ -86,20 +86,6 @@ class Estate(Sandbox):
 
         until(f"{name} to be healthy", is_settled, timeout=900, interval=3)
 
-    def refresh(self, name: str) -> None:
-        """Follows firebreak's advice for an operator that reports an old timeline."""
-        self.settle(name)
-        self.sql(name, "CHECKPOINT")
-        for member in self.get(CLUSTERS, name)["status"]["instanceNames"]:
-            self.kubectl("exec", member, "--container=postgres", "--", "psql", "--command=CHECKPOINT")
-        self.kubectl("annotate", CLUSTERS, name, "--overwrite", f"refreshed={time.time()}")
-
-        def is_current() -> bool:
-            states = self.get(CLUSTERS, name)["status"]["instancesReportedState"].values()
-            return len({state["timeLineID"] for state in states}) == 1
-
-        until(f"one timeline in the status of {name}", is_current, timeout=30)
-
     @contextmanager
     def clients(self, name: str, service: str = "rw") -> Iterator[None]:
         """Runs a client that holds its connection, and one that connects for each write."""

@@ -139,8 +139,6 @@ def test_slow_failover_fails(estate: Estate, results: Results) -> None:
 def test_probe_of_another_database_is_inconclusive(estate: Estate, results: Results) -> None:
     probe = WRITES | {"sql": {"mode": "WriteThenRead", "host": f"pg-eu-rw.{NAMESPACE}", "caSecret": "pg-eu-ca"}}
     spec = crash("plain", safety={"probes": [probe]}, objectives={"maxDowntime": "5s"})
-    # This probe cannot ask the standbys themselves.
-    estate.refresh("plain")
     with estate.clients("plain"):
         status = estate.finish(estate.begin("wrong-database", spec))
         writes = estate.writes("plain", "newConnections")

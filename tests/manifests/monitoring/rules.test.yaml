@@ -772,16 +772,18 @@ tests:
       - eval_time: 20m
         alertname: FirebreakControllerNotRecognized
         exp_alerts: []
-  - name: BackupStale fires after 26 hours
-    interval: 5m
+    - name: BackupStale fires after 5m across a change of leader, not for an accepted risk, and ends
+    interval: 30s
     input_series:
-      - series: 'firebreak_database_backup_timestamp_seconds{namespace="shop", database="Cluster shop/pg"}'
-        values: '-90000x30'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/pg", problem="Stale", accepted="false"}'
+        values: '1x3 stale 1x10 stale'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/accepted", problem="Stale", accepted="true"}'
+        values: '1x200'
     alert_rule_test:
-      - eval_time: 55m
+      - eval_time: 4m
         alertname: FirebreakBackupStale
         exp_alerts: []
-      - eval_time: 2h
+      - eval_time: 6m
         alertname: FirebreakBackupStale
         exp_alerts:
           - exp_labels:
@@ -789,21 +791,28 @@ tests:
               database: 'Cluster shop/pg'
               severity: 'warning'
             exp_annotations:
-              summary: 'The latest backup of Cluster shop/pg is 1d 3h 0m 0s old'
+              summary: 'The latest backup of Cluster shop/pg is more than 26 hours old'
               description: 'No backup of Cluster shop/pg has succeeded for more than 26 hours.'
               runbook_url: 'docs/runbook/FirebreakBackupStale.md'
-  - name: BackupMissing fires after 26 hours across a change of leader, and not for unknown backups
-    interval: 1m
+      - eval_time: 11m
+        alertname: FirebreakBackupStale
+        exp_alerts: []
+  - name: BackupMissing fires after 15m across a change of leader, not for an accepted risk, and ends
+    interval: 30s
     input_series:
-      - series: 'firebreak_database_backup_missing{namespace="shop", database="Cluster shop/pg", cause="None"}'
-        values: '1x500 stale stale 1x1200'
-      - series: 'firebreak_database_backup_missing{namespace="shop", database="Cluster shop/other", cause="Unknown"}'
-        values: '1x1700'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/pg", problem="Unusable", accepted="false"}'
+        values: '1x3 stale 1x30 stale'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/accepted", problem="Unusable", accepted="true"}'
+        values: '1x200'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/new", problem="New", accepted="false"}'
+        values: '1x200'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/other", problem="Unknown", accepted="false"}'
+        values: '1x200'
     alert_rule_test:
-      - eval_time: 25h
+      - eval_time: 14m
         alertname: FirebreakBackupMissing
         exp_alerts: []
-      - eval_time: 27h
+      - eval_time: 16m
         alertname: FirebreakBackupMissing
         exp_alerts:
           - exp_labels:
@@ -812,9 +821,87 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'Cluster shop/pg has no backup'
-              description: 'Cluster shop/pg has been without a successful backup for 26 hours.'
+              description: 'Cluster shop/pg has no backup that a restore could use.'
               runbook_url: 'docs/runbook/FirebreakBackupMissing.md'
-  - name: BackupsPending fires after 15 minutes, and ends with the injection
+      - eval_time: 21m
+        alertname: FirebreakBackupMissing
+        exp_alerts: []
+  - name: ArchiveFailing fires after 5m across a change of leader, not for an accepted risk, and ends
+    interval: 30s
+    input_series:
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/pg", problem="Archive", accepted="false"}'
+        values: '1x3 stale 1x10 stale'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/accepted", problem="Archive", accepted="true"}'
+        values: '1x200'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: FirebreakArchiveFailing
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: FirebreakArchiveFailing
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              database: 'Cluster shop/pg'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'The log archive of Cluster shop/pg fails or has stalled'
+              description: 'Recent writes to Cluster shop/pg are in no backup.'
+              runbook_url: 'docs/runbook/FirebreakArchiveFailing.md'
+      - eval_time: 11m
+        alertname: FirebreakArchiveFailing
+        exp_alerts: []
+  - name: BackupsStopped fires after 1h across a change of leader, not for an accepted risk, and ends
+    interval: 30s
+    input_series:
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/pg", problem="Stuck", accepted="false"}'
+        values: '1x3 stale 1x120 stale'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/accepted", problem="Stuck", accepted="true"}'
+        values: '1x200'
+    alert_rule_test:
+      - eval_time: 59m
+        alertname: FirebreakBackupsStopped
+        exp_alerts: []
+      - eval_time: 61m
+        alertname: FirebreakBackupsStopped
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              database: 'Cluster shop/pg'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'The backups of Cluster shop/pg have stopped'
+              description: 'Cluster shop/pg has no schedule that works, or a backup that is stuck.'
+              runbook_url: 'docs/runbook/FirebreakBackupsStopped.md'
+      - eval_time: 66m
+        alertname: FirebreakBackupsStopped
+        exp_alerts: []
+  - name: RestoreDrillFailed fires after 5m across a change of leader, not for an accepted risk, and ends
+    interval: 30s
+    input_series:
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/pg", problem="DrillFailed", accepted="false"}'
+        values: '1x3 stale 1x10 stale'
+      - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/accepted", problem="DrillFailed", accepted="true"}'
+        values: '1x200'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: FirebreakRestoreDrillFailed
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: FirebreakRestoreDrillFailed
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              database: 'Cluster shop/pg'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'The latest restore drill of Cluster shop/pg failed'
+              description: 'The backups of Cluster shop/pg are not known to restore.'
+              runbook_url: 'docs/runbook/FirebreakRestoreDrillFailed.md'
+      - eval_time: 11m
+        alertname: FirebreakRestoreDrillFailed
+        exp_alerts: []
+- name: BackupsPending fires after 15 minutes, and ends with the injection
     interval: 1m
     input_series:
       - series: 'firebreak_database_backups_pending{namespace="shop", database="Cluster shop/pg"}'

@@ -71,14 +71,14 @@ async fn policy_blocks_database_ports_from_before_the_instance_until_its_pods_ar
 #[tokio::test(start_paused = true)]
 async fn policy_is_not_added_where_it_would_widen_another() {
     let restore_job = json!({"postgres-operator.crunchydata.com/pgbackrest-restore": ""});
-    let cilium = json!({"apiVersion": "cilium.io/v2", "kind": "CiliumNetworkPolicy",
-        "metadata": {"name": "own", "namespace": "db"}, "spec": {}});
+    let consent = json!({"firebreak.dev/allow-drills": "true"});
     for (own, added) in [
         (policy("Egress", &json!({"app": "web"})), json!(["Egress", "Ingress"])),
         (policy("Ingress", &json!({})), json!(["Egress"])),
         (policy("Egress", &json!({})), json!([])),
         (policy("Egress", &restore_job), json!([])),
-        (cilium, json!([])),
+        (cilium(&json!({"ingress": [{}]}), &json!({})), json!(["Egress"])),
+        (cilium(&json!({"egress": [{}]}), &consent), json!([])),
     ] {
         let drill = Drill::new(CRUNCHY, &json!({}));
         drill.put(&own);
@@ -113,4 +113,18 @@ async fn drill_runs_without_the_permission_for_policies_and_says_so() {
     drill.succeed().await;
     assert_eq!(drill.result(), "Passed Restored");
     assert!(drill.isolation().starts_with("not in force: failed to create"));
+}
+
+fn cilium(spec: &Value, annotations: &Value) -> Value {
+    json!({"apiVersion": "cilium.io/v2", "kind": "CiliumNetworkPolicy",
+        "metadata": {"name": "own", "namespace": "db", "annotations": annotations}, "spec": spec})
+}
+
+#[tokio::test(start_paused = true)]
+async fn drill_that_cannot_be_isolated_needs_consent() {
+    let drill = Drill::new(CNPG, &json!({}));
+    drill.put(&cilium(&json!({"egress": [{}]}), &json!({})));
+    drill.run(drill.closed()).await;
+    assert_eq!(drill.result(), "Error NotIsolated");
+    assert!(drill.status()["message"].as_str().unwrap().contains("allow-drills=true"));
 }

@@ -1,0 +1,39 @@
+//! Runs the table in `tests/data/assessment`. Each directory is named after the mistake that it rules out.
+
+use regex::Regex;
+
+use crate::support::command::{CommandOutput, TempDir};
+use crate::support::source::{source, sources};
+
+fn holds(expectation: &str, output: &CommandOutput) -> bool {
+    let says = |pattern| Regex::new(pattern).unwrap().is_match(&output.describe());
+    match expectation.split_once(' ') {
+        Some(("exit", code)) => output.code == code.parse().ok(),
+        Some(("says", pattern)) => says(pattern),
+        Some(("not", pattern)) => !says(pattern),
+        _ => panic!("invalid expectation {expectation:?}"),
+    }
+}
+
+#[test]
+fn each_case_and_its_controls_hold() {
+    let table = source("tests/data/assessment/cases.tsv").text;
+    for row in table.lines().skip(1) {
+        let [case, arguments, expectations] = row.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("invalid row {row:?}");
+        };
+        let path = format!("tests/data/assessment/{case}");
+        let directory = TempDir::with(&[]);
+        for file in sources(&path) {
+            directory.add(&file.path[path.len() + 1..], &file.text);
+        }
+        let output = directory.run(&arguments.split(' ').collect::<Vec<_>>());
+        for expectation in expectations.split(" ; ") {
+            assert!(
+                holds(expectation, &output),
+                "{case}: {arguments}: {expectation}\n{}",
+                output.describe()
+            );
+        }
+    }
+}

@@ -1,0 +1,262 @@
+//! Puts the databases of every operator and profile into random states. All commands must agree on
+//! each, and no answer may move the wrong way.
+//!
+//! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
+
+use std::collections::BTreeSet;
+
+use fastrand::Rng;
+use firebreak::object::Object;
+use jiff::{SignedDuration, Timestamp};
+use serde_json::{Value, json};
+
+use crate::blast::worst_case::{cases, seeds};
+use crate::inventory::shipped_profiles::worlds_by_profile;
+use crate::judge::spec::{objects, sections};
+use crate::support::command::TempDir;
+use crate::support::source::sources;
+
+const POLICY: &str = "
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: guard}
+spec:
+  protects: {databases: ['*']}
+  limits:
+    database: {state: Healthy, backup: {maxAge: 26h, onUnknown: Deny}}
+";
+
+/// Returns the worlds of each page of the specification of databases.
+fn worlds_by_operator() -> Vec<Vec<Vec<Object>>> {
+    let worlds_of = |text: &str| {
+        let mut inherited: Vec<(usize, Object)> = Vec::new();
+        let mut worlds = Vec::new();
+        for section in sections(text) {
+            inherited.retain(|(level, _)| *level < section.level);
+            for block in section.blocks.iter().filter(|block| block.info.starts_with("yaml world"))
+            {
+                let added = objects(&text[block.range.clone()], &section.name);
+                inherited.extend(added.into_iter().map(|object| (section.level, object)));
+                let mut seen = BTreeSet::new();
+                let newest = inherited.iter().rev().map(|(_, object)| object.clone());
+                worlds.push(
+                    newest
+                        .filter(|object| seen.insert(object.reference().to_string()))
+                        .collect::<Vec<_>>(),
+                );
+            }
+        }
+        worlds.retain(|world| world.iter().any(|object| object.is("", "Pod")));
+        worlds
+    };
+    sources("tests/spec/databases").iter().map(|page| worlds_of(&page.text)).collect()
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().unwrap_or_else(|| panic!("{list} is no list"))
+}
+
+fn is_same(one: &Value, other: &Value) -> bool {
+    ["kind", "namespace", "name", "unit"].iter().all(|key| one[key] == other[key])
+}
+
+#[derive(Clone)]
+struct World {
+    objects: Vec<Value>,
+    now: Timestamp,
+}
+
+impl World {
+    fn run(&self, command: &[&str], chaos: &Value) -> Value {
+        let list = json!({"apiVersion": "v1", "kind": "List", "items": self.objects});
+        let directory = TempDir::with(&[
+            ("world.json", &list.to_string()),
+            ("policy.yaml", POLICY),
+            ("chaos.json", &chaos.to_string()),
+        ]);
+        directory
+            .run(
+                &[
+                    command,
+                    &["--world=world.json", "--output=json", "--now", &self.now.to_string()],
+                ]
+                .concat(),
+            )
+            .json()
+    }
+
+    fn databases(&self, command: &str) -> Vec<Value> {
+        items(&self.run(&[command], &Value::Null)["databases"]).to_vec()
+    }
+
+    fn find(&self, command: &str, database: &Value) -> Option<Value> {
+        self.databases(command).into_iter().find(|other| is_same(other, database))
+    }
+
+    fn without_member(mut self, member: &Value) -> Self {
+        for object in &mut self.objects {
+            if object["kind"] == "Pod" && object["metadata"]["name"] == member["name"] {
+                object["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
+            }
+        }
+        self
+    }
+
+    /// Adds a successful dump, and a copy of each of the operator's backups.
+    fn with_backup(mut self, database: &Value, random: &mut Rng) -> Self {
+        let time = self.now - SignedDuration::from_hours(random.i64(1..50));
+        let is_backup = |object: &&Value| object["kind"].as_str().unwrap().ends_with("Backup");
+        let mut added: Vec<Value> = self.objects.iter().filter(is_backup).cloned().collect();
+        added.retain_mut(|backup| {
+            let mut fields = ["stoppedAt", "completed", "completionTime"].into_iter();
+            let field = fields.find(|field| backup["status"][field].is_string());
+            field.inspect(|field| backup["status"][field] = json!(time)).is_some()
+        });
+        let [namespace, name] = ["namespace", "name"].map(|key| database[key].as_str().unwrap());
+        added.push(json!({"apiVersion": "batch/v1", "kind": "CronJob",
+            "metadata": {"namespace": namespace, "annotations": {"firebreak.dev/backs-up": format!("{namespace}/{name}")}},
+            "spec": {"schedule": "0 2 * * *"}, "status": {"lastSuccessfulTime": time}}));
+        for mut backup in added {
+            backup["metadata"]["name"] = json!(format!("added-{}", self.objects.len()));
+            self.objects.push(backup);
+        }
+        self
+    }
+
+    /// Adds a bucket outside the cluster to each resource that can have several stores.
+    fn with_empty_store(mut self) -> Self {
+        let bucket = json!({"bucket": "empty", "endpoint": "s3.example.com"});
+        for object in &mut self.objects {
+            if let Some(Value::Array(repositories)) =
+                object.pointer_mut("/spec/backups/pgbackrest/repos")
+            {
+                repositories.push(json!({"name": "repo4", "s3": bucket}));
+            } else if let Some(storages) = object.pointer_mut("/spec/backup/storages") {
+                storages["empty"] = json!({"type": "s3", "s3": bucket});
+            } else if let Some(Value::Array(profiles)) = object.pointer_mut("/spec/backupProfiles")
+            {
+                profiles
+                    .push(json!({"name": "empty", "dumpInstance": {"storage": {"s3": bucket}}}));
+            }
+        }
+        self
+    }
+
+    /// Returns the answers about a database that are good news.
+    fn assurances(&self, database: &Value) -> BTreeSet<String> {
+        let assessment = &self.find("databases", database).unwrap()["assessment"];
+        let answers =
+            ["serving", "redundant", "backedUp"].into_iter().filter(|key| assessment[key] == true);
+        let survived = items(&assessment["losses"])
+            .iter()
+            .filter(|loss| loss["remains"] == "Members" || loss["remains"] == "Backup");
+        answers
+            .chain((assessment["state"] == "Healthy").then_some("healthy"))
+            .chain(survived.map(|loss| loss["loss"].as_str().unwrap()))
+            .map(str::to_owned)
+            .collect()
+    }
+
+    /// Compares `backups`, `risks` and a verdict with what `databases` says.
+    fn assert_agreement(&self, database: &Value, member: &Value) {
+        let assessment = &database["assessment"];
+        let needs_backup = assessment["needsBackup"] == true;
+        let problems = items(&assessment["backupProblems"]);
+        let row = self.find("backups", database);
+        assert_eq!(row.is_some(), needs_backup);
+        if let Some(row) = row {
+            let known = items(&row["problems"])
+                .iter()
+                .filter(|problem| problem["reason"] != "BackupUnknown");
+            assert_eq!(
+                known.map(|problem| problem["message"].clone()).collect::<Vec<_>>(),
+                problems
+            );
+            assert_eq!(row["lastBackup"], database["lastBackup"]);
+        }
+
+        let risks = self.run(&["risks"], &Value::Null);
+        let finds = |reasons: &[&str]| {
+            items(&risks["findings"]).iter().any(|finding| {
+                is_same(finding, database) && reasons.contains(&finding["reason"].as_str().unwrap())
+            })
+        };
+        assert_eq!(
+            finds(&["NoBackup", "BackupStale", "BackupStuck", "RestoreDrillFailed"]),
+            !problems.is_empty(),
+            "{risks}"
+        );
+        assert_eq!(
+            assessment["needsAttention"],
+            finds(&["MembersDown", "ReportsUnhealthy"]),
+            "{risks}"
+        );
+
+        let namespace = database["namespace"].as_str().unwrap();
+        let kill = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+            "metadata": {"name": "trial", "namespace": namespace},
+            "spec": {"action": "pod-kill", "mode": "all", "selector": {"pods": {namespace: [member["name"]]}}}});
+        let verdict = self.run(&["check", "chaos.json", "--policy=policy.yaml"], &kill);
+        let denies = |topic: &str| {
+            items(&verdict["results"][0]["violations"])
+                .iter()
+                .any(|violation| violation["reason"].as_str().unwrap().starts_with(topic))
+        };
+        assert_eq!(denies("Backup"), needs_backup && assessment["backedUp"] != true, "{verdict}");
+        assert_eq!(denies("Database"), assessment["state"] != "Healthy", "{verdict}");
+    }
+}
+
+/// Checks one database of a world, and returns its assessment.
+fn check(objects: &[Object], random: &mut Rng) -> Option<Value> {
+    let noon: Timestamp = "2026-11-24T12:00:00Z".parse().unwrap();
+    let mut world = World {
+        objects: objects.iter().map(|object| object.value().clone()).collect(),
+        now: noon + SignedDuration::from_hours(random.choice([0, 0, 30, 100])?),
+    };
+    let database = random.choice(world.databases("databases"))?;
+    let members = items(&database["members"]);
+    if random.u8(..3) == 0 {
+        world = world.without_member(random.choice(members)?);
+    }
+    if random.bool() {
+        world = world.with_backup(&database, random);
+    }
+    let assessed = world.find("databases", &database).unwrap();
+    println!("{assessed}");
+    let member = random.choice(members)?;
+    world.assert_agreement(&assessed, member);
+
+    let before = world.assurances(&database);
+    let after = world.clone().without_member(member).assurances(&database);
+    assert!(after.is_subset(&before), "losing {member} gives {after:?}");
+    let after = world.clone().with_empty_store().assurances(&database);
+    assert!(after.is_subset(&before), "an empty store gives {after:?}");
+    let after = world.with_backup(&database, random).assurances(&database);
+    assert!(after.is_superset(&before), "a backup gives {after:?}");
+    Some(assessed["assessment"].clone())
+}
+
+#[test]
+fn commands_agree_and_answers_move_the_right_way() {
+    let families = [worlds_by_operator(), worlds_by_profile()].concat();
+    let mut seen = BTreeSet::new();
+    let mut failed = Vec::new();
+    for seed in seeds((cases() / 100).max(2 * families.len() as u64)) {
+        println!("seed {seed}");
+        let mut random = Rng::with_seed(seed);
+        let objects =
+            random.choice(&families[usize::try_from(seed).unwrap() % families.len()]).unwrap();
+        match std::panic::catch_unwind(move || check(objects, &mut random)) {
+            Ok(Some(assessment)) => {
+                seen.extend(["state", "backedUp"].map(|key| assessment[key].to_string()))
+            }
+            Ok(None) => {}
+            Err(_) => failed.push(seed),
+        }
+    }
+    assert!(failed.is_empty(), "failed seeds: {failed:?}");
+    for answer in ["true", "false", "null", "\"Healthy\"", "\"Degraded\"", "\"Unhealthy\""] {
+        assert!(seen.contains(answer), "no case had the answer {answer}");
+    }
+}

@@ -1,0 +1,99 @@
+//! Single states of a CloudNativePG Cluster, and the right answer for each.
+
+use serde_json::{Value, json};
+
+use crate::judge::spec::objects;
+use crate::support::command::{CommandOutput, TempDir};
+use crate::support::source::source;
+
+/// Runs a command on a Cluster with a backup, whose standbys report the timeline from before 09:57.
+fn run(command: &[&str], patch: &Value, more: &[Value]) -> CommandOutput {
+    let file = source("tests/data/assessment/no-quorum-after-a-switchover/world.yaml");
+    let mut items: Vec<Value> =
+        objects(&file.text, &file.path).iter().map(|object| object.value().clone()).collect();
+    items[0]["spec"]["backup"] = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});
+    items[0]["status"]["conditions"] = conditions("09:58", "True");
+    json_patch::merge(&mut items[0], patch);
+    let metadata = json!({"name": "nightly", "namespace": "shop"});
+    items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "ScheduledBackup", "metadata": metadata,
+        "spec": {"cluster": {"name": "orders"}, "schedule": "0 0 2 * * *"}}));
+    items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup", "metadata": metadata,
+        "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "completed", "stoppedAt": "2026-11-21T02:00:00Z"}}));
+    items.extend_from_slice(more);
+    let world = json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
+    TempDir::with(&[("world.json", &world)]).run(&[command, &["--world=world.json"]].concat())
+}
+
+const NOW: &str = "--now=2026-11-21T12:00:00Z";
+
+fn conditions(ready_since: &str, archiving: &str) -> Value {
+    json!([{"type": "Ready", "status": "True", "lastTransitionTime": format!("2026-11-21T{ready_since}:00Z")},
+        {"type": "ContinuousArchiving", "status": archiving}])
+}
+
+fn database(patch: &Value) -> Value {
+    run(&["databases", "-ojson", NOW], patch, &[]).json()["databases"][0].clone()
+}
+
+#[test]
+fn standby_is_stuck_only_if_it_was_reported_after_its_restartpoint_was_due() {
+    let slow = json!({"postgresql": {"parameters": {"checkpoint_timeout": "30min"}}});
+    let probed = json!({"probes": {"readiness": {"type": "streaming"}}});
+    for (reported, spec, state, is_assumed) in [
+        ("09:58", json!({}), "Healthy", true),
+        ("10:30", json!({}), "Degraded", false),
+        ("10:30", slow, "Healthy", true),
+        ("10:30", probed, "Healthy", false),
+    ] {
+        let status = json!({"conditions": conditions(reported, "True"), "instancesReportedState": {"orders-3": {"timeLineID": 2}}});
+        let found = database(&json!({"spec": spec, "status": status}));
+        assert_eq!(found["assessment"]["state"], state, "{found}");
+        assert_eq!(
+            found["unknown"].to_string().contains("replication to orders-1"),
+            is_assumed,
+            "{found}"
+        );
+    }
+}
+
+#[test]
+fn failing_archive_leaves_nothing_after_the_loss_of_the_namespace() {
+    for (archiving, remains, gone) in
+        [("True", "Backup", "unarchived writes"), ("False", "Nothing", "all data")]
+    {
+        let found = database(&json!({"status": {"conditions": conditions("09:58", archiving)}}));
+        let losses = &found["assessment"]["losses"];
+        assert_eq!(losses[0]["left"], "2 members");
+        assert_eq!(
+            [&losses[4]["loss"], &losses[4]["remains"], &losses[4]["gone"]],
+            ["namespace", remains, gone]
+        );
+    }
+}
+
+#[test]
+fn failed_assertion_is_shown_until_a_drill_passes() {
+    for (passed, code, evidence) in [("03:00", 1, "Recorded"), ("05:00", 0, "Restored")] {
+        let record = [json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "RestoreTest",
+            "metadata": {"name": "c-1", "namespace": "shop"},
+            "spec": {"database": {"uid": "c-1"}, "restoredAt": format!("2026-11-21T{passed}:00Z"),
+                "otherFailure": {"startedAt": "2026-11-21T04:00:00Z", "run": "drill-2", "message": "AssertionFailed"}}})];
+        let backups = run(&["backups", "-ojson", NOW], &json!({}), &record);
+        assert_eq!(backups.code, Some(code), "{}", backups.describe());
+        assert_eq!(backups.json()["databases"][0]["evidence"], evidence);
+        for command in ["backups", "risks", "databases"] {
+            let output = run(&[command, "-ojson", NOW], &json!({}), &record).out;
+            assert_eq!(output.contains("AssertionFailed"), code == 1, "{output}");
+        }
+    }
+}
+
+#[test]
+fn draft_of_a_drill_bounds_the_age_of_the_data_and_replaces_no_other() {
+    let draft = |existing: &[Value]| run(&["init", "drill", "orders"], &json!({}), existing).out;
+    let first = objects(&draft(&[]), "draft")[0].value().clone();
+    assert_eq!(first["spec"]["native"]["restore"]["rpo"], "26h");
+    let second = draft(&[first]);
+    assert!(second.contains("already has SanctionedExperiment shop/orders-restore"), "{second}");
+    assert_ne!(objects(&second, "draft")[0].reference().name, "orders-restore");
+}

@@ -1,0 +1,152 @@
+"""Compares the assessment of a CloudNativePG Cluster with what PostgreSQL says, through a failover and an outage."""
+
+import json
+import subprocess
+import time
+from collections.abc import Iterator
+
+import pytest
+import yaml
+
+from conformance.cluster import CLOUDNATIVE_PG, S3, Cluster
+from conformance.drills import storage
+from conformance.drills.drill import Namespace
+from conformance.drills.steps import PASSED
+from harness.results import Results
+from harness.system import E2E, REPOSITORY, attempt, run, until
+
+pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, S3)
+
+CLUSTERS = "clusters.postgresql.cnpg.io"
+CAUSE = "WAL archiving is failing"
+COMMANDS = [["backups"], ["databases", "source"], ["risks", "--all"], ["audit"], ["doctor"]]
+PROMETHEUS = "127.0.0.1:9099"
+
+
+class Database(Namespace):
+    def create(self) -> None:
+        self.apply("credentials")
+        manifest = yaml.safe_load((storage.HERE / "cnpg-in-tree.yaml").read_text().replace("NAMESPACE", self.name))
+        manifest["spec"] |= {"instances": 3, "postgresql": {"synchronous": {"method": "any", "number": 1}}}
+        until("the operator's webhook", lambda: self.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(manifest)))
+        until("three members", self.is_whole, timeout=900, interval=3)
+        spec = {"cluster": {"name": "source"}, "schedule": "0 0 2 * * *", "immediate": True, "target": "primary"}
+        schedule = manifest | {"kind": "ScheduledBackup", "spec": spec}
+        self.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(schedule))
+        until("a backup", lambda: "completed" in self.kubectl("get", "backups.postgresql.cnpg.io"), interval=3)
+
+    def primary(self) -> str:
+        return str(self.get(CLUSTERS, "source").get("status", {}).get("currentPrimary"))
+
+    def sql(self, statement: str) -> str:
+        return self.kubectl("exec", self.primary(), "--container=postgres", "--", "psql", "-qtAc", statement).strip()
+
+    def streaming(self) -> list[str]:
+        return self.sql("SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'").split()
+
+    def is_whole(self) -> bool:
+        return self.get(CLUSTERS, "source").get("status", {}).get("readyInstances") == 3 and len(self.streaming()) == 2
+
+    def is_archive_failing(self) -> bool:
+        return self.sql("SELECT last_failed_time > coalesce(last_archived_time, 'epoch') FROM pg_stat_archiver") == "t"
+
+    def admits_kill(self, pod: str) -> bool:
+        job = yaml.safe_load((E2E / "manifests/kill.yaml").read_text().replace("shop", self.name))
+        job["spec"]["template"]["spec"]["containers"][0]["command"].append(pod)
+        dry_run = ["kubectl", "create", "--dry-run=server", "--filename=-"]
+        result = attempt(*self.cluster.enter, *dry_run, stdin=yaml.safe_dump(job))
+        print(result.stderr)
+        return result.returncode == 0
+
+    def commands_that_say(self, text: str) -> list[list[str]]:
+        outputs = [self.cluster.firebreak(*command).stdout for command in COMMANDS]
+        print(*outputs)
+        return [command for command, output in zip(COMMANDS, outputs, strict=True) if text in " ".join(output.split())]
+
+    def alerts(self) -> set[str]:
+        reply = run(*self.cluster.enter, "promtool", "query", "instant", "-ojson", f"http://{PROMETHEUS}", "ALERTS")
+        alerts = (sample["metric"] for sample in json.loads(reply))
+        own = (alert for alert in alerts if alert.get("database") == f"Cluster {self.name}/source")
+        return {alert["alertname"] for alert in own if alert["alertstate"] == "firing"}
+
+
+@pytest.fixture(scope="module")
+def database(with_storage: Cluster) -> Iterator[Database]:
+    if CLOUDNATIVE_PG not in with_storage.versions():
+        pytest.skip(f"not installed: {CLOUDNATIVE_PG}")
+    policies = f"--filename={REPOSITORY}/policies/default.yaml"
+    with_storage.kubectl("apply", policies)
+    database = Database(with_storage, "Cluster", CLUSTERS)
+    try:
+        database.create()
+        yield database
+    finally:
+        with_storage.kubectl("delete", policies)
+        database.kubectl("delete", CLUSTERS, "--all")
+        database.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false")
+        database.delete()
+
+
+@pytest.fixture
+def prometheus(with_storage: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Runs Prometheus with the shipped rules in the node's network."""
+    pods = with_storage.get("pods", "--namespace=firebreak", "--field-selector=status.phase=Running")["items"]
+    targets = [f"{pod['status']['podIP']}:9080" for pod in pods]
+    config = {
+        "global": {"scrape_interval": "15s", "evaluation_interval": "15s"},
+        "rule_files": [f"{REPOSITORY}/manifests/monitoring/rules.yaml"],
+        "scrape_configs": [{"job_name": "firebreak", "honor_labels": True, "static_configs": [{"targets": targets}]}],
+    }
+    directory = tmp_path_factory.mktemp("prometheus")
+    (directory / "config.yaml").write_text(yaml.safe_dump(config))
+    options = ["--config.file=config.yaml", "--storage.tsdb.path=data", f"--web.listen-address={PROMETHEUS}"]
+    with subprocess.Popen([*with_storage.enter, "prometheus", *options, "--log.level=error"], cwd=directory) as server:
+        yield
+        server.terminate()
+
+
+def test_failed_drill_is_shown_until_one_passes(database: Database, results: Results) -> None:
+    drill = database.start({"assertions": [{"name": "wrong", "query": "SELECT false"}]})
+    drill.wait_for_restore()
+    assert drill.instance not in database.cluster.firebreak("databases").stdout
+    reported = drill.ends("Failed (AssertionFailed)")
+    volumes = database.cluster.get("persistentvolumes")["items"]
+    [kept] = [volume for volume in volumes if drill.instance in volume["spec"].get("claimRef", {}).get("name", "")]
+    assert f"PersistentVolume {kept['metadata']['name']} " in reported
+    assert database.commands_that_say("AssertionFailed")[:3] == COMMANDS[:3]
+    database.start({"rpo": "26h", "assertions": [{"name": "right", "query": "SELECT true"}]}).ends(PASSED)
+    assert database.cluster.firebreak("backups", f"--namespace={database.name}").returncode == 0
+    results.add("A drill with a false assertion", reported, f"{kept['metadata']['name']} is {kept['status']['phase']}")
+
+
+def test_standbys_count_again_after_a_failover(database: Database, results: Results) -> None:
+    former = database.primary()
+    database.kubectl("delete", "pod", former, "--grace-period=1")
+    until("a new primary with two standbys", lambda: database.primary() != former and database.is_whole(), timeout=600)
+    whole = time.monotonic()
+    until("kills to be admitted", lambda: all(map(database.admits_kill, database.streaming())), timeout=60)
+    delay = time.monotonic() - whole
+    assert not database.admits_kill(database.primary())
+    states = database.get(CLUSTERS, "source")["status"]["instancesReportedState"].values()
+    observed = f"both standbys stream; the operator reports the timelines {[state['timeLineID'] for state in states]}"
+    results.add("A failover", f"the kill of either standby is admitted after {delay:.0f} s", observed)
+
+
+@pytest.mark.usefixtures("prometheus")
+def test_unreachable_bucket_alerts_until_it_is_repaired(database: Database, results: Results) -> None:
+    assert not database.commands_that_say(CAUSE)
+    with database.cluster.patched(S3, "service/s3", {"selector": {"app": "none"}}, {"selector": {"app": "s3"}}):
+        broken = time.monotonic()
+        write = "SELECT pg_logical_emit_message(true, 'test', ''), pg_switch_wal()"
+        until("PostgreSQL to fail", lambda: database.sql(write) and database.is_archive_failing(), 400, 20)
+        assert until("an alert", database.alerts, timeout=600, interval=5) == {"FirebreakArchiveFailing"}
+        fired = time.monotonic() - broken
+        agreeing = database.commands_that_say(CAUSE)
+    repaired = time.monotonic()
+    until("PostgreSQL to archive", lambda: not database.is_archive_failing(), interval=3)
+    until("the alert to end", lambda: not database.alerts(), timeout=300, interval=5)
+    reported = f"the alert fired after {fired:.0f} s, and ended {time.monotonic() - repaired:.0f} s after the repair"
+    results.add("An unreachable bucket", reported, "pg_stat_archiver showed failures, and then a success")
+    assert agreeing == COMMANDS
+    assert not database.commands_that_say(CAUSE)
+    assert database.cluster.firebreak("backups", f"--namespace={database.name}").returncode == 0
