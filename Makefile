@@ -211,6 +211,10 @@ bench-risks: ## time risks, databases and backups for 500 and 5,000 databases
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_risks.py
 
+bench-released: ## compare the CPU time of verdicts with that of the last release
+	cargo build --locked --release
+	FIREBREAK_PROGRAM="$(TARGET_DIR)/release/firebreak" tests/e2e/python bench_released.py "$$(.ci/release/released-binary)"
+
 bench-fleet: ## compare 20 clusters whose API servers answer after 200 ms with one
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_fleet.py

@@ -5,7 +5,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::{Assessment, Backup, age_of};
-use crate::inventory::{BackupFacts, BackupSource, FailedDrill, PassedDrill};
+use crate::inventory::{BackupFacts, BackupSource, BackupStore, FailedDrill, PassedDrill};
 
 /// The strongest evidence that a backup exists.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,9 +52,21 @@ impl<'a> Assessment<'a> {
         self.database.restored.max(drill.map(|(drill, _)| drill.restored_at))
     }
 
+    /// Whether its resource was never changed, and all of its backups are in one of the operator's stores.
+    fn has_only_used(self, store: &BackupStore) -> bool {
+        let resource = self.definition().and_then(|definition| definition.resource.as_deref());
+        resource.is_some_and(|resource| resource.generation() <= Some(1))
+            && self.facts().points.iter().all(|point| {
+                point.source.is_operators() && point.lack.is_none() && point.store == *store
+            })
+    }
+
     pub(crate) fn evidence(self, backup: Backup<'_>) -> Evidence {
         let passed = last_passed(self.facts(), self.now).filter(|_| self.failed_drill().is_none());
-        if passed.is_some_and(|(drill, _)| backup.point.store_used_since <= drill.restored_at) {
+        if passed.is_some_and(|(drill, _)| {
+            backup.point.store_used_since <= drill.restored_at
+                || self.has_only_used(&backup.point.store)
+        }) {
             Evidence::Restored
         } else if [BackupSource::CronJob, BackupSource::Declared].contains(&backup.point.source) {
             Evidence::Declared

@@ -35,11 +35,9 @@ impl<'a> Health<'a> {
         Some(Self { inventory, group, database: group.database.as_deref()? })
     }
 
-    /// Whether a member works. A pod stays Ready for a while after its node is lost.
+    /// Whether a member works. One that is stuck or on a lost node does not, although it is Ready.
     pub(crate) fn is_up(self, member: PodId) -> bool {
-        let pod = self.inventory.pod(member);
-        pod.healthy
-            && (pod.assumed || pod.node.is_none_or(|node| !self.inventory.node(node).failing))
+        self.inventory.pod(member).healthy
     }
 
     /// Whether a member is Ready, and known not to replicate.
@@ -128,7 +126,7 @@ impl<'a> Health<'a> {
         let names = self.names(&self.database.replication.unverified)?;
         Some(format!(
             "replication to {names} is assumed, because no report since the last failover shows it; \
-             `spec.probes.readiness.type: streaming` would"
+             set `spec.probes.readiness.type: streaming` to have it checked"
         ))
     }
 

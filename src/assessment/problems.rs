@@ -142,7 +142,12 @@ impl<'a> Assessment<'a> {
     pub(crate) fn describe(self, problem: &Problem<'_>) -> String {
         let group = self.group;
         match problem {
-            Problem::NoBackup(NoBackup::Missing) => format!("{group} has no backup"),
+            Problem::NoBackup(NoBackup::Missing) => {
+                match self.schedules().find_map(|schedule| schedule.cron_job.as_ref()) {
+                    Some(cron_job) => format!("{group} has no backup yet from CronJob {cron_job}"),
+                    None => format!("{group} has no backup"),
+                }
+            }
             Problem::NoBackup(NoBackup::Unusable(flaw)) => {
                 format!("the latest backup of {group} does not count: {flaw}")
             }

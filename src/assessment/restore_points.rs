@@ -96,6 +96,7 @@ impl<'a> Flaw<'a> {
             }
             Cause::FailedDrill(_) => "take a new backup, and run the restore drill again",
             Cause::Lacks(Lack::Store(_)) => "bring its store back, or take a backup into another",
+            Cause::Lacks(Lack::Data) => "take a dump, and move the data onto its claim",
             Cause::Lacks(Lack::Base) => "take a full backup",
             Cause::Lacks(Lack::Log) => "turn WAL archiving on, and then take a backup",
             Cause::Lacks(Lack::FirstSegment) => {
@@ -122,6 +123,9 @@ impl fmt::Display for Flaw<'_> {
                 write!(f, "{name} is from before the major upgrade from {taken} to {running}")
             }
             Cause::Lacks(Lack::Store(store)) => write!(f, "{name} needs {store}, which is gone"),
+            Cause::Lacks(Lack::Data) => {
+                write!(f, "{name} lacks the data directory, which is on no claim")
+            }
             Cause::Lacks(Lack::Base) => write!(f, "{name} is incremental, and its base is gone"),
             Cause::Lacks(Lack::PresentArchive) => {
                 write!(f, "{name} is not in the archive that the Cluster uses now")

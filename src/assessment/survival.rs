@@ -250,7 +250,7 @@ impl<'a> Assessment<'a> {
         survival.and(Survival::deleted_with(Loss::Resource, &cause))
     }
 
-    fn configured_stores(self) -> impl Iterator<Item = BackupStore> {
+    pub(crate) fn configured_stores(self) -> impl Iterator<Item = BackupStore> {
         let stores = self.definition().map(Definition::stores).unwrap_or_default();
         stores.into_iter().map(|(_, settings)| BackupStore::of(settings))
     }

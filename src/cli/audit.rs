@@ -10,6 +10,7 @@ use jiff::Timestamp;
 use super::check::{JudgeInput, VerdictArgs};
 use crate::admit::audit::{AuditContext, is_database, select_chaos};
 use crate::admit::{Context, admit};
+use crate::assessment::{Assessment, Thresholds};
 use crate::inputs::cluster::{read_world, split_with_profiles};
 use crate::inputs::databases::BackupContextSource;
 use crate::inputs::live::{
@@ -23,8 +24,9 @@ use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::{Extras, FieldPositions, InputRequest, LoadedInputs};
 use crate::inventory::Origin;
 use crate::k8s::stored_runs::list_experiments;
-use crate::object::Object;
+use crate::object::{Object, escape_to_one_line};
 use crate::policy::spec::GROUP;
+use crate::report::backups::BackupPreview;
 use crate::request::{Request, User};
 use crate::run::sanctioned::KIND;
 use crate::terminal::Outcome;
@@ -115,6 +117,29 @@ impl AuditArgs {
         }
         Ok((loaded, others))
     }
+}
+
+/// Corrects the previews by the backups that exist, and describes the problems that they do not show.
+pub(super) fn assess_backups(previews: &mut [BackupPreview], loaded: &LoadedInputs) -> Vec<String> {
+    let LoadedInputs { inventory, now, .. } = loaded;
+    for preview in previews.iter_mut() {
+        preview.assess(inventory, *now);
+    }
+    let databases =
+        inventory.groups().filter_map(|(_, group)| Assessment::of_data(inventory, group, *now));
+    let mut remarks = Vec::new();
+    for database in databases {
+        let is_shown = database.latest().is_err()
+            && previews
+                .iter()
+                .any(|preview| database.group.is_resource(preview.object().reference()));
+        let problems =
+            database.problems(Thresholds::DEFAULT).into_iter().skip(usize::from(is_shown));
+        remarks.extend(problems.filter(|problem| !problem.is_unknown()).map(|problem| {
+            format!("warning: {}", escape_to_one_line(&database.describe(&problem)))
+        }));
+    }
+    remarks
 }
 
 /// Loads the existing objects of a live cluster.

@@ -229,8 +229,8 @@ impl VerdictArgs {
             loaded.now = time.now;
         }
         let mut previews = loaded.inspect_databases(&rules, backups::preview)?;
-        for preview in previews.iter_mut().filter(|_| input.subjects_exist) {
-            preview.assess(&loaded.inventory, loaded.now);
+        if input.subjects_exist {
+            remarks.extend(super::audit::assess_backups(&mut previews, &loaded));
         }
         loaded.subjects.extend(input.extra_subjects);
         let policies = pending.iter().filter(|object| !object.is(GROUP, backup::KIND));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
-use crate::assessment::Health;
+use crate::assessment::{Assessment, Health, ProblemKind, Thresholds};
 use crate::fault::{Permission, is_granted_on};
 use crate::gitops;
 use crate::inventory::{
@@ -44,8 +44,10 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     findings.extend((!set.is_empty()).then(|| teams(&set, inventory)));
     let before = findings.len();
     for (_, group) in inventory.groups() {
-        let found = group.database.as_deref();
+        let found = group.database.as_deref().filter(|_| !group.is_scratch);
         findings.extend(found.map(|it| database(group, it, &set, inventory)));
+        findings
+            .extend(Assessment::of_data(inventory, group, observed.now).and_then(broken_backups));
     }
     if findings.len() == before {
         let none = Check::Databases.finding(Status::Note, "no database was found");
@@ -234,6 +236,16 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         finding.fix = Some(fixes.join("; "));
     }
     finding
+}
+
+/// Reports backups that were set up and do not work. To have none may be a choice.
+fn broken_backups(database: Assessment<'_>) -> Option<Finding> {
+    let mut problems = database.problems(Thresholds::DEFAULT).into_iter();
+    let worst = problems
+        .find(|problem| ![ProblemKind::Missing, ProblemKind::Unknown].contains(&problem.kind()))?;
+    let Group { namespace, name, .. } = database.group;
+    let finding = Check::Databases.finding(Status::Warning, database.describe(&worst));
+    Some(finding.fix(format!("see `firebreak risks {namespace}/{name}`")))
 }
 
 fn how_to_find_primary(group: &Group) -> String {

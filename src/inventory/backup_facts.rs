@@ -51,6 +51,8 @@ pub(crate) struct BackupSchedule {
     pub(crate) cron: String,
     pub(crate) time_zone: Option<String>,
     pub(crate) state: ScheduleState,
+    /// Name of the CronJob that has it, if one does.
+    pub(crate) cron_job: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -107,6 +109,7 @@ impl BackupSchedule {
             cron: cron.to_owned(),
             time_zone: (!time_zone.is_empty()).then(|| time_zone.to_owned()),
             state: ScheduleState::Active,
+            cron_job: None,
         }
     }
 

@@ -156,7 +156,13 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
             pods[pod.0 as usize].mark_down();
         }
         for pod in all {
-            pods[pod.0 as usize].group = GroupId(id);
+            let pod = &mut pods[pod.0 as usize];
+            pod.group = GroupId(id);
+            // A member stays Ready for a while after its node is lost.
+            let node = || world.store.nodes.get(pod.node_name.as_str());
+            if group.database.is_some() && !pod.assumed && node().is_some_and(|node| node.failing) {
+                pod.mark_down();
+            }
         }
     }
     groups.into_iter().map(|(group, _)| group).collect()

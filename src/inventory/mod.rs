@@ -86,7 +86,7 @@ pub(crate) use backup_store::BackupStore;
 pub use budget::DisruptionBudget;
 pub(crate) use budget::PdbSpec;
 pub use cluster::ClusterCache;
-pub(crate) use database::{CommitWait, Replication, SYNCHRONOUS, SoleWriter};
+pub(crate) use database::{CommitWait, SYNCHRONOUS, SoleWriter};
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub(crate) use database::{Sources, basename, chart_engine, default_ports};
 pub(crate) use database::{
@@ -293,22 +293,6 @@ impl Inventory {
     /// Returns a message for each DatabaseProfile that is invalid, so that its databases are unknown.
     pub(crate) fn invalid_profiles(&self) -> &[String] {
         &self.resources.invalid_profiles
-    }
-
-    /// Returns the served kinds that cannot be listed, with the reasons.
-    pub(crate) fn list_errors(&self) -> &BTreeMap<(String, String), String> {
-        self.resources.unlistable.kinds()
-    }
-
-    /// Returns the reason if a served kind cannot be listed.
-    pub(crate) fn list_error(&self, group: &str, kind: &str) -> Option<&str> {
-        self.resources.unlistable.reason(group, kind)
-    }
-
-    /// Returns the reason if PodDisruptionBudgets cannot be listed.
-    #[must_use]
-    pub fn budgets_unavailable(&self) -> Option<&str> {
-        self.resources.budgets_unavailable.as_deref()
     }
 
     /// Returns all pods, sorted by namespace and name.

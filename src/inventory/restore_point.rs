@@ -54,6 +54,8 @@ pub(crate) struct EncryptionKey {
 pub(crate) enum Lack {
     /// Its store, which is named here, is gone.
     Store(String),
+    /// The data directory, which is on none of the volumes that it copies.
+    Data,
     /// The full backup that an incremental one builds on.
     Base,
     /// The database uses another archive by now.

@@ -127,3 +127,21 @@ pub(super) fn assume_worst_case(database: &mut Database, reason: &str) {
     facts.log = LogArchive::unknown(reason);
     database.restored = None;
 }
+
+impl Inventory {
+    /// Returns the served kinds that cannot be listed, with the reasons.
+    pub(crate) fn list_errors(&self) -> &BTreeMap<(String, String), String> {
+        self.resources.unlistable.kinds()
+    }
+
+    /// Returns the reason if a served kind cannot be listed.
+    pub(crate) fn list_error(&self, group: &str, kind: &str) -> Option<&str> {
+        self.resources.unlistable.reason(group, kind)
+    }
+
+    /// Returns the reason if PodDisruptionBudgets cannot be listed.
+    #[must_use]
+    pub fn budgets_unavailable(&self) -> Option<&str> {
+        self.resources.budgets_unavailable.as_deref()
+    }
+}

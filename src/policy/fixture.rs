@@ -15,8 +15,8 @@ use crate::fault::{
     Selection, Target, Tool,
 };
 use crate::inventory::{
-    BackupFacts, BackupSource, Database, Group, GroupId, Inventory, Origin, PodId, Quorum,
-    RestorePoint, Writer,
+    BackupFacts, BackupSource, Database, Group, GroupId, Inventory, Origin, PodId, RestorePoint,
+    Writer,
 };
 use crate::object::{Object, ObjectRef};
 use crate::request::{Request, User};

@@ -79,7 +79,13 @@ fn report(
         Problem::DrillFailed(drill) => format!("the drill {} failed: {}", drill.run, drill.message),
         Problem::Stuck { backup, age } => format!("{backup}, after {}", format_age(*age)),
     };
-    let finding = findings.add(Reason::of_problem(problem), evidence).proof(Proof::Restore);
+    // Manifests with neither a store nor a schedule that works configure no backup at all.
+    let has_nothing = matches!(problem, Problem::Unscheduled(_))
+        && subject.is_assumed
+        && subject.operator.is_some()
+        && database.configured_stores().next().is_none();
+    let reason = if has_nothing { Reason::NoBackup } else { Reason::of_problem(problem) };
+    let finding = findings.add(reason, evidence).proof(Proof::Restore);
     if problem.is_unknown() {
         finding.about("age");
     } else if matches!(problem, Problem::Unscheduled(_)) {

@@ -12,6 +12,8 @@ use crate::inventory::{CommitWait, GroupId, Inventory, PodId, SYNCHRONOUS, Write
 use crate::operators::{cnpg, values_at};
 use crate::run::spec::sanctioned::TargetRole;
 
+const ENABLE_FAILOVER: &str = "enable automatic failover, or use an operator that has it";
+
 /// The replica clusters and sources that the databases of one cluster are linked with.
 #[derive(Default, Clone)]
 pub(crate) struct Copies {
@@ -85,10 +87,21 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
     let Subject { group, database, .. } = subject;
     let explain =
         format!("`firebreak databases {}/{}` shows what was read", group.namespace, group.name);
-    if subject.is_degraded() {
-        let evidence = subject.health.describe_members();
-        findings.add(Reason::MembersDown, evidence).fix(format!("repair the members; {explain}"));
-    } else if let Some(problem) = subject.health.complaint() {
+    let needs_attention = subject.health.needs_attention();
+    if needs_attention && subject.is_degraded() {
+        let mut evidence = subject.health.describe_members();
+        if subject.health.is_serving() == Some(false) {
+            evidence += ", and it takes no writes";
+        }
+        let repair = match group.members.iter().find(|member| subject.health.is_stuck(**member)) {
+            Some(stuck) => format!(
+                "unless pg_stat_replication on the primary lists {}, delete that pod and its claims, so that the operator builds a new standby",
+                subject.inventory.pod(*stuck).name
+            ),
+            None => "repair the members".to_owned(),
+        };
+        findings.add(Reason::MembersDown, evidence).fix(format!("{repair}; {explain}"));
+    } else if let Some(problem) = subject.health.complaint().filter(|_| needs_attention) {
         findings
             .add(Reason::ReportsUnhealthy, problem)
             .fix(format!("repair what its operator reports; {explain}"));
@@ -268,13 +281,18 @@ fn instruction(subject: &Subject<'_>, domain: Domain, harm: Harm, loss: &Loss) -
         Harm::TakesAllMembers if domain == Domain::Region => {
             "rehearse in staging how its copy in another region is promoted, and accept this risk"
         }
+        Harm::TakesPrimary
+            if subject.database.standbys.is_empty()
+                && subject.operator.is_none()
+                && subject.group.profile().is_none() =>
+        {
+            ENABLE_FAILOVER
+        }
         _ if subject.is_degraded() => "repair the members that are down",
         _ if subject.health.complaint().is_some() && subject.group.size > 2 => {
             "repair what its operator reports"
         }
-        Harm::TakesPrimary if subject.database.standbys.is_empty() => {
-            "enable automatic failover, or use an operator that has it"
-        }
+        Harm::TakesPrimary if subject.database.standbys.is_empty() => ENABLE_FAILOVER,
         Harm::TakesLastStandby
         | Harm::BlocksWrites
         | Harm::TakesPrimary

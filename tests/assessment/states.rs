@@ -6,11 +6,14 @@ use crate::judge::spec::objects;
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::source::source;
 
+fn switched_over() -> Vec<Value> {
+    let file = source("tests/data/assessment/no-quorum-after-a-switchover/world.yaml");
+    objects(&file.text, &file.path).iter().map(|object| object.value().clone()).collect()
+}
+
 /// Runs a command on a Cluster with a backup, whose standbys report the timeline from before 09:57.
 fn run(command: &[&str], patch: &Value, more: &[Value]) -> CommandOutput {
-    let file = source("tests/data/assessment/no-quorum-after-a-switchover/world.yaml");
-    let mut items: Vec<Value> =
-        objects(&file.text, &file.path).iter().map(|object| object.value().clone()).collect();
+    let mut items = switched_over();
     items[0]["spec"]["backup"] = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});
     items[0]["status"]["conditions"] = conditions("09:58", "True");
     json_patch::merge(&mut items[0], patch);
@@ -19,6 +22,9 @@ fn run(command: &[&str], patch: &Value, more: &[Value]) -> CommandOutput {
         "spec": {"cluster": {"name": "orders"}, "schedule": "0 0 2 * * *"}}));
     items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup", "metadata": metadata,
         "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "completed", "stoppedAt": "2026-11-21T02:00:00Z"}}));
+    items.retain(|item| {
+        more.iter().all(|other| other["metadata"]["name"] != item["metadata"]["name"])
+    });
     items.extend_from_slice(more);
     let world = json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
     TempDir::with(&[("world.json", &world)]).run(&[command, &["--world=world.json"]].concat())
@@ -96,4 +102,24 @@ fn draft_of_a_drill_bounds_the_age_of_the_data_and_replaces_no_other() {
     let second = draft(&[first]);
     assert!(second.contains("already has SanctionedExperiment shop/orders-restore"), "{second}");
     assert_ne!(objects(&second, "draft")[0].reference().name, "orders-restore");
+}
+
+#[test]
+fn ready_member_on_a_lost_node_does_not_count_for_the_quorum() {
+    for (ready, may_lose) in [("True", 1), ("Unknown", 0)] {
+        let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "lost"},
+            "status": {"conditions": [{"type": "Ready", "status": ready}]}});
+        let mut standby = switched_over().remove(1);
+        standby["spec"]["nodeName"] = json!("lost");
+        let found = run(&["databases", "-ojson"], &json!({}), &[node, standby]).json();
+        assert_eq!(found["databases"][0]["mayLose"], may_lose, "{found}");
+    }
+}
+
+#[test]
+fn two_primaries_are_unhealthy() {
+    let mut standby = switched_over().remove(1);
+    standby["metadata"]["labels"]["cnpg.io/instanceRole"] = json!("primary");
+    let found = run(&["databases", "-ojson"], &json!({}), &[standby]).json();
+    assert_eq!(found["databases"][0]["assessment"]["state"], "Unhealthy");
 }

@@ -19,8 +19,7 @@ use serde_json::{Map, Value, json};
 
 use crate::backup::spec::{World, inject_checked, object, operators, render, schema};
 use crate::judge::spec::sections;
-use crate::support::source;
-use crate::support::upstream;
+use crate::support::{source, upstream};
 
 /// Returns the number of random databases per kind: a twentieth of `FIREBREAK_CASES`, 5,000 by
 /// default.

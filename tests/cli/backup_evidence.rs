@@ -95,10 +95,14 @@ fn backup_on_which_a_drill_failed_counts_only_once_there_is_a_newer_one_or_a_pas
     let failure = json!({"failure": {"startedAt": "2026-11-21T09:00:00Z", "run": "orders-restore-1",
         "message": "a WAL segment that the base backup needs is missing from the archive"}});
     let by_record = by_run.without("ExperimentRun").and(restore_test(&failure));
+    let counts = |case: &Case| {
+        let report = case.run("backups --world=in.json -ojson").json();
+        assert_eq!(report["databases"][0]["backedUp"], true, "{report}");
+    };
     for failed in [&by_run, &by_record] {
         failed.has_problem("the drill orders-restore-1 found that a WAL segment");
         assert!(failed.risks("--world=in.json").contains("take a new backup"));
-        failed.with("Backup", &json!({"status": {"stoppedAt": "2026-11-21T09:30:00Z"}})).is_ok();
+        counts(&failed.with("Backup", &json!({"status": {"stoppedAt": "2026-11-21T09:30:00Z"}})));
     }
     let passed =
         |time: &str| by_run.and(restore_test(&json!({"restoredAt": time, "run": "other"})));
@@ -109,7 +113,7 @@ fn backup_on_which_a_drill_failed_counts_only_once_there_is_a_newer_one_or_a_pas
         json!({"restore": {"pointInTime": "2026-11-20T00:00:00Z"}}),
         json!({"restore": {"source": {"uid": "an-earlier-database"}}}),
     ] {
-        by_run.with("ExperimentRun", &json!({"status": no_evidence})).is_ok();
+        counts(&by_run.with("ExperimentRun", &json!({"status": no_evidence})));
     }
 }
 
@@ -180,7 +184,7 @@ fn each_backup_says_which_loss_it_would_outlive() {
         ),
         (
             outside.with("Cluster", &json!({"metadata": {"annotations": declared}})),
-            json!([[true, null, null], "Declared"]),
+            json!([[true, true, true], "Declared"]),
         ),
     ] {
         assert_eq!(outlives(&case), expected, "{:#}", json!(case.objects));
@@ -211,7 +215,7 @@ fn finalizer_that_empties_the_bucket_loses_a_backup_with_its_namespace() {
 
 #[test]
 fn failing_archive_is_a_problem_without_the_archiver_flag() {
-    Case::read("archive-fails-without-the-flag/world").has_problem("its WAL archiving fails");
+    Case::read("archive-fails-without-the-flag/world").has_problem("WAL archiving is failing");
 }
 
 #[test]
@@ -260,7 +264,7 @@ fn suspended_or_missing_schedule_is_a_problem_at_once() {
 }
 
 #[test]
-fn job_that_seems_to_dump_a_database_makes_its_backup_unknown() {
+fn job_that_dumps_a_database_counts_once_it_has_succeeded() {
     let release = Case::read("dump-job-is-no-backup/db");
     let found = release.risks("in.json");
     assert!(!found.contains("NoBackup") && found.contains("HelmRelease orders-backup"), "{found}");
@@ -273,10 +277,9 @@ fn job_that_seems_to_dump_a_database_makes_its_backup_unknown() {
         "metadata": {"name": "nightly", "namespace": "shop"},
         "spec": {"schedule": "@daily", "jobTemplate": {"spec": {"template": {"spec": {"containers": [container]}}}}}});
     let live = Case::read("k8up-database-dump/world").without("Snapshot").and(cron_job);
-    live.is_unknown("CronJob nightly seems to dump it");
-    let advised = json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "shop/orders"}},
-        "status": {"lastSuccessfulTime": "2026-11-24T02:00:00Z"}});
-    live.with("CronJob", &advised).is_ok();
+    live.has_problem("no backup yet from CronJob nightly");
+    let succeeded = json!({"status": {"lastSuccessfulTime": "2026-11-24T02:00:00Z"}});
+    live.with("CronJob", &succeeded).is_ok();
 }
 
 #[test]

@@ -128,18 +128,28 @@ fn age_is_rounded_up_to_a_second() {
 #[test]
 fn reported_restorable_time_must_be_recent() {
     let stale = Some("is 8h ago, which exceeds the limit of 1h");
+    let idle = Some("its last archived write is 8h old");
     for operator in [PXC, PSMDB, PG] {
         let world = |at| [percona(operator), backup(operator, LAST_NIGHT, at)];
         assert_problem(&world(Some(RECENTLY)), POINT_IN_TIME, None);
-        assert_problem(&world(Some(LAST_NIGHT)), &[], stale);
+        // PostgreSQL's time stands still while it is idle.
+        assert_problem(&world(Some(LAST_NIGHT)), &[], stale.filter(|_| operator != PG));
+        assert_problem(
+            &world(Some(LAST_NIGHT)),
+            POINT_IN_TIME,
+            if operator == PG { idle } else { stale },
+        );
         assert_problem(&world(Some(LAST_NIGHT)), &["--max-archive-lag=8h"], None);
         assert_problem(&world(None), POINT_IN_TIME, Some("BackupUnknown"));
         assert_problem(&world(None), &[], None);
     }
-    for (at, expected) in [(RECENTLY, None), (LAST_NIGHT, stale)] {
+    for (at, archived, expected) in
+        [(RECENTLY, "True", None), (LAST_NIGHT, "True", None), (LAST_NIGHT, "Unknown", stale)]
+    {
         let api_version = "k8s.mariadb.com/v1alpha1";
         let spec = json!({"pointInTimeRecoveryRef": {"name": "logs"}});
-        let status = json!({"pointInTimeRecovery": {"lastArchivedTime": at}});
+        let status = json!({"pointInTimeRecovery": {"lastArchivedTime": at},
+            "conditions": [{"type": "BinlogsArchived", "status": archived}]});
         let ran = json!({"lastScheduleTime": LAST_NIGHT});
         let world = [
             object(api_version, "MariaDB", &spec, &status),

@@ -116,8 +116,12 @@ fn period_report_flags_databases_without_a_backup() {
     let documents =
         world.split("\n---\n").filter(|document| !document.contains("\nkind: Backup\n"));
     let without = documents.collect::<Vec<_>>().join("\n---\n");
-    let without: Vec<&str> =
-        without.lines().filter(|line| !line.contains("LastBackupSucceeded")).collect();
+    let without: Vec<&str> = without
+        .lines()
+        .filter(|line| {
+            !line.contains("LastBackupSucceeded") && !line.contains("lastSuccessfulBackupTime")
+        })
+        .collect();
     let without = without.join("\n");
     for format in TEXT_FORMATS {
         assert!(!report(world, "--since=7d", format).out.contains("No backup"));

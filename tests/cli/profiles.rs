@@ -167,9 +167,9 @@ fn missing_members_count_as_lost() {
     sized["spec"]["size"] = json!("resource.status.size");
     let cases = [
         (vec![profile(&all_but_one)], &ALLOWED[..]),
-        (vec![profile(&all_but_one), idle], &["QuorumLost"]),
+        (vec![profile(&all_but_one), idle], &["QuorumLost", "DatabaseUnhealthy"]),
         (vec![sized.clone(), resource(&json!({"size": 3}))], &ALLOWED),
-        (vec![sized, resource(&json!({"size": 4}))], &["QuorumLost"]),
+        (vec![sized, resource(&json!({"size": 4}))], &["QuorumLost", "DatabaseUnhealthy"]),
     ];
     for (objects, expected) in cases {
         assert_eq!(World::new(&members(), &objects).kill(&["a-0"]), expected, "{objects:?}");
@@ -182,7 +182,7 @@ fn size_adds_the_members_of_absent_resources() {
         "size": "resource == null ? null : resource.status.size"}));
     sized["spec"]["resource"]["name"] = json!("pod.workload == 'a' ? 'ledger' : 'absent'");
     let world = World::new(&members(), &[sized, resource(&json!({"size": 2}))]);
-    assert_eq!(world.kill(&["b-0"]), ["QuorumLost"]);
+    assert_eq!(world.kill(&["b-0"]), ["QuorumLost", "DatabaseUnhealthy"]);
 }
 
 #[test]
@@ -457,11 +457,11 @@ fn rule_that_counts_zones_denies_exactly_the_loss_of_members_in_two() {
     assert_eq!(unknown.kill(&["n-0"]), ["QuorumLost"]);
     by_zone["down"] = json!({"expression": "pod.ordinal == 1"});
     let degraded = World::new(&in_zones(&zones), &[profile(&by_zone)]);
-    assert_eq!(degraded.kill(&["n-0"]), ALLOWED);
-    assert_eq!(degraded.kill(&["n-2"]), ["QuorumLost"]);
+    assert_eq!(degraded.kill(&["n-0"]), ["DatabaseUnhealthy"]);
+    assert_eq!(degraded.kill(&["n-2"]), ["QuorumLost", "DatabaseUnhealthy"]);
     by_zone["size"] = json!("5");
     let missing = World::new(&in_zones(&zones), &[profile(&by_zone)]);
-    assert_eq!(missing.kill(&["n-0"]), ["QuorumLost"]);
+    assert_eq!(missing.kill(&["n-0"]), ["QuorumLost", "DatabaseUnhealthy"]);
 }
 
 #[test]

@@ -245,7 +245,7 @@ fn check_names_the_secret_that_firebreak_may_not_read() {
 }
 
 #[test]
-fn old_timeline_stops_only_a_step_that_cannot_ask_the_standbys() {
+fn report_from_before_a_failover_stops_no_step() {
     let stale = json!({"status": {"timelineID": 2, "instancesReportedState": {
         "orders-1": {"timeLineID": 2}, "orders-2": {"timeLineID": 1}, "orders-3": {"timeLineID": 1}}}});
     let policy = json!({"limits": {"database": {"primary": "WithHealthyStandby"}}});
@@ -254,11 +254,7 @@ fn old_timeline_stops_only_a_step_that_cannot_ask_the_standbys() {
         on_world("check suite.json", &cnpg("orders", 3, &stale), &policy, &steps)
     };
     assert_has(&checked(json!({})), 0, &["0 cannot start"]);
-    assert_has(
-        &checked(json!({"safety": {"probes": []}})),
-        1,
-        &["StandbysTooFew", "run CHECKPOINT"],
-    );
+    assert_has(&checked(json!({"safety": {"probes": []}})), 0, &["0 cannot start"]);
 }
 
 #[test]

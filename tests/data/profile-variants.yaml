@@ -57,7 +57,7 @@ states:
       core.strimzi.io/v1 StrimziPodSet b: {spec: {pods: [{}, {}, {}]}}
       core.strimzi.io/v1 StrimziPodSet c: {spec: {pods: [{}, {}, {}]}}
       core.strimzi.io/v1 StrimziPodSet gone: {metadata: {labels: {strimzi.io/name: bus-kafka}}, spec: {pods: [{}]}}
-    kill: {b-0: QuorumLost}
+    kill: {b-0: DatabaseUnhealthy QuorumLost}
 ---
 # Parity.
 profile: minio
@@ -95,7 +95,7 @@ workloads:
   agent: {replicas: 1, outsider: true, image: "hashicorp/vault:1.20"}
   other: {replicas: 1, outsider: true, labels: {helm.sh/chart: vault-unseal-1.0.0}, volume: true}
 states:
-  - kill: {sealed-1: QuorumLost, sealed-2: allowed, renamed-0: PrimaryAtRisk, renamed-1: allowed, alias-0: PrimaryAtRisk}
+  - kill: {sealed-1: DatabaseUnhealthy QuorumLost, sealed-2: DatabaseUnhealthy, renamed-0: PrimaryAtRisk, renamed-1: allowed, alias-0: PrimaryAtRisk}
 ---
 profile: nats
 labels: {app.kubernetes.io/name: bus, app.kubernetes.io/component: nats, helm.sh/chart: nats-2.14.2}
@@ -130,7 +130,7 @@ states:
     assumes: ""
   - resources: {etcd-operator.cozystack.io/v1alpha2 EtcdCluster e: {spec: {replicas: 5}}}
     missing: [learner-0]
-    kill: {a-0: QuorumLost}
+    kill: {a-0: DatabaseUnhealthy QuorumLost}
   - resources: *three
     missing: [c-0]
     kill: {a-0: QuorumLost, learner-0: allowed}
@@ -143,7 +143,7 @@ states:
   - resources: {core.pingcap.com/v1alpha1 PDGroup g: {spec: {cluster: {name: t}, replicas: 3}}}
     kill: {a-0: allowed}
   - resources: {core.pingcap.com/v1alpha1 PDGroup g: {spec: {cluster: {name: t}, replicas: 5}}}
-    kill: {a-0: QuorumLost}
+    kill: {a-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: tidb-v2-tikv
 kind: core.pingcap.com/v1alpha1 TiKV
@@ -175,7 +175,7 @@ states:
   - resources:
       pingcap.com/v1alpha1 TidbCluster main: {spec: {pd: {config: {replication: {max-replicas: 1}}}}}
       pingcap.com/v1alpha1 TidbCluster extra: {status: {tikv: {stores: {"4": {podName: extra-1, state: Down}}}}}
-    kill: {main-0: QuorumLost, extra-0: QuorumLost}
+    kill: {main-0: QuorumLost, extra-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: tidb-pd
 owner: pingcap.com/v1alpha1 TidbCluster t
@@ -183,7 +183,7 @@ labels: {app.kubernetes.io/name: tidb-cluster, app.kubernetes.io/instance: t, ap
 workloads: {pd: {replicas: 3}}
 states:
   - resources: {pingcap.com/v1alpha1 TidbCluster t: {status: {pd: {members: {pd-0: {health: true}, pd-1: {health: false}}}}}}
-    kill: {pd-0: QuorumLost, pd-1: allowed}
+    kill: {pd-0: DatabaseUnhealthy QuorumLost, pd-1: DatabaseUnhealthy}
 ---
 # Durability policies. The primary is t-0.
 profile: vitess
@@ -263,7 +263,7 @@ kind: apps.k8s.appscode.com/v1 PetSet
 labels: {app.kubernetes.io/name: mariadbs.kubedb.com, app.kubernetes.io/instance: db}
 workloads: {db: {replicas: 3, each: {kubedb.com/role: [Primary, Primary, Unknown]}}}
 states:
-  - kill: {db-0: QuorumLost}
+  - kill: {db-0: DatabaseUnhealthy QuorumLost}
 ---
 # Releases of an application's chart, each with one broker.
 profile: rabbitmq-operator

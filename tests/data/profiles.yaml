@@ -23,7 +23,7 @@ states:
       core.strimzi.io/v1beta2 StrimziPodSet ctl: {spec: {pods: [{}, {}, {}]}}
       core.strimzi.io/v1beta2 StrimziPodSet brk: {spec: {pods: [{}, {}, {}, {}, {}]}}
     missing: [brk-4]
-    kill: {brk-0: QuorumLost}
+    kill: {brk-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: eck
 owner: elasticsearch.k8s.elastic.co/v1 Elasticsearch logs
@@ -111,7 +111,7 @@ workloads:
 states:
   - kill: {c-follower-0: allowed, c-leader-2: allowed, c-follower-2: PrimaryAtRisk, c-leader-0 c-leader-1: PrimaryAtRisk QuorumLost}
   - missing: [c-follower-1]
-    kill: {c-follower-0: QuorumLost}
+    kill: {c-follower-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: redis-ha
 labels: {app: redis-ha}
@@ -128,7 +128,7 @@ workloads: {cache: {replicas: 3, each: {role: [replica, master, replica]}}}
 states:
   - kill: {cache-0: allowed, cache-1: PrimaryAtRisk, cache-0 cache-1: PrimaryAtRisk}
   - missing: [cache-1]
-    kill: {cache-0: PrimaryAtRisk}
+    kill: {cache-0: DatabaseUnhealthy PrimaryAtRisk}
 ---
 profile: tidb-pd
 owner: pingcap.com/v1alpha1 TidbCluster t
@@ -169,7 +169,7 @@ states:
   - kill: {a-0: allowed, a-0 b-0: QuorumLost}
   - resources: {core.pingcap.com/v1alpha1 TiKVGroup kv: {spec: {replicas: 4}}}
     missing: [d-0]
-    kill: {a-0: QuorumLost}
+    kill: {a-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: cockroachdb
 labels: {app.kubernetes.io/name: cockroachdb, app.kubernetes.io/instance: crdb, app.kubernetes.io/component: database}
@@ -203,7 +203,7 @@ workloads: {etcd: {replicas: 3}}
 states:
   - kill: {etcd-0: allowed, etcd-0 etcd-1: QuorumLost}
   - missing: [etcd-2]
-    kill: {etcd-0: QuorumLost}
+    kill: {etcd-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: kubeblocks
 kind: workloads.kubeblocks.io/v1 InstanceSet
@@ -221,7 +221,7 @@ states:
       workloads.kubeblocks.io/v1 InstanceSet pg: {spec: {replicas: 2, roles: [{name: primary, participatesInQuorum: true}]}}
       workloads.kubeblocks.io/v1 InstanceSet mongo: {spec: {replicas: 3}}
     missing: [mongo-1]
-    kill: {pg-1: QuorumLost, mongo-0: PrimaryAtRisk QuorumLost}
+    kill: {pg-1: QuorumLost, mongo-0: DatabaseUnhealthy PrimaryAtRisk QuorumLost}
 ---
 profile: moco
 owner: moco.cybozu.com/v1beta2 MySQLCluster shop
@@ -286,7 +286,7 @@ workloads: {a: {replicas: 1}, b: {replicas: 1}, c: {replicas: 1}}
 states:
   - kill: {a-0: allowed, a-0 b-0: QuorumLost}
   - resources: {clickhouse-keeper.altinity.com/v1 ClickHouseKeeperInstallation k: {status: {status: Completed, hosts: 5}}}
-    kill: {a-0: QuorumLost}
+    kill: {a-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: k8ssandra
 labels: {cassandra.datastax.com/cluster: c, cassandra.datastax.com/datacenter: dc1, app.kubernetes.io/name: cassandra}
@@ -333,7 +333,7 @@ workloads:
 states:
   - kill: {a-0: allowed, a-0 b-0: QuorumLost}
   - resources: {ceph.rook.io/v1 CephCluster ceph: {spec: {mon: {count: 5}}}}
-    kill: {a-0: QuorumLost}
+    kill: {a-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: minio
 owner: minio.min.io/v2 Tenant store
@@ -375,7 +375,7 @@ workloads:
 states:
   - kill: {pg-0: allowed, pg-1: PrimaryAtRisk, pg-0 arbiter-0: QuorumLost}
   - resources: {apps.k8s.appscode.com/v1 PetSet pg: {spec: {replicas: 4}}, apps.k8s.appscode.com/v1 PetSet arbiter: {spec: {replicas: 1}}}
-    kill: {pg-0: QuorumLost}
+    kill: {pg-0: DatabaseUnhealthy QuorumLost}
 ---
 profile: kubedb-sql-server
 kind: apps.k8s.appscode.com/v1 PetSet
@@ -427,9 +427,9 @@ workloads:
   bao: {replicas: 3, each: {openbao-active: ["true", "false", "false"]}}
   sealed: {replicas: 3, each: {openbao-active: ["true", "false", "false"], openbao-sealed: ["false", "false", "true"]}}
 states:
-  - kill: {bao-1: allowed, bao-0: PrimaryAtRisk, bao-1 bao-2: QuorumLost, sealed-1: QuorumLost}
+  - kill: {bao-1: allowed, bao-0: PrimaryAtRisk, bao-1 bao-2: QuorumLost, sealed-1: DatabaseUnhealthy QuorumLost}
   - missing: [bao-2]
-    kill: {bao-0: PrimaryAtRisk QuorumLost}
+    kill: {bao-0: DatabaseUnhealthy PrimaryAtRisk QuorumLost}
 ---
 profile: consul
 labels: {app: consul, chart: consul-helm, release: mesh}
@@ -479,11 +479,11 @@ states:
     kill: {f-6: allowed, f-0: QuorumLost}
   - resources: {apps.foundationdb.org/v1beta2 FoundationDBCluster f: {status: {processGroups: [{}, {}, {}, {}, {}, {}, {}]}}}
     missing: [f-1]
-    kill: {f-0: QuorumLost}
+    kill: {f-0: DatabaseUnhealthy QuorumLost}
   - resources:
       apps.foundationdb.org/v1beta2 FoundationDBCluster f:
         status: {processGroups: [{processGroupID: b, processGroupConditions: [{type: MissingProcesses}]}]}
-    kill: {f-0: QuorumLost}
+    kill: {f-0: DatabaseUnhealthy QuorumLost}
   - resources: {apps.foundationdb.org/v1beta2 FoundationDBCluster f: {status: {health: {available: true}}}}
     kill: {f-0: DatabaseUnhealthy}
 ---
@@ -494,4 +494,4 @@ workloads: {zk: {replicas: 3}}
 states:
   - kill: {zk-0: allowed, zk-0 zk-1: QuorumLost}
   - resources: {core.strimzi.io/v1beta2 StrimziPodSet zk: {spec: {pods: [{}, {}, {}, {}, {}]}}}
-    kill: {zk-0: QuorumLost}
+    kill: {zk-0: DatabaseUnhealthy QuorumLost}

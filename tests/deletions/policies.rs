@@ -40,7 +40,7 @@ fn backup_must_be_recent_and_outlive_the_request() {
         json!({"status": {"conditions": [{"type": "ContinuousArchiving", "status": "False"}]}});
     assert_denied(
         &at(RECENT).with("Cluster", "orders", &failing).delete("Cluster", "orders"),
-        "archiving fails",
+        "archiving is failing",
     );
 
     let beside =

@@ -69,12 +69,12 @@ def cloudnative_pg(name: str, namespace: str, backups: int) -> Iterator[Object]:
         "metadata": metadata,
         "spec": own | {"schedule": "0 0 2 * * *"},
     }
-        for hours in range(backups):
+    for hours in range(backups):
         stopped = datetime.fromisoformat(LAST_NIGHT) - timedelta(hours=hours)
         status = {"phase": "completed", "stoppedAt": stopped.isoformat()}
         numbered = metadata | {"name": f"{name}-{hours}"}
         yield {"apiVersion": CNPG, "kind": "Backup", "metadata": numbered, "spec": own, "status": status}
-_, *pods = workload(
+    _, *pods = workload(
         name, namespace, 3, {"cluster-name": name, "cnpg.io/cluster": name, "cnpg.io/podRole": "instance"}
     )
     for pod in pods:
@@ -134,7 +134,7 @@ def measure(size: int, only_cloudnative_pg: bool, backups: int) -> dict[str, flo
 
 if __name__ == "__main__":
     small, large = [int(argument) for argument in sys.argv[1:]] or [500, 5000]
-        print("| Databases | Command | Few | Many | Ratio |\n| --- | --- | --- | --- | --- |")
+    print("| Databases | Command | Few | Many | Ratio |\n| --- | --- | --- | --- | --- |")
     for kinds, sizes, only_cloudnative_pg, backups in [
         ("Patroni and CloudNativePG", (small, large), False, 1),
         ("CloudNativePG", (small, large), True, 1),
@@ -142,6 +142,6 @@ if __name__ == "__main__":
     ]:
         label = f"{sizes[0]} and {sizes[1]} of {kinds}"
         first, second = (measure(size, only_cloudnative_pg, backups) for size in sizes)
-for name in COMMANDS:
+        for name in COMMANDS:
             times = f"{first[name]:.2f} s | {second[name]:.2f} s"
             print(f"| {label} | {name} | {times} | {second[name] / first[name]:.1f}x |", flush=True)

@@ -94,7 +94,7 @@ fn synchronous_replication_sets_the_required_standbys() {
     assert_eq!(quorum(json!({"number": 2})), Quorum::Standbys(2));
     assert_eq!(quorum(json!({"number": 2, "dataDurability": "preferred"})), Quorum::Standbys(0));
     assert_eq!(quorum(json!({"number": 1, "failoverQuorum": true})), Quorum::Standbys(1));
-    assert_eq!(recorded_database(&json!({"spec/minSyncReplicas": 2})).quorum, Quorum::Standbys(2));
+    assert_eq!(recorded_database(&json!({"spec/minSyncReplicas": 2})).quorum, Quorum::Standbys(0));
 }
 
 fn backup(name: &str, phase: &str, stopped: &str) -> Value {

@@ -111,7 +111,9 @@ fn noisy(object: &Object) -> Object {
     for container in containers.into_iter().flatten() {
         container["resources"]["limits"]["cpu"] = json!("2");
         container["resources"]["claims"] = json!([{"name": "gpu"}]);
-        container["volumeMounts"] = json!([{"name": "kube-api-access", "mountPath": "/var/run"}]);
+        if let Some(Value::Array(mounts)) = container.get_mut("volumeMounts") {
+            mounts.push(json!({"name": "kube-api-access", "mountPath": "/var/run"}));
+        }
         container["terminationMessagePath"] = json!("/dev/termination-log");
     }
     if object.is("", "Node") {

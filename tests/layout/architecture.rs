@@ -162,6 +162,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/controller/",
             "src/cel/functions/patterns/tests.rs",
             "src/cel/functions/quantity/tests.rs",
+            "src/glob.rs",
             "src/run/restore/diagnosis.rs",
         ],
     ),
@@ -257,10 +258,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("prometheus", &["src/telemetry/metrics/"]),
     ("rcgen", TLS_USERS),
     ("pulldown_cmark", &["src/policy_test/markdown.rs"]),
-    (
-        "regex",
-        &["src/cel/functions/patterns/mod.rs", "src/doctor/rollback.rs", "src/inputs/repository/"],
-    ),
+    ("regex", &["src/cel/functions/patterns/mod.rs", "src/doctor/rollback.rs", "src/glob.rs"]),
     ("ring", &["src/console/server.rs", "src/controller/notify/"]),
     ("rustls", TLS_USERS),
     ("rusty_s3", &["src/controller/backup/bucket.rs"]),
@@ -458,7 +456,13 @@ fn core_does_no_io() {
 fn only_the_assessment_reads_the_facts_about_backups() {
     const FACTS: [&str; 5] = ["BackupFacts", "Lack", "LastBackup", "LogArchive", "ScheduleState"];
     assert_no_findings(&SOURCES, |file| {
-        let may_read = is_in(file, &["src/inventory/", "src/assessment/", "src/compat/"]);
+        // Unit tests and their fixture build facts.
+        let code = file.text.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
+        let file = &ProjectFile { path: file.path.clone(), text: code.to_owned() };
+        let may_read = is_in(
+            file,
+            &["src/inventory/", "src/assessment/", "src/compat/", "src/policy/fixture.rs"],
+        );
         let is_fact = |path: &CodePath<'_>| {
             !may_read && FACTS.iter().any(|fact| path.segments.contains(fact))
         };

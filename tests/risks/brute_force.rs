@@ -34,7 +34,7 @@ impl Model {
             world.postgres(&name, &placement);
             world.patch(
                 &name,
-                &json!({"spec": {"minSyncReplicas": needs - 1, "maxSyncReplicas": needs - 1}}),
+                &json!({"spec": {"postgresql": {"synchronous": (needs > 1).then(|| json!({"method": "any", "number": needs - 1}))}}}),
             );
         }
         let mut members: Vec<_> = placement.into_iter().map(Some).collect();

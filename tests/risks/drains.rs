@@ -292,9 +292,10 @@ fn stale_timelines_neither_block_a_drain_nor_get_a_replica_promoted() {
     assert_eq!(order["blocked"], json!([]));
     assert!(order.to_string().contains("wait until the operator has promoted"), "{order}");
     world.assert_answer("n0", 0, "Yes: every database keeps serving");
+    world.assert_answer("n0", 0, "is assumed");
     let findings = world.run(&["--explain"]).out;
     assert!(
-        findings.contains("ReplicationUnknown") && findings.contains("run CHECKPOINT"),
+        findings.contains("ReplicationUnknown") && findings.contains("readiness.type: streaming"),
         "{findings}"
     );
     assert!(!findings.contains("LossTakesPrimary"), "{findings}");

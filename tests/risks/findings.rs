@@ -208,7 +208,10 @@ fn budgets_must_allow_a_drain_and_keep_the_quorum() {
         (vec![(&all, 2), (&replicas, 1)], "BudgetBlocksDrains"),
     ] {
         let mut world = World::with_postgres(&[0, 1, 2]);
-        world.patch("pg", &json!({"spec": {"minSyncReplicas": 1}}));
+        world.patch(
+            "pg",
+            &json!({"spec": {"postgresql": {"synchronous": {"method": "any", "number": 1}}}}),
+        );
         for (index, (labels, min_available)) in budgets.iter().enumerate() {
             world.budget(&format!("pdb{index}"), labels, *min_available);
         }

@@ -49,7 +49,11 @@ impl Cluster {
         match kind {
             Kind::Postgres => {
                 let synchronous = rng.usize(..size.min(3));
-                let spec = json!({"instances": size, "enablePDB": rng.bool(), "minSyncReplicas": synchronous, "maxSyncReplicas": synchronous});
+                let mut spec = json!({"instances": size, "enablePDB": rng.bool()});
+                if synchronous > 0 {
+                    spec["postgresql"]["synchronous"] =
+                        json!({"method": "any", "number": synchronous});
+                }
                 world.add(CNPG, "Cluster", "db", json!({"spec": spec}));
             }
             Kind::Galera => {

@@ -4,10 +4,11 @@ use std::io::Write;
 
 use anyhow::anyhow;
 use clap::Args;
+use jiff::Timestamp;
 use serde::Deserialize as _;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
-use crate::assessment::Assessment;
+use crate::assessment::{Assessment, NoBackup};
 use crate::inventory::{Group, Inventory};
 use crate::object::Object;
 use crate::run::logins::with_real_names;
@@ -78,8 +79,12 @@ impl DrillArgs {
                 "replace the Job's command: firebreak cannot restore {group} by itself"
             )),
         }
-        if Assessment::lasting(&inventory, group).is_some_and(Assessment::has_nothing_to_restore) {
-            steps.push(format!("take a backup: {group} has none"));
+        match Assessment::of(&inventory, group, Timestamp::now()).map(Assessment::latest) {
+            Some(Err(NoBackup::Missing)) => steps.push(format!("take a backup: {group} has none")),
+            Some(Err(NoBackup::Unusable(flaw))) => {
+                steps.push(format!("{}: {flaw}", flaw.remedy().unwrap_or("take a backup")));
+            }
+            Some(Ok(_) | Err(NoBackup::Unknown(_))) | None => {}
         }
         steps.extend(existing);
         write_with_steps(out, &text, steps)?;

@@ -238,6 +238,8 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
         Some(format!("its Ready condition is {ready}"))
     } else if count(resource, "/status/readyInstances").unwrap_or(0) == 0 {
         Some("none of its instances is ready".to_owned())
+    } else if evidence.members_where(|pod| pod.healthy && role(pod) == "primary").len() > 1 {
+        Some("several of its instances are labelled as the primary".to_owned())
     } else {
         let failing = condition(resource, ARCHIVING) == Some("False");
         failing.then(|| ARCHIVE_FAILS.to_owned())

@@ -162,7 +162,11 @@ fn store_of<'e>(
         || is_unchanged(store) && evidence.resource.is_some_and(is_unchanged)
     {
         Ok(archive.backup_store(evidence.world))
-    } else if is_set(&windows[evidence.name], LAST_IN_STORE) {
+    } else if windows.as_object().into_iter().flatten().any(|(server, window)| {
+        timestamp(window, LAST_IN_STORE).is_some_and(|last| {
+            server == evidence.name || Some(last) == timestamp(status, "/stoppedAt")
+        })
+    }) {
         Err(Lack::PresentArchive)
     } else {
         Err(Lack::Confirmation(

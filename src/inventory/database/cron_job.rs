@@ -9,7 +9,7 @@ use crate::inventory::kinds::{CRON_JOB, Kind};
 use crate::inventory::lenient::{is_true, list, text, timestamp};
 use crate::inventory::lookup::key_of;
 use crate::inventory::world::{World, namespace};
-use crate::inventory::{BackupFacts, BackupSchedule, BackupSource, Lack, RunningBackup};
+use crate::inventory::{BackupFacts, BackupSchedule, BackupSource, Lack, Pod, RunningBackup};
 use crate::object::Object;
 
 /// Annotation on a CronJob that lists the databases it backs up, each as `namespace/name`.
@@ -36,6 +36,17 @@ impl<'c> BackupCronJobs<'c> {
         let mut cron_jobs = database.listing(CRON_JOB, BACKS_UP, world);
         cron_jobs.extend(super::dumps::dumping_only(world, database));
         Self(cron_jobs)
+    }
+
+    /// Leaves out those without the annotation that mount a member's claim. Their dumps may go with the data.
+    pub(super) fn without_dumps_onto(mut self, members: &[&Pod]) -> Self {
+        let holds_data = |name: &str| {
+            members.iter().flat_map(|member| member.claims.iter()).any(|claim| *claim == name)
+        };
+        self.0.retain(|cron_job| {
+            cron_job.annotation(BACKS_UP).is_some() || !mounted_claims(cron_job).any(holds_data)
+        });
+        self
     }
 
     /// Adds the backup CronJobs that the database's chart creates.
@@ -65,8 +76,9 @@ impl<'c> BackupCronJobs<'c> {
     pub(super) fn schedules(&self) -> impl Iterator<Item = BackupSchedule> {
         self.0.iter().map(|cron_job| {
             let spec = &cron_job.value()["spec"];
-            BackupSchedule::new(text(spec, "/schedule"), text(spec, "/timeZone"))
-                .paused_if(is_true(spec, "/suspend"))
+            let schedule = BackupSchedule::new(text(spec, "/schedule"), text(spec, "/timeZone"))
+                .paused_if(is_true(spec, "/suspend"));
+            BackupSchedule { cron_job: Some(cron_job.reference().name.clone()), ..schedule }
         })
     }
 

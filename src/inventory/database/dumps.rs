@@ -33,6 +33,12 @@ const PARTIAL_DUMPS: [&str; 7] = [
     "--where",
 ];
 
+/// Words of the commands that send a dump elsewhere.
+const UPLOADS: [&str; 12] = [
+    "aws", "az", "azcopy", "curl", "gcloud", "gsutil", "mc", "rclone", "restic", "s3", "s3cmd",
+    "scp",
+];
+
 /// Annotation of a stored CronJob, with the hosts that it seems to dump. Its commands are not stored.
 const DUMPED_HOSTS: &str = "firebreak.dev/dumped-hosts";
 
@@ -177,7 +183,7 @@ fn dumped_hosts<'j>(job: &'j Value, namespace: &str) -> Vec<&'j str> {
     collect_words(job, &mut words);
     let is_dump =
         |word: &&str| word.rsplit('/').next().is_some_and(|name| DUMP_PROGRAMS.contains(&name));
-    if !words.iter().any(is_dump) || words.iter().any(|word| PARTIAL_DUMPS.contains(word)) {
+    if !words.iter().any(is_dump) || is_partial(&words) || is_discarded(job, &words) {
         return Vec::new();
     }
     let after_option = words.windows(2).filter_map(|pair| match *pair {
@@ -207,6 +213,29 @@ fn dumped_hosts<'j>(job: &'j Value, namespace: &str) -> Vec<&'j str> {
         .collect()
 }
 
+fn is_partial(words: &[&str]) -> bool {
+    let mut after_pg_dump = words
+        .iter()
+        .skip_while(|word| !word.contains("pg_dump"))
+        .take_while(|word| !word.starts_with(['>', '&']));
+    words.iter().any(|word| PARTIAL_DUMPS.contains(word))
+        || after_pg_dump.any(|word| ["-g", "-n", "-s", "-t"].contains(word))
+}
+
+/// Whether a job writes to `/dev/null` or an emptyDir, and has no other place for its dump.
+fn is_discarded(job: &Value, words: &[&str]) -> bool {
+    let volumes = list(job, "/spec/template/spec/volumes");
+    let has_volume = |kind: &str| volumes.iter().any(|volume| volume.get(kind).is_some());
+    let is_kept = ["csi", "hostPath", "nfs", "persistentVolumeClaim"].into_iter().any(has_volume)
+        || words.iter().any(|word| UPLOADS.contains(word));
+    let mut after_program = words
+        .iter()
+        .skip_while(|word| !DUMP_PROGRAMS.contains(word))
+        .skip_while(|word| !word.starts_with('>'));
+    let output = after_program.find(|word| **word != ">");
+    output.is_some_and(|file| file.ends_with("/dev/null")) || has_volume("emptyDir") && !is_kept
+}
+
 /// Collects the words of all strings, in order. Of the keys, only variables that name a host count.
 fn collect_words<'v>(value: &'v Value, words: &mut Vec<&'v str>) {
     match value {
@@ -234,6 +263,7 @@ mod tests {
     #[test]
     fn hosts_are_found_only_beside_a_dump_program() {
         let script = |text: &str| json!({"command": ["sh", "-c", text]});
+        let with_empty_dir = |text| json!({"spec": {"template": {"spec": {"containers": [script(text)], "volumes": [{"emptyDir": {}}]}}}});
         for (job, expected) in [
             (script("pg_dump -h orders-ro.shop.svc -U app | gzip"), vec!["orders-ro"]),
             (script("/usr/bin/mysqldump --host=\"ledger\" -phunter2"), vec!["ledger"]),
@@ -241,6 +271,11 @@ mod tests {
             (script("pg_dump -h $DATABASE"), vec![]),
             (script("pg_dump -h orders-rw --schema-only"), vec![]),
             (script("pg_dump -h orders-rw.staging"), vec!["orders-rw.staging"]),
+            (script("pg_dump -h orders-rw -t countries"), vec![]),
+            (script("pg_dump -h orders-rw > /dev/null"), vec![]),
+            (script("pg_dump -h orders-rw 2>/dev/null > /backup/all; ls -t"), vec!["orders-rw"]),
+            (with_empty_dir("pg_dump -h orders-rw > /dump/all"), vec![]),
+            (with_empty_dir("pg_dump -h orders-rw > /dump/all; rclone copy"), vec!["orders-rw"]),
             (script("psql -h orders-rw"), vec![]),
             (json!({"args": ["pg_dumpall"], "env": {"PGHOST": "orders-r"}}), vec!["orders-r"]),
             (json!({"args": ["pg_dumpall"], "env": [{"name": "PGHOST", "value": "a"}]}), vec!["a"]),

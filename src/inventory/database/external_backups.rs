@@ -14,7 +14,7 @@ use super::volumes::DataVolumes;
 use crate::inventory::kinds::VOLUME_SNAPSHOT;
 use crate::inventory::world::World;
 use crate::inventory::{
-    BackupFacts, BackupSource, Database, Origin, Pod, TRUSTED_NAMESPACES, Unseen,
+    BackupFacts, BackupSource, Database, Lack, Origin, Pod, TRUSTED_NAMESPACES, Unseen,
 };
 
 /// The tools that may back up one database.
@@ -34,7 +34,7 @@ impl<'t> Tools<'t> {
         members: Vec<&'t Pod>,
     ) -> Self {
         Self {
-            cron_jobs: BackupCronJobs::of(world, &named),
+            cron_jobs: BackupCronJobs::of(world, &named).without_dumps_onto(&members),
             velero: VeleroOperations::of(world, &volumes, members.iter().copied()),
             named,
             volumes,
@@ -50,8 +50,12 @@ impl<'t> Tools<'t> {
         attested: Vec<CompletedOperation>,
         world: &World<'_>,
     ) -> Option<String> {
+        let earlier = facts.points.len();
         self.velero.add_successes(facts);
         self.volumes.add_copies(world, facts);
+        for copy in facts.points.iter_mut().skip(earlier).filter(|_| self.volumes.lack_data) {
+            copy.lack = Some(Lack::Data);
+        }
         let dumps = K8upDumps::of(world, &self.members);
         if let Some(dump) = dumps.own {
             facts.add(dump, BackupSource::Repository);

@@ -17,7 +17,7 @@ use crate::inventory::kinds::{
 use crate::inventory::lenient::{text, timestamp};
 use crate::inventory::store::Store;
 use crate::inventory::world::{World, namespace};
-use crate::inventory::{BackupFacts, BackupSource};
+use crate::inventory::{BackupFacts, BackupSource, Pod};
 use crate::object::Object;
 use crate::operators::DATABASE_OPERATORS;
 
@@ -167,8 +167,25 @@ pub(super) struct DataVolumes {
     pub(super) namespace: String,
     /// The claims of each member that holds data.
     members: Vec<Vec<String>>,
+    /// The claims of members that are down while others go on, each with the time at which its data stopped.
+    frozen: BTreeMap<String, Timestamp>,
+    /// Whether the data directory is on none of the claims.
+    pub(super) lack_data: bool,
     /// Whether a backup needs every member, and not just any one.
     needs_all: bool,
+}
+
+fn frozen_claims<'p>(members: impl Iterator<Item = &'p Pod>) -> BTreeMap<String, Timestamp> {
+    let (ready, down): (Vec<&Pod>, Vec<&Pod>) = members.partition(|member| member.is_ready());
+    down.iter()
+        .filter(|_| !ready.is_empty())
+        .flat_map(|member| {
+            member
+                .claims
+                .iter()
+                .filter_map(|claim| Some((claim.to_string(), member.ready_since()?)))
+        })
+        .collect()
 }
 
 impl DataVolumes {
@@ -183,6 +200,9 @@ impl DataVolumes {
                 .filter(|member| member.workload.role != WorkloadRole::Voter)
                 .map(|member| member.workload.set.pvc_names(member.pod))
                 .collect(),
+            frozen: frozen_claims(release.members().map(|member| member.pod)),
+            lack_data: profile.is_none()
+                && release.members().any(|member| member.pod.unmounted_data.is_some()),
             needs_all: has_arbiters
                 || matches!(release.replication_model(), ReplicationModel::Sharded),
         }
@@ -195,6 +215,8 @@ impl DataVolumes {
                 .members()
                 .map(|(_, pod)| pod.claims.iter().map(ToString::to_string).collect())
                 .collect(),
+            frozen: frozen_claims(evidence.members().map(|(_, pod)| pod)),
+            lack_data: false,
             needs_all: false,
         }
     }
@@ -233,6 +255,9 @@ impl DataVolumes {
                 .chain(copies.in_repository.map(|time| (time, BackupSource::Repository)))
                 .filter(|(_, source)| is_wanted(source))
                 .max_by_key(|(time, _)| *time)
+                .map(|(time, source)| {
+                    (self.frozen.get(claim).map_or(time, |since| time.min(*since)), source)
+                })
         };
         let time_of =
             |copy: &Option<(Timestamp, BackupSource)>| copy.as_ref().map(|(time, _)| *time);

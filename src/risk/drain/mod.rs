@@ -13,7 +13,7 @@ use jiff::Timestamp;
 
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
 use super::{Domain, Reason, Subject, acceptance, volumes};
-use crate::assessment::{VolumeHazard, volume_hazard};
+use crate::assessment::{Health, VolumeHazard, volume_hazard};
 use crate::inventory::{ACCEPT_RISK, GroupId, Inventory, NodeId, PodId};
 use crate::policy::PolicySet;
 use budgets::Budgets;
@@ -84,7 +84,16 @@ impl<'i> Drains<'i> {
 
     /// Says whether these nodes may be drained together now.
     pub(crate) fn may_drain(&self, nodes: &[NodeId]) -> DrainCheck {
-        self.check(nodes, Purpose::Gate)
+        let mut check = self.check(nodes, Purpose::Gate);
+        for (_, group) in self.inventory.groups().filter(|(_, group)| !group.is_scratch) {
+            let health = Health::of(self.inventory, group);
+            if health.is_some_and(|health| {
+                health.needs_attention() && health.is_serving() == Some(false)
+            }) {
+                check.notes.push(format!("{group} is down already"));
+            }
+        }
+        check
     }
 
     fn check(&self, nodes: &[NodeId], purpose: Purpose) -> DrainCheck {
@@ -123,9 +132,13 @@ impl<'i> Drains<'i> {
         let inventory = self.inventory;
         let group = inventory.group(id);
         // Nothing shows that the pods of a mere workload replicate.
-        let has_copy = group.database.is_some()
-            && super::healthy(&group.members, inventory).len() > pods.len();
-        if has_copy || !volume_hazard(inventory, id).is_some_and(VolumeHazard::goes_with_pod) {
+        // A primary that nothing replaces starts again empty.
+        let has_copy = |subject: Subject<'_>| {
+            subject.healthy.len() > pods.len() && !subject.lose(pods).is_outage()
+        };
+        if !volume_hazard(inventory, id).is_some_and(VolumeHazard::goes_with_pod)
+            || Subject::of(id, inventory).is_some_and(has_copy)
+        {
             return;
         }
         let engine = group.database.as_ref().map(|database| database.engine.as_str());
@@ -156,6 +169,12 @@ impl<'i> Drains<'i> {
         purpose: Purpose,
         check: &mut DrainCheck,
     ) {
+        if purpose == Purpose::Gate {
+            let assumption = subject.health.unverified_standbys();
+            check
+                .notes
+                .extend(assumption.map(|assumption| format!("{}: {assumption}", subject.group)));
+        }
         let loss = subject.lose(pods);
         if let Some(harm) = loss.harm.filter(|_| loss.is_outage()) {
             let reason = harm.reason(Domain::Node);

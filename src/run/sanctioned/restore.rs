@@ -108,9 +108,7 @@ fn validate_restore(
         ),
         (
             field.get("dataTimeQuery"),
-            restore.rpo.is_some()
-                && restore.data_time_query.is_none()
-                && (job.is_some() || has_target_time),
+            restore.rpo.is_some() && restore.data_time_query.is_none() && has_target_time,
             "a query, because nothing else shows whether this drill meets rpo",
         ),
         (

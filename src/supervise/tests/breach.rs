@@ -57,7 +57,8 @@ fn failed_over() -> Cluster {
 
 /// Builds a CloudNativePG cluster that needs one standby and reports that it is not healthy.
 pub(super) fn degraded_cnpg(states: &str) -> Vec<Value> {
-    let spec = json!({"instances": 3, "minSyncReplicas": 1, "maxSyncReplicas": 1});
+    let spec =
+        json!({"instances": 3, "postgresql": {"synchronous": {"method": "any", "number": 1}}});
     let status = json!({"phase": "Waiting for the instances to become active", "readyInstances": 2,
         "currentPrimary": "pg-0", "targetPrimary": "pg-0"});
     let cluster = with_status(&resource("postgresql.cnpg.io/v1", "Cluster", "pg", &spec), &status);
@@ -136,12 +137,12 @@ fn failure_of_another_member_is_a_breach() {
 }
 
 #[test]
-fn database_without_an_operator_is_unhealthy_once_another_failure_leaves_no_majority() {
+fn database_without_an_operator_is_unhealthy_once_another_member_fails() {
     let rules = [limits(&json!({"database": {"state": "Healthy"}}))];
     let found = |states| reasons(&Cluster::new(&database(states), &[live_failure()]), &rules);
     assert_eq!(found("PrR"), NONE);
     assert_eq!(found("Prr"), ["DatabaseUnhealthy"]);
-    assert_eq!(found("PrrRR"), NONE);
+    assert_eq!(found("PrrRR"), ["DatabaseUnhealthy"]);
 }
 
 /// `pg-2` still has its labels, so it is not a replacement. The next round would leave one member.

@@ -226,14 +226,18 @@ fn stalls_of_partitions_match_brute_force() {
 fn replica_on_an_old_timeline_is_no_standby_and_may_be_killed() {
     for (timeline, expected) in [(4, "QuorumLost"), (7, ""), (0, "")] {
         let fields = json!({"spec": {"postgresql": {"synchronous": {"method": "any", "number": 1}}},
-            "status": {"timelineID": 7, "instancesReportedState": {"pg-2": {"timeLineID": timeline}}}});
+            "status": {"timelineID": 7, "instancesReportedState": {"pg-1": {"timeLineID": 7}, "pg-2": {"timeLineID": timeline}}}});
         let mut patroni =
             operated("postgresql", &json!({"spec": {"patroni": {"synchronous_mode": true}}}));
         set_status(&mut patroni, "pg-0", &json!({"timeline": 7}));
         set_status(&mut patroni, "pg-2", &json!({"timeline": timeline}));
         for world in [operated("Cluster", &fields), patroni] {
-            assert_eq!(denial(chaos(Harm::Kill, &["pg-1"]), world.clone()), expected);
-            assert_eq!(denial(chaos(Harm::Kill, &["pg-2"]), world.clone()), "");
+            let quorum = policy(&json!({"database": {"quorum": "Keep"}}));
+            for (victim, expected) in [("pg-1", expected), ("pg-2", "")] {
+                let kill =
+                    verdict(chaos(Harm::Kill, &[victim]), &inventory(world.clone()), &quorum);
+                assert_eq!(Vec::from_iter(super::reasons(&kill)).concat(), expected);
+            }
             let two =
                 policy(&json!({"database": {"primary": "WithHealthyStandby", "minStandbys": 2}}));
             let failover = verdict(chaos(Harm::Kill, &["pg-0"]), &inventory(world), &two);

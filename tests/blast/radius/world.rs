@@ -228,8 +228,7 @@ impl<'r> WorldBuilder<'r> {
         let version = "postgresql.cnpg.io/v1";
         let instances = self.members(namespace, name, &owner(version, "Cluster", name), labels);
         let needed = self.rng.u32(..3);
-        let spec =
-            json!({"instances": instances, "minSyncReplicas": needed, "resources": memory_limit()});
+        let spec = json!({"instances": instances, "postgresql": {"synchronous": (needed > 0).then(|| json!({"method": "any", "number": needed}))}, "resources": memory_limit()});
         let mut body = json!({"spec": spec});
         if self.rng.u8(..6) == 0 {
             let fenced = json!([format!("{name}-1")]).to_string();

@@ -1,7 +1,6 @@
 """CloudNativePG clusters in the library's namespace, each with independent clients, and runs on them."""
 
 import json
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 

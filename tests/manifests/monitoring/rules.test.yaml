@@ -772,7 +772,7 @@ tests:
       - eval_time: 20m
         alertname: FirebreakControllerNotRecognized
         exp_alerts: []
-    - name: BackupStale fires after 5m across a change of leader, not for an accepted risk, and ends
+  - name: BackupStale fires after 5m across a change of leader, not for an accepted risk, and ends
     interval: 30s
     input_series:
       - series: 'firebreak_database_backup_problem{namespace="shop", database="Cluster shop/pg", problem="Stale", accepted="false"}'
@@ -901,7 +901,7 @@ tests:
       - eval_time: 11m
         alertname: FirebreakRestoreDrillFailed
         exp_alerts: []
-- name: BackupsPending fires after 15 minutes, and ends with the injection
+  - name: BackupsPending fires after 15 minutes, and ends with the injection
     interval: 1m
     input_series:
       - series: 'firebreak_database_backups_pending{namespace="shop", database="Cluster shop/pg"}'

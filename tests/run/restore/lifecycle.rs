@@ -55,7 +55,7 @@ async fn failure_that_the_operator_reports_fails_the_drill() {
             .await;
         assert_eq!(drill.result(), "Failed RestoreFailed", "{database:?}");
         assert!(drill.status()["message"].as_str().unwrap().ends_with("bad checksum"));
-        assert_eq!(drill.proofs(), Vec::<Value>::new());
+        assert_only_failure(&drill, "RestoreFailed");
     }
 }
 
@@ -150,7 +150,7 @@ async fn slow_restore_misses_the_rto_and_proves_nothing() {
         })
         .await;
     assert_eq!(drill.result(), "Failed RTOExceeded");
-    assert_eq!(drill.proofs(), Vec::<Value>::new());
+    assert_only_failure(&drill, "RTOExceeded");
 }
 
 #[tokio::test(start_paused = true)]
@@ -275,4 +275,11 @@ async fn crunchy_instance_that_its_operator_forgot_is_changed_until_it_goes_away
         })
         .await;
     assert_eq!(drill.result(), "Passed Restored");
+}
+
+/// Asserts that the RestoreTest has a failure, which neither proves nor voids the backup.
+fn assert_only_failure(drill: &Drill, reason: &str) {
+    let spec = &drill.proofs()[0]["spec"];
+    assert_eq!(spec["otherFailure"]["message"], reason);
+    assert!(spec["restoredAt"].is_null() && spec["failure"].is_null(), "{spec}");
 }

@@ -35,8 +35,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          The last restore drill that passed for one database in this namespace, and a
-          later one that found its backup unusable. Written only by firebreak.
+          The last restore drill that passed for one database in this namespace, and
+          later ones that failed. Written only by firebreak.
         properties:
           spec:
             description: The last restore drill that passed for one database. Only firebreak writes it.
@@ -62,17 +62,32 @@ spec:
                 type: object
               failure:
                 description: >-
-                  A drill that found the latest backup damaged or incomplete. One that passes
-                  removes it.
+                  A drill that found the latest backup damaged or incomplete. Backups until then
+                  do not count. A drill that passes removes it.
                 properties:
                   message:
-                    description: What is wrong with the backup.
+                    description: What is wrong with the backup, or else the reason of the run.
                     type: string
                   run:
                     description: Name of the ExperimentRun, which may since have been deleted.
                     type: string
                   startedAt:
-                    description: Time at which the restore started. Backups until then do not count.
+                    description: Time at which the restore started.
+                    type: string
+                type: object
+              otherFailure:
+                description: >-
+                  A drill that failed in another way, such as an assertion. A drill that passes
+                  removes it.
+                properties:
+                  message:
+                    description: What is wrong with the backup, or else the reason of the run.
+                    type: string
+                  run:
+                    description: Name of the ExperimentRun, which may since have been deleted.
+                    type: string
+                  startedAt:
+                    description: Time at which the restore started.
                     type: string
                 type: object
               restoreSeconds:

@@ -319,31 +319,63 @@ spec:
             runbook_url: docs/runbook/FirebreakChaosScheduleStalled.md
     - name: firebreak-backups
       rules:
+              # These have the problems that `firebreak backups` prints. The range bridges a change of leader.
         - alert: FirebreakBackupStale
-          # 26 hours allows for daily backups.
           expr: |
-            time() - max by (namespace, database) (firebreak_database_backup_timestamp_seconds) > 93600
+            max by (namespace, database) (max_over_time(firebreak_database_backup_problem{problem="Stale", accepted="false"}[2m])) > 0
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: "The latest backup of {{ $labels.database }} is {{ $value | humanizeDuration }} old"
+            summary: "The latest backup of {{ $labels.database }} is more than 26 hours old"
             description: >-
               No backup of {{ $labels.database }} has succeeded for more than 26 hours.
             runbook_url: docs/runbook/FirebreakBackupStale.md
         - alert: FirebreakBackupMissing
-          # A new database has a day for its first backup. The range bridges a change of leader.
           expr: |
-            max by (namespace, database) (max_over_time(firebreak_database_backup_missing{cause="None"}[10m])) > 0
-          for: 26h
+            max by (namespace, database) (max_over_time(firebreak_database_backup_problem{problem=~"Missing|Unusable", accepted="false"}[2m])) > 0
+          for: 15m
           labels:
             severity: warning
           annotations:
             summary: "{{ $labels.database }} has no backup"
             description: >-
-              {{ $labels.database }} has been without a successful backup for 26 hours.
+              {{ $labels.database }} has no backup that a restore could use.
             runbook_url: docs/runbook/FirebreakBackupMissing.md
-        - alert: FirebreakBackupsPending
+        - alert: FirebreakArchiveFailing
+          expr: |
+            max by (namespace, database) (max_over_time(firebreak_database_backup_problem{problem="Archive", accepted="false"}[2m])) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The log archive of {{ $labels.database }} fails or has stalled"
+            description: >-
+              Recent writes to {{ $labels.database }} are in no backup.
+            runbook_url: docs/runbook/FirebreakArchiveFailing.md
+        - alert: FirebreakBackupsStopped
+          expr: |
+            max by (namespace, database) (max_over_time(firebreak_database_backup_problem{problem=~"Unscheduled|Stuck", accepted="false"}[2m])) > 0
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "The backups of {{ $labels.database }} have stopped"
+            description: >-
+              {{ $labels.database }} has no schedule that works, or a backup that is stuck.
+            runbook_url: docs/runbook/FirebreakBackupsStopped.md
+        - alert: FirebreakRestoreDrillFailed
+          expr: |
+            max by (namespace, database) (max_over_time(firebreak_database_backup_problem{problem="DrillFailed", accepted="false"}[2m])) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The latest restore drill of {{ $labels.database }} failed"
+            description: >-
+              The backups of {{ $labels.database }} are not known to restore.
+            runbook_url: docs/runbook/FirebreakRestoreDrillFailed.md
+  - alert: FirebreakBackupsPending
           # The range bridges a change of leader.
           expr: |
             max by (namespace, database) (max_over_time(firebreak_database_backups_pending[2m])) > 0

@@ -18,6 +18,7 @@ from harness.system import E2E, REPOSITORY, attempt, run, until
 pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, S3)
 
 CLUSTERS = "clusters.postgresql.cnpg.io"
+ALERT = "FirebreakArchiveFailing"
 CAUSE = "WAL archiving is failing"
 COMMANDS = [["backups"], ["databases", "source"], ["risks", "--all"], ["audit"], ["doctor"]]
 PROMETHEUS = "127.0.0.1:9099"
@@ -139,14 +140,28 @@ def test_unreachable_bucket_alerts_until_it_is_repaired(database: Database, resu
         broken = time.monotonic()
         write = "SELECT pg_logical_emit_message(true, 'test', ''), pg_switch_wal()"
         until("PostgreSQL to fail", lambda: database.sql(write) and database.is_archive_failing(), 400, 20)
-        assert until("an alert", database.alerts, timeout=600, interval=5) == {"FirebreakArchiveFailing"}
+        until("the alert", lambda: ALERT in database.alerts(), timeout=600, interval=5)
         fired = time.monotonic() - broken
         agreeing = database.commands_that_say(CAUSE)
     repaired = time.monotonic()
     until("PostgreSQL to archive", lambda: not database.is_archive_failing(), interval=3)
-    until("the alert to end", lambda: not database.alerts(), timeout=300, interval=5)
+    until("the alert to end", lambda: ALERT not in database.alerts(), timeout=300, interval=5)
     reported = f"the alert fired after {fired:.0f} s, and ended {time.monotonic() - repaired:.0f} s after the repair"
     results.add("An unreachable bucket", reported, "pg_stat_archiver showed failures, and then a success")
     assert agreeing == COMMANDS
     assert not database.commands_that_say(CAUSE)
     assert database.cluster.firebreak("backups", f"--namespace={database.name}").returncode == 0
+
+
+def test_advised_probe_shows_a_standby_that_does_not_stream(database: Database, results: Results) -> None:
+    database.patch(f"{CLUSTERS}/source", {"spec": {"probes": {"readiness": {"type": "streaming"}}}})
+    time.sleep(20)
+    until("three members", database.is_whole, timeout=600, interval=3)
+    stopped, other = database.streaming()
+    until("kills to be admitted", lambda: database.admits_kill(other), timeout=300)
+    assert "is assumed" not in database.cluster.firebreak("databases", "source").stdout
+    database.sql("ALTER ROLE streaming_replica NOLOGIN")
+    database.sql(f"SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = '{stopped}'")
+    until("the kill of the last standby to be denied", lambda: not database.admits_kill(other), timeout=120, interval=3)
+    assert database.streaming() == [other]
+    results.add("A standby stops streaming", f"the kill of {other} is denied", f"only {other} streams")
