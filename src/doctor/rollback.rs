@@ -35,12 +35,14 @@ const KINDS: [(&str, &str, &str); 9] = [
     ("NotificationRoute", "notificationroutes", "would send nothing"),
 ];
 const STOP: &str = "EmergencyStop";
-/// The built-in steps of a suite that no release has. Its schema accepts any name.
+/// The built-in steps of a suite that came with 0.4.0. Its schema accepts any name.
 const ADDED_STEPS: [&str; 2] = ["primary-shutdown", "chaos-mesh-partition"];
 
 /// A release to roll back to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(super) enum Release {
+    #[value(name = "0.4.0")]
+    V0_4,
     #[value(name = "0.3.0")]
     V0_3,
     #[value(name = "0.2.0")]
@@ -58,6 +60,8 @@ struct Baseline {
     profiles: Option<&'static str>,
     /// Whether an EmergencyStop ends all chaos, and not only runs.
     stops_all_chaos: bool,
+    /// Whether its suites have `ADDED_STEPS`, objectives and load.
+    has_added_steps: bool,
     /// Compiled patterns of the schemas.
     patterns: BTreeMap<String, Option<Regex>>,
 }
@@ -65,6 +69,11 @@ struct Baseline {
 impl Release {
     fn baseline(self) -> Baseline {
         let (version, manifests, profiles) = match self {
+            Self::V0_4 => (
+                "0.4.0",
+                include_str!("../../tests/data/released/299a4912/install.yaml"),
+                Some(include_str!("../../tests/data/released/299a4912/profiles.txt")),
+            ),
             Self::V0_3 => (
                 "0.3.0",
                 include_str!("../../tests/data/released/61910003/install.yaml"),
@@ -91,6 +100,7 @@ impl Release {
             schemas: manifests.lines().filter_map(schema_of).collect(),
             profiles,
             stops_all_chaos: self != Self::V0_1,
+            has_added_steps: self == Self::V0_4,
             patterns: BTreeMap::new(),
         }
     }
@@ -200,7 +210,11 @@ impl Baseline {
                 found.push(message);
             }
         }
-        let steps = spec.get("steps").items().unwrap_or_default();
+        let steps = if self.has_added_steps {
+            Vec::new()
+        } else {
+            spec.get("steps").items().unwrap_or_default()
+        };
         let needs_built_in = |step: &&Field<'_>| {
             let own = step.get("experiment");
             !(own.get("native").is_set() || own.get("template").get("kind").is_set())

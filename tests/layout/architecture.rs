@@ -458,13 +458,15 @@ fn only_the_assessment_reads_the_facts_about_backups() {
     assert_no_findings(&SOURCES, |file| {
         // Unit tests and their fixture build facts.
         let code = file.text.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
-        let file = &ProjectFile { path: file.path.clone(), text: code.to_owned() };
+        let last_line = code.lines().count();
         let may_read = is_in(
             file,
             &["src/inventory/", "src/assessment/", "src/compat/", "src/policy/fixture.rs"],
         );
         let is_fact = |path: &CodePath<'_>| {
-            !may_read && FACTS.iter().any(|fact| path.segments.contains(fact))
+            !may_read
+                && path.line <= last_line
+                && FACTS.iter().any(|fact| path.segments.contains(fact))
         };
         path_findings(file, is_fact, |path| format!("`{path}` is a raw fact: ask the assessment"))
     });
