@@ -3,6 +3,8 @@
 //!
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
 
+#![allow(clippy::print_stdout, reason = "a failure shows its seed and its database")]
+
 use std::collections::BTreeSet;
 
 use fastrand::Rng;
@@ -249,7 +251,7 @@ fn commands_agree_and_answers_move_the_right_way() {
             random.choice(&families[usize::try_from(seed).unwrap() % families.len()]).unwrap();
         match std::panic::catch_unwind(move || check(objects, &mut random)) {
             Ok(Some(assessment)) => {
-                seen.extend(["state", "backedUp"].map(|key| assessment[key].to_string()))
+                seen.extend(["state", "backedUp"].map(|key| assessment[key].to_string()));
             }
             Ok(None) => {}
             Err(_) => failed.push(seed),
