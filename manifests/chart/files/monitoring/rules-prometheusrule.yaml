@@ -319,7 +319,7 @@ spec:
             runbook_url: docs/runbook/FirebreakChaosScheduleStalled.md
     - name: firebreak-backups
       rules:
-              # These have the problems that `firebreak backups` prints. The range bridges a change of leader.
+        # These have the problems that `firebreak backups` prints. The range bridges a change of leader.
         - alert: FirebreakBackupStale
           expr: |
             max by (namespace, database) (max_over_time(firebreak_database_backup_problem{problem="Stale", accepted="false"}[2m])) > 0
@@ -375,7 +375,7 @@ spec:
             description: >-
               The backups of {{ $labels.database }} are not known to restore.
             runbook_url: docs/runbook/FirebreakRestoreDrillFailed.md
-  - alert: FirebreakBackupsPending
+        - alert: FirebreakBackupsPending
           # The range bridges a change of leader.
           expr: |
             max by (namespace, database) (max_over_time(firebreak_database_backups_pending[2m])) > 0
