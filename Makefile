@@ -200,6 +200,9 @@ bench-deletions: ## measure the guard on deletions: its memory, its verdicts and
 	cargo bench --locked --bench deletions
 	cargo test --locked --release --test cluster -- namespace-deletion
 
+bench-drain: ## time the drain of a node with 100 pods, with firebreak and without
+	cargo test --locked --release --test cluster -- node-drain
+
 bench-opa: ## compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa)
 	cargo test --locked --release --test cluster -- opa
 

@@ -125,6 +125,7 @@ spec:
         (request.resource.group != 'admissionregistration.k8s.io'
           ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by', 'label firebreak.dev/stopped']
           : []) +
+        (variables.isFirebreak && variables.resource == 'schedules' ? ['status'] : []) +
         (request.dryRun ? ['annotation firebreak.dev/ping'] : []) +
         (variables.isFirebreak && variables.wasPaused ? variables.switches.map(field, field) : []) +
         (variables.isOfRun || variables.metadata.?ownerReferences.orValue([]).exists(owner, owner.name.matches(variables.scratchName))
@@ -430,4 +431,106 @@ metadata:
     app.kubernetes.io/part-of: firebreak
 spec:
   policyName: firebreak-approvals
+  validationActions: [Deny]
+---
+# Limits the role firebreak-on-call to overrides, which admit no chaos. A user who may also update Exemptions is not affected.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-overrides
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: only-overrides
+      expression: "authorizer.requestResource.check('override').allowed() && !authorizer.requestResource.check('update').allowed()"
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [firebreak.dev]
+        resources: [exemptions]
+        operations: [CREATE, UPDATE, DELETE]
+        apiVersions: ["*"]
+        scope: "*"
+  validations:
+    - expression: (object == null || has(object.spec.override)) && (oldObject == null || has(oldObject.spec.override))
+      message: the role firebreak-on-call may write only overrides; see `firebreak exempt --override`
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-overrides
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-overrides
+  validationActions: [Deny]
+---
+# Keeps Flux and Argo CD from restarting chaos that firebreak has ended. While firebreak is up, its mutating webhook has already
+# put the object back into its stopped state, so this denies nothing.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-syncs
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [argoproj.io, batch, chaos-mesh.org, litmuschaos.io]
+        resources: ["*"]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  matchConditions:
+    - name: ended-by-firebreak
+      expression: "'firebreak.dev/stopped-by' in oldObject.metadata.?annotations.orValue({}) && !has(oldObject.metadata.deletionTimestamp)"
+    - name: is-a-sync
+      expression: |-
+        request.userInfo.username.matches('^system:serviceaccount:.*(argocd-application-controller|argocd-manager|helm-controller|kustomize-controller)$') ||
+        request.?options.?fieldManager.orValue('') in ['argocd-application-controller', 'argocd-controller', 'helm-controller', 'kustomize-controller']
+  variables:
+    - name: stopped
+      expression: |-
+        [oldObject, object].map(version,
+          request.resource.group == 'chaos-mesh.org' ? version.metadata.?annotations[?(
+            version.kind == 'Workflow' ? 'workflow.chaos-mesh.org/abort' : 'experiment.chaos-mesh.org/pause')].orValue('') == 'true' :
+          version.kind == 'ChaosEngine' ? version.spec.?engineState.orValue('') == 'stop' :
+          version.kind == 'ChaosSchedule' ? !(version.spec.?scheduleState.orValue('') in ['', 'active']) :
+          version.kind == 'Workflow' ? version.spec.?shutdown.orValue('') != '' :
+          version.spec.?suspend.orValue(false) == true)
+  validations:
+    - expression: variables.stopped != [true, false]
+      messageExpression: >-
+        'chaos is stopped by ' + oldObject.metadata.annotations['firebreak.dev/stopped-by'] + '; while firebreak is down, remove it from Git to let the sync go on'
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-syncs
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-syncs
   validationActions: [Deny]

@@ -588,9 +588,17 @@ spec:
                 type: object
               drains:
                 description: >-
-                  Rules for evictions of the members of protected databases. They need
-                  `guardDeletions`.
+                  Rules for evictions and deletions of the members of protected databases. They
+                  need `guardDeletions`.
                 properties:
+                  judgeAs:
+                    description: |-
+                      `Maintenance` asks only whether the database keeps serving and keeps its data, one member at a
+                      time. `Chaos` applies every limit, window and rule of the policy. Defaults to `Chaos`.
+                    enum:
+                    - Chaos
+                    - Maintenance
+                    type: string
                   judgeAutoscalers:
                     description: |-
                       If true, evictions by autoscalers and node managers in any namespace are judged too, such as
@@ -2433,6 +2441,20 @@ spec:
                       type: string
                     minItems: 1
                     type: array
+                type: object
+              override:
+                description: |-
+                  Makes the exemption an override, which lifts every denial of evicting or deleting a database's pod in
+                  `objects.namespaces`, and admits no chaos. `firebreak exempt --override` creates one.
+                properties:
+                  data:
+                    description: If true, it also lifts denials of requests that destroy data.
+                    type: boolean
+                  database:
+                    description: Name of the one database. Defaults to all.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                 type: object
               permits:
                 description: |-
@@ -6069,8 +6091,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          The denials, the finished runs or the deletions of one day in UTC, named
-          denials-DATE, runs-DATE or deletions-DATE. Written only by firebreak.
+          The denials, finished runs, deletions or interventions of one day in UTC, with
+          a name such as denials-DATE. Written only by firebreak.
         properties:
           spec:
             description: >-
@@ -6233,6 +6255,41 @@ spec:
                   many.
                 minimum: 0.0
                 type: integer
+              interventions:
+                description: The overrides that were created, and the chaos objects that were asked to stop.
+                items:
+                  description: One override or stop.
+                  properties:
+                    effect:
+                      description: What the override admits, or what stopped the chaos.
+                      type: string
+                    namespaces:
+                      description: Namespaces that it concerns. Empty for all.
+                      items:
+                        type: string
+                      type: array
+                    object:
+                      description: Kind and name of the override or the chaos object.
+                      type: string
+                    reason:
+                      description: The reason that was given.
+                      type: string
+                    time:
+                      description: Time at which the request was admitted.
+                      format: date-time
+                      maxLength: 40
+                      type: string
+                    user:
+                      description: Name of the user who sent it.
+                      type: string
+                  required:
+                  - effect
+                  - object
+                  - reason
+                  - time
+                  - user
+                  type: object
+                type: array
               runs:
                 description: At most 1,000 finished runs.
                 items:
@@ -6429,6 +6486,7 @@ spec:
                   - StopReleased
                   - RiskFound
                   - DatabaseDeleted
+                  - OverrideCreated
                   type: string
                 maxItems: 16
                 type: array
@@ -6555,6 +6613,7 @@ spec:
                       - StopReleased
                       - RiskFound
                       - DatabaseDeleted
+                      - OverrideCreated
                       type: string
                     id:
                       description: Identifier, which is the same for every attempt.
@@ -13176,6 +13235,90 @@ metadata:
   name: firebreak-on-call
 rules:
 - apiGroups:
+  - chaos-mesh.org
+  resources:
+  - podchaos
+  - networkchaos
+  - iochaos
+  - stresschaos
+  - timechaos
+  - dnschaos
+  - kernelchaos
+  - httpchaos
+  - jvmchaos
+  - blockchaos
+  - awschaos
+  - azurechaos
+  - gcpchaos
+  - physicalmachinechaos
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - schedules
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - schedule
+  - workflow
+  verbs:
+  - create
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosschedules
+  verbs:
+  - patch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaosblade.io
+  resources:
+  - chaosblades
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - patch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - stop
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - exemptions
+  verbs:
+  - create
+  - delete
+  - override
+  - patch
+- apiGroups:
   - ""
   resources:
   - namespaces
@@ -13186,6 +13329,7 @@ rules:
   - replicationcontrollers
   - services
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13194,6 +13338,7 @@ rules:
   - operatorconfigurations
   - postgresqls
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13204,6 +13349,7 @@ rules:
   - replicasets
   - statefulsets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13211,6 +13357,7 @@ rules:
   resources:
   - foundationdbclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13218,6 +13365,7 @@ rules:
   resources:
   - petsets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13228,6 +13376,7 @@ rules:
   - rollouts
   - workflowtemplates
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13235,6 +13384,7 @@ rules:
   resources:
   - objectstores
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13243,6 +13393,7 @@ rules:
   - cronjobs
   - jobs
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13251,6 +13402,7 @@ rules:
   - cephblockpools
   - cephclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13258,6 +13410,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13267,6 +13420,7 @@ rules:
   - disruptionrollouts
   - disruptions
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13274,6 +13428,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13282,6 +13437,7 @@ rules:
   - experiments
   - loadtests
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13289,6 +13445,7 @@ rules:
   resources:
   - chaosexperiments
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13297,6 +13454,7 @@ rules:
   - ciliumclusterwidenetworkpolicies
   - ciliumnetworkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13304,6 +13462,7 @@ rules:
   resources:
   - clickhousekeeperinstallations
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13311,6 +13470,7 @@ rules:
   resources:
   - clickhouseinstallations
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13318,6 +13478,7 @@ rules:
   resources:
   - redpandas
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13327,6 +13488,7 @@ rules:
   - pds
   - tikvgroups
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13334,6 +13496,7 @@ rules:
   resources:
   - strimzipodsets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13342,6 +13505,7 @@ rules:
   - globalnetworkpolicies
   - networkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13349,6 +13513,7 @@ rules:
   resources:
   - crdbnodes
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13356,6 +13521,7 @@ rules:
   resources:
   - redisfailovers
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13363,6 +13529,7 @@ rules:
   resources:
   - elasticsearches
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13370,6 +13537,7 @@ rules:
   resources:
   - etcdclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13382,6 +13550,7 @@ rules:
   - exemptions
   - restoretests
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13389,6 +13558,7 @@ rules:
   resources:
   - experiments
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13401,6 +13571,7 @@ rules:
   - pointintimerecoveries
   - restores
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13408,6 +13579,7 @@ rules:
   resources:
   - snapshots
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13416,6 +13588,7 @@ rules:
   - kafkas
   - kafkatopics
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13423,6 +13596,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13430,6 +13604,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13437,6 +13612,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13444,6 +13620,7 @@ rules:
   resources:
   - postgreses
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13451,6 +13628,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13458,6 +13636,7 @@ rules:
   resources:
   - replicas
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13465,6 +13644,7 @@ rules:
   resources:
   - tenants
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13472,6 +13652,7 @@ rules:
   resources:
   - mysqlclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13479,6 +13660,7 @@ rules:
   resources:
   - mongodbcommunity
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13487,6 +13669,7 @@ rules:
   - innodbclusters
   - mysqlbackups
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13494,6 +13677,7 @@ rules:
   resources:
   - virtualservices
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13501,6 +13685,7 @@ rules:
   resources:
   - networkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13508,6 +13693,7 @@ rules:
   resources:
   - opensearchclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13515,6 +13701,7 @@ rules:
   resources:
   - opensearchclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13522,6 +13709,7 @@ rules:
   resources:
   - etcdclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13532,6 +13720,7 @@ rules:
   - perconapgrestores
   - perconapgupgrades
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13545,6 +13734,7 @@ rules:
   - tidbclusters
   - timechaos
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13553,6 +13743,7 @@ rules:
   - vitesskeyspaces
   - vitessshards
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13560,6 +13751,7 @@ rules:
   resources:
   - poddisruptionbudgets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13569,6 +13761,7 @@ rules:
   - baselineadminnetworkpolicies
   - clusternetworkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13576,6 +13769,7 @@ rules:
   resources:
   - postgresclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13587,6 +13781,7 @@ rules:
   - poolers
   - scheduledbackups
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13595,6 +13790,7 @@ rules:
   - globalnetworkpolicies
   - networkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13605,6 +13801,7 @@ rules:
   - perconaservermysqlrestores
   - perconaservermysqls
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13614,6 +13811,7 @@ rules:
   - perconaservermongodbrestores
   - perconaservermongodbs
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13623,6 +13821,7 @@ rules:
   - perconaxtradbclusterrestores
   - perconaxtradbclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13630,6 +13829,7 @@ rules:
   resources:
   - rabbitmqclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13640,6 +13840,7 @@ rules:
   - rolebindings
   - roles
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13647,6 +13848,7 @@ rules:
   resources:
   - redissentinels
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13655,6 +13857,7 @@ rules:
   - volumesnapshotclasses
   - volumesnapshots
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13662,6 +13865,7 @@ rules:
   resources:
   - sgclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13669,6 +13873,7 @@ rules:
   resources:
   - postgresclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13679,6 +13884,7 @@ rules:
   - podvolumebackups
   - restores
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13686,6 +13892,7 @@ rules:
   resources:
   - replicationsources
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13693,6 +13900,7 @@ rules:
   resources:
   - instancesets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13700,6 +13908,7 @@ rules:
   resources:
   - customresourcedefinitions
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -13740,6 +13949,84 @@ rules:
   - experimentruns
   verbs:
   - patch
+- apiGroups:
+  - apiregistration.k8s.io
+  resources:
+  - apiservices
+  verbs:
+  - list
+- apiGroups:
+  - discovery.k8s.io
+  resources:
+  - endpointslices
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - notificationroutes
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - admissionregistration.k8s.io
+  resourceNames:
+  - firebreak
+  - firebreak-deletions
+  - firebreak-data
+  resources:
+  - mutatingwebhookconfigurations
+  - validatingwebhookconfigurations
+  verbs:
+  - get
+- apiGroups:
+  - ""
+  resourceNames:
+  - firebreak-doctor-dry-run
+  resources:
+  - pods/eviction
+  verbs:
+  - create
+- apiGroups:
+  - authorization.k8s.io
+  resources:
+  - subjectaccessreviews
+  verbs:
+  - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-on-call
+  namespace: firebreak
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - configmaps
+  - pods/log
+  verbs:
+  - get
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - cert-manager.io
+  resources:
+  - certificates
+  verbs:
+  - get
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -14140,6 +14427,7 @@ spec:
         (request.resource.group != 'admissionregistration.k8s.io'
           ? ['annotation firebreak.dev/emergency-stop', 'annotation firebreak.dev/stop-reason', 'annotation firebreak.dev/stopped-by', 'label firebreak.dev/stopped']
           : []) +
+        (variables.isFirebreak && variables.resource == 'schedules' ? ['status'] : []) +
         (request.dryRun ? ['annotation firebreak.dev/ping'] : []) +
         (variables.isFirebreak && variables.wasPaused ? variables.switches.map(field, field) : []) +
         (variables.isOfRun || variables.metadata.?ownerReferences.orValue([]).exists(owner, owner.name.matches(variables.scratchName))
@@ -14445,6 +14733,108 @@ metadata:
     app.kubernetes.io/part-of: firebreak
 spec:
   policyName: firebreak-approvals
+  validationActions: [Deny]
+---
+# Limits the role firebreak-on-call to overrides, which admit no chaos. A user who may also update Exemptions is not affected.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-overrides
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: only-overrides
+      expression: "authorizer.requestResource.check('override').allowed() && !authorizer.requestResource.check('update').allowed()"
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [firebreak.dev]
+        resources: [exemptions]
+        operations: [CREATE, UPDATE, DELETE]
+        apiVersions: ["*"]
+        scope: "*"
+  validations:
+    - expression: (object == null || has(object.spec.override)) && (oldObject == null || has(oldObject.spec.override))
+      message: the role firebreak-on-call may write only overrides; see `firebreak exempt --override`
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-overrides
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-overrides
+  validationActions: [Deny]
+---
+# Keeps Flux and Argo CD from restarting chaos that firebreak has ended. While firebreak is up, its mutating webhook has already
+# put the object back into its stopped state, so this denies nothing.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-syncs
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [argoproj.io, batch, chaos-mesh.org, litmuschaos.io]
+        resources: ["*"]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  matchConditions:
+    - name: ended-by-firebreak
+      expression: "'firebreak.dev/stopped-by' in oldObject.metadata.?annotations.orValue({}) && !has(oldObject.metadata.deletionTimestamp)"
+    - name: is-a-sync
+      expression: |-
+        request.userInfo.username.matches('^system:serviceaccount:.*(argocd-application-controller|argocd-manager|helm-controller|kustomize-controller)$') ||
+        request.?options.?fieldManager.orValue('') in ['argocd-application-controller', 'argocd-controller', 'helm-controller', 'kustomize-controller']
+  variables:
+    - name: stopped
+      expression: |-
+        [oldObject, object].map(version,
+          request.resource.group == 'chaos-mesh.org' ? version.metadata.?annotations[?(
+            version.kind == 'Workflow' ? 'workflow.chaos-mesh.org/abort' : 'experiment.chaos-mesh.org/pause')].orValue('') == 'true' :
+          version.kind == 'ChaosEngine' ? version.spec.?engineState.orValue('') == 'stop' :
+          version.kind == 'ChaosSchedule' ? !(version.spec.?scheduleState.orValue('') in ['', 'active']) :
+          version.kind == 'Workflow' ? version.spec.?shutdown.orValue('') != '' :
+          version.spec.?suspend.orValue(false) == true)
+  validations:
+    - expression: variables.stopped != [true, false]
+      messageExpression: >-
+        'chaos is stopped by ' + oldObject.metadata.annotations['firebreak.dev/stopped-by'] + '; while firebreak is down, remove it from Git to let the sync go on'
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-syncs
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-syncs
   validationActions: [Deny]
 ---
 apiVersion: v1

@@ -4034,6 +4034,90 @@ metadata:
   name: firebreak-on-call
 rules:
 - apiGroups:
+  - chaos-mesh.org
+  resources:
+  - podchaos
+  - networkchaos
+  - iochaos
+  - stresschaos
+  - timechaos
+  - dnschaos
+  - kernelchaos
+  - httpchaos
+  - jvmchaos
+  - blockchaos
+  - awschaos
+  - azurechaos
+  - gcpchaos
+  - physicalmachinechaos
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - schedules
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaos-mesh.org
+  resources:
+  - schedule
+  - workflow
+  verbs:
+  - create
+- apiGroups:
+  - litmuschaos.io
+  resources:
+  - chaosengines
+  - chaosschedules
+  verbs:
+  - patch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - cronworkflows
+  - workflows
+  verbs:
+  - patch
+- apiGroups:
+  - chaosblade.io
+  resources:
+  - chaosblades
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - patch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - networkpolicies
+  verbs:
+  - delete
+  - patch
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - experimentruns
+  verbs:
+  - stop
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - exemptions
+  verbs:
+  - create
+  - delete
+  - override
+  - patch
+- apiGroups:
   - ""
   resources:
   - namespaces
@@ -4044,6 +4128,7 @@ rules:
   - replicationcontrollers
   - services
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4052,6 +4137,7 @@ rules:
   - operatorconfigurations
   - postgresqls
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4062,6 +4148,7 @@ rules:
   - replicasets
   - statefulsets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4069,6 +4156,7 @@ rules:
   resources:
   - foundationdbclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4076,6 +4164,7 @@ rules:
   resources:
   - petsets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4086,6 +4175,7 @@ rules:
   - rollouts
   - workflowtemplates
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4093,6 +4183,7 @@ rules:
   resources:
   - objectstores
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4101,6 +4192,7 @@ rules:
   - cronjobs
   - jobs
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4109,6 +4201,7 @@ rules:
   - cephblockpools
   - cephclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4116,6 +4209,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4125,6 +4219,7 @@ rules:
   - disruptionrollouts
   - disruptions
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4132,6 +4227,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4140,6 +4236,7 @@ rules:
   - experiments
   - loadtests
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4147,6 +4244,7 @@ rules:
   resources:
   - chaosexperiments
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4155,6 +4253,7 @@ rules:
   - ciliumclusterwidenetworkpolicies
   - ciliumnetworkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4162,6 +4261,7 @@ rules:
   resources:
   - clickhousekeeperinstallations
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4169,6 +4269,7 @@ rules:
   resources:
   - clickhouseinstallations
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4176,6 +4277,7 @@ rules:
   resources:
   - redpandas
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4185,6 +4287,7 @@ rules:
   - pds
   - tikvgroups
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4192,6 +4295,7 @@ rules:
   resources:
   - strimzipodsets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4200,6 +4304,7 @@ rules:
   - globalnetworkpolicies
   - networkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4207,6 +4312,7 @@ rules:
   resources:
   - crdbnodes
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4214,6 +4320,7 @@ rules:
   resources:
   - redisfailovers
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4221,6 +4328,7 @@ rules:
   resources:
   - elasticsearches
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4228,6 +4336,7 @@ rules:
   resources:
   - etcdclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4240,6 +4349,7 @@ rules:
   - exemptions
   - restoretests
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4247,6 +4357,7 @@ rules:
   resources:
   - experiments
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4259,6 +4370,7 @@ rules:
   - pointintimerecoveries
   - restores
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4266,6 +4378,7 @@ rules:
   resources:
   - snapshots
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4274,6 +4387,7 @@ rules:
   - kafkas
   - kafkatopics
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4281,6 +4395,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4288,6 +4403,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4295,6 +4411,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4302,6 +4419,7 @@ rules:
   resources:
   - postgreses
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4309,6 +4427,7 @@ rules:
   resources:
   - "*"
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4316,6 +4435,7 @@ rules:
   resources:
   - replicas
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4323,6 +4443,7 @@ rules:
   resources:
   - tenants
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4330,6 +4451,7 @@ rules:
   resources:
   - mysqlclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4337,6 +4459,7 @@ rules:
   resources:
   - mongodbcommunity
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4345,6 +4468,7 @@ rules:
   - innodbclusters
   - mysqlbackups
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4352,6 +4476,7 @@ rules:
   resources:
   - virtualservices
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4359,6 +4484,7 @@ rules:
   resources:
   - networkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4366,6 +4492,7 @@ rules:
   resources:
   - opensearchclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4373,6 +4500,7 @@ rules:
   resources:
   - opensearchclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4380,6 +4508,7 @@ rules:
   resources:
   - etcdclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4390,6 +4519,7 @@ rules:
   - perconapgrestores
   - perconapgupgrades
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4403,6 +4533,7 @@ rules:
   - tidbclusters
   - timechaos
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4411,6 +4542,7 @@ rules:
   - vitesskeyspaces
   - vitessshards
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4418,6 +4550,7 @@ rules:
   resources:
   - poddisruptionbudgets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4427,6 +4560,7 @@ rules:
   - baselineadminnetworkpolicies
   - clusternetworkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4434,6 +4568,7 @@ rules:
   resources:
   - postgresclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4445,6 +4580,7 @@ rules:
   - poolers
   - scheduledbackups
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4453,6 +4589,7 @@ rules:
   - globalnetworkpolicies
   - networkpolicies
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4463,6 +4600,7 @@ rules:
   - perconaservermysqlrestores
   - perconaservermysqls
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4472,6 +4610,7 @@ rules:
   - perconaservermongodbrestores
   - perconaservermongodbs
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4481,6 +4620,7 @@ rules:
   - perconaxtradbclusterrestores
   - perconaxtradbclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4488,6 +4628,7 @@ rules:
   resources:
   - rabbitmqclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4498,6 +4639,7 @@ rules:
   - rolebindings
   - roles
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4505,6 +4647,7 @@ rules:
   resources:
   - redissentinels
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4513,6 +4656,7 @@ rules:
   - volumesnapshotclasses
   - volumesnapshots
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4520,6 +4664,7 @@ rules:
   resources:
   - sgclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4527,6 +4672,7 @@ rules:
   resources:
   - postgresclusters
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4537,6 +4683,7 @@ rules:
   - podvolumebackups
   - restores
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4544,6 +4691,7 @@ rules:
   resources:
   - replicationsources
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4551,6 +4699,7 @@ rules:
   resources:
   - instancesets
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4558,6 +4707,7 @@ rules:
   resources:
   - customresourcedefinitions
   verbs:
+  - get
   - list
   - watch
 - apiGroups:
@@ -4598,6 +4748,84 @@ rules:
   - experimentruns
   verbs:
   - patch
+- apiGroups:
+  - apiregistration.k8s.io
+  resources:
+  - apiservices
+  verbs:
+  - list
+- apiGroups:
+  - discovery.k8s.io
+  resources:
+  - endpointslices
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - firebreak.dev
+  resources:
+  - notificationroutes
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - admissionregistration.k8s.io
+  resourceNames:
+  - firebreak
+  - firebreak-deletions
+  - firebreak-data
+  resources:
+  - mutatingwebhookconfigurations
+  - validatingwebhookconfigurations
+  verbs:
+  - get
+- apiGroups:
+  - ""
+  resourceNames:
+  - firebreak-doctor-dry-run
+  resources:
+  - pods/eviction
+  verbs:
+  - create
+- apiGroups:
+  - authorization.k8s.io
+  resources:
+  - subjectaccessreviews
+  verbs:
+  - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-on-call
+  namespace: firebreak
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - configmaps
+  - pods/log
+  verbs:
+  - get
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - cert-manager.io
+  resources:
+  - certificates
+  verbs:
+  - get
+  - list
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

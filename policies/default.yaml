@@ -8,6 +8,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -25,6 +26,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   teams: {isolate: true, requireConsent: true}
   limits:
     minHealthy: 1
@@ -42,6 +44,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   onBreach: Abort
   protects:
     databases: ["*"]

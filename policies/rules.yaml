@@ -6,8 +6,9 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   matchConditions:
-    - name: chaos-only # manual pod deletions and node drains are left to the limits
+    - name: chaos-only # manual pod deletions and node drains are left to other policies
       expression: experiment.declared
     - name: not-our-own # firebreak's scheduler only runs experiments that are already approved
       expression: "!request.userInfo.username.startsWith('system:serviceaccount:firebreak:')"

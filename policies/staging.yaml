@@ -7,6 +7,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -23,6 +24,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -39,6 +41,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   enforcement: Warn
   protects:
     namespaces:
@@ -57,6 +60,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:

@@ -7,6 +7,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -24,6 +25,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -53,6 +55,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:

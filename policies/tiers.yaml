@@ -7,6 +7,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     pods: {matchExpressions: [{key: app, operator: In, values: [pake-api]}]}
   limits:
@@ -21,6 +22,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     pods: {matchExpressions: [{key: app, operator: In, values: [pake-ai-worker]}]}
   limits:
@@ -35,6 +37,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     databases: ["*"]
   limits:

@@ -157,6 +157,8 @@ rbac:
   confine: true
   # Add firebreak-team-viewer to the built-in ClusterRole view, and firebreak-author to edit; see docs/teams.md.
   aggregateToDefaultRoles: false
+  # Groups that get the role firebreak-on-call, which covers the runbook; see docs/stopping.md.
+  onCallGroups: []
 
 podDisruptionBudget:
   enabled: true

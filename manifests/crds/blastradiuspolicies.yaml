@@ -72,9 +72,17 @@ spec:
                 type: object
               drains:
                 description: >-
-                  Rules for evictions of the members of protected databases. They need
-                  `guardDeletions`.
+                  Rules for evictions and deletions of the members of protected databases. They
+                  need `guardDeletions`.
                 properties:
+                  judgeAs:
+                    description: |-
+                      `Maintenance` asks only whether the database keeps serving and keeps its data, one member at a
+                      time. `Chaos` applies every limit, window and rule of the policy. Defaults to `Chaos`.
+                    enum:
+                    - Chaos
+                    - Maintenance
+                    type: string
                   judgeAutoscalers:
                     description: |-
                       If true, evictions by autoscalers and node managers in any namespace are judged too, such as

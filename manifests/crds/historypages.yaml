@@ -17,8 +17,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          The denials, the finished runs or the deletions of one day in UTC, named
-          denials-DATE, runs-DATE or deletions-DATE. Written only by firebreak.
+          The denials, finished runs, deletions or interventions of one day in UTC, with
+          a name such as denials-DATE. Written only by firebreak.
         properties:
           spec:
             description: >-
@@ -181,6 +181,41 @@ spec:
                   many.
                 minimum: 0.0
                 type: integer
+              interventions:
+                description: The overrides that were created, and the chaos objects that were asked to stop.
+                items:
+                  description: One override or stop.
+                  properties:
+                    effect:
+                      description: What the override admits, or what stopped the chaos.
+                      type: string
+                    namespaces:
+                      description: Namespaces that it concerns. Empty for all.
+                      items:
+                        type: string
+                      type: array
+                    object:
+                      description: Kind and name of the override or the chaos object.
+                      type: string
+                    reason:
+                      description: The reason that was given.
+                      type: string
+                    time:
+                      description: Time at which the request was admitted.
+                      format: date-time
+                      maxLength: 40
+                      type: string
+                    user:
+                      description: Name of the user who sent it.
+                      type: string
+                  required:
+                  - effect
+                  - object
+                  - reason
+                  - time
+                  - user
+                  type: object
+                type: array
               runs:
                 description: At most 1,000 finished runs.
                 items:

@@ -87,6 +87,7 @@ spec:
                   - StopReleased
                   - RiskFound
                   - DatabaseDeleted
+                  - OverrideCreated
                   type: string
                 maxItems: 16
                 type: array
@@ -213,6 +214,7 @@ spec:
                       - StopReleased
                       - RiskFound
                       - DatabaseDeleted
+                      - OverrideCreated
                       type: string
                     id:
                       description: Identifier, which is the same for every attempt.

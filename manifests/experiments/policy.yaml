@@ -9,6 +9,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: experiments-protected
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -24,6 +25,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: experiments
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -44,6 +46,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: experiments-serving
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     pods:
       matchExpressions:
@@ -58,6 +61,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: experiments-pxc
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     databases: [PerconaXtraDBCluster]
   limits:
@@ -79,6 +83,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: experiments-cnpg
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     databases: [Cluster.postgresql.cnpg.io]
   limits:
@@ -94,6 +99,7 @@ kind: BlastRadiusPolicy
 metadata:
   name: experiments-mysql
 spec:
+  drains: {judgeAs: Maintenance}
   protects:
     databases: [StatefulSet]
   limits:

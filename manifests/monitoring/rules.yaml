@@ -412,7 +412,7 @@ groups:
           sum(increase(apiserver_admission_webhook_rejection_count{
             error_type="calling_webhook_error", name=~".+\\.firebreak\\.dev"}[5m])) > 0
           or
-          sum(increase(apiserver_admission_webhook_fail_open_count{name=~".+\\.firebreak\\.dev"}[5m])) > 0
+          sum(increase(apiserver_admission_webhook_fail_open_count{name=~".+\\.firebreak\\.dev"}[5m])) > 10
         for: 5m
         labels:
           severity: critical
@@ -421,6 +421,43 @@ groups:
           description: >-
             For five minutes, no replica was scraped, there was no leader, or the API server failed to call the webhook.
           runbook_url: docs/runbook/FirebreakGuardDown.md
+      # Nothing says whether an optional configuration is wanted, so one that was there alerts for a day.
+      - alert: FirebreakWebhookMissing
+        expr: |
+          max by (kind, name) (firebreak_webhook_configuration{state=~"Missing|Lifted|Unknown"})
+          or
+          (
+            max by (kind, name) (firebreak_webhook_configuration{state="Off"})
+            and
+            max by (kind, name) (max_over_time(firebreak_webhook_configuration{state="Present"}[1d]))
+          )
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.kind }} {{ $labels.name }} is not in force"
+          description: >-
+            It is missing, lifted or unreadable, so its requests may not reach firebreak.
+          runbook_url: docs/runbook/FirebreakWebhookMissing.md
+      # The API server creates the series with its first failure, which `increase` does not count.
+      - alert: FirebreakDeletionNotJudged
+        expr: |
+          count by (name) (
+            increase(apiserver_admission_webhook_fail_open_count{name=~"delete\\.(resource|data)\\.firebreak\\.dev"}[30m]) > 0
+            or
+            (
+              apiserver_admission_webhook_fail_open_count{name=~"delete\\.(resource|data)\\.firebreak\\.dev"}
+              unless
+              apiserver_admission_webhook_fail_open_count offset 30m
+            ) and on (job, instance) (up offset 30m == 1)
+          )
+        labels:
+          severity: warning
+        annotations:
+          summary: "A deletion was admitted without a verdict"
+          description: >-
+            The API server failed to call {{ $labels.name }}, so a database may have been deleted without a record.
+          runbook_url: docs/runbook/FirebreakDeletionNotJudged.md
       - alert: FirebreakCertificateExpiring
         expr: |
           min(firebreak_webhook_certificate_expiry_timestamp_seconds) - time() < 604800

@@ -23,3 +23,19 @@ patches:
         name: any
     target:
       kind: ValidatingAdmissionPolicy|ValidatingAdmissionPolicyBinding
+  # Without them, these rules would let on-call rewrite Jobs and admit chaos.
+  - patch: |
+      - {op: test, path: /rules/9/resources/0, value: exemptions}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+      - {op: remove, path: /rules/0}
+    target:
+      kind: ClusterRole
+      name: firebreak-on-call

@@ -28,9 +28,7 @@ pub fn judge_with_reservations(
     now: Timestamp,
     others: &[Reservation],
 ) -> Verdict {
-    let inventory = with_reservations(&view.inventory, others);
-    let context = Context::new(Occasion::Apply, &inventory, &view.policies);
-    warn_of_reservations(admit(context, request, now).verdict, others)
+    warn_of_reservations(view.with_reservations(others).admit(request, now), others)
 }
 
 /// Adds the other reservations to a denial as warnings, since they may be its cause.
@@ -42,6 +40,13 @@ pub(crate) fn warn_of_reservations(mut verdict: Verdict, others: &[Reservation])
 }
 
 impl View {
+    pub(crate) fn with_reservations(&self, reservations: &[Reservation]) -> Self {
+        Self {
+            inventory: Arc::new(with_reservations(&self.inventory, reservations)),
+            policies: Arc::clone(&self.policies),
+        }
+    }
+
     /// Decides on a request to the API server.
     pub(crate) fn admit(&self, request: &Request, now: Timestamp) -> Verdict {
         let context = Context::new(Occasion::Apply, &self.inventory, &self.policies);

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Assessment, age_of};
 use crate::inventory::{Database, Group, Inventory, PodId, RunningBackup, Writer};
+use crate::operators::{DatabaseOperator, Settings};
 
 /// Time after which a running backup is stuck, and no longer keeps its database busy.
 const STUCK_AFTER: Duration = Duration::from_hours(48);
@@ -88,9 +89,28 @@ impl<'a> Health<'a> {
     }
 
     fn has_quorum(self) -> bool {
+        self.has_quorum_of(|member| self.is_up(member))
+    }
+
+    pub(super) fn has_quorum_of(self, counts: impl Fn(PodId) -> bool) -> bool {
+        let counted = self.group.members.iter().filter(|member| counts(**member)).count();
         let mut sets = self.database.voter_sets().iter();
-        self.count_up() >= self.database.quorum.needs()
-            && sets.all(|set| set.votes(|member| self.is_up(member)) >= set.quorum.needs())
+        counted >= self.database.quorum.needs() as usize
+            && sets.all(|set| set.votes(&counts) >= set.quorum.needs())
+    }
+
+    /// Says how to make a standby the primary.
+    pub(crate) fn switchover(self, standby: PodId) -> String {
+        // Promoting a replica that is really behind would lose data.
+        if self.database.replication.unverified.contains(&standby) {
+            return "cordon its node, and wait until the operator has promoted a standby that streams".to_owned();
+        }
+        DatabaseOperator::of(&self.group.api_group)
+            .map_or(&Settings::WORKLOAD, |operator| &operator.settings)
+            .switchover
+            .replace("{namespace}", &self.group.namespace)
+            .replace("{name}", &self.group.name)
+            .replace("{pod}", &self.inventory.pod(standby).name)
     }
 
     /// Whether its members can take writes. That is unknown if one is down and may be the primary.
@@ -180,7 +200,7 @@ impl<'a> Assessment<'a> {
         self.database.is_repairing && self.running_backup().is_none()
     }
 
-    fn running_backup(self) -> Option<&'a RunningBackup> {
+    pub(super) fn running_backup(self) -> Option<&'a RunningBackup> {
         self.facts().running.iter().find(|backup| self.stuck_for(backup).is_none())
     }
 

@@ -15,6 +15,7 @@ mod problems;
 mod survival;
 mod losses;
 mod volumes;
+mod removal;
 mod released;
 
 use std::time::Duration;
@@ -30,9 +31,10 @@ pub(crate) use health::Health;
 pub(crate) use losses::{DataGone, Remains, Scenario};
 pub(crate) use plan::{Plan, backup_times, parse_schedule, plan_of_tools};
 pub(crate) use problems::{Problem, ProblemKind, Thresholds, format_seconds};
+pub(crate) use removal::RemovalHazard;
 pub(crate) use restore_points::{Backup, Flaw, NoBackup};
 pub(crate) use survival::{Loss, Placement, Survival};
-pub(crate) use volumes::{VolumeHazard, volume_hazard};
+pub(crate) use volumes::{VolumeHazard, is_cache, volume_hazard};
 
 /// Age at which a daily backup is overdue, where no policy sets a limit.
 pub(crate) const DEFAULT_BACKUP_MAX_AGE: Duration = Duration::from_hours(26);

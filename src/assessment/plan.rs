@@ -111,6 +111,14 @@ impl<'a> Assessment<'a> {
         })
     }
 
+    /// Whether only manifests describe it, and they give its operator no store. Without a schedule that
+    /// works, it then has no backup at all.
+    pub(crate) fn is_declared_without_store(self) -> bool {
+        self.health().members_up().any(|member| self.inventory.pod(member).assumed)
+            && DatabaseOperator::of(&self.group.api_group).is_some()
+            && self.configured_stores().next().is_none()
+    }
+
     /// Whether it has a backup from a tool whose schedules are not read.
     pub(super) fn has_other_tool(self) -> bool {
         self.backups().any(|backup| {

@@ -42,3 +42,10 @@ pub(crate) fn volume_hazard(inventory: &Inventory, id: GroupId) -> Option<Volume
     let overlaps = inventory.definition(id)?.overlaps_pods;
     (overlaps && group.size == 1 && !first.claims.is_empty()).then_some(VolumeHazard::SecondServer)
 }
+
+/// Engines that usually hold only what can be computed or sent again.
+const CACHES: [&str; 5] = ["dragonfly", "nats", "redis", "redis-sentinel", "valkey"];
+
+pub(crate) fn is_cache(engine: &str) -> bool {
+    CACHES.iter().any(|cache| engine.starts_with(cache))
+}

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::time::Duration;
 
-use anyhow::bail;
+use anyhow::{bail, ensure};
 use clap::Args;
 use jiff::Timestamp;
 use kube::Client;
@@ -22,6 +22,7 @@ use crate::policy::{ReasonCode, did_you_mean, nearest};
 use crate::report;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::history::DenialRecord;
+use crate::run::spec::intervention::Intervention;
 use crate::terminal::Outcome;
 use crate::terminal::columns::{columns, qualified};
 use crate::terminal::output::TableFormat;
@@ -53,6 +54,9 @@ pub(super) struct DenialsArgs {
     /// Show only what was admitted because a policy is in Audit mode
     #[arg(long)]
     audit: bool,
+    /// List the overrides and the stopped chaos objects instead, each with its user and reason
+    #[arg(long, conflicts_with_all = ["reason", "policy", "audit"])]
+    interventions: bool,
     #[command(flatten)]
     cluster: ClusterArgs,
     /// End of the period, in RFC 3339 format. Defaults to the current time
@@ -132,7 +136,53 @@ impl DenialsArgs {
         Ok(if self.audit && lacks_audit { ", where no policy is in Audit mode" } else { "" })
     }
 
+    fn list_interventions(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let records = Records::read(&self.cluster, &[HISTORY_PAGE], "")?;
+        ensure!(records.gaps.is_empty(), "{}", records.gaps.join("; "));
+        let since = self.now.unwrap_or_else(Timestamp::now).checked_sub(self.since).ok();
+        let mut all: Vec<&Intervention> =
+            records.interventions.iter().flat_map(|page| &page.0).collect();
+        all.retain(|Intervention { time, user, namespaces, .. }| {
+            Some(time.0) >= since
+                && self.now.is_none_or(|now| time.0 <= now)
+                && self.user.iter().all(|wanted| user.contains(wanted))
+                && self
+                    .namespace
+                    .iter()
+                    .all(|wanted| namespaces.is_empty() || namespaces.contains(wanted))
+        });
+        all.sort_by_key(|record| std::cmp::Reverse(record.time));
+        if self.format == TableFormat::Json {
+            report::write(
+                out,
+                &json!({"version": report::VERSION, "since": since, "interventions": all}),
+            )?;
+        } else if all.is_empty() {
+            writeln!(
+                out,
+                "no overrides or stops are on record for the last {}",
+                format_duration(self.since)
+            )?;
+        } else {
+            let mut rows = vec![["TIME", "USER", "OBJECT", "EFFECT", "REASON"].map(str::to_owned)];
+            rows.extend(all.into_iter().cloned().map(|record| {
+                [
+                    format!("{:.0}", record.time.0),
+                    record.user,
+                    record.object,
+                    record.effect,
+                    record.reason,
+                ]
+            }));
+            write!(out, "{}", sanitize_text(&columns(&rows)))?;
+        }
+        Ok(Outcome::Fine)
+    }
+
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        if self.interventions {
+            return self.list_interventions(out);
+        }
         let Denials { report, mut rows, outcome, searched } = self.read()?;
         match self.format {
             TableFormat::Json => report::write(out, &report)?,
@@ -192,6 +242,12 @@ impl HasInputs for DenialsArgs {
 impl FleetCommand for DenialsArgs {
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match self.format {
+            TableFormat::Json if self.interventions => {
+                fleet.print_json(self, Self::run, &["interventions"], out)
+            }
+            _ if self.interventions => {
+                fleet.print_text(self, Self::run, out)?.conclude(|outcome| *outcome, out)
+            }
             TableFormat::Json => fleet.print_json(self, Self::run, &["denials"], out),
             TableFormat::Text | TableFormat::Wide => fleet
                 .print_table(

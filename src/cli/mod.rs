@@ -122,9 +122,10 @@ enum Command {
     Test(TestArgs),
     /// Print a first policy, experiments or a DatabaseProfile
     Init(InProject<InitArgs>),
-    /// Print the narrowest Exemption that admits a denied object
+    /// Print an Exemption for denied chaos, or override a denial
     ///
-    /// Judges the object again with the Exemption. Exits with 1 if no Exemption can admit it.
+    /// Judges the object again with the narrowest Exemption. Exits with 1 if none can admit it, or if an
+    /// override waits for a second person.
     Exempt(InProject<ExemptArgs>),
     /// Write JSON Schemas for editors and kubeconform
     Schema(SchemaArgs),

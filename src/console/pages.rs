@@ -159,7 +159,7 @@ pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {
         let object =
             snapshot.policy_objects(EXEMPTION).find(|object| object.reference().name == it.name)?;
         let left = it.spec().until.0.duration_since(snapshot.now);
-        Some(json!({"it": exemption(object), "spec": object.value()["spec"],
+        Some(json!({"it": exemption(object), "spec": object.value()["spec"], "override": it.as_override(),
              "active": it.is_active(snapshot.now), "soon": left.as_hours() < 72}))
     });
     let is_unprotected =

@@ -9,8 +9,7 @@ use super::server::Console;
 use super::source::{Snapshot, Source};
 use super::{actions, databases, fleet_pages, pages, what_if};
 use crate::inputs::fleet::Fleet;
-use crate::operate::status::StopRow;
-use crate::operate::status::stop_authors;
+use crate::operate::status::{StopRow, stop_authors};
 use crate::policy::spec::EXEMPTION;
 use crate::report::runs::period::Period;
 use crate::report::runs::{Report, ReportFormat};
@@ -135,7 +134,7 @@ fn cluster_header(source: &Source, snapshot: &Snapshot) -> Value {
     json!({
         "now": snapshot.now, "source": source.name, "example": !source.examples.is_empty(),
         "live": source.access().is_some(), "stopAuthors": stop_authors(snapshot.stops.iter()),
-        "stopTimes": stop_times(snapshot),
+        "stopTimes": stop_times(snapshot), "overrides": snapshot.view.policies.overrides(&snapshot.view.inventory, snapshot.now),
         "problems": snapshot.problems, "denialsKnown": !snapshot.records.lacks_denials(),
         "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
         "enforcement": enforcement, "webhook": source.access().is_some().then_some(webhook),

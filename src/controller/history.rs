@@ -16,7 +16,7 @@ use crate::config::HistoryConfig;
 use crate::k8s::dynamic::ApiError;
 use crate::k8s::stored_runs::StoredRun;
 use crate::k8s::{Clock, history};
-use crate::run::history::{DELETIONS, DENIALS, RUNS, date_of};
+use crate::run::history::{DELETIONS, DENIALS, INTERVENTIONS, RUNS, date_of};
 
 const PRUNE_INTERVAL: Duration = Duration::from_hours(6);
 /// Minimum time between two passes over the runs.
@@ -78,6 +78,7 @@ impl Archiver {
                 (DENIALS, self.retention.denials),
                 (RUNS, self.retention.runs),
                 (DELETIONS, self.retention.runs),
+                (INTERVENTIONS, self.retention.runs),
             ];
             let first = first.map(|(prefix, age)| (prefix, date_of(self.ago(age))));
             let delay = match history::prune(&self.client, first).await {

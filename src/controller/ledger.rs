@@ -12,10 +12,10 @@ use jiff::Timestamp;
 use tokio::time::{Instant, timeout};
 
 use crate::inventory::Inventory;
+use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
 use crate::k8s::view::ViewSource;
-use crate::ledger::State;
-use crate::ledger::{Reservation, settle};
+use crate::ledger::{REFUSAL_TIMEOUT, RELEASE_TIMEOUT, Reservation, State, settle};
 use crate::telemetry::metrics::gauges::reservation_gauges;
 use crate::telemetry::metrics::{Family, metrics};
 use tokio::time::sleep_until;
@@ -27,15 +27,27 @@ const MIN_INTERVAL: Duration = Duration::from_secs(1);
 /// Timeout of one pass. A request that hangs must not keep reservations in place forever.
 const RECONCILE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Time at which this replica first saw each reservation, keyed by ledger, UID and `since`. Neither
-/// the UID nor the time alone distinguishes two attempts of one request.
-type FirstSeen = HashMap<(String, String, String), Instant>;
+/// The ledger, UID and `since` of a reservation, and whether it is being released. Neither the UID nor the
+/// time alone distinguishes two attempts of one request.
+type Key = (String, String, String, bool);
+
+/// Time at which this replica first saw each reservation.
+type FirstSeen = HashMap<Key, Instant>;
 
 /// Keys of the reservations whose object has been seen.
-type Observed = HashSet<(String, String, String)>;
+type Observed = HashSet<Key>;
 
 /// Reconciles the ledgers until cancelled.
 pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
+    run_with(store, views, None).await;
+}
+
+/// Like [`run`]. With a `client`, a removal that the API server has refused is released early.
+pub(crate) async fn run_with(
+    store: Arc<dyn LedgerStore>,
+    views: Arc<dyn ViewSource>,
+    client: Option<DynamicClient>,
+) {
     let mut first_seen = FirstSeen::new();
     let mut ledgers = store.changes();
     let mut cluster = views.changes();
@@ -44,7 +56,13 @@ pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
     let mut due = Some(Instant::now());
     loop {
         if due.is_some_and(|at| at <= Instant::now()) {
-            let reconciling = reconcile(store.as_ref(), views.as_ref(), &mut first_seen, &observed);
+            let reconciling = reconcile(
+                store.as_ref(),
+                views.as_ref(),
+                client.as_ref(),
+                &mut first_seen,
+                &observed,
+            );
             match timeout(RECONCILE_TIMEOUT, reconciling).await {
                 Ok(Ok(())) => {}
                 Ok(Err(refused)) => tracing::warn!(%refused, "failed to list ledgers"),
@@ -52,8 +70,7 @@ pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
             }
             observed.retain(|key| first_seen.contains_key(key));
             last_pass = Some(Instant::now());
-            let is_idle = store.all_cached().is_some_and(|all| all.is_empty());
-            due = (!is_idle).then(|| Instant::now() + RESYNC_INTERVAL);
+            due = resync_interval(store.as_ref()).map(|interval| Instant::now() + interval);
         }
         tokio::select! {
             () = sleep_until(due.unwrap_or_else(Instant::now)), if due.is_some() => continue,
@@ -64,6 +81,30 @@ pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
             observe(&cached, &views.view(Timestamp::now()).inventory, &mut observed);
             due = last_pass.map(|at| at + MIN_INTERVAL);
         }
+    }
+}
+
+/// Returns the time until the next pass, unless there is no ledger.
+fn resync_interval(store: &dyn LedgerStore) -> Option<Duration> {
+    let Some(all) = store.all_cached() else {
+        return Some(RESYNC_INTERVAL);
+    };
+    let mut reservations = all.iter().flat_map(|(_, stored)| &stored.ledger.reservations);
+    let awaits_removal = reservations.any(is_tentative_removal);
+    (!all.is_empty()).then_some(if awaits_removal { MIN_INTERVAL / 2 } else { RESYNC_INTERVAL })
+}
+
+fn is_tentative_removal(reservation: &Reservation) -> bool {
+    reservation.state == State::Tentative && reservation.is_removal()
+}
+
+/// Asks the API server whether a removal has happened, because the cache may be behind. Returns the state
+/// of its reservation, or `None` if it was refused.
+async fn verify_removal(client: &DynamicClient, reservation: &Reservation) -> Option<State> {
+    match client.find(&reservation.removed_object()?).await {
+        Ok(Some(current)) if reservation.was_refused(&current) => None,
+        Ok(_) => Some(State::Confirmed),
+        Err(_) => Some(State::Tentative),
     }
 }
 
@@ -81,6 +122,7 @@ fn observe(ledgers: &[(String, VersionedLedger)], inventory: &Inventory, observe
 async fn reconcile(
     store: &dyn LedgerStore,
     views: &dyn ViewSource,
+    client: Option<&DynamicClient>,
     first_seen: &mut FirstSeen,
     observed: &Observed,
 ) -> Result<(), StoreError> {
@@ -108,10 +150,28 @@ async fn reconcile(
             now.saturating_duration_since(since)
         };
         let mut ledger = stored.ledger.clone();
-        for it in ledger.reservations.iter_mut().filter(|it| it.state == State::Tentative) {
-            if observed.contains(&reservation_key(name, it)) {
-                it.state = State::Confirmed;
-            }
+        for reservation in std::mem::take(&mut ledger.reservations) {
+            let state = match (reservation.state, client) {
+                (_, Some(client))
+                    if is_tentative_removal(&reservation)
+                        && age(&reservation) >= REFUSAL_TIMEOUT =>
+                {
+                    verify_removal(client, &reservation).await
+                }
+                (State::Tentative, _)
+                    if observed.contains(&reservation_key(name, &reservation)) =>
+                {
+                    Some(State::Confirmed)
+                }
+                (State::Releasing, _)
+                    if age(&reservation) >= RELEASE_TIMEOUT
+                        && inventory.unavailable().is_none() =>
+                {
+                    None
+                }
+                (state, _) => Some(state),
+            };
+            ledger.reservations.extend(state.map(|state| Reservation { state, ..reservation }));
         }
         let ledger = settle(&ledger, &inventory, age);
         if ledger != stored.ledger || ledger.reservations.is_empty() {
@@ -122,8 +182,9 @@ async fn reconcile(
     Ok(())
 }
 
-fn reservation_key(name: &str, it: &Reservation) -> (String, String, String) {
-    (name.to_owned(), it.uid.clone(), it.since.clone())
+fn reservation_key(name: &str, reservation: &Reservation) -> Key {
+    let Reservation { uid, since, state, .. } = reservation;
+    (name.to_owned(), uid.clone(), since.clone(), *state == State::Releasing)
 }
 
 /// Writes a ledger, or deletes it if it is empty. A conflict is left to the next pass.

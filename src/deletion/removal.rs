@@ -16,6 +16,9 @@ const KEEPING_FIELDS: [&str; 3] =
     ["deletionPolicy", "terminationPolicy", "volumeClaimDeletePolicy"];
 const KEEPING_VALUES: [&str; 3] = ["DeleteOnScaledownOnly", "DoNotTerminate", "Halt"];
 
+/// Custom resources that only run pods, as a StatefulSet does.
+const POD_SETS: [&str; 1] = ["StrimziPodSet"];
+
 /// The deletion of a workload or custom resource.
 #[derive(Clone, Copy)]
 struct Removal<'r> {
@@ -274,6 +277,7 @@ fn is_up_to_operator(Removal { owner, object, orphans }: Removal<'_>) -> bool {
     owner.api_group.contains('.')
         && DatabaseOperator::of(&owner.api_group).is_none()
         && !owner.api_group.ends_with("pgv2.percona.com")
+        && !POD_SETS.contains(&owner.kind.as_str())
         && !keeps
         && (!orphans || is_finalized)
 }

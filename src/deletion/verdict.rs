@@ -328,6 +328,9 @@ impl Case<'_> {
             };
             return Some(format!("this {}; their deletion is {afterwards}", loss.describe()));
         }
+        if loss.effect == Effect::Kept && !loss.kept_volumes().is_empty() {
+            return Some(format!("this {}", loss.describe()));
+        }
         let gap = backup_gap(loss, self.inventory, rule.max_age(), self.now);
         let is_reported = !Confirmation::of(Some(self.request), loss.id, self.inventory).is_given;
         match gap {

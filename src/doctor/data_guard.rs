@@ -1,13 +1,15 @@
 //! Checks that the two halves of the guard on deletions exist: its webhooks and a policy.
 
-use super::observation::Observation;
+use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status};
-use super::webhook::GET_CONFIGURATIONS;
+use super::webhook::{GET_CONFIGURATIONS, REINSTALL, fix_guard};
 use crate::inventory::{DatabaseData, Inventory};
 use crate::k8s::watch::policies;
-use crate::manifests::data_guard::NAME;
+use crate::manifests::data_guard::{NAME, validating_configuration};
+use crate::manifests::webhooks::MatchConditionSupport;
 use crate::policy::{Enforcement, PolicySet};
 
+const UNKNOWN: &str = "it is unknown whether deletions of databases are judged";
 const REGISTER: &str = "set the chart value webhooks.guardData=true, or use overlays/guard-data";
 const ADD_POLICY: &str =
     "add `deletions: {require: Backup}` to the spec of a policy that protects your databases";
@@ -18,11 +20,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Finding {
     let webhooks = match &observed.data_webhooks {
         Ok(webhooks) => webhooks,
         Err(error) => {
-            return check.not_verified(
-                "it is unknown whether deletions of databases are judged",
-                error,
-                GET_CONFIGURATIONS,
-            );
+            return check.not_verified(UNKNOWN, error, GET_CONFIGURATIONS);
         }
     };
     match (webhooks.is_empty(), policies.guards_deletions()) {
@@ -34,7 +32,9 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Finding {
             let message = format!(
                 "a policy has spec.deletions, but no deletion is judged, because the webhook configuration {NAME} is missing"
             );
-            return check.finding(Status::Problem, message).fix(REGISTER);
+            let status =
+                if policies.denies_deletions() { Status::Problem } else { Status::Warning };
+            return check.finding(status, message).fix(REGISTER);
         }
         (false, false) => {
             let message = format!(
@@ -50,7 +50,35 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Finding {
             "add {NAME} to the setting certificates.webhooks, or give it the caBundle of firebreak"
         ));
     }
-    coverage(&policies, inventory)
+    malfunction(observed, webhooks).unwrap_or_else(|| coverage(&policies, inventory))
+}
+
+/// Returns a finding unless the configuration is whole, and the guard has denied a dry run through it.
+fn malfunction(observed: &Observation, webhooks: &[Webhook]) -> Option<Finding> {
+    let check = Check::Data;
+    let shipped = validating_configuration(MatchConditionSupport::Unknown);
+    let mut names =
+        shipped["webhooks"].as_array()?.iter().filter_map(|webhook| webhook["name"].as_str());
+    if let Some(name) = names.find(|name| webhooks.iter().all(|webhook| webhook.name != *name)) {
+        let message = format!(
+            "{NAME} lacks the webhook {name}, so it is unknown whether deletions are judged"
+        );
+        return Some(
+            check
+                .finding(Status::NotVerified, message)
+                .fix(format!("with the release of this command, {REINSTALL}")),
+        );
+    }
+    match &observed.data_dry_run {
+        DryRun::Denied | DryRun::DeniedWithoutPing => None,
+        DryRun::NotSent(error) => Some(check.not_verified(UNKNOWN, error, "create emergencystops")),
+        DryRun::Admitted | DryRun::CallFailed(..) => {
+            let message = format!(
+                "{NAME} exists, but the webhook did not deny a dry run, so databases can be deleted"
+            );
+            Some(check.finding(Status::Problem, message).fix(fix_guard(observed)))
+        }
+    }
 }
 
 /// Says which databases the registered guard protects.
@@ -69,7 +97,7 @@ fn coverage(policies: &PolicySet, inventory: &Inventory) -> Finding {
         .collect();
     let all = databases().count();
     let summary = format!(
-        "{NAME} is registered, and a policy in Deny mode guards the data of {} of {all} databases",
+        "the webhook denied a dry run, and a policy in Deny mode guards the data of {} of {all} databases",
         all - unguarded.len()
     );
     let retained: Vec<String> = databases()
@@ -80,10 +108,10 @@ fn coverage(policies: &PolicySet, inventory: &Inventory) -> Finding {
         (None, None) => check.finding(Status::Ok, summary),
         (None, Some(first)) => check
             .finding(Status::Note, format!(
-                "{summary}; but {} of them, such as {first}, may be deleted without a backup, because their volumes have the reclaim policy Retain",
+                "{summary}; but {} of them, such as {first}, may be deleted without a backup or a confirmation, because their volumes have the reclaim policy Retain",
                 retained.len()
             ))
-            .fix("keep those PersistentVolumes after such a deletion: they are then the only copy, and are no longer guarded"),
+            .fix("keep those PersistentVolumes after such a deletion: they have the newest data, and are no longer guarded"),
         (Some(first), _) => check
             .finding(Status::Note, format!("{summary}; {first} is among the others"))
             .fix("if that is not intended, check the `protects` and the `enforcement` of the policies with spec.deletions"),
@@ -126,8 +154,17 @@ mod tests {
             ("Retain", Status::Note, "such as Cluster db/pg, may be deleted without a backup"),
         ] {
             let mut observed = Observation::with(database(reclaim_policy));
-            observed.data_webhooks = std::mem::replace(&mut observed.webhooks, Ok(Vec::new()));
+            let mut webhooks = std::mem::replace(&mut observed.webhooks, Ok(Vec::new())).unwrap();
+            let shipped = validating_configuration(MatchConditionSupport::Known);
+            for (webhook, shipped) in
+                webhooks.iter_mut().zip(shipped["webhooks"].as_array().unwrap())
+            {
+                webhook.name = shipped["name"].as_str().unwrap().to_owned();
+            }
+            observed.data_webhooks = Ok(webhooks);
             observed.assert_finds(Check::Data, status, text);
+            observed.data_dry_run = DryRun::Admitted;
+            observed.assert_finds(Check::Data, Status::Problem, "did not deny a dry run");
         }
     }
 }

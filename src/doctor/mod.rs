@@ -12,6 +12,7 @@ mod observe;
 mod webhook;
 mod coverage;
 mod data_guard;
+mod maintenance;
 mod backups;
 mod controllers;
 mod permissions;
@@ -75,7 +76,10 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
         findings.extend(permissions::check(observed, &inventory));
         findings.push(confinement::check(observed));
         findings.push(webhook::check_deletions(observed));
+        let policies = crate::k8s::watch::policies(&observed.cluster);
+        findings.extend(maintenance::check_policies(observed, &policies));
         findings.push(data_guard::check(observed, &inventory));
+        findings.extend(maintenance::check_overrides(observed, &inventory, &policies));
     }
     findings
 }

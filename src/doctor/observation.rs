@@ -28,6 +28,8 @@ pub(super) struct Observation {
     pub(super) data_webhooks: Result<Vec<Webhook>, String>,
     /// Result of creating a policy.
     pub(super) policy_dry_run: DryRun,
+    /// Result of the ping of `firebreak-data`.
+    pub(super) data_dry_run: DryRun,
     /// Result of evicting a pod.
     pub(super) eviction_dry_run: DryRun,
     /// Controllers that firebreak's ConfigMap tells it to trust.
@@ -51,6 +53,7 @@ pub(super) struct Observation {
 pub(super) struct Webhook {
     pub(super) name: String,
     pub(super) fails_closed: bool,
+    pub(super) is_lifted: bool,
     /// Namespace of its Service.
     pub(super) namespace: Option<String>,
     /// Latest expiry of a certificate in its `caBundle`; `None` if that holds none.
@@ -108,6 +111,7 @@ mod tests {
             let webhooks = ENTRIES.iter().map(|it| Webhook {
                 name: format!("{}.firebreak.dev", it.name),
                 fails_closed: it.closed,
+                is_lifted: false,
                 namespace: Some("firebreak".to_owned()),
                 ca_expiry: "2030-01-01T00:00:00Z".parse().ok(),
             });
@@ -123,6 +127,7 @@ mod tests {
                 deletion_webhooks: Ok(Vec::new()),
                 policy_dry_run: DryRun::Denied,
                 eviction_dry_run: DryRun::Admitted,
+                data_dry_run: DryRun::Denied,
                 accounts: Accounts::default(),
                 unrecognized: Ok(Vec::new()),
                 experiments: Ok(Vec::new()),

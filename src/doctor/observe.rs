@@ -23,7 +23,7 @@ use super::{confinement, rollback, stops};
 use crate::admit::ping;
 use crate::fault::Accounts;
 use crate::inputs::live::LiveClusterArgs;
-use crate::inputs::webhook_state::{DRY_RUN_NAME, policy_ping};
+use crate::inputs::webhook_state::{DRY_RUN_NAME, policy_ping, stop_ping};
 use crate::inventory::ClusterCache;
 use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::k8s::watch::ListedKind;
@@ -31,6 +31,8 @@ use crate::manifests::{NAME, NAMESPACE};
 use crate::operate::runs::whoami;
 use crate::policy::spec::{BlastRadiusPolicy, GROUP, VERSION};
 use crate::request::User;
+use crate::run::spec::EmergencyStop;
+use crate::server::webhook_configurations::LIFTED;
 use crate::tls::cert_info::CertInfo;
 use crate::tls::parse_certificates;
 use crate::yaml;
@@ -66,7 +68,8 @@ pub(super) fn observe(
             now: Timestamp::now(),
             deletion_webhooks: read_webhooks(&client, "firebreak-deletions").await,
             data_webhooks: read_webhooks(&client, crate::manifests::data_guard::NAME).await,
-            policy_dry_run: Box::pin(create_policy(&client)).await,
+            policy_dry_run: Box::pin(ping_webhook(&client)).await,
+            data_dry_run: Box::pin(create_stop(&client, ping::OF_DATA_GUARD)).await,
             eviction_dry_run: evict_pod(&client).await,
             accounts: read_accounts(&client, &namespace).await.unwrap_or_default(),
             unrecognized: list_unrecognized(&client).await,
@@ -117,6 +120,11 @@ fn summarize(webhook: ValidatingWebhook) -> Webhook {
     let certificates = parse_certificates(&bundle.0).unwrap_or_default();
     let certificates = certificates.iter().filter_map(|it| CertInfo::from_der(it).ok());
     Webhook {
+        is_lifted: webhook
+            .match_conditions
+            .iter()
+            .flatten()
+            .any(|condition| condition.name == LIFTED),
         name: webhook.name,
         fails_closed: webhook.failure_policy.as_deref() != Some("Ignore"),
         namespace: webhook.client_config.service.map(|it| it.namespace),
@@ -128,11 +136,25 @@ pub(super) fn dry_run() -> PostParams {
     PostParams { dry_run: true, ..PostParams::default() }
 }
 
-async fn create_policy(client: &Client) -> DryRun {
-    let resource = ApiResource::erase::<BlastRadiusPolicy>(&());
-    let api: Api<DynamicObject> = Api::all_with(client.clone(), &resource);
-    DryRun::classify(match serde_json::from_value(policy_ping()) {
-        Ok(policy) => send(api.create(&dry_run(), &policy)).await.err(),
+/// Creates a policy, whose webhook fails closed and so says why a call fails. On-call may create only a stop.
+async fn ping_webhook(client: &Client) -> DryRun {
+    let of_policy =
+        create(client, &ApiResource::erase::<BlastRadiusPolicy>(&()), policy_ping()).await;
+    if !matches!(of_policy, DryRun::NotSent(_)) {
+        return of_policy;
+    }
+    let of_stop = create_stop(client, "true").await;
+    if matches!(of_stop, DryRun::NotSent(_)) { of_policy } else { of_stop }
+}
+
+async fn create_stop(client: &Client, label: &str) -> DryRun {
+    create(client, &ApiResource::erase::<EmergencyStop>(&()), stop_ping(label)).await
+}
+
+async fn create(client: &Client, resource: &ApiResource, object: Value) -> DryRun {
+    let api: Api<DynamicObject> = Api::all_with(client.clone(), resource);
+    DryRun::classify(match serde_json::from_value(object) {
+        Ok(object) => send(api.create(&dry_run(), &object)).await.err(),
         Err(error) => Some(error.to_string()),
     })
 }

@@ -31,6 +31,7 @@ pub(super) enum Check {
     Confinement,
     Deletions,
     Data,
+    Overrides,
     Rollback,
 }
 

@@ -9,6 +9,7 @@ use crate::inventory::Inventory;
 use crate::manifests::NAME;
 use crate::manifests::entries::ENTRIES;
 use crate::manifests::webhooks::DOMAIN;
+use crate::server::webhook_configurations::RESTORE_COMMAND;
 
 /// A CA that expires sooner than this gets a warning.
 const MIN_CA_VALIDITY: SignedDuration = SignedDuration::from_hours(30 * 24);
@@ -28,6 +29,16 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
             "the ValidatingWebhookConfiguration firebreak does not exist, so nothing is judged";
         return vec![Check::Webhook.finding(Status::Problem, message).fix(REINSTALL)];
     }
+    if is_lifted(observed) {
+        let lifted = Check::Webhook.finding(
+            Status::Problem,
+            "an administrator has lifted the webhooks, so nothing is judged",
+        );
+        let lifted = lifted.fix(format!(
+            "once firebreak's pods are ready, an administrator runs `{RESTORE_COMMAND}`"
+        ));
+        return [lifted].into_iter().chain(replicas(observed, inventory)).collect();
+    }
     let mut findings = vec![reachability(observed)];
     findings.extend(replicas(observed, inventory));
     match &observed.webhooks {
@@ -41,6 +52,20 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
         }
     }
     findings
+}
+
+fn is_lifted(observed: &Observation) -> bool {
+    let configurations = [&observed.webhooks, &observed.deletion_webhooks, &observed.data_webhooks];
+    configurations.into_iter().flatten().flatten().any(|webhook| webhook.is_lifted)
+}
+
+/// Returns the fix for an optional guard that has admitted a dry run.
+pub(super) fn fix_guard(observed: &Observation) -> &'static str {
+    if observed.policy_dry_run == DryRun::Denied && !is_lifted(observed) {
+        "compare this configuration's caBundle with that of firebreak, and look for a stale cache in firebreak's log"
+    } else {
+        "resolve the finding on the webhook"
+    }
 }
 
 fn reachability(observed: &Observation) -> Finding {
@@ -93,7 +118,19 @@ fn fix_certificate(observed: &Observation) -> String {
 
 fn replicas(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
     let mut groups = inventory.groups_in(&observed.namespace);
-    let (_, group) = groups.find(|(_, it)| it.kind == "Deployment" && it.name == NAME)?;
+    let Some((_, group)) = groups
+        .find(|(_, group)| group.kind == "Deployment" && group.name == NAME && group.size > 0)
+    else {
+        let is_silent = matches!(
+            observed.policy_dry_run,
+            DryRun::Admitted | DryRun::CallFailed(CallFailure::Connection, _)
+        );
+        return (is_silent && inventory.unavailable().is_none()).then(|| {
+        Check::Webhook.finding(Status::Warning, "firebreak has no pod, so no policy is enforced").fix(format!(
+            "an administrator runs `kubectl --namespace {} scale deployment firebreak --replicas 2`; if no pod appears, describe that Deployment",
+            observed.namespace))
+    });
+    };
     let ready = group.members.iter().filter(|it| inventory.pod(**it).is_ready()).count();
     let message = format!("{ready} of {} replicas are ready", group.size);
     Some(if ready < usize::try_from(group.size).ok()? {
@@ -177,7 +214,7 @@ pub(super) fn check_deletions(observed: &Observation) -> Finding {
             .fix("upgrade the server to the version of this command"),
         (DryRun::Admitted | DryRun::CallFailed(..), Ok(_)) => check
             .finding(Status::Problem, "firebreak-deletions exists, but the webhook did not deny a dry run of an eviction")
-            .fix("resolve any finding on the webhook, and compare this configuration's caBundle with that of firebreak"),
+            .fix(fix_guard(observed)),
     }
 }
 

@@ -68,8 +68,8 @@ pub use target::{
     PodQuery, Scaling, Selection, SetGrouping, Taint, Target,
 };
 pub(crate) use unsupported::{UNSUPPORTED_KINDS, is_unsupported, saves_state_of_unsupported};
+pub(crate) use workload::{erases_claim, runs_for_audit, writes_to_claim};
 pub use workload::{is_active_fault, is_workload, may_be_live, runs_once};
-pub(crate) use workload::{mounts_for_audit, runs_for_audit};
 pub(crate) use writes::STOP_LABEL;
 pub use writes::{
     INTERNAL, PAUSE, arms, awaits_schedule, engine_is_busy, executes_fault, forged_change,

@@ -35,6 +35,13 @@ pub fn read_removal(object: &Object, grace: Option<i64>) -> Result<Option<Experi
     }))
 }
 
+impl Experiment {
+    /// Whether it is the deletion or the eviction of a pod.
+    pub(crate) fn is_removal(&self) -> bool {
+        !self.declared && matches!(self.faults.as_slice(), [fault] if fault.field == NAME_FIELD)
+    }
+}
+
 /// Returns the warning for a removal with this grace period, if it is forced.
 pub(crate) fn force_note(grace: Option<i64>) -> Option<Note> {
     (grace == Some(0)).then(|| Note {

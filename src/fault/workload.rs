@@ -67,10 +67,18 @@ pub(crate) fn runs_for_audit(object: &Object) -> bool {
             || is_found(raw::read_suspicion(object, ReferencedObjects::NONE)))
 }
 
-/// Returns true if the audit needs the volumes of a CronJob: it mounts a PVC for writing.
-pub(crate) fn mounts_for_audit(object: &Object) -> bool {
-    let read = || raw::read_workload(object, ReferencedObjects::NONE);
-    object.is("batch", "CronJob") && read().is_ok_and(|it| it.is_some())
+/// Whether an object is a CronJob that mounts a PVC for writing.
+pub(crate) fn writes_to_claim(object: &Object) -> bool {
+    object.is("batch", "CronJob") && has_mount(raw::read_suspicion(object, ReferencedObjects::NONE))
+}
+
+/// Whether an object is a CronJob whose commands erase a PVC.
+pub(crate) fn erases_claim(object: &Object) -> bool {
+    object.is("batch", "CronJob") && has_mount(raw::read_workload(object, ReferencedObjects::NONE))
+}
+
+fn has_mount(read: ReadResult) -> bool {
+    read.ok().flatten().is_some_and(|experiment| !experiment.faults.iter().all(is_active_fault))
 }
 
 /// Whether an object runs to completion and is itself responsible for its commands: a Job, or a Pod

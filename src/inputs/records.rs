@@ -15,13 +15,15 @@ use super::manifest::ManifestReader;
 use super::team;
 use crate::fault::ReferencedObjects;
 use crate::k8s::dynamic::DynamicClient;
+use crate::k8s::record_pages::records_of;
 use crate::k8s::stored_runs::{self, RUN_KIND, StoredRun, firebreak_ref};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
-use crate::run::history::{DELETIONS, HISTORY_PAGE, UNMEASURED_RUNS};
+use crate::run::history::{DELETIONS, HISTORY_PAGE, INTERVENTIONS, UNMEASURED_RUNS};
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::spec::deletion::{DeletionRecord, DeletionRecords};
 use crate::run::spec::history::{DenialRecord, HistoryPageSpec, ReportedRun};
+use crate::run::spec::intervention::Interventions;
 use crate::run::spec::sanctioned::SanctionedExperimentStatus;
 
 /// The gap in a world without HistoryPages, such as any snapshot.
@@ -51,6 +53,7 @@ pub(crate) struct Records {
     /// The runs of each page.
     archived: Vec<Arc<[ReportedRun]>>,
     deleted: Vec<Arc<DeletionRecords>>,
+    pub(crate) interventions: Vec<Arc<Interventions>>,
     /// A message for each kind or object that could not be read.
     pub(crate) gaps: Vec<String>,
 }
@@ -61,6 +64,7 @@ enum Record {
     Experiment(Arc<ExperimentRecord>),
     Page(Arc<HistoryPageSpec>, Arc<[ReportedRun]>),
     Deletions(Arc<DeletionRecords>),
+    Interventions(Arc<Interventions>),
     Invalid(String),
 }
 
@@ -95,6 +99,7 @@ impl RecordParser {
                     records.archived.push(runs);
                 }
                 Some(Record::Deletions(page)) => records.deleted.push(page),
+                Some(Record::Interventions(page)) => records.interventions.push(page),
                 Some(Record::Invalid(error)) => records.gaps.push(error),
                 None => {}
             }
@@ -120,6 +125,9 @@ fn parse(object: &Arc<Object>) -> Option<Record> {
         }))),
         HISTORY_PAGE if it.name.starts_with(DELETIONS) => DeletionRecords::of(object.value())
             .map(|page| Record::Deletions(Arc::new(page)))
+            .map_err(|error| error.to_string()),
+        HISTORY_PAGE if it.name.starts_with(INTERVENTIONS) => records_of(object.value())
+            .map(|page| Record::Interventions(Arc::new(Interventions(page))))
             .map_err(|error| error.to_string()),
         HISTORY_PAGE => serde_json::from_value(object.value()["spec"].clone())
             .map(|page: HistoryPageSpec| {
@@ -151,6 +159,7 @@ impl Records {
             if kinds.contains(&HISTORY_PAGE)
                 && records.pages.is_empty()
                 && records.deleted.is_empty()
+                && records.interventions.is_empty()
             {
                 records.gaps.push(NO_HISTORY.to_owned());
             }

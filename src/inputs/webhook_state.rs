@@ -5,12 +5,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::admit::ping;
+pub(crate) use crate::admit::ping::DRY_RUN_NAME;
 use crate::k8s::dynamic::DynamicClient;
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY, VERSION};
-
-/// Name of the objects in the dry runs.
-pub(crate) const DRY_RUN_NAME: &str = "firebreak-doctor-dry-run";
 
 /// Warning for a cluster without firebreak's CRDs.
 pub(crate) const NOT_INSTALLED: &str = "firebreak is not installed in this cluster, so new chaos is not denied, and a GitOps sync can restart what was stopped";
@@ -91,7 +89,7 @@ impl WebhookState {
     /// create stops, but the webhook configuration of an earlier release passes on only the policy.
     pub(crate) async fn ping(client: &DynamicClient) -> (Self, String) {
         let mut state = Self::NotVerified;
-        for object in [ping_object("EmergencyStop", &json!({})), policy_ping()] {
+        for object in [stop_ping("true"), policy_ping()] {
             let Ok(object) = Object::new(object) else {
                 continue;
             };
@@ -126,6 +124,13 @@ impl WebhookState {
 /// denies it too.
 pub(crate) fn policy_ping() -> Value {
     ping_object(POLICY, &json!({"protects": {"databases": [POLICY]}}))
+}
+
+/// Returns an EmergencyStop for a dry run. The value of its label selects the webhook configuration.
+pub(crate) fn stop_ping(label: &str) -> Value {
+    let mut stop = ping_object("EmergencyStop", &json!({}));
+    stop["metadata"]["labels"][ping::ANNOTATION] = label.into();
+    stop
 }
 
 fn ping_object(kind: &str, spec: &Value) -> Value {

@@ -114,6 +114,17 @@ impl ActiveExperiment {
             && own.name == other.name
     }
 
+    /// Whether its tool has recorded a lasting fault in a pod, or has left its rules there.
+    pub(crate) fn lives_in(&self, id: PodId, inventory: &Inventory) -> bool {
+        let Experiment { object, faults, .. } = &*self.experiment;
+        let pod = inventory.pod(id);
+        let is_its_rules = fault::POD_RULE_KINDS.iter().any(|(_, kind)| object.kind == *kind)
+            && pod.namespace == object.namespace
+            && pod.name == object.name;
+        let lasts = faults.iter().any(|fault| fault.lifetime != fault::Lifetime::Instant);
+        is_its_rules || lasts && self.records.iter().any(|records| records.contains(&id))
+    }
+
     /// Returns the pods under a pod-failure fault, which do not serve although they are Ready.
     pub(super) fn failed_pods(&self) -> impl Iterator<Item = PodId> + '_ {
         let mut faults = self.experiment.faults.iter();

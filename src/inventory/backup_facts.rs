@@ -25,6 +25,8 @@ pub(crate) struct BackupFacts {
     pub(crate) schedules: Vec<BackupSchedule>,
     pub(crate) running: Vec<RunningBackup>,
     pub(crate) log: LogArchive,
+    /// Whether its operator reports no problem other than that of the log archive.
+    pub(crate) is_log_sole_problem: bool,
     /// The store of the log, if that is not kept with each backup.
     pub(crate) log_store: Option<BackupStore>,
     /// Completion time of the oldest backup on record that the log can be replayed on.

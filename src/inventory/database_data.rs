@@ -366,13 +366,15 @@ impl Inventory {
         self.resources.data.claims.get(namespace)?.get(claim).copied()
     }
 
-    /// Returns a copy in which the claims of a database are being deleted, except for `intact` ones.
-    pub(crate) fn with_intact_claims(&self, id: GroupId, intact: &BTreeSet<String>) -> Self {
+    /// Returns a copy in which the claims of a database are in other states.
+    pub(crate) fn with_claim_states(
+        &self,
+        id: GroupId,
+        state_of: impl Fn(&DataVolume) -> ClaimState,
+    ) -> Self {
         let mut data = self.data(id).cloned().unwrap_or_default();
         for volume in &mut data.volumes {
-            if !intact.contains(volume.claim.as_str()) {
-                volume.state = ClaimState::Terminating;
-            }
+            volume.state = state_of(volume);
         }
         let mut inventory = self.clone();
         Arc::make_mut(&mut inventory.resources).data.databases.insert(id, data);

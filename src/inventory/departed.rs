@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
+use super::kinds::CLAIM;
 use super::store::Store;
 use super::{DatabaseData, Group, Inventory, Labels, LastBackup, Origin, Owner, SharedStr};
 use crate::object::Object;
@@ -88,9 +89,15 @@ impl Inventory {
         }
         all.retain(|namespace, databases| {
             let stored = store.claims.get(namespace);
+            // The watch on claims starts only once a policy guards deletions.
+            let may_be_unread = stored.is_none()
+                && !store.is_listed(CLAIM)
+                && store.namespaces.contains_key(namespace);
             databases.retain_mut(|database| {
                 database.claims.retain(|(name, _)| {
-                    stored.and_then(|all| all.get(name)).is_some_and(|claim| !claim.is_terminating)
+                    stored
+                        .and_then(|all| all.get(name))
+                        .map_or(may_be_unread, |claim| !claim.is_terminating)
                 });
                 !database.claims.is_empty() && !has_workload(store, namespace, &database.resource)
             });
@@ -119,5 +126,45 @@ impl Inventory {
         let objects: Vec<Object> =
             objects.into_iter().filter_map(|object| Object::new(object).ok()).collect();
         Some(Self::from_objects(&objects, Origin::Recorded))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::inventory::ClusterCache;
+
+    #[test]
+    fn database_that_leaves_before_claims_are_listed_is_remembered_until_they_are() {
+        let spec = json!({"containers": [{"name": "main", "image": "postgres:17"}],
+            "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "pgdata"}}]});
+        let owner = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "controller": true});
+        let objects = [
+            json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}),
+            json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"namespace": "shop", "name": "db"},
+                "spec": {"template": {"spec": spec}}}),
+            json!({"apiVersion": "v1", "kind": "Pod", "spec": spec,
+                "metadata": {"namespace": "shop", "name": "db-0", "ownerReferences": [owner]}}),
+        ]
+        .map(|object| Object::new(object).unwrap());
+        let mut cluster = ClusterCache::default();
+        for object in &objects {
+            cluster.put_borrowed(object);
+        }
+        let next = |cluster: &ClusterCache, previous: &Inventory| {
+            let mut inventory = cluster.inventory();
+            cluster.remember_departed(&mut inventory, previous);
+            inventory
+        };
+        let running = cluster.inventory();
+
+        for object in &objects[1..] {
+            cluster.remove(object.reference());
+        }
+        let gone = next(&cluster, &running);
+        assert!(gone.departed("shop", Some("pgdata")).is_some());
+
+        cluster.replace_kind(CLAIM.group(), CLAIM.name(), ClusterCache::default());
+        assert!(next(&cluster, &gone).departed("shop", None).is_none());
     }
 }

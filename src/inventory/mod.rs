@@ -111,6 +111,7 @@ pub(crate) use planned_backups::{BackupLink, PlannedBackup};
 pub use pod::{Owner, Pod, PodFacts, is_dropped_annotation};
 pub use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
+pub(crate) use records::injection_times;
 pub(crate) use restore_point::{
     BackupSource, EncryptionKey, Lack, LogUse, RestorePoint, has_finalizer,
 };

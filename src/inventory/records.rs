@@ -8,7 +8,7 @@ use crate::fault::{Experiment, FaultTarget, Lifetime};
 use crate::object::Object;
 
 /// Returns the injection times from the events in the records.
-pub(super) fn injection_times(records: &[Value]) -> impl Iterator<Item = Timestamp> {
+pub(crate) fn injection_times(records: &[Value]) -> impl Iterator<Item = Timestamp> {
     let events = records.iter().filter_map(|it| it.get("events")?.as_array());
     let has_field = |it: &Value, key: &str, expected: &str| {
         it.get(key).and_then(Value::as_str) == Some(expected)

@@ -8,9 +8,7 @@ use serde_json::Value;
 
 use super::budget::PdbSpec;
 use super::claims::StoredClaim;
-use super::database;
 use super::intern::{Interner, SharedStr};
-use super::kinds;
 use super::lenient::list;
 use super::pod::{PodFacts, is_dropped_annotation};
 use super::profile::{StoredProfile, is_custom_group, stored_profile};
@@ -18,7 +16,7 @@ use super::scheduling::{NodeOffer, StoredScheduling, Volume};
 use super::service::ServiceFacts;
 use super::workload::Workload;
 use super::world::namespace;
-use super::{Namespace, Node, PERCONA_KEEP_JOB};
+use super::{Namespace, Node, PERCONA_KEEP_JOB, database, kinds};
 use crate::fault;
 use crate::object::{Object, ObjectRef, namespace_or_default};
 
@@ -189,6 +187,11 @@ impl Store {
         self.interner.merge(list.interner);
     }
 
+    /// Whether a whole list of a kind has been stored.
+    pub(super) fn is_listed(&self, kind: kinds::Kind) -> bool {
+        self.objects.get(kind.group()).is_some_and(|kinds| kinds.contains_key(kind.name()))
+    }
+
     /// Returns the number of stored objects of a kind.
     pub(super) fn count(&self, group: &str, kind: &str) -> usize {
         let objects = of_kind(&self.objects, group, kind).map_or(0, size);
@@ -295,8 +298,8 @@ fn redact(object: &Object, value: &mut Value) {
     let Some(Value::Object(template)) = value.pointer_mut(path) else {
         return;
     };
-    let needs_commands = fault::runs_for_audit(object);
-    if !needs_commands && !fault::mounts_for_audit(object) {
+    let needs_commands = fault::runs_for_audit(object) || fault::erases_claim(object);
+    if !needs_commands && !fault::writes_to_claim(object) {
         if object.reference().group == "batch" {
             template.remove("spec");
         }

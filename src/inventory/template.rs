@@ -30,6 +30,8 @@ pub struct SharedPodSpec {
     pub(crate) has_data_in_empty_dir: bool,
     /// The data directory of its server, if that is on none of its lasting volumes.
     pub(crate) unmounted_data: Option<SharedStr>,
+    /// Whether the startup probe of a native sidecar runs a command.
+    pub(crate) has_sidecar_with_startup_command: bool,
     pub(crate) spread: Vec<SpreadRule>,
     pub(crate) needs: PodNeeds,
     /// The program that each container runs, used to recognize databases.
@@ -71,6 +73,7 @@ impl SharedPodSpec {
             tolerations: Toleration::from_pod(value),
             has_data_in_empty_dir: has_data_in_empty_dir(value),
             unmounted_data: super::data_directory::unmounted(value).map(SharedStr::from),
+            has_sidecar_with_startup_command: has_sidecar_with_startup_command(value),
             spread: SpreadRule::from_pod(value),
             needs: PodNeeds::read(value),
             programs: containers.iter().map(|it| ContainerSummary::read(it, interner)).collect(),
@@ -124,4 +127,10 @@ impl ContainerPort {
             },
         })
     }
+}
+
+pub(super) fn has_sidecar_with_startup_command(pod: &Value) -> bool {
+    list(pod, "/spec/initContainers")
+        .iter()
+        .any(|sidecar| sidecar["startupProbe"]["exec"].is_object())
 }

@@ -194,6 +194,13 @@ fn trim_template(pod: &Value) -> Value {
     {
         volumes.push(serde_json::json!({"name": "data", "emptyDir": {}}));
     }
+    if let Some(first) =
+        retained.pointer_mut("/spec/initContainers/0").filter(|first| first.is_object())
+        && super::template::has_sidecar_with_startup_command(pod)
+    {
+        // The command itself may contain credentials.
+        first["startupProbe"] = serde_json::json!({"exec": {}});
+    }
     super::data_directory::record(pod, &mut retained);
     retained
 }

@@ -8,7 +8,9 @@ use super::{Assessment, Decision, ImpactSummary, JudgeContext, Verdict, merge_vi
 use crate::assessment::Health;
 use crate::blast::{BlastRadius, Impact};
 use crate::calendar::duration::format_duration;
-use crate::fault::{self, EXTREME_LOSS, Effect, Experiment, Fault, Lifetime, Mode, Note};
+use crate::fault::{
+    self, Action, EXTREME_LOSS, Effect, Experiment, Fault, Lifetime, Mode, Note, Tool,
+};
 use crate::inventory::Inventory;
 use crate::operators::DatabaseOperator;
 use crate::policy::{self, Enforcement};
@@ -168,6 +170,7 @@ pub(super) fn warnings(
     warnings.extend(denied_runs_warning(assessment, verdict, context));
     warnings.extend(assessment.state_warnings(context.inventory));
     warnings.extend(missing_node_warning(assessment));
+    warnings.extend(sidecar_warning(assessment, context.inventory));
     warnings.extend(host_network_warning(assessment, context.inventory));
     warnings.extend(grace_period_warnings(assessment, context.inventory));
     if verdict.decision == Decision::Deny {
@@ -175,6 +178,8 @@ pub(super) fn warnings(
     } else {
         let case = context.case(experiment, &assessment.blast);
         warnings.extend(policy::caveats(&case, context.policies, &verdict.violations));
+        let maintenance = policy::Maintenance::of(context.policies, &case);
+        warnings.extend(maintenance.and_then(policy::Maintenance::archive_warning));
         if !warned.is_empty() && policy::is_stuck(&verdict.violations, &case) {
             warnings.push(policy::STUCK_EVICTION.to_owned());
         }
@@ -237,6 +242,23 @@ fn missing_node_warning(assessment: &Assessment) -> Option<String> {
         "the experiment names a node that does not exist; the chaos tool waits for that node, and any pod may be running there by then"
             .to_owned()
     })
+}
+
+/// Warns that Chaos Mesh's `pod-failure` can outlast its experiment in a native sidecar.
+fn sidecar_warning(assessment: &Assessment, inventory: &Inventory) -> Option<String> {
+    let Assessment { experiment, blast } = assessment;
+    let faults = experiment.faults.iter().zip(&blast.faults);
+    let pod = faults
+        .filter(|(fault, _)| {
+            experiment.tool == Tool::ChaosMesh && fault.action == Action::PodFailure
+        })
+        .flat_map(|(_, reach)| &reach.candidates)
+        .map(|id| inventory.pod(*id))
+        .find(|pod| pod.has_sidecar_with_startup_command)?;
+    Some(format!(
+        "{} can stay down after a pod-failure until it is deleted, because the startup probe of its sidecar runs a command; use pod-kill instead",
+        pod.name
+    ))
 }
 
 /// Warns that a network fault on a `hostNetwork` pod also affects its node.

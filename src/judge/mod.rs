@@ -199,9 +199,7 @@ impl JudgeContext<'_> {
             {
                 Verdict::passed(request, "it is the fault of a ChaosEngine, which was judged")
             }
-            (RequestClass::Removal(object), _) if object.is("policy", "Eviction") => {
-                self.judge_eviction(object)
-            }
+            (RequestClass::Removal(object), _) => self.judge_removal(object),
             (_, Some(cause)) => {
                 self.refuse(ReasonCode::InventoryUnavailable, &inventory_unavailable(cause))
             }
@@ -210,9 +208,6 @@ impl JudgeContext<'_> {
             }
             (RequestClass::Change { old, new }, None) => {
                 self.judge_parsed(fault::read_change(old, new), new)
-            }
-            (RequestClass::Removal(object), None) => {
-                self.judge_parsed(fault::read_removal(object, request.grace), object)
             }
             (RequestClass::Injection(object), None)
                 if is_pod_of_existing_job(inventory, request, object) =>
@@ -362,6 +357,9 @@ impl JudgeContext<'_> {
             policy::evaluate_evidence(self.policies, &case)
         });
         self.waive_unreadable(&mut violations);
+        if let Some(maintenance) = policy::Maintenance::of(self.policies, &case) {
+            maintenance.apply_overrides(self.policies, &mut violations);
+        }
         (blast, violations)
     }
 }

@@ -330,7 +330,7 @@ mod tests {
             "spec": {"containers": [{"name": "db"}], "volumes": volumes},
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
         let spec = json!({"restartPolicy": "Never", "volumes": volumes, "containers":
-            [{"name": "a", "image": "a", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]});
+            [{"name": "a", "image": "a", "command": ["rm", "-r", "/v/pgdata"], "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]});
         let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
             "metadata": {"name": "short"}, "spec": {"limits": {"maxDuration": "10m"}}});
         let accounts = Accounts { operators: vec!["widget-*".to_owned()], ..Accounts::default() };

@@ -47,12 +47,36 @@ impl JudgeContext<'_> {
         is_own.then_some("the member removes its own pod")
     }
 
-    /// Judges an eviction by what could be read of the cluster.
-    pub(super) fn judge_eviction(self, eviction: &Object) -> Verdict {
+    /// Whether the sender is a pod of a workload that is declared as chaos, such as chaoskube.
+    fn is_sender_chaos(self) -> bool {
+        let Some(sender) = sender_pod(self.request, self.inventory) else {
+            return false;
+        };
+        let workload = self.inventory.group(sender.group);
+        let live = self.inventory.active().iter().map(|active| &active.experiment);
+        live.filter(|experiment| experiment.declared).any(|experiment| {
+            let object = &experiment.object;
+            sender.namespace == object.namespace
+                && (workload.kind == object.kind && workload.name == object.name
+                    || object.kind == "Job" && sender.label(super::JOB_NAME_LABEL) == object.name)
+        })
+    }
+
+    /// Judges an eviction or a deletion by what could be read of the cluster.
+    pub(super) fn judge_removal(self, object: &Object) -> Verdict {
+        let of_chaos = self.is_sender_chaos().then(|| self.policies.for_chaos_sender());
+        if let Some(cause) = self.inventory.unavailable().filter(|_| of_chaos.is_some()) {
+            return self
+                .refuse(ReasonCode::InventoryUnavailable, &super::inventory_unavailable(cause));
+        }
         let inventory = &self.inventory.as_far_as_read();
-        let context = JudgeContext { inventory, ..self };
+        let context = JudgeContext {
+            inventory,
+            policies: of_chaos.as_ref().unwrap_or(self.policies),
+            ..self
+        };
         let mut verdict =
-            context.judge_parsed(fault::read_removal(eviction, self.request.grace), eviction);
+            context.judge_parsed(fault::read_removal(object, self.request.grace), object);
         let target = &self.request.target;
         let pod = inventory.find_pod(&target.namespace, &target.name);
         if let Some(error) = pod.and_then(|pod| inventory.list_error_of(inventory.pod(pod).group)) {

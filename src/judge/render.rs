@@ -113,6 +113,10 @@ impl Verdict {
     fn exception(&self, command: &str) -> Option<String> {
         let denials: Vec<&Violation> = self.enforced(Enforcement::Deny).collect();
         let first = denials.first()?;
+        // The exception to a removal is the override, which its remedy explains.
+        if self.assessment.iter().any(|assessed| assessed.experiment.is_removal()) {
+            return None;
+        }
         let is_fixed =
             |denial: &&&Violation| denial.code().needs_no_policy() || denial.policy.is_empty();
         if let Some(fixed) = denials.iter().find(is_fixed) {
@@ -128,8 +132,8 @@ impl Verdict {
         if self.subject.kind == "ExperimentSuite" {
             return Some("for an exception, apply the suite and run `firebreak exempt` on the database's SanctionedExperiment".to_owned());
         }
-        // Evictions, drains and pod deletions have no file.
-        let has_manifest = !["Eviction", "Node", "Pod"].contains(&self.subject.kind.as_str());
+        // Taints, and the pods of controllers, have no file.
+        let has_manifest = !["Node", "Pod"].contains(&self.subject.kind.as_str());
         if has_manifest {
             return Some(format!("for an exception, `{command}` prints an Exemption"));
         }

@@ -108,7 +108,7 @@ fn add_runs(page: &mut HistoryPage, runs: &[ReportedRun]) {
 }
 
 /// Deletes the pages that are older than the first date to keep for their prefix.
-pub(crate) async fn prune(client: &Client, first: [(&str, Date); 3]) -> Result<(), ApiError> {
+pub(crate) async fn prune(client: &Client, first: [(&str, Date); 4]) -> Result<(), ApiError> {
     let api = Api::<HistoryPage>::all(client.clone());
     for page in with_timeout(api.list_metadata(&ListParams::default())).await? {
         let name = page.name_any();

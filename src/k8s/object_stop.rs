@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::dynamic::DynamicClient;
-use super::stored_runs::{EMERGENCY_STOP, list_all};
+use super::stored_runs::EMERGENCY_STOP;
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::{GROUP, VERSION};
 use crate::run::spec::stop::ObjectScope;
@@ -11,18 +11,15 @@ use crate::run::spec::stop::ObjectScope;
 /// Start of the name of such a stop.
 pub(crate) const STOP: &str = "stop";
 
-/// Number of EmergencyStops from which no more objects are remembered.
-const MAX_STOPS: usize = 100;
 /// Maximum length of a reason in the CRD.
 const MAX_REASON_BYTES: usize = 1_024;
 
 /// Keeps chaos that is about to be deleted from starting again under its name. A failure must not
 /// delay the end of the fault, so it is only logged.
 pub(crate) async fn remember(client: &DynamicClient, object: &ObjectRef, reason: &str) {
-    let is_full = list_all(client, EMERGENCY_STOP).await.is_ok_and(|all| all.len() >= MAX_STOPS);
     let reason = &reason[..reason.floor_char_boundary(MAX_REASON_BYTES)];
-    if is_full || request(client, &stop_name(STOP, object), object, reason, false).await.is_none() {
-        tracing::warn!(%object, is_full, "failed to create EmergencyStop for deleted chaos object");
+    if request(client, &stop_name(STOP, object), object, reason, false).await.is_none() {
+        tracing::warn!(%object, "failed to create EmergencyStop for deleted chaos object");
     }
 }
 

@@ -10,6 +10,7 @@ use std::fmt;
 use jiff::Timestamp;
 
 use super::spec::{BlastLedgerSpec, HolderSpec, ReservationSpec};
+use crate::calendar::format_duration;
 use crate::inventory::{ActiveExperiment, GroupId, Inventory, LiveChaos, PodId, find_live};
 use crate::judge::Verdict;
 use crate::object::{Object, ObjectRef};
@@ -241,7 +242,7 @@ impl Ledger {
         inventory: &'l Inventory,
     ) -> impl Iterator<Item = &'l Reservation> {
         let others = self.reservations.iter().filter(|it| !it.is_superseded_by(new));
-        others.filter(|it| !it.is_live_in(inventory))
+        others.filter(|other| !other.is_live_in(inventory) && !other.is_removal_seen_in(inventory))
     }
 }
 
@@ -260,7 +261,9 @@ impl Reservation {
         let same_uid = !self.uid.is_empty() && self.uid == other.uid;
         let content = |it: &Self| it.object.value().get("spec").cloned();
         self.holder() == other.holder()
-            && (same_uid || self.state == State::Tentative && content(self) == content(other))
+            && (same_uid
+                || self.is_removal()
+                || self.state == State::Tentative && content(self) == content(other))
     }
 
     /// Whether the object has not yet been observed in the form that was admitted. The name alone
@@ -291,16 +294,27 @@ impl Reservation {
 
 impl fmt::Display for Reservation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(object) = self.removed_object() {
+            return write!(
+                f,
+                "{object} counts as gone: its removal was admitted at {}",
+                self.since
+            );
+        }
         let state = match self.state {
             State::Tentative => "it was admitted and has not been observed yet",
             State::Confirmed => "it exists in the cluster",
-            State::Releasing => "it has ended, but not all of its victims have recovered",
+            State::Releasing => &format!(
+                "it has ended, but not all of its victims have recovered; they are awaited for {} at most",
+                format_duration(super::RELEASE_TIMEOUT)
+            ),
         };
         write!(f, "{} (admitted at {}) counts as live: {state}", self.holder(), self.since)
     }
 }
 
-/// Returns a copy of the inventory in which the reserved experiments count as live.
+/// Returns a copy of the inventory in which the reserved experiments count as live, and the reserved pods
+/// and claims as gone.
 #[must_use]
 pub fn with_reservations<'r>(
     inventory: &Inventory,
@@ -308,12 +322,18 @@ pub fn with_reservations<'r>(
 ) -> Inventory {
     let mut more: Vec<ActiveExperiment> = Vec::new();
     let mut unread = Vec::new();
-    for reservation in reservations {
+    let (removals, experiments): (Vec<&Reservation>, Vec<&Reservation>) =
+        reservations.into_iter().partition(|reservation| reservation.is_removal());
+    for reservation in experiments {
         let live = reservation.live(inventory);
         more.extend(live.experiments);
         unread.extend(live.unread);
     }
-    inventory.with_reserved(more, unread)
+    let mut reserved = inventory.with_reserved(more, unread);
+    for removal in removals {
+        removal.apply_removal(&mut reserved);
+    }
+    reserved
 }
 
 fn holder_spec(object: &Object, uid: &str) -> HolderSpec {
@@ -383,7 +403,7 @@ mod tests {
             "PodChaos db/kill (admitted at ten) counts as live: it exists in the cluster";
         assert_eq!(pod_kill_reservation("", "one").to_string(), expected);
         let over = Reservation { state: State::Releasing, ..pod_kill_reservation("", "one") };
-        let expected = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered";
+        let expected = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered; they are awaited for 30m at most";
         assert_eq!(over.to_string(), format!("PodChaos db/kill {expected}"));
     }
 

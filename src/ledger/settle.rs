@@ -13,6 +13,9 @@ use crate::inventory::Inventory;
 /// (30 s) plus the API request timeout (60 s).
 pub const TENTATIVE_TIMEOUT: Duration = Duration::from_secs(95);
 
+/// Time for which the victims of ended chaos are awaited. Verdicts count those that stay down in any case.
+pub(crate) const RELEASE_TIMEOUT: Duration = Duration::from_mins(30);
+
 /// Returns the ledger updated for the current cluster state. `waited` returns how long this process
 /// has seen a reservation in the ledger.
 #[must_use]
@@ -41,6 +44,9 @@ fn next_state(
     inventory: &Inventory,
     waited: Duration,
 ) -> Option<State> {
+    if reservation.is_removal() {
+        return (waited < super::removal::REMOVAL_TIMEOUT).then_some(reservation.state);
+    }
     if reservation.is_unobserved_in(inventory) && waited < TENTATIVE_TIMEOUT {
         return Some(State::Tentative);
     }

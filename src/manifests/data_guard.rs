@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::conditions::{MatchCondition, changed};
 use super::webhooks::{
-    MatchConditionSupport, base_webhook, configuration, rule, validating_webhook,
+    MatchConditionSupport, base_webhook, configuration, ping_webhook, rule, validating_webhook,
 };
 use crate::deletion::confirmation::{APPROVE, CONFIRM, CONFIRMED_BY};
 use crate::deletion::{HOUSEKEEPERS, RESTORE_ANNOTATIONS};
@@ -136,6 +136,7 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
             rules(&["CREATE"], &[&restores(), &logical_databases()]),
             &[&is_requested],
         ),
+        ping_webhook("ping.data", crate::admit::ping::OF_DATA_GUARD),
     ];
     configuration(NAME, &webhooks)
 }

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::user_roles::{
-    approver_rules, author_rules, console_rules, on_call_rules, team_rules, viewer_rules,
+    approver_rules, author_rules, console_rules, on_call_namespace_rules, on_call_rules,
+    team_rules, viewer_rules,
 };
 use super::{NAME, NAMESPACE, metadata};
 use crate::backup;
@@ -14,8 +15,7 @@ use crate::controller::notify::DEFAULT_SECRET;
 use crate::controller::run;
 use crate::fault;
 use crate::inventory::watched_group_kinds;
-use crate::k8s::resources::Resource;
-use crate::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
+use crate::k8s::resources::{ANY, AdmissionClass, Resource, of_kind, resources};
 use crate::policy::spec::GROUP;
 use crate::run::pin;
 use crate::run::spec::restore::RestoreMethod;
@@ -27,6 +27,8 @@ const RBAC_API_VERSION: &str = "rbac.authorization.k8s.io/v1";
 /// Names of the backup storage Secrets that firebreak may read.
 pub const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
 
+pub(super) const CONFIGURATION_NAMES: [&str; 3] =
+    [NAME, "firebreak-deletions", super::data_guard::NAME];
 const HISTORY: &str = "firebreak-history";
 const NOTIFICATIONS: &str = "firebreak-notifications";
 
@@ -57,6 +59,7 @@ pub fn roles_and_bindings() -> Vec<Value> {
         role("ClusterRole", "firebreak-author", &author_rules()),
         role("ClusterRole", "firebreak-approver", &approver_rules()),
         role("ClusterRole", "firebreak-on-call", &on_call_rules()),
+        with_firebreak_namespace(role("Role", "firebreak-on-call", &on_call_namespace_rules())),
         with_firebreak_namespace(role("Role", NOTIFICATIONS, &route_secret_rules())),
         with_firebreak_namespace(role("Role", NAME, &namespace_rules())),
         binding("ClusterRole", NAME),
@@ -107,7 +110,6 @@ fn route_secret_rules() -> Value {
 /// denials. SubjectAccessReviews recognize controllers.
 fn webhook_rules() -> Value {
     let group = "admissionregistration.k8s.io";
-    let names = [NAME, "firebreak-deletions", super::data_guard::NAME];
     let configurations = rule(
         group,
         &["mutatingwebhookconfigurations", "validatingwebhookconfigurations"],
@@ -121,7 +123,7 @@ fn webhook_rules() -> Value {
         "exemptions/status",
     ];
     json!([
-        with_resource_names(configurations, &names),
+        with_resource_names(configurations, &CONFIGURATION_NAMES),
         crds,
         rule("firebreak.dev", &statuses, &["patch"]),
         rule("events.k8s.io", &["events"], &["create", "patch"]),
@@ -217,7 +219,7 @@ fn restore_rules() -> Value {
 /// Chaos Mesh's own webhook admits an update only from a user who may create the lower-cased kind. For
 /// a Schedule or Workflow that is no real resource, so the rule grants nothing else. For an experiment
 /// it would allow injecting faults, so an experiment is deleted instead, which that webhook does not check.
-fn stop_rules() -> Value {
+pub(super) fn stop_rules() -> Value {
     let is_experiment = |row: &Resource| {
         row.group == "chaos-mesh.org"
             && row.kind.ends_with("Chaos")
@@ -283,7 +285,7 @@ pub(super) fn rule(group: &str, resources: &[&str], verbs: &[&str]) -> Value {
     json!({"apiGroups": [group], "resources": resources, "verbs": verbs})
 }
 
-fn with_resource_names(mut rule: Value, names: &[&str]) -> Value {
+pub(super) fn with_resource_names(mut rule: Value, names: &[&str]) -> Value {
     rule["resourceNames"] = json!(names);
     rule
 }

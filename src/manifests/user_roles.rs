@@ -1,8 +1,12 @@
 //! The rules of the unbound roles for users.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use super::rbac::{WATCH_VERBS, rule, rules_by_group, watch_rules};
+use super::rbac::{
+    CONFIGURATION_NAMES, WATCH_VERBS, rule, rules_by_group, stop_rules, watch_rules,
+    with_resource_names,
+};
+use crate::admit::ping::DRY_RUN_NAME;
 use crate::k8s::watch::TEAM_RESOURCES;
 use crate::policy::spec::GROUP;
 
@@ -59,14 +63,41 @@ pub(super) fn approver_rules() -> Value {
     ])
 }
 
-/// Rules for seeing all chaos and having the server stop it. They need no permission on chaos objects.
+/// Rules for every step of the runbook that is firebreak's own. Those up to the one for Exemptions are safe
+/// only because the API server confines them, so an installation without confinement leaves them out.
 pub(super) fn on_call_rules() -> Value {
-    let mut rules = console_rules().as_array().cloned().unwrap_or_default();
+    let mut rules = stop_rules().as_array().cloned().unwrap_or_default();
+    // The verb `override` grants nothing. By it, the API server knows whose writes to confine.
+    rules.push(rule(GROUP, &["exemptions"], &["create", "delete", "override", "patch"]));
+    rules.extend(console_rules().as_array().into_iter().flatten().cloned());
+    let configurations = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"];
     rules.extend([
         rule("argoproj.io", &["workflows"], &["list"]),
         rule("", &["events"], &["list"]),
         rule(GROUP, &["emergencystops"], &["create", "delete", "get"]),
         rule(GROUP, &["experimentruns"], &["patch"]),
+        rule("apiregistration.k8s.io", &["apiservices"], &["list"]),
+        rule("discovery.k8s.io", &["endpointslices"], &["get", "list"]),
+        rule(GROUP, &["notificationroutes"], &["get", "list"]),
+        with_resource_names(
+            rule("admissionregistration.k8s.io", &configurations, &["get"]),
+            &CONFIGURATION_NAMES,
+        ),
+        with_resource_names(rule("", &["pods/eviction"], &["create"]), &[DRY_RUN_NAME]),
+        rule("authorization.k8s.io", &["subjectaccessreviews"], &["create"]),
     ]);
+    // kubectl gets a named object, which shows no more than a list does.
+    for rule in rules.iter_mut().filter(|rule| rule["verbs"] == json!(WATCH_VERBS)) {
+        rule["verbs"] = json!(["get", "list", "watch"]);
+    }
     Value::Array(rules)
+}
+
+/// Rules of on-call in firebreak's own namespace. A ClusterRole would show the logs of every pod.
+pub(super) fn on_call_namespace_rules() -> Value {
+    json!([
+        rule("", &["configmaps", "pods/log"], &["get"]),
+        rule("coordination.k8s.io", &["leases"], &["get", "list"]),
+        rule("cert-manager.io", &["certificates"], &["get", "list"]),
+    ])
 }

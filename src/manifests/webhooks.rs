@@ -32,15 +32,15 @@ pub fn validating_configuration(conditions: MatchConditionSupport) -> Value {
         MatchConditionSupport::Known => vec![webhook(entry, entry.conditions)],
         MatchConditionSupport::Unknown => without_match_conditions(entry),
     });
-    configuration(NAME, &entries.chain([ping_webhook()]).collect::<Vec<_>>())
+    configuration(NAME, &entries.chain([ping_webhook("ping.stop", "true")]).collect::<Vec<_>>())
 }
 
 /// Builds the webhook through which a user who may only create EmergencyStops can check that firebreak
 /// responds. Real stops lack the label, so they never wait for it.
-fn ping_webhook() -> Value {
+pub(super) fn ping_webhook(name: &str, label: &str) -> Value {
     let rule = rule(GROUP, ANY, &["CREATE"], &["emergencystops"], Scope::Cluster);
-    let mut webhook = validating_webhook("ping.stop", &json!([rule]), false, 2);
-    webhook["objectSelector"] = json!({"matchLabels": {ping::ANNOTATION: "true"}});
+    let mut webhook = validating_webhook(name, &json!([rule]), false, 2);
+    webhook["objectSelector"] = json!({"matchLabels": {ping::ANNOTATION: label}});
     webhook
 }
 

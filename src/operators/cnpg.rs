@@ -96,6 +96,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         switchover: "kubectl cnpg promote --namespace {namespace} {name} {pod}",
         is_switchover_command: true,
         leaves_cordoned_node: true,
+        archives_before_rejoining: true,
         members: "spec",
         separates: |spec| {
             let affinity = &spec["affinity"];

@@ -21,6 +21,8 @@ pub(crate) struct Settings {
     pub(crate) is_switchover_command: bool,
     /// Whether the operator switches over by itself when the primary's node is cordoned.
     pub(crate) leaves_cordoned_node: bool,
+    /// Whether a former primary must archive its log before it starts as a standby.
+    pub(crate) archives_before_rejoining: bool,
     /// Path, for [`values_at`], of the members' part of the resource.
     pub(crate) members: &'static str,
     /// Whether that part keeps members on different nodes. `None` if it does not decide that.
@@ -70,6 +72,7 @@ impl Settings {
         switchover: "promote {pod} with the database's own tools",
         is_switchover_command: false,
         leaves_cordoned_node: false,
+        archives_before_rejoining: false,
         members: "spec",
         separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),
         stores: &[],

@@ -9,8 +9,7 @@ use super::Enforcement;
 use super::exemption::Exemption;
 use super::limits::{self, Limit};
 use super::protects::ProtectedSelector;
-use super::read::compile_spec;
-use super::read::read_added;
+use super::read::{compile_spec, read_added};
 use super::rules::CompiledRules;
 use super::spec::added::{
     self, DeletionsSpec, DependencyLosses, DrainsSpec, RequireRecognition, Strictness, TeamsSpec,
@@ -62,6 +61,8 @@ pub struct Policy {
     pub(super) teams: TeamsSpec,
     pub(super) drains: DrainsSpec,
     pub(super) deletions: Option<DeletionsSpec>,
+    /// Whether it has `deletions`, and says nothing else about what it protects.
+    pub(super) has_only_deletions: bool,
     pub(super) require_recognition: bool,
     pub(super) write_stalls: Strictness,
     pub(super) dependencies: Strictness,
@@ -95,6 +96,8 @@ pub struct PolicySet {
     recognition: Recognition,
     edition: u64,
     outdated: bool,
+    /// Whether the request comes from a workload that is declared as chaos.
+    pub(super) is_sender_chaos: bool,
 }
 
 impl PolicySet {
@@ -207,6 +210,11 @@ impl PolicySet {
     #[must_use]
     pub fn with_recognition(&self, recognition: Recognition) -> Self {
         Self { recognition, ..self.clone() }
+    }
+
+    /// Returns a copy for a request of a chaos workload, whose removals of pods are no maintenance.
+    pub(crate) fn for_chaos_sender(&self) -> Self {
+        Self { is_sender_chaos: true, ..self.clone() }
     }
 
     pub(crate) fn trust(&self) -> ControllerTrust<'_> {
@@ -346,6 +354,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         teams,
         drains,
         deletions,
+        has_only_deletions: deletions.is_some() && super::deletions::is_alone_in(object),
         require_recognition,
         write_stalls,
         dependencies,

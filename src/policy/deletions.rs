@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use jiff::Timestamp;
+use serde_json::Value;
 
 use super::read::read_added;
 use super::spec::added::{DELETIONS, DeletionsSpec};
@@ -23,6 +24,21 @@ pub(super) fn compile(object: &Object, errors: &mut Vec<Unreadable>) -> Option<D
     deletions
 }
 
+/// Whether a policy restricts nothing but deletions. The API server fills in defaults, which restrict nothing.
+pub(super) fn is_alone_in(policy: &Object) -> bool {
+    fn is_empty(value: &Value) -> bool {
+        match value {
+            Value::Null | Value::Bool(false) => true,
+            Value::Array(items) => items.is_empty(),
+            Value::Bool(true) | Value::Number(_) | Value::String(_) | Value::Object(_) => false,
+        }
+    }
+    let spec = &policy.value()["spec"];
+    let limits = spec["limits"].as_object().into_iter().flat_map(|limits| limits.values());
+    let others = ["drains", "rules", "suspectedChaos", "teams", "windows"].map(|key| &spec[key]);
+    limits.chain(others).all(is_empty)
+}
+
 impl DeletionsSpec {
     pub(crate) fn max_age(&self) -> Duration {
         self.max_backup_age.map_or(DEFAULT_BACKUP_MAX_AGE, |age| age.0)
@@ -32,6 +48,10 @@ impl DeletionsSpec {
 impl PolicySet {
     pub(crate) fn guards_deletions(&self) -> bool {
         self.deletion_policies().next().is_some()
+    }
+
+    pub(crate) fn denies_deletions(&self) -> bool {
+        self.deletion_policies().any(|(policy, _)| policy.enforcement == super::Enforcement::Deny)
     }
 
     pub(crate) fn deletion_policies(&self) -> impl Iterator<Item = (&Policy, &DeletionsSpec)> {

@@ -3,11 +3,12 @@
 
 use super::spec::added::Strictness;
 use super::{
-    Enforcement, Policy, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
+    Enforcement, Maintenance, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
 };
-use crate::assessment::Assessment;
+use crate::assessment::{Assessment, RemovalHazard};
 use crate::fault::is_autoscaler;
-use crate::inventory::{Inventory, PodId, Writer};
+use crate::inventory::{Inventory, PodId};
+use crate::object::ObjectRef;
 use crate::request::Request;
 
 /// What can end a violation by an eviction or a pod deletion.
@@ -22,11 +23,10 @@ enum Resolution {
 }
 
 impl Resolution {
-    fn of(violation: &Violation) -> Self {
+    fn of(violation: &Violation, inventory: &Inventory) -> Self {
+        let lag = || inventory.group(violation.group?).database.as_ref()?.lag;
         match violation.code() {
-            ReasonCode::ReplicationLagExceeded if violation.measured != "unknown" => {
-                Self::OwnRemedy
-            }
+            ReasonCode::ReplicationLagExceeded if lag().is_some() => Self::OwnRemedy,
             ReasonCode::Unresolvable
             | ReasonCode::ConcurrencyExceeded
             | ReasonCode::IntervalTooShort
@@ -34,6 +34,7 @@ impl Resolution {
             | ReasonCode::Blackout
             | ReasonCode::BackupStale
             | ReasonCode::RestoreTestStale
+            | ReasonCode::DeletionUnconfirmed
             | ReasonCode::RuleNotKept
             | ReasonCode::RuleFailed => Self::OwnRemedy,
             ReasonCode::PrimaryAtRisk
@@ -69,7 +70,6 @@ impl Resolution {
             | ReasonCode::ScheduleStalled
             | ReasonCode::WritesCanStall
             | ReasonCode::DeletionWithoutBackup
-            | ReasonCode::DeletionUnconfirmed
             | ReasonCode::DatabaseReplaceable
             | ReasonCode::DependencyLost
             | ReasonCode::WorkloadUnrecognized => Self::Recovery,
@@ -124,12 +124,18 @@ pub(super) fn resolve(
         is_eviction && case.inventory.list_error_of(case.inventory.pod(pod).group).is_some();
     let holding = holding.filter(|_| !is_unread);
     let step = next_step(case, pod, violations, is_unread);
-    let is_waived = step.is_none() && is_eviction && holding.is_none();
-    let remedy = step.unwrap_or_else(|| stuck_remedy(holding, is_eviction));
-    for violation in violations
-        .iter_mut()
-        .filter(|found| is_unread || Resolution::of(found) != Resolution::OwnRemedy)
-    {
+    let is_waived = step.is_none()
+        && if is_eviction {
+            holding.is_none()
+        } else {
+            Maintenance::of(policies, case)
+                .is_some_and(|removal| removal.is_waived_when_stuck(violations))
+        };
+    let remedy = step.unwrap_or_else(|| stuck_remedy(is_waived, is_eviction).to_owned());
+    for violation in violations.iter_mut().filter(|found| {
+        is_unread && !found.is_about_deletion()
+            || Resolution::of(found, case.inventory) != Resolution::OwnRemedy
+    }) {
         violation.field.clear();
         violation.remedy.clone_from(&remedy);
         if is_waived {
@@ -141,14 +147,11 @@ pub(super) fn resolve(
 /// Remedy of a violation that became a warning.
 pub(crate) const STUCK_EVICTION: &str = "no retry could satisfy the limits, so they do not block the eviction; see spec.drains.whenStuck";
 
-fn stuck_remedy(holding: Option<&Policy>, is_eviction: bool) -> String {
-    match holding {
-        Some(policy) => format!(
-            "no retry can succeed; to allow its eviction, set spec.drains.whenStuck to Warn in policy {}",
-            policy.name
-        ),
-        None if is_eviction => STUCK_EVICTION.to_owned(),
-        None => "no retry can succeed; evict the pod instead, as `kubectl drain` does".to_owned(),
+fn stuck_remedy(is_waived: bool, is_eviction: bool) -> &'static str {
+    match (is_waived, is_eviction) {
+        (true, true) => STUCK_EVICTION,
+        (true, false) => "",
+        (false, _) => "neither a retry nor a switchover can change that",
     }
 }
 
@@ -158,8 +161,9 @@ pub(crate) fn is_stuck(violations: &[Violation], case: &PolicyCase<'_>) -> bool 
     let pod = case.inventory.find_pod(&target.namespace, &target.name);
     pod.filter(|_| target.kind == "Eviction").is_some_and(|pod| {
         let is_unread = case.inventory.list_error_of(case.inventory.pod(pod).group).is_some();
-        violations.iter().any(|found| is_unread || Resolution::of(found) != Resolution::OwnRemedy)
-            && next_step(case, pod, violations, is_unread).is_none()
+        violations.iter().any(|found| {
+            is_unread || Resolution::of(found, case.inventory) != Resolution::OwnRemedy
+        }) && next_step(case, pod, violations, is_unread).is_none()
     })
 }
 
@@ -174,15 +178,26 @@ fn next_step(
     let pod = inventory.pod(id);
     let group = inventory.group(pod.group);
     let database = group.database.as_ref()?;
+    // Maintenance does not wait for chaos that takes no other member down.
+    let is_maintenance = violations.iter().all(|found| found.limit == super::maintenance::LIMIT);
+    let awaits_chaos = !is_maintenance || case.blast.impacts.iter().any(|impact| impact.lost > 1);
     let mut concurrent = case.blast.concurrent.iter();
-    if let Some(other) = concurrent.find(|other| other.group == pod.group) {
+    if let Some(other) = concurrent.find(|other| awaits_chaos && other.group == pod.group) {
         let object = &inventory.active().get(other.active)?.experiment.object;
         return Some(format!("retry after {object} has ended"));
     }
     let assessment = Assessment::of(inventory, group, case.now)?;
     let health = assessment.health();
     if health.lacks_members() {
-        return Some("retry when the other members are healthy".to_owned());
+        let down = group.members.iter().filter(|member| !health.is_up(**member));
+        let causes = down.map(|member| describe_absence(*member, inventory));
+        return Some(
+            ["retry when the other members are healthy".to_owned()]
+                .into_iter()
+                .chain(causes)
+                .collect::<Vec<_>>()
+                .join("; "),
+        );
     }
     if database.paused {
         return Some("resume the database first, then retry".to_owned());
@@ -193,16 +208,31 @@ fn next_step(
         proxies.iter().any(|proxy| inventory.pod(*proxy).node_name.is_empty())
     };
     let is_unhealthy = || health.complaint().is_some() && group.size > 1 && !lacks_proxy();
-    if !is_unread && (assessment.operation().is_some() || is_unhealthy()) {
+    let is_settled = is_maintenance && assessment.instability().is_none();
+    if !is_unread && !is_settled && (assessment.operation().is_some() || is_unhealthy()) {
         return Some("retry when the database is healthy and idle".to_owned());
     }
-    let Writer::Known(primaries) = &database.writer else {
-        return None;
+    let successor = assessment.successor(id).filter(|_| assessment.is_primary(id))?;
+    let helps = |found: &Violation| Resolution::of(found, inventory) == Resolution::Switchover;
+    // Without a spare member, the former primary could not go either.
+    let has_spare = assessment.removal_hazard(id) != Some(RemovalHazard::LosesQuorum);
+    (violations.iter().any(helps) && (has_spare || !is_maintenance)).then(|| {
+let warning = assessment.switchover_warning().map(|warning| format!("; but {warning}"));
+        format!(
+            "switch over from {} to another member first, then retry\n  {}\nthe database's owner or an administrator can do that{}",
+            pod.name,
+            health.switchover(successor), warning.unwrap_or_default()
+        )
+    })
+}
+
+/// Names a member that is down, and the chaos that keeps it so.
+fn describe_absence(member: PodId, inventory: &Inventory) -> String {
+    let pod = &inventory.pod(member).name;
+    let Some(chaos) = inventory.active().iter().find(|active| active.lives_in(member, inventory))
+    else {
+        return format!("{pod} is down");
     };
-    let can_take_over = |other: &PodId| !primaries.contains(other) && inventory.pod(*other).healthy;
-    let helps = primaries.contains(&id)
-        && database.standbys.iter().any(can_take_over)
-        && violations.iter().any(|found| Resolution::of(found) == Resolution::Switchover);
-    let name = &pod.name;
-    helps.then(|| format!("switch over from {name} to another member first, then retry"))
+    let ObjectRef { kind, namespace, name, .. } = &chaos.experiment.object;
+    format!("{pod} is down under chaos, which `firebreak stop {kind}/{namespace}/{name}` ends")
 }

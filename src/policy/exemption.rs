@@ -8,11 +8,10 @@ use super::account::{matches_glob, matches_user};
 use super::context::starts_later;
 use super::read::read_added;
 use super::spec::GROUP;
-use super::spec::added::{ExemptionScope, ONLY};
+use super::spec::added::{ExemptionScope, ONLY, OVERRIDE, OverrideSpec};
 use super::spec::exemption::ExemptionSpec;
 use super::spec::values::ActionName;
-use super::{Policy, PolicySet};
-use super::{PolicyCase, ReasonCode, Requester, Violation, permit};
+use super::{Policy, PolicyCase, PolicySet, ReasonCode, Requester, Violation, permit};
 use crate::blast::BlastRadius;
 use crate::fault::{Experiment, Lifetime};
 use crate::identity::{self, APPROVER, AUTHOR};
@@ -47,6 +46,7 @@ pub struct Exemption {
     pub name: String,
     spec: ExemptionSpec,
     only: ExemptionScope,
+    pub(super) overrides: Option<OverrideSpec>,
     pub(crate) created: Option<Timestamp>,
     pub(crate) author: Option<String>,
     pub(crate) approver: Option<String>,
@@ -58,6 +58,10 @@ impl Exemption {
     pub(super) fn compile(object: &Object, spec: ExemptionSpec) -> Result<Self, Vec<Unreadable>> {
         let mut errors = validate(object, &spec);
         let only = read_added(object, ONLY, &mut errors);
+        let overrides: Option<OverrideSpec> = read_added(object, OVERRIDE, &mut errors);
+        if overrides.is_some() {
+            errors.extend(super::overrides::validate(object, &spec));
+        }
         if !errors.is_empty() {
             return Err(errors);
         }
@@ -65,6 +69,7 @@ impl Exemption {
             name: object.reference().name.clone(),
             spec,
             only,
+            overrides,
             created: object
                 .at(&["metadata", "creationTimestamp"])
                 .and_then(|time| time.as_str()?.parse().ok()),
@@ -120,6 +125,9 @@ impl Exemption {
         user: &User,
         now: Timestamp,
     ) -> bool {
+        if self.overrides.is_some() {
+            return self.overrides_violation(violation, group, user, now);
+        }
         let ExemptionScope { experiment, targets, actions } = &self.only;
         self.covers_violation(violation, now)
             && self.matches_user(user)

@@ -14,6 +14,8 @@ mod exemption;
 mod teams;
 mod lint;
 mod profile;
+pub(crate) mod accepted_risks;
+pub(crate) mod overrides;
 
 // Evaluation of a `PolicyCase` against limits and rules.
 mod context;
@@ -26,6 +28,7 @@ mod remedy;
 mod tool_remedy;
 mod undeclared;
 mod drains;
+mod maintenance;
 mod deletions;
 mod unlisted;
 
@@ -45,6 +48,7 @@ pub(crate) use freshness::BackupProblem;
 pub(crate) use limits::caveats;
 pub use limits::limit_names;
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
+pub(crate) use maintenance::Maintenance;
 pub(crate) use profile::{profile_errors, profile_state};
 pub use protects::ProtectedSelector;
 pub(crate) use protects::WORKLOAD_KINDS;
@@ -159,11 +163,18 @@ fn evaluate_policy(
         return;
     };
     violations.extend(failed);
-    for limit in &context.policy.active_limits {
-        let found = (limit.check)(context).into_iter();
-        violations.extend(found.map(|it| tool_remedy::adapt(context, it)));
-    }
-    violations.extend(trial.rules(context));
+    let mut as_chaos = || {
+        let mut found: Vec<Violation> = (context.policy.active_limits.iter())
+            .flat_map(|limit| (limit.check)(context))
+            .map(|violation| tool_remedy::adapt(context, violation))
+            .collect();
+        found.extend(trial.rules(context));
+        found
+    };
+    violations.extend(match Maintenance::of(context.policies(), context.case) {
+        Some(maintenance) => maintenance.violations(context, as_chaos),
+        None => as_chaos(),
+    });
 }
 
 /// Appends the violations of a policy that protects no pod in reach, but databases that depend on them.

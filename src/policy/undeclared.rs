@@ -10,7 +10,8 @@ use crate::inventory::GroupId;
 pub(crate) fn evaluate_evidence(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
     let is_database = |id: GroupId| case.inventory.group(id).database.is_some();
     let all = policies.policies().iter();
-    let concerned = all.filter(|policy| protects_reachable_database(policy, case));
+    let concerned = all
+        .filter(|policy| !policy.has_only_deletions && protects_reachable_database(policy, case));
     let concerned: Vec<&str> = concerned.map(|policy| policy.name.as_str()).collect();
     let mut violations = evaluate(policies, case);
     violations

@@ -3,8 +3,10 @@
 use std::time::Duration;
 
 use super::finding::{Findings, Proof};
-use super::{Domain, Limits, Reason, Severity, Subject, volumes};
-use crate::assessment::{Assessment, Loss, NoBackup, Placement, Plan, Problem, Thresholds, age_of};
+use super::{Domain, Limits, Reason, Severity, Subject};
+use crate::assessment::{
+    Assessment, Loss, NoBackup, Placement, Plan, Problem, Thresholds, age_of, is_cache,
+};
 use crate::calendar::{format_age, format_duration};
 use crate::deletion::confirmation::{CONFIRM, Confirmation};
 use crate::deletion::{self, Effect};
@@ -79,11 +81,8 @@ fn report(
         Problem::DrillFailed(drill) => format!("the drill {} failed: {}", drill.run, drill.message),
         Problem::Stuck { backup, age } => format!("{backup}, after {}", format_age(*age)),
     };
-    // Manifests with neither a store nor a schedule that works configure no backup at all.
-    let has_nothing = matches!(problem, Problem::Unscheduled(_))
-        && subject.is_assumed
-        && subject.operator.is_some()
-        && database.configured_stores().next().is_none();
+    let has_nothing =
+        matches!(problem, Problem::Unscheduled(_)) && database.is_declared_without_store();
     let reason = if has_nothing { Reason::NoBackup } else { Reason::of_problem(problem) };
     let finding = findings.add(reason, evidence).proof(Proof::Restore);
     if problem.is_unknown() {
@@ -216,7 +215,7 @@ pub(super) fn report_unplanned(engine: &str, findings: &mut Findings) {
     findings
         .add(Reason::BackupUnknown, "the manifests show no backup of it")
         .fix(Settings::WORKLOAD.backups);
-    if volumes::is_cache(engine) {
+    if is_cache(engine) {
         findings.lower(Reason::BackupUnknown, Severity::Low);
     }
 }

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::finding::{Finding, Findings};
 use super::{Reason, Severity, acceptance, backups, volumes};
-use crate::assessment::{Plan, needs_backup, plan_of_tools};
+use crate::assessment::{Plan, is_cache, needs_backup, plan_of_tools};
 use crate::inventory::{ACCEPT_RISK, Declared, GroupId, Inventory};
 
 /// Returns the findings of a declared database. Their `group` has no meaning.
@@ -25,7 +25,7 @@ pub(crate) fn assess_declared(
             &mut findings,
         );
     }
-    if is_volatile && volumes::is_cache(engine) {
+    if is_volatile && is_cache(engine) {
         findings.lower(Reason::NodeLossTakesAllMembers, Severity::Low);
     } else if declared.has_backups.value != Some(true) && needs_backup(engine) {
         check_backups(declared, inventory, &mut findings);

@@ -200,7 +200,8 @@ impl Consequence {
         }
         let standby = subject.healthy_standbys().into_iter().find(|pod| !lost.contains(pod));
         let helps = self.safety == Safety::Disrupted && loss.impact.primary;
-        self.switchover = standby.filter(|_| helps).map(|standby| subject.switchover(standby));
+        self.switchover =
+            standby.filter(|_| helps).map(|standby| subject.health.switchover(standby));
     }
 }
 
@@ -209,18 +210,5 @@ impl Subject<'_> {
     pub(super) fn has_switchover_command(&self, standby: PodId) -> bool {
         self.settings().is_switchover_command
             && !self.database.replication.unverified.contains(&standby)
-    }
-
-    /// Returns the instruction that promotes a standby.
-    pub(super) fn switchover(&self, standby: PodId) -> String {
-        // Promoting a replica that is really behind would lose data.
-        if self.database.replication.unverified.contains(&standby) {
-            return "cordon its node, and wait until the operator has promoted a standby that streams".to_owned();
-        }
-        self.settings()
-            .switchover
-            .replace("{namespace}", &self.group.namespace)
-            .replace("{name}", &self.group.name)
-            .replace("{pod}", &self.inventory.pod(standby).name)
     }
 }

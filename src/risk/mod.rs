@@ -5,7 +5,6 @@
 //! that manifests only name. `fix` finds the change that ends a finding. `maintenance` and `drain` plan work on nodes. `loss`
 //! asks `blast` on behalf of all of them.
 
-mod reason;
 mod finding;
 mod acceptance;
 mod coverage;
@@ -32,6 +31,7 @@ use jiff::Timestamp;
 use crate::assessment::{DEFAULT_BACKUP_MAX_AGE, Health};
 use crate::inventory::{Database, Group, GroupId, Inventory, PodId, Writer};
 use crate::operators::{DatabaseOperator, Settings};
+pub(crate) use crate::policy::accepted_risks::reason::{Reason, Severity, Topic};
 use crate::run::spec::history::ReportedRun;
 pub(crate) use acceptance::{AcceptedRisk, is_accepted};
 pub(crate) use coverage::Coverage;
@@ -44,7 +44,6 @@ pub(crate) use loss::Domain;
 use loss::Place;
 pub(crate) use maintenance::{Fate, Safety, lose};
 pub(crate) use placement::{Copies, linked_copies};
-pub(crate) use reason::{Reason, Severity, Topic};
 use scheduler::Scheduler;
 
 /// The time of an assessment, and the ages that count as recent.

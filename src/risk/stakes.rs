@@ -5,9 +5,8 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use super::finding::Findings;
-use super::reason::Topic;
-use super::{Domain, Reason, Severity, Subject};
-use crate::assessment::Assessment;
+use super::{Domain, Reason, Severity, Subject, Topic};
+use crate::assessment::{Assessment, is_cache};
 use crate::inventory::Inventory;
 
 /// The findings that say that a backup may not be there when it is needed.
@@ -111,7 +110,7 @@ fn design_severity(
             .any(|member| inventory.is_tied_to_its_node(inventory.pod(*member)));
     let has_no_copy =
         findings.has(Reason::NoBackup) || findings.has(Reason::BackupLostWithDatabase);
-    Some(match (has_backup, is_on_one_disk && !super::volumes::is_cache(&database.engine)) {
+    Some(match (has_backup, is_on_one_disk && !is_cache(&database.engine)) {
         (true, _) if is_tested => Severity::Low,
         (false, true) if has_no_copy => Severity::Critical,
         (false, true) => Severity::High,

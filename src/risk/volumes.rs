@@ -2,15 +2,8 @@
 
 use super::finding::Findings;
 use super::{Reason, Severity, Subject};
-use crate::assessment::{VolumeHazard, volume_hazard};
+use crate::assessment::{VolumeHazard, is_cache, volume_hazard};
 use crate::inventory::ClaimState;
-
-/// Engines that usually hold only what can be computed or sent again.
-const CACHES: [&str; 5] = ["dragonfly", "nats", "redis", "redis-sentinel", "valkey"];
-
-pub(super) fn is_cache(engine: &str) -> bool {
-    CACHES.iter().any(|cache| engine.starts_with(cache))
-}
 
 pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
     let inventory = subject.inventory;

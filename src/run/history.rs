@@ -27,6 +27,7 @@ pub(crate) const RESTORE: &str = "Restore";
 pub(crate) const DENIALS: &str = "denials-";
 pub(crate) const RUNS: &str = "runs-";
 pub(crate) const DELETIONS: &str = "deletions-";
+pub(crate) const INTERVENTIONS: &str = "interventions-";
 
 pub(crate) const MAX_RUNS_PER_DAY: usize = 1_000;
 const MAX_DENIALS_PER_DAY: usize = 250;

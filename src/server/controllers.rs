@@ -6,14 +6,13 @@ use super::serve::ServerDeps;
 use crate::config::Config;
 use crate::controller::audit::Auditor;
 use crate::controller::history::Archiver;
-use crate::controller::leader::task;
-use crate::controller::leader::{LeaderElector, LeaderTask};
-use crate::controller::ledger;
+use crate::controller::leader::{LeaderElector, LeaderTask, task};
 use crate::controller::notify::{Announcements, Notifier};
 use crate::controller::run::{Scheduler, SuiteController};
 use crate::controller::supervisor::Supervisor;
-use crate::controller::{backup, leader};
+use crate::controller::{backup, leader, ledger};
 use crate::k8s::backup::Injector;
+use crate::k8s::dynamic::DynamicClient;
 
 /// Name of the leader election Lease.
 const LEASE_NAME: &str = "firebreak";
@@ -33,8 +32,10 @@ pub(super) fn leader_elector(config: &Config, deps: &ServerDeps) -> LeaderElecto
 
 /// Returns the leader task that reconciles ledgers.
 pub(super) fn ledger_task(deps: &ServerDeps) -> LeaderTask {
-    let state = (Arc::clone(&deps.store), Arc::clone(&deps.outlook));
-    task(state, |(store, views)| ledger::run(store, views))
+    let state = (Arc::clone(&deps.store), Arc::clone(&deps.outlook), deps.client.clone());
+    task(state, |(store, views, client)| {
+        ledger::run_with(store, views, Some(DynamicClient::new(client)))
+    })
 }
 
 /// Creates the auditor, which judges existing objects periodically.

@@ -6,6 +6,8 @@ pub mod ops;
 pub mod signals;
 mod shutdown;
 mod controllers;
+pub(crate) mod webhook_configurations;
+mod webhook_metrics;
 pub mod serve;
 
 pub use crate::compat::server_paths::server::*;

@@ -15,6 +15,7 @@ use super::controllers::{
 };
 use super::ops::{self, OpsState, ReadinessCheck, ScrapeHook};
 use super::shutdown::ServerTasks;
+use super::webhook_metrics;
 use crate::config::{CertificateSource, Config, DrainConfig};
 use crate::controller::leader::{LeaderElector, LeaderTask};
 use crate::controller::{backup_metrics, policy_status};
@@ -36,6 +37,7 @@ use crate::webhook::exemption_usage::ExemptionUsage;
 use crate::webhook::handlers::{MutatingWebhook, ValidatingWebhook};
 use crate::webhook::middleware::Middleware;
 use crate::webhook::recognition::ControllerRecognizer;
+use crate::webhook::records::RecordWriter;
 use crate::webhook::reservations::Ledgers;
 use crate::webhook::run::Fence;
 use crate::webhook::stops::StopCheck;
@@ -169,6 +171,7 @@ impl Server {
                 backup_task(&deps, &injector, &announcements),
                 storage_check_task(&deps, &config.namespace),
                 backup_metrics::leader_task(&deps.outlook, &deps.now),
+                webhook_metrics::leader_task(&deps.client, &deps.outlook, &deps.now),
                 scheduler_task(&scheduler),
             ],
             deps,
@@ -272,12 +275,14 @@ impl Server {
             client,
         } = self.deps;
         let data = DataGuard::start(client.clone(), &mut tasks);
+        let interventions = RecordWriter::start(client.clone(), &mut tasks);
         let background: JoinSet<()> = tasks.into_iter().collect();
         let mutating =
             Arc::new(MutatingWebhook { outlook: Arc::clone(&views), injector: self.injector });
         let lookups = handlers::ClusterLookups {
             stops: StopCheck::new(client.clone()),
             data,
+            interventions,
             client: client.clone(),
             account: self.fence.account().to_owned(),
             controllers: ControllerRecognizer::new(client, self.denials.clone()),

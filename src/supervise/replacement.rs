@@ -10,9 +10,10 @@ use jiff::{SignedDuration, Timestamp};
 use super::existing::ExistingChaos;
 use super::remains::affected_pods;
 use super::sidecars::is_stuck_pod;
-use crate::inventory::{GroupId, Inventory, PodId, Writer};
-use crate::judge::judge;
-use crate::policy::{PolicySet, ReasonCode};
+use crate::fault;
+use crate::inventory::{GroupId, Inventory, PodId, Writer, injection_times};
+use crate::judge::{Decision, Verdict, judge};
+use crate::policy::{PolicySet, overrides};
 use crate::request::Request;
 use crate::run::spec::stop::{StopState, StoppedObject};
 use crate::shell::shell_quote;
@@ -23,6 +24,16 @@ const TOOL_TIMEOUT: SignedDuration = SignedDuration::from_secs(30);
 /// For a pod with a stuck sidecar. A database that waits for its sidecar may not shut down, and would
 /// use up its own grace period, which is half an hour with CloudNativePG.
 const SHORT_GRACE_PERIOD: &str = " --grace-period=30";
+
+/// Says who can follow the advice to delete a pod.
+pub(crate) const WHO_DELETES: &str =
+    "the role firebreak-on-call cannot do that, and a user with the role edit in its namespace can";
+
+pub(crate) fn delete_command(namespace: &str, name: &str, has_stuck_sidecar: bool) -> String {
+    let grace = if has_stuck_sidecar { SHORT_GRACE_PERIOD } else { "" };
+    let name = shell_quote(&format!("pod/{name}"));
+    format!("kubectl delete {name} -n {}{grace}", shell_quote(namespace))
+}
 
 /// The faults that a stop is still waiting for.
 pub(crate) struct Overdue<'c, 'a> {
@@ -98,23 +109,26 @@ impl Overdue<'_, '_> {
             for sentence in sentences {
                 entry.message = format!("{}; {sentence}", entry.message);
             }
-            let commands = steps.iter().filter_map(|step| step.pod).map(|pod| {
-                let grace = if stuck.contains(&pod) { SHORT_GRACE_PERIOD } else { "" };
-                let pod = inventory.pod(pod);
-                let name = shell_quote(&format!("pod/{}", pod.name));
-                format!("kubectl delete {name} -n {}{grace}", shell_quote(&pod.namespace))
+            let commands = steps.iter().filter_map(|step| step.pod).map(|id| {
+                let pod = inventory.pod(id);
+                delete_command(&pod.namespace, &pod.name, stuck.contains(&id))
             });
             entry.command = commands.reduce(|all, next| format!("{all} && {next}"));
         }
     }
 
-    /// Returns the affected pods of an entry that are older than the stop.
+    /// Returns the affected pods of an entry that are older than the stop, and than the fault.
     fn unreplaced_pods(&self, entry: &StoppedObject, inventory: &Inventory) -> BTreeSet<PodId> {
+        let chaos = self.existing.get(&entry.reference());
+        let injected = chaos.and_then(|chaos| injection_times(fault::records(chaos.object)).max());
+        let replaced_after = injected.map_or(self.since, |injected| injected.min(self.since));
         self.pods_of(entry)
             .into_iter()
             .filter_map(|(namespace, name)| inventory.find_pod(namespace, name))
             .filter(|pod| !inventory.pod(*pod).is_terminating())
-            .filter(|pod| inventory.pod(*pod).created.is_none_or(|created| created <= self.since))
+            .filter(|pod| {
+                inventory.pod(*pod).created.is_none_or(|created| created <= replaced_after)
+            })
             .collect()
     }
 
@@ -128,7 +142,9 @@ impl Overdue<'_, '_> {
             )
         };
         let wait = |sentence| Step { pod: None, sentence };
-        let next = affected.iter().min_by_key(|pod| (is_healthy(pod), is_primary(pod)));
+        let next = affected
+            .iter()
+            .min_by_key(|pod| (is_healthy(pod), is_primary(pod), self.is_denied(**pod, inventory)));
         let Some(&next) = next else { return wait(String::new()) };
         let name = &inventory.pod(next).name;
         let is_complete =
@@ -146,7 +162,10 @@ impl Overdue<'_, '_> {
                 "only {name}, the primary of {group}, is left: switch over, then repeat the stop"
             ));
         }
-        let cost = self.cost(next, inventory);
+        let mut cost = self.cost(next, inventory);
+        if self.is_denied(next, inventory) {
+            cost = format!("{cost}; so first run `{}`", overrides::command(group, false));
+        }
         let rest = match affected.len() - 1 {
             0 => String::new(),
             more => format!(
@@ -159,24 +178,26 @@ impl Overdue<'_, '_> {
         }
     }
 
-    /// Says what the deletion of a pod costs, by the verdict of the built-in policies.
+    /// Returns the verdict of the built-in policies on the removal of a pod. No policy is stricter with a repair.
+    fn verdict(&self, id: PodId, inventory: &Inventory) -> Option<Verdict> {
+        let pod = inventory.pod(id);
+        let request = Request::eviction(&pod.namespace, &pod.name)?;
+        Some(judge(inventory, PolicySet::built_in(), &request, self.now))
+    }
+
+    fn is_denied(&self, id: PodId, inventory: &Inventory) -> bool {
+        self.verdict(id, inventory).is_some_and(|verdict| verdict.decision == Decision::Deny)
+    }
+
+    /// Says what the deletion of a pod costs.
     fn cost(&self, id: PodId, inventory: &Inventory) -> String {
         let pod = inventory.pod(id);
         let group = inventory.group(pod.group);
         if pod.owner.is_none() && group.database.is_none() {
             return "BUT nothing creates it again".to_owned();
         }
-        let verdict = Request::eviction(&pod.namespace, &pod.name)
-            .map(|request| judge(inventory, PolicySet::built_in(), &request, self.now));
-        // The other limits are exceeded by the fault that is being ended.
-        let outages = [
-            ReasonCode::QuorumLost,
-            ReasonCode::PrimaryAtRisk,
-            ReasonCode::StandbysTooFew,
-            ReasonCode::WritesCanStall,
-        ];
-        let mut violations = verdict.iter().flat_map(|verdict| &verdict.violations);
-        let breach = violations.find(|violation| outages.contains(&violation.code()));
+        let verdict = self.verdict(id, inventory);
+        let breach = verdict.as_ref().and_then(|verdict| verdict.violations.first());
         match breach {
             Some(breach) => format!("BUT that may cause an outage: {}", breach.message),
             None if group.size < 2 && pod.healthy => {

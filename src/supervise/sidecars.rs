@@ -17,6 +17,21 @@ use crate::run::spec::stop::{StopState, StoppedObject};
 /// Start of the message of such a pod in a stop. It sets the entry apart from a pod that is chaos.
 const LEFT_OVER: &str = "a pod-failure has left its pause image running in the sidecar";
 
+/// Label of the pods that are known to have such a sidecar: those of CloudNativePG, with its backup plugin.
+pub(crate) const KNOWN_VICTIMS: &str = "cnpg.io/podRole=instance";
+
+/// Returns the entry for a pod whose sidecar runs an image named `pause`, although its spec has another.
+pub(crate) fn entry_without_record(pod: &Object) -> Option<StoppedObject> {
+    let mut statuses = pod.value()["status"]["initContainerStatuses"].as_array()?.iter();
+    statuses.find(|status| status["image"].as_str().map(basename) == Some("pause"))?;
+    entry(pod, false)
+}
+
+fn entry(pod: &Object, is_injected: bool) -> Option<StoppedObject> {
+    let message = format!("{LEFT_OVER} {}", stuck_sidecar(pod.value(), is_injected)?);
+    Some(StoppedObject::new(pod.reference(), StopState::Stopping, message, None))
+}
+
 /// Whether an entry of a stop is a pod whose sidecar still runs the pause image.
 pub(crate) fn is_stuck_pod(entry: &StoppedObject) -> bool {
     entry.kind == "Pod" && entry.message.starts_with(LEFT_OVER)
@@ -81,9 +96,12 @@ impl FailedPods {
         if !self.all.contains(&key) {
             return None;
         }
-        let sidecar = stuck_sidecar(pod.value(), self.injected.contains(&key))?;
-        let message = format!("{LEFT_OVER} {sidecar}");
-        Some(StoppedObject::new(reference, StopState::Stopping, message, None))
+        entry(pod, self.injected.contains(&key))
+    }
+
+    /// Leaves out the pods whose fault is still injected.
+    pub(crate) fn ended(self) -> Self {
+        Self { all: &self.all - &self.injected, injected: BTreeSet::new() }
     }
 }
 

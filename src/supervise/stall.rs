@@ -99,7 +99,7 @@ fn violation(schedule: &Object, tick: Timestamp) -> Violation {
          that was denied or failed"
     );
     let remedy = format!(
-        "fix the cause of any denial, then restart it with `kubectl annotate {} --overwrite restarted-at=$(date +%s)`, which starts \
+        "firebreak restarts it for its next tick; if that fails, restart it with `kubectl annotate {} --overwrite restarted-at=$(date +%s)`, which starts \
          one run at once; after 100 missed ticks, also set spec.startingDeadlineSeconds",
         kubectl_name(schedule.reference())
     );

@@ -1,13 +1,11 @@
 //! HTTP handlers of the validating and mutating webhooks.
 
-use std::convert::Infallible;
 use std::sync::Arc;
 
 use axum::body::Bytes;
 use axum::extract::rejection::BytesRejection;
-use axum::extract::{DefaultBodyLimit, FromRequestParts, State};
+use axum::extract::{DefaultBodyLimit, State};
 use axum::http::StatusCode;
-use axum::http::request::Parts;
 use axum::response::Response;
 use axum::routing::post;
 use axum::{Extension, Router};
@@ -17,13 +15,16 @@ use super::bodies::{error_response, invalid_review, parse_review, reply};
 use super::deletions::DataGuard;
 use super::denials::Denials;
 use super::exemption_usage::ExemptionUsage;
-use super::middleware::{Deadline, TRUNCATED_BODY_BYTES};
+use super::members;
+use super::middleware::{Deadline, TRUNCATED_BODY_BYTES, TraceParent};
 use super::recognition::ControllerRecognizer;
+use super::records::RecordWriter;
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::{Fence, access_denial};
-use super::stops::StopCheck;
+use super::stops::{self, StopCheck};
 use crate::admit::access::{changes_probes, requirements};
 use crate::admit::identities::{APPROVAL_FIELD, identities, is_from_suite};
+use crate::admit::view::View;
 use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
 use crate::deletion::confirmation::signed_annotations;
@@ -31,10 +32,12 @@ use crate::judge::{Decision, Verdict, deny_always};
 use crate::k8s::backup::Injector;
 use crate::k8s::view::ViewSource;
 use crate::k8s::{Clock, probe_secrets, review};
+use crate::ledger::Reservation;
 use crate::policy::ReasonCode;
 use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
+use crate::run::spec::intervention::Intervention;
 use crate::supervise::hold::HELD_GROUPS;
 use crate::telemetry::metrics::{Family, metrics};
 use crate::telemetry::traces::SpanContext;
@@ -96,6 +99,9 @@ impl ValidatingWebhook {
         if let Some(denials) = &self.denials {
             denials.report(request, &verdict, inputs.now);
         }
+        if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny) {
+            lookups.interventions.write(Vec::from_iter(Intervention::of(request, inputs.now)));
+        }
         (verdict, inputs)
     }
 
@@ -106,7 +112,9 @@ impl ValidatingWebhook {
         request: &Request,
         lookups: Option<&ClusterLookups>,
     ) -> Option<(Verdict, &'static str)> {
-        if let Some(verdict) = crate::admit::ping::verdict(request) {
+        if let Some(verdict) =
+            crate::admit::ping::verdict(request, || self.outlook.view((self.now)()).inventory)
+        {
             return Some((verdict, "the request only checked that the webhook responds"));
         }
         if let Some(object) = own_object(request) {
@@ -145,6 +153,11 @@ impl ValidatingWebhook {
     ) -> (Verdict, VerdictInputs) {
         let now = (self.now)();
         let mut view = self.outlook.view(now);
+        if let Some(lookups) = lookups
+            && let Some(member) = members::unready_target(request, &view.inventory)
+        {
+            Box::pin(members::refresh(&lookups.client, request, member, &mut view)).await;
+        }
         let started = Instant::now();
         let mut verdict = match lookups {
             Some(it) => it.controllers.judge(&mut view, request, now).await,
@@ -152,8 +165,16 @@ impl ValidatingWebhook {
         };
         metrics().observe(Family::Decisions, &[], started.elapsed());
         if deletion::is_about_data(request, &verdict, &view.inventory, &view.policies) {
+            if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny)
+                && let Some(current) =
+                    Box::pin(lookups.data.with_current_claims(request, &view)).await
+            {
+                view = current;
+                verdict = view.admit(request, now);
+            }
+            let (verdict, others) = self.reserve(&view, request, verdict, now, deadline).await;
             if let Some(lookups) = lookups {
-                verdict = Box::pin(lookups.data.complete(request, &view, verdict, now)).await;
+                lookups.data.record(request, &verdict, &view.with_reservations(&others), now);
             }
             let judged = Err("the verdict depends on volumes, which are not recorded");
             return (verdict, VerdictInputs { now, judged });
@@ -171,17 +192,35 @@ impl ValidatingWebhook {
             view.inventory = Arc::new(inventory);
             verdict = view.admit(request, now);
         }
-        let (verdict, others) = match &self.ledgers {
-            None => (verdict, Vec::new()),
-            Some(ledgers) => {
-                let admitted =
-                    JudgedRequest { instead: None, view: &view, request, verdict: &verdict, now };
-                let remaining = deadline.saturating_duration_since(Instant::now());
-                ledgers.admit_within(admitted, remaining).await
-            }
+        if is_chaos && let Some(verdict) = stops::denial_if_unknown(request, &view.inventory) {
+            return (verdict, VerdictInputs { now, judged: Err("the stops could not be listed") });
+        }
+        // The reservation of a run covers the pods that firebreak removes for it.
+        let is_of_run =
+            !is_chaos && lookups.is_some_and(|lookups| lookups.account == request.user.name);
+        let (verdict, others) = if is_of_run {
+            (verdict, Vec::new())
+        } else {
+            self.reserve(&view, request, verdict, now, deadline).await
         };
         let judge_inputs = Ok(JudgeInputs { view, others });
         (verdict, VerdictInputs { now, judged: judge_inputs })
+    }
+
+    /// Reserves what a request may hit. Returns its verdict with the other reservations, and those.
+    async fn reserve(
+        &self,
+        view: &View,
+        request: &Request,
+        verdict: Verdict,
+        now: jiff::Timestamp,
+        deadline: Instant,
+    ) -> (Verdict, Vec<Reservation>) {
+        let Some(ledgers) = &self.ledgers else {
+            return (verdict, Vec::new());
+        };
+        let admitted = JudgedRequest { instead: None, view, request, verdict: &verdict, now };
+        ledgers.admit_within(admitted, deadline.saturating_duration_since(Instant::now())).await
     }
 }
 
@@ -196,27 +235,12 @@ fn own_verdict(request: &Request, views: &dyn ViewSource, now: jiff::Timestamp) 
     admit(context, request, now).verdict
 }
 
-/// Trace context from the `traceparent` header, if tracing is enabled.
-struct TraceParent(Option<SpanContext>);
-
-impl<S: Sync> FromRequestParts<S> for TraceParent {
-    type Rejection = Infallible;
-
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
-        if !traces::is_enabled() {
-            return Ok(Self(None));
-        }
-        let header = parts.headers.get("traceparent");
-        let header = header.and_then(|it| it.to_str().ok());
-        Ok(Self(header.and_then(SpanContext::parse)))
-    }
-}
-
 /// The checks that send requests to the API server.
 pub(crate) struct ClusterLookups {
     pub(crate) controllers: ControllerRecognizer,
     pub(crate) stops: StopCheck,
     pub(crate) data: DataGuard,
+    pub(crate) interventions: RecordWriter<Intervention>,
     pub(crate) client: kube::Client,
     /// User name of firebreak's ServiceAccount.
     pub(crate) account: String,

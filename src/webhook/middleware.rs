@@ -20,6 +20,7 @@ use tokio::time::{Instant, timeout};
 use crate::calendar::{format_duration, parse_duration};
 use crate::listener::{ClientNames, ListenerPhase};
 use crate::telemetry::metrics::{Family, metrics};
+use crate::telemetry::traces::{self, SpanContext};
 
 /// Maximum size of a request body, in bytes. An update holds two objects of up to 1.5 MiB each in
 /// etcd, which can be larger as JSON, plus the rest of the review.
@@ -280,6 +281,22 @@ fn timeout_response(caller_timeout: Duration) -> Response {
 
 fn error_response(status: StatusCode, message: &str) -> Response {
     (status, format!("firebreak: {message}\n")).into_response()
+}
+
+/// Trace context from the `traceparent` header, if tracing is enabled.
+pub(super) struct TraceParent(pub(super) Option<SpanContext>);
+
+impl<S: Sync> FromRequestParts<S> for TraceParent {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
+        if !traces::is_enabled() {
+            return Ok(Self(None));
+        }
+        let header = parts.headers.get("traceparent");
+        let header = header.and_then(|it| it.to_str().ok());
+        Ok(Self(header.and_then(SpanContext::parse)))
+    }
 }
 
 #[cfg(test)]

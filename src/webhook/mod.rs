@@ -12,6 +12,8 @@ pub(crate) mod recognition;
 pub mod middleware;
 pub(crate) mod stops;
 mod hold;
+mod members;
+pub(crate) mod records;
 mod bodies;
 pub mod handlers;
 

@@ -15,16 +15,16 @@ use futures::future::try_join_all;
 use jiff::Timestamp;
 use tokio::sync::{Mutex, MutexGuard};
 
-use crate::admit::view::View;
 pub use crate::admit::view::judge_with_reservations;
-use crate::admit::view::warn_of_reservations;
+use crate::admit::view::{View, warn_of_reservations};
 use crate::calendar::format_measured;
 use crate::fault;
 use crate::inventory::Inventory;
 use crate::judge::{Decision, Verdict, deny_under_policies};
 use crate::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
 use crate::ledger::{
-    Reservation, build_reservation, ledgers_for_verdict, pod_health, with_reservations,
+    Reservation, build_reservation, ledgers_for_groups, ledgers_for_verdict, pod_health,
+    reserve_removal, with_reservations,
 };
 use crate::policy::{ReasonCode, Violation};
 use crate::request::Request;
@@ -113,7 +113,15 @@ impl Ledgers {
                 format_measured(limit)
             ),
         };
-        (judged.reservation_failed(&message), Vec::new())
+        if !pending.new.is_removal() {
+            return (judged.reservation_failed(&message), Vec::new());
+        }
+        // Maintenance does not wait for the ledger. What is known of it still counts.
+        tracing::warn!(object = %judged.request.target, error = message, "judged removal without a reservation");
+        let cached: Vec<VersionedLedger> =
+            pending.ledgers.iter().filter_map(|(name, _)| self.store.read_cached(name)).collect();
+        let others = judged.other_reservations(&pending.new, &cached);
+        (judged.verdict_with(&others), others)
     }
 
     async fn reserve(
@@ -204,7 +212,7 @@ impl Ledgers {
     ) -> Result<(), StoreError> {
         for ((name, subject), mut versioned) in pending.ledgers.iter().zip(stored) {
             versioned.ledger.of.clone_from(subject);
-            if versioned.ledger.reservations.is_empty() {
+            if versioned.ledger.reservations.iter().all(Reservation::is_removal) {
                 versioned.ledger.healthy = pending.healthy.get(subject).copied();
             }
             versioned.ledger.insert(pending.new.clone());
@@ -244,6 +252,11 @@ impl JudgedRequest<'_> {
         if verdict.decision == Decision::Deny && !self.parent_not_cached() {
             return None;
         }
+        if let Some((new, group)) = reserve_removal(request, verdict, &view.inventory, now) {
+            let ledgers =
+                ledgers_for_groups(&BTreeSet::from([group]), &view.inventory, &view.policies);
+            return Some(PendingReservation { new, ledgers, healthy: BTreeMap::new() });
+        }
         let ledgers = ledgers_for_verdict(verdict, &view.inventory, &view.policies);
         if ledgers.is_empty() {
             return None;
@@ -277,7 +290,10 @@ impl JudgedRequest<'_> {
     /// Returns the reservations in these ledgers that count against `new`, without duplicates.
     fn other_reservations(self, new: &Reservation, stored: &[VersionedLedger]) -> Vec<Reservation> {
         let inventory = &self.view.inventory;
-        let others = stored.iter().flat_map(|versioned| versioned.ledger.others(new, inventory));
+        let others = stored
+            .iter()
+            .flat_map(|versioned| versioned.ledger.others(new, inventory))
+            .filter(|other| !other.has_outlasted_removal(self.now));
         let mut distinct: Vec<&Reservation> = Vec::new();
         for other in others {
             if !distinct.iter().any(|it| it.is_same(other)) {

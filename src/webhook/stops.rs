@@ -7,8 +7,12 @@ use kube::Client;
 use tokio::time::{Instant, timeout};
 
 use crate::inventory::{ActiveStop, Inventory};
+use crate::judge::{Verdict, policy_independent};
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{EMERGENCY_STOP, list_all};
+use crate::policy::spec::GROUP;
+use crate::policy::{ReasonCode, Violation};
+use crate::request::Request;
 
 /// Time for which a list that agreed with the cache vouches for it.
 const MAX_AGE: Duration = Duration::from_secs(1);
@@ -41,5 +45,36 @@ impl StopCheck {
             return None;
         }
         Some(inventory.with_stops(stops))
+    }
+}
+
+/// Returns the denial of chaos while it is unknown whether a stop is in force.
+pub(super) fn denial_if_unknown(request: &Request, inventory: &Inventory) -> Option<Verdict> {
+    let error = inventory.list_error(GROUP, EMERGENCY_STOP)?;
+    let message =
+        format!("an EmergencyStop may be in force, because they cannot be listed: {error}");
+    let violation = Violation {
+        remedy: "run `firebreak doctor`, which prints the fix".to_owned(),
+        ..policy_independent(ReasonCode::InventoryUnavailable, &message)
+    };
+    Some(Verdict::of(request, vec![violation]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::inventory::ClusterCache;
+    use crate::judge::Decision;
+
+    #[test]
+    fn request_is_denied_only_while_stops_cannot_be_listed() {
+        let request = Request::eviction("shop", "orders-1").unwrap();
+        let mut cache = ClusterCache::default();
+        assert!(denial_if_unknown(&request, &cache.inventory()).is_none());
+        cache.set_list_error(GROUP, EMERGENCY_STOP, Some("forbidden".to_owned()));
+        assert_eq!(
+            denial_if_unknown(&request, &cache.inventory()).unwrap().decision,
+            Decision::Deny
+        );
     }
 }

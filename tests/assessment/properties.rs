@@ -159,7 +159,7 @@ impl World {
             .collect()
     }
 
-    /// Compares `backups`, `risks` and a verdict with what `databases` says.
+    /// Compares `backups`, `risks`, `audit` and a verdict with what `databases` says.
     fn assert_agreement(&self, database: &Value, member: &Value) {
         let assessment = &database["assessment"];
         let needs_backup = assessment["needsBackup"] == true;
@@ -174,6 +174,11 @@ impl World {
                 known.map(|problem| problem["message"].clone()).collect::<Vec<_>>(),
                 problems
             );
+            if row["outlives"]["lostWith"] == "cluster" {
+                let of_node =
+                    items(&assessment["losses"]).iter().find(|loss| loss["loss"] == "node");
+                assert_ne!(of_node.unwrap()["remains"], "Nothing");
+            }
             assert_eq!(row["lastBackup"], database["lastBackup"]);
         }
 
@@ -193,6 +198,19 @@ impl World {
             finds(&["MembersDown", "ReportsUnhealthy"]),
             "{risks}"
         );
+
+        let audit = self.run(&["audit"], &Value::Null);
+        let is_unprotected = items(&audit["unprotected"]).iter().any(|entry| {
+            ["kind", "namespace", "name"].iter().all(|key| entry["object"][key] == database[key])
+        });
+        assert!(!is_unprotected || assessment["backedUp"] != true, "{audit}");
+        for problem in problems.iter().skip(usize::from(is_unprotected)) {
+            let mut remarks = items(&audit["remarks"]).iter().filter_map(Value::as_str);
+            assert!(
+                remarks.any(|remark| remark.contains(problem.as_str().unwrap())),
+                "{problem}: {audit}"
+            );
+        }
 
         let namespace = database["namespace"].as_str().unwrap();
         let kill = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",

@@ -146,6 +146,9 @@ fn prepare(sandbox: &Sandbox<'_>, cases: &[Case]) {
     let mut namespaces: Vec<String> = cases.iter().map(|it| it.namespace.clone()).collect();
     namespaces.push(STALLED.to_owned());
     sandbox.create_databases(&namespaces);
+    for object in refusal_of_restarts() {
+        sandbox.create(&object);
+    }
     for case in cases {
         let mut policy = database_policy(&case.namespace);
         // `Report` is the default.
@@ -195,6 +198,24 @@ fn check_stall(sandbox: &Sandbox<'_>, guarded: &GuardedCluster<'_>) {
     wait_metric(guarded, "firebreak_chaos_schedule_stalled", &labels);
     let finding = wait_finding(guarded.cluster, STALLED, "ScheduleStalled");
     assert!(text(&finding, "/message").contains(&command), "{finding:#}");
+
+    sandbox.delete(&refusal_of_restarts()[1]);
+    let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{STALLED}/schedules/often");
+    soon("the Schedule is restarted", || {
+        let schedule = guarded.cluster.get(&path);
+        ensure(schedule["status"]["time"].is_string(), schedule)
+    });
+}
+
+/// Returns a policy and its binding that refuse updates of the Schedule, as happens while Chaos Mesh is down.
+fn refusal_of_restarts() -> [Value; 2] {
+    let rule = json!({"apiGroups": ["chaos-mesh.org"], "apiVersions": ["*"], "operations": ["UPDATE"],
+        "resources": ["schedules"], "resourceNames": ["often"]});
+    let policy = json!({"matchConstraints": {"resourceRules": [rule]}, "validations": [{"expression": "false"}]});
+    let binding = json!({"policyName": STALLED, "validationActions": ["Deny"]});
+    [("ValidatingAdmissionPolicy", policy), ("ValidatingAdmissionPolicyBinding", binding)].map(|(kind, spec)| {
+        json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": kind, "metadata": {"name": STALLED}, "spec": spec})
+    })
 }
 
 fn wait_event(sandbox: &Sandbox<'_>, namespace: &str, reason: &str, expected: &str) {

@@ -397,7 +397,7 @@ pub(crate) fn ordinary_work_on_a_database_is_not_blocked(cluster: &TestCluster) 
     let user = account("tools/store-user", "stores.example.com");
     let operator = account("tools/store-manager", "stores/status.example.com");
     until("a user's deletion is denied", || {
-        denied_for("evict the pod instead", user.request("DELETE", pod, None))
+        denied_for("firebreak exempt --override", user.request("DELETE", pod, None))
     });
     until("the operator's is not", || operator.request("DELETE", pod, None));
 
@@ -406,7 +406,7 @@ pub(crate) fn ordinary_work_on_a_database_is_not_blocked(cluster: &TestCluster) 
     for (drains, expected) in [
         (
             json!({"whenStuck": "Deny", "judgeAutoscalers": true}),
-            ["Some(1)", "no retry can succeed"],
+            ["Some(1)", "neither a retry nor a switchover"],
         ),
         (json!({"judgeAutoscalers": false}), ["Some(0)", "Success"]),
         (

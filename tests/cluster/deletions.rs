@@ -37,18 +37,28 @@ const TABLE: [(&str, [&str; 3]); 7] = [
     ("delete pvc/uploads", ["++++", "++++", "++++"]),
 ];
 
-struct Fixture<'a> {
-    cluster: &'a TestCluster,
-    guarded: GuardedCluster<'a>,
+pub(crate) struct Fixture<'a> {
+    pub(crate) cluster: &'a TestCluster,
+    pub(crate) guarded: GuardedCluster<'a>,
 }
 
 impl<'a> Fixture<'a> {
-    fn start(cluster: &'a TestCluster) -> Self {
-        let files = ["webhooks.yaml", "../overlays/guard-data/data.yaml"];
-        let flags = ["--certificates-webhooks=firebreak,firebreak-data"];
+    pub(crate) fn start(cluster: &'a TestCluster) -> Self {
+        Self::with_replicas(cluster, 1, with_max_timeouts)
+    }
+
+    /// Starts firebreak with every guard on. `read` returns the webhook configurations of a shipped file.
+    pub(crate) fn with_replicas(
+        cluster: &'a TestCluster,
+        count: usize,
+        read: fn(&str) -> Vec<Value>,
+    ) -> Self {
+        let files =
+            ["webhooks.yaml", "backups.yaml", "deletions.yaml", "../overlays/guard-data/data.yaml"];
+        let flags = ["--certificates-webhooks=firebreak,firebreak-deletions,firebreak-data"];
         let settings = ReplicaSettings { flags: &flags, ..ReplicaSettings::default() };
-        let webhooks = files.into_iter().flat_map(with_max_timeouts).collect();
-        let guarded = GuardedCluster::with_webhooks(cluster, 1, &settings, webhooks);
+        let webhooks = files.into_iter().flat_map(read).collect();
+        let guarded = GuardedCluster::with_webhooks(cluster, count, &settings, webhooks);
         guarded.wait_synced();
         for user in ["ann", "ben", FLUX] {
             cluster.grant_cluster_admin(user);
@@ -141,13 +151,35 @@ impl<'a> Fixture<'a> {
         });
     }
 
-    fn send(&self, user: &str, namespace: &str, request: &str) -> KubectlOutput {
+    /// Creates the StatefulSet `etcd`, with three members and their claims.
+    pub(crate) fn add_etcd(&self, namespace: &str) {
+        self.cluster.ensure_namespace(namespace);
+        for ordinal in 0..3 {
+            self.add_claim(namespace, &format!("data-etcd-{ordinal}"), &Value::Null);
+        }
+        let mut set = stateful_set(namespace, "etcd", 3);
+        let claim = json!({"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}});
+        json_patch::merge(
+            &mut set["spec"],
+            &json!({"volumeClaimTemplates": [claim], "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete", "whenDeleted": "Delete"}}),
+        );
+        self.cluster.apply(set.to_string());
+        self.cluster.wait_pods_ready(namespace, "etcd", 3);
+    }
+
+    pub(crate) fn send(&self, user: &str, namespace: &str, request: &str) -> KubectlOutput {
         let line = format!("{} --namespace={namespace}", request.replace("NAMESPACE", namespace));
         self.cluster.kubectl(&line.split(' ').collect::<Vec<_>>()).impersonate(user).run()
     }
 
     /// Waits until a dry run gets the expected verdict, and returns its output.
-    fn expect(&self, user: &str, namespace: &str, request: &str, is_admitted: bool) -> String {
+    pub(crate) fn expect(
+        &self,
+        user: &str,
+        namespace: &str,
+        request: &str,
+        is_admitted: bool,
+    ) -> String {
         let condition = format!("`{request}` by {user} in {namespace} is admitted: {is_admitted}");
         within(Duration::from_mins(1), &condition, || {
             let output = self.send(user, namespace, &format!("{request} --dry-run=server"));
@@ -187,7 +219,7 @@ impl<'a> Fixture<'a> {
         });
     }
 
-    fn command(&self, arguments: &[&str]) -> String {
+    pub(crate) fn command(&self, arguments: &[&str]) -> String {
         let live = format!("--kubeconfig={}", self.cluster.kubeconfig().display());
         let (_, out, err) = firebreak(&[arguments, &[&live]].concat());
         out + &err
@@ -253,18 +285,7 @@ fn check_table(fixture: &Fixture<'_>) {
 /// Each claim of etcd alone is a spare copy. kubectl deletes them faster than the cache follows.
 fn check_claims_in_a_row(fixture: &Fixture<'_>) {
     let namespace = "votes";
-    fixture.cluster.ensure_namespace(namespace);
-    for ordinal in 0..3 {
-        fixture.add_claim(namespace, &format!("data-etcd-{ordinal}"), &Value::Null);
-    }
-    let mut set = stateful_set(namespace, "etcd", 3);
-    let claim = json!({"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}});
-    json_patch::merge(
-        &mut set["spec"],
-        &json!({"volumeClaimTemplates": [claim], "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete", "whenDeleted": "Delete"}}),
-    );
-    fixture.cluster.apply(set.to_string());
-    fixture.cluster.wait_pods_ready(namespace, "etcd", 3);
+    fixture.add_etcd(namespace);
     fixture.expect("ann", namespace, "delete statefulset/etcd", false);
     fixture.expect(
         "ann",
@@ -303,7 +324,7 @@ fn check_admitted_deletions(fixture: &Fixture<'_>) {
     fixture.confirm_and_finish("stale", "delete namespace/stale", "namespace/stale");
 }
 
-fn subscribe(cluster: &TestCluster) -> Receiver {
+pub(crate) fn subscribe(cluster: &TestCluster) -> Receiver {
     let receiver = Receiver::start(cluster, "no request has this text");
     cluster.apply_all([
         json!({"apiVersion": "v1", "kind": "Secret", "stringData": {"slack": format!("{}/slack", receiver.url)},

@@ -304,9 +304,14 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
             1 + usize::from(namespace.is_some()),
             "{flag}"
         );
+        let on_call =
+            chart[&("ClusterRole".to_owned(), "firebreak-on-call".to_owned())].to_string();
+        for verb in ["\"override\"", "\"stop\""] {
+            assert_eq!(on_call.contains(verb), namespace.is_some(), "{flag}: {verb}");
+        }
         chart.retain(|(kind, _), _| kind.starts_with("ValidatingAdmissionPolicy"));
         let text = chart.into_values().collect::<Value>().to_string();
-        let accounts = text.matches("system:serviceaccount:").count();
+        let accounts = text.matches("'system:serviceaccount:").count();
         let own = format!("'system:serviceaccount:{}:firebreak'", namespace.unwrap_or(""));
         assert_eq!(
             [accounts, text.matches(&own).count()],

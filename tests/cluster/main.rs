@@ -51,6 +51,8 @@ mod console;
 mod controllers;
 mod databases;
 mod deletions;
+mod maintenance;
+mod overrides;
 mod doctor;
 mod drains;
 mod endurance;
@@ -134,6 +136,8 @@ const TESTS: &[Test] = tests! {
         validating_admission_policies_deny_what_they_can_express;
     console: every_page_and_action_works_in_a_browser;
     history: denials_runs_and_notifications_survive_a_change_of_leader;
+    maintenance: concurrent_removals_never_add_up_to_a_breach, reservations_do_not_hold_up_ordinary_work;
+    overrides: on_call_gets_past_a_denial_and_an_administrator_past_an_outage;
     deletions: every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
         claim_stays_guarded_after_its_workload_is_gone;
     proxy: notifications_go_through_https_proxy;
@@ -194,7 +198,7 @@ const TESTS: &[Test] = tests! {
         sync_needs_consent_and_no_webhook_for_what_is_unchanged;
     tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
     breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
-    native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed;
+    native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed, stop_reverts_a_scale_down_while_firebreak_is_down;
     suites: thirty_databases_climb_through_a_change_of_leader,
         failures_stop_a_database_and_then_the_suite,
         suite_whose_runs_are_skipped_is_overdue_and_says_so,
@@ -247,6 +251,7 @@ const COMMANDS: &[Test] = &[
     ("startup", startup::run),
     ("suite-scale", suites::benchmark),
     ("namespace-deletion", deletions::benchmark),
+    ("node-drain", maintenance::benchmark),
     ("endurance", endurance::run),
     ("schedules", schedules::run),
 ];

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
+use crate::cli_reads::firebreak;
 use crate::harness::nodes::{IGNORED_BY_KWOK, stateful_set, sync_ignored_pods};
 use crate::harness::{BackgroundTask, TestCluster, assert_stays, until};
 use crate::support::guarded::{GUARDED_NAMESPACE, PODS};
@@ -91,6 +92,27 @@ pub(crate) fn change_left_by_a_deleted_run_is_reverted(runs: &RunFixture<'_>) {
     runs.cluster().apply(set.to_string());
     runs.cluster().wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
     assert_eq!(scale_state(runs.cluster(), "statefulsets", name), (json!(PODS), Value::Null));
+}
+
+pub(crate) fn stop_reverts_a_scale_down_while_firebreak_is_down(cluster: &TestCluster) {
+    let mut runs = RunFixture::start(cluster, 1, None);
+    let name = "abandoned";
+    runs.launch(name, &scale_down_spec("10m"));
+    runs.wait_phase(name, &["Active"]);
+    runs.guarded.guards.all[0].take_down();
+    assert_eq!(scale_state(cluster, "statefulsets", name).0, PODS - 1);
+    let live = format!("--kubeconfig={}", cluster.kubeconfig().display());
+    let output = firebreak(&["stop", "--all", "--timeout=10s", &live]);
+    cluster.kubectl(&["delete", "emergencystop/stop-all"]).succeeds();
+    assert_eq!(
+        scale_state(cluster, "statefulsets", name),
+        (json!(PODS), Value::Null),
+        "{output:?}"
+    );
+    cluster.delete_lease();
+    runs.guarded.guards.all[0].start_again();
+    runs.abort(name);
+    runs.wait_cleaned_up(name);
 }
 
 /// Simulates the kubelet for the pods that KWOK ignores, until the result is dropped.

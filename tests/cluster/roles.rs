@@ -53,7 +53,7 @@ const TABLE: [(&str, &str); 30] = [
     ("create PodChaos", "-----"),
     ("create Exemption", "-----"),
     ("delete blastradiuspolicy teams", "-----"),
-    (r#"patch cronjob report --type=merge --patch={"spec":{"suspend":true}}"#, "----a"),
+    (r#"patch cronjob report --type=merge --patch={"spec":{"suspend":true}}"#, "---aa"),
     (r#"patch cronjob suspended --type=merge --patch={"spec":{"suspend":false}}"#, "-----"),
     ("annotate cronjob suspended firebreak.dev/stopped-by=me", "-----"),
     ("set image cronjob/report *=example.com/other", "-----"),
@@ -89,6 +89,11 @@ fn manifest(kind: &str, namespace: &str) -> Value {
         ),
         "ExperimentRun" => (kind, json!({"experiment": namespace})),
         "ApprovedRun" => ("ExperimentRun", json!({"experiment": namespace, "approvedBy": "me"})),
+        "Exemption" => (
+            kind,
+            json!({"policies": ["teams"], "permits": ["MinHealthyBreached"], "objects": {"names": ["new"]},
+            "reason": "a drill", "approvedBy": "me", "from": "2026-01-01T00:00:00Z", "until": "2026-01-02T00:00:00Z"}),
+        ),
         _ => (kind, json!({})),
     };
     own_object(kind, "new", &spec)
@@ -192,7 +197,7 @@ impl<'a> Teams<'a> {
 
 impl Drop for Teams<'_> {
     fn drop(&mut self) {
-        let kinds = "blastradiuspolicies,clusterrolebindings,rolebindings,roles";
+        let kinds = "blastradiuspolicies,clusterrolebindings,clusterroles,rolebindings,roles";
         for command in [
             format!("delete {kinds} --selector={LABEL} --namespace={OWN}"),
             format!("delete cronjobs,networkpolicies --selector={LABEL} --all-namespaces"),
@@ -287,30 +292,41 @@ fn check_approval_once(teams: &Teams<'_>) {
     );
 }
 
-/// On-call may patch no chaos, and has the server stop and restart it.
+/// Where the API server cannot confine it, the role of on-call may patch no chaos, and has the server stop and restart it.
 fn check_one_object(teams: &Teams<'_>) {
     let cluster = teams.0.cluster();
+    let role = cluster.get("/apis/rbac.authorization.k8s.io/v1/clusterroles/firebreak-on-call");
+    let rules = role["rules"]
+        .as_array()
+        .unwrap()
+        .rsplit(|rule| rule["verbs"].to_string().contains("override"))
+        .next();
+    cluster.apply_all([
+        json!({"apiVersion": role["apiVersion"], "kind": "ClusterRole", "rules": rules,
+        "metadata": {"name": "requester", "labels": {"test": "roles"}}}),
+    ]);
+    teams.create("clusterrolebinding requester --clusterrole=requester --user=requester");
     let is_paused = |name: &str| {
         let object = cluster.kubectl(&["get", "podchaos", name, "-n", OWN]).json();
         object["metadata"]["annotations"]["experiment.chaos-mesh.org/pause"] == "true"
     };
     until("chaos is admitted", || cluster.create(&chaos("live", 1), "podchaos"));
     // No Chaos Mesh confirms that the fault has ended, so this exits with 1.
-    teams.run("on-call", "stop guarded/live --timeout=2s", 1, "asks the server");
+    teams.run("requester", "stop guarded/live --timeout=2s", 1, "asks the server");
     until("the server has paused it", || is_paused("live").then_some(()).ok_or("not yet"));
     // A stop of one object denies no other.
     let other = chaos("other", 1).to_string().replace(OWN, OTHER);
     cluster.kubectl(&["create", "--dry-run=server", "-f", "-"]).input(other).succeeds();
-    teams.run("on-call", "stop --all --namespace guarded", 0, "is in force");
+    teams.run("requester", "stop --all --namespace guarded", 0, "is in force");
     teams.run(
-        "on-call",
+        "requester",
         "resume PodChaos/guarded/live",
         1,
         "chaos is stopped by EmergencyStop stop-namespace-guarded",
     );
     assert!(is_paused("live"));
-    teams.run("on-call", "resume --stop stop-namespace-guarded", 0, "released");
-    teams.run("on-call", "resume PodChaos/guarded/live", 0, "resumed");
+    teams.run("requester", "resume --stop stop-namespace-guarded", 0, "released");
+    teams.run("requester", "resume PodChaos/guarded/live", 0, "resumed");
     assert!(!is_paused("live"));
     let stops = cluster.kubectl(&["get", "emergencystops", "-o", "name"]).succeeds();
     assert_eq!(stops.trim(), "emergencystop.firebreak.dev/unrelated");

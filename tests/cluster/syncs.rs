@@ -63,7 +63,7 @@ fn start(cluster: &TestCluster) -> GuardedCluster<'_> {
 }
 
 pub(crate) fn sync_is_admitted_and_restarts_no_chaos(cluster: &TestCluster) {
-    let _guarded = start(cluster);
+    let mut guarded = start(cluster);
     let sandbox = Sandbox::new(cluster);
     let definition = json!({"definition": {"image": "litmuschaos/go-runner", "command": ["/bin/bash"],
         "args": ["-c", "./experiments -name pod-delete"]}});
@@ -109,6 +109,11 @@ pub(crate) fn sync_is_admitted_and_restarts_no_chaos(cluster: &TestCluster) {
     assert_eq!(annotation(&synced(&sandbox, &failure), PAUSE), "true");
     sandbox.delete(&stop);
     assert_eq!(annotation(&synced(&sandbox, &failure), PAUSE), "true");
+
+    guarded.guards.all[0].take_down();
+    let mut running = failure;
+    running["metadata"]["annotations"] = json!({PAUSE: "false"});
+    assert_denied(cluster, &running, "while firebreak is down");
 }
 
 pub(crate) fn sync_needs_consent_and_no_webhook_for_what_is_unchanged(cluster: &TestCluster) {

@@ -54,6 +54,7 @@ const SCALED_TESTS: &[&str] = &[
     "agreement::",
     "confinement::",
     "deletions::",
+    "maintenance::concurrent",
     "rbac::only_the_lease",
     "reservations::concurrent_creations",
     "restarts::",

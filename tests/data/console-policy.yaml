@@ -15,7 +15,10 @@ spec:
     trustedNamespaces: [velero] # > may not back up, restore or reserve these databases, except for velero.
     requireConsent: true # > Experiments from other namespaces need their consent.
     secondPerson: [Runs, Exemptions] # > Runs and Exemptions need the approval of a second user.
-  drains: {whenStuck: Deny, judgeAutoscalers: true} # > blocks the drain. Evictions by autoscalers are judged too.
+  drains:
+    judgeAs: Maintenance # > whenever its database keeps serving and keeps its data.
+    whenStuck: Deny
+    judgeAutoscalers: true # > blocks the drain. Evictions by autoscalers are judged too.
   limits:
     optIn: {label: chaos, value: enabled, scope: Namespace} # > The namespace must have the label chaos=enabled.
     minHealthy: 60% # > At least 60% of each workload must stay healthy.
@@ -94,3 +97,16 @@ kind: BlastRadiusPolicy
 metadata: {name: keep-data}
 spec:
   deletions: {require: Backup, maxBackupAge: 12h, secondPerson: true} # > needs a backup of the last 12h that outlives it, or a confirmation by two people.
+---
+apiVersion: firebreak.dev/v1alpha1
+kind: Exemption
+metadata: {name: override-1} # > override-1 admits any removal
+spec:
+  override: {database: orders} # > This override admits any removal of the pods of orders in shop.
+  objects: {namespaces: [shop]}
+  policies: ["*"]
+  permits: [Override]
+  reason: a failing disk
+  approvedBy: its author
+  from: "2026-11-21T09:00:00Z"
+  until: "2026-11-21T11:00:00Z"

@@ -106,6 +106,15 @@ fn latest_volume_snapshot_is_guarded_unless_its_class_retains_it() {
     ])
     .with_stateful_set("db", 1, &json!({"app.kubernetes.io/name": "postgresql"}), None);
     assert_denied(&world.delete("VolumeSnapshot", "nightly"), "latest backup");
+    for label in ["velero.io/backup-name", "volsync.backube/cleanup"] {
+        let working = world.clone().with(
+            "VolumeSnapshot",
+            "nightly",
+            &json!({"metadata": {"labels": {label: "one"}}}),
+        );
+        assert_allowed(&working.delete("VolumeSnapshot", "nightly"));
+        assert_denied(&working.delete(CLAIM, "data-db-0"), "all data");
+    }
     assert_allowed(&world.delete(CLAIM, "data-db-0"));
     assert_denied(&world.delete("Namespace", "shop"), "would not outlive");
     assert_allowed(

@@ -63,7 +63,13 @@ fn what_keeps_the_data_is_allowed() {
         (CLAIM, "orders-1"),
         ("PersistentVolume", "pv-orders-1"),
     ] {
-        assert_allowed(&retained.delete(kind, name));
+        let verdict = retained.delete(kind, name);
+        assert_allowed(&verdict);
+        assert!(
+            kind != CLAIM || verdict.warnings.concat().contains("retained"),
+            "{:?}",
+            verdict.warnings
+        );
     }
     let only_replica = world.clone().with("PersistentVolume", "pv-orders-2", &retain);
     assert_denied(&only_replica.delete("Cluster", "orders"), "primary");

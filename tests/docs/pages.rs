@@ -162,13 +162,18 @@ fn role_label(role: &Value, all: &[Value]) -> String {
 
 /// Formats a rule that a role for users shares with the role that it extends.
 fn inherited_label(rule: &Value, role: &Value, all: &[Value]) -> Option<String> {
-    let name = match as_string(&role["metadata"]["name"]) {
-        "firebreak-author" | "firebreak-approver" => "firebreak-team-viewer",
-        "firebreak-on-call" => "firebreak-console",
+    let bases: &[&str] = match as_string(&role["metadata"]["name"]) {
+        "firebreak-author" | "firebreak-approver" => &["firebreak-team-viewer"],
+        "firebreak-on-call" => &["firebreak-console", "firebreak-stops"],
         _ => return None,
     };
-    let base = all.iter().find(|base| base["metadata"]["name"] == name)?;
-    base["rules"].as_array()?.contains(rule).then(|| format!("those of `{name}`"))
+    let mut without_get = rule.clone();
+    without_get["verbs"].as_array_mut()?.retain(|verb| verb != "get");
+    bases.iter().find_map(|name| {
+        let rules =
+            all.iter().find(|base| base["metadata"]["name"] == *name)?["rules"].as_array()?;
+        (rules.contains(rule) || rules.contains(&without_get)).then(|| format!("those of `{name}`"))
+    })
 }
 
 /// Formats an RBAC rule as the page does.

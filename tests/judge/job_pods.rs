@@ -90,7 +90,7 @@ fn pod_of_an_undeclared_job_passes_if_the_controller_creates_it() {
         "spec": {"containers": [{"name": "db"}], "volumes": pvc_volume("data-pg-0")},
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
     let template = json!({"metadata": {}, "spec": {"restartPolicy": "Never", "volumes": pvc_volume("data-pg-0"),
-        "containers": [{"name": "a", "image": "a", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]}});
+        "containers": [{"name": "a", "image": "a", "command": ["rm", "-r", "/v/pgdata"], "volumeMounts": [{"name": "v", "mountPath": "/v"}]}]}});
     let job = json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "repair", "namespace": "db"},
         "spec": {"activeDeadlineSeconds": 300, "template": template}});
     let inventory = |objects: &[&Value]| {

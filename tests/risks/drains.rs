@@ -188,7 +188,7 @@ fn order_goes_on_with_the_labelled_nodes_and_ends() {
         [
             "kubectl label nodes --all firebreak.dev/drain=pending",
             "kubectl cnpg promote --namespace db pg pg-2",
-            "firebreak risks --may-drain n0,n3 --wait 15m && kubectl drain n0 n3 --ignore-daemonsets --delete-emptydir-data --timeout 15m",
+            "firebreak risks --may-drain n0,n3 --no-downtime --wait 15m && kubectl drain n0 n3 --ignore-daemonsets --delete-emptydir-data --timeout 15m",
             "kubectl label nodes n0 n3 firebreak.dev/drain- && kubectl uncordon n0 n3",
             "firebreak risks --drain-order --wait 15m",
         ]
@@ -267,6 +267,12 @@ fn gate_announces_a_single_member_unless_a_policy_holds_it() {
     let mut world = World::with_postgres(&[0]);
     world.assert_answer("n0", 0, "Yes, but a database goes down");
     world.assert_answer("n0", 0, "its data may be LOST");
+    let strict = world.run(&["--may-drain=n0", "--no-downtime"]);
+    assert!(
+        strict.code == Some(1) && strict.out.contains("accept its downtime"),
+        "{}",
+        strict.describe()
+    );
     world.policy(&json!({"limits": {"database": {}}, "drains": {"whenStuck": "Deny"}}));
     world.assert_answer("n0", 1, "PrimaryAtRisk");
     let output = world.run(&["--may-drain=n0", "--wait=1s"]);
@@ -275,6 +281,16 @@ fn gate_announces_a_single_member_unless_a_policy_holds_it() {
         "{}",
         output.describe()
     );
+}
+
+/// A former primary of CloudNativePG 1.30 did not start while its bucket was down.
+#[test]
+fn failing_archive_blocks_no_standby_and_puts_the_primary_last() {
+    let mut world = World::with_postgres(&[0, 1, 2]);
+    let conditions = json!([{"type": "Ready", "status": "True"}, {"type": "ContinuousArchiving", "status": "False"}]);
+    let backup = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});
+    world.patch("pg", &json!({"spec": {"backup": backup}, "status": {"conditions": conditions}}));
+    world.assert_answer("n1", 0, "or drain n0 last");
 }
 
 /// CloudNativePG 1.30 reported this after a failover, while both replicas were streaming.

@@ -465,7 +465,7 @@ async fn confirmed_reservation_is_held_until_victims_recover() {
     reconcile_for(&store, live, long).await;
     assert_eq!(states(&store), ["a Confirmed"]);
     // The chaos object is gone, but one pod is still down.
-    reconcile_for(&store, view(PODS - 1, &[]), long).await;
+    reconcile_for(&store, view(PODS - 1, &[]), Duration::from_mins(29)).await;
     assert_eq!(states(&store), ["a Releasing"]);
     let unknown = View {
         inventory: Arc::new(Inventory::new_unavailable("the API server is unreachable")),
@@ -475,6 +475,15 @@ async fn confirmed_reservation_is_held_until_victims_recover() {
     assert_eq!(states(&store), ["a Releasing"]);
     reconcile_for(&store, view(PODS, &[]), Duration::from_secs(6)).await;
     assert!(store.pages().is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn reservation_is_released_although_a_victim_never_recovers() {
+    let store = Arc::new(MemoryStore::default());
+    admit(&Ledgers::new(store.clone()), &view(PODS, &[]), &create("a", "a"), now()).await;
+    reconcile_for(&store, view(PODS, &[chaos("a", "a")]), Duration::from_mins(1)).await;
+    reconcile_for(&store, view(PODS - 1, &[]), Duration::from_mins(31)).await;
+    assert!(store.pages().is_empty(), "{:?}", states(&store));
 }
 
 /// Returns the state of a reservation whose object does not exist, after the timeout has expired

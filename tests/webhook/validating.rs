@@ -371,7 +371,7 @@ async fn eviction_is_denied_with_429_like_a_pdb() {
     let message = response["status"]["message"].as_str().unwrap();
     for advice in [
         "switch over from pg-eu-1 to another member first",
-        "create an Exemption from these policies that permits PrimaryAtRisk, BudgetExceeded",
+        "firebreak exempt --override --database databases/pg-eu",
     ] {
         assert!(message.contains(advice), "{message}");
     }

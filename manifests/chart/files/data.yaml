@@ -578,6 +578,32 @@ webhooks:
     scope: "*"
   sideEffects: NoneOnDryRun
   timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: ping.data.firebreak.dev
+  objectSelector:
+    matchLabels:
+      firebreak.dev/ping: data
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

@@ -18,6 +18,12 @@
 {{- if and (eq $object.metadata.name "firebreak-approver") (not (include "firebreak.isConfined" $root)) }}
 {{- $_ := set $object "rules" (initial $object.rules) }}
 {{- end }}
+{{- /* So would the rules of on-call let it rewrite Jobs and admit chaos, up to the one for overrides. */}}
+{{- range $index, $rule := $object.rules }}
+{{- if and (has "override" $rule.verbs) (not (include "firebreak.isConfined" $root)) }}
+{{- $_ := set $object "rules" (slice $object.rules (add1 $index)) }}
+{{- end }}
+{{- end }}
 {{- range $object.subjects }}
 {{- $_ := set . "namespace" $root.Release.Namespace }}
 {{- end }}
@@ -46,4 +52,28 @@ metadata:
     firebreak.dev/aggregate-to-firebreak: "true"
 rules:
   {{- toYaml .Values.rbac.watch | nindent 2 }}
+{{- end }}
+{{- with .Values.rbac.onCallGroups }}
+{{- range $kind := list "ClusterRole" "Role" }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}Binding
+metadata:
+  name: firebreak-on-call-groups
+  {{- if eq $kind "Role" }}
+  namespace: {{ $root.Release.Namespace }}
+  {{- end }}
+  labels:
+    {{- include "firebreak.labels" $root | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: {{ $kind }}
+  name: firebreak-on-call
+subjects:
+  {{- range $root.Values.rbac.onCallGroups }}
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: {{ quote . }}
+  {{- end }}
+{{- end }}
 {{- end }}

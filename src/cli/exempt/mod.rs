@@ -1,6 +1,9 @@
-//! `firebreak exempt`: prints the narrowest Exemption that admits an object.
+//! `firebreak exempt`: prints the narrowest Exemption that admits an object, creates an override, or lifts
+//! the webhooks.
 
 mod dry_run;
+mod overrides;
+mod webhooks;
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -42,12 +45,18 @@ pub(super) struct ExemptArgs {
     /// Files or directories with the objects to admit, or `-` for standard input. Defaults to the
     /// paths of the project file
     paths: Vec<String>,
-    /// How long the Exemption is valid, such as 2h or 1d; at most 30d. It starts at --now
-    #[arg(long = "for", value_name = "DURATION", value_parser = parse_validity)]
-    validity: Duration,
+    /// How long the Exemption is valid, such as 2h or 1d; at most 30d, or 1d for an override. It starts at --now
+    #[arg(long = "for", value_name = "DURATION", value_parser = parse_validity, required_unless_present = "webhooks")]
+    validity: Option<Duration>,
     /// Justification, for the audit trail
-    #[arg(long, value_name = "TEXT", value_parser = parse_text)]
-    reason: String,
+    #[arg(long, value_name = "TEXT", value_parser = parse_text, required_unless_present = "webhooks")]
+    reason: Option<String>,
+    #[command(flatten)]
+    overriding: overrides::OverrideArgs,
+    /// Lift every webhook of firebreak in the live cluster, or restore them. This is for an
+    /// administrator, works while firebreak is down, and does not expire
+    #[arg(long, value_enum, value_name = "ACTION", conflicts_with_all = ["paths", "validity", "reason", "is_override", "world", "namespace"])]
+    webhooks: Option<webhooks::Action>,
     /// Name of the approver
     #[arg(long, value_name = "NAME", value_parser = parse_text, default_value = NOT_APPROVED)]
     approved_by: String,
@@ -111,8 +120,16 @@ impl From<&Violation> for Lifted {
 }
 
 impl ExemptArgs {
-    /// Prints an Exemption for each denied object, after judging the object again with it.
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        match self.webhooks {
+            Some(action) => action.run(&self.inputs.meant.live, out),
+            None if self.overriding.is_override => self.create_override(out),
+            None => self.draft(out),
+        }
+    }
+
+    /// Prints an Exemption for each denied object, after judging the object again with it.
+    fn draft(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let overrides = PolicyOverride::read(&self.policy)?;
         let user = self.submitter.user();
         let options = overrides.read_options();
@@ -178,7 +195,8 @@ impl ExemptArgs {
         from: Timestamp,
     ) -> anyhow::Result<String> {
         let Denial { object, experiment, .. } = denial;
-        let until = from.checked_add(self.validity).context("--now is too late")?;
+        let until =
+            from.checked_add(self.validity.unwrap_or_default()).context("--now is too late")?;
         let name =
             names.next(&object.name, &from.strftime("%Y%m%d-%H%M%S").to_string(), MAX_NAME_LEN);
         let policies: BTreeSet<&str> = lifted.iter().map(|one| one.policy.as_str()).collect();
@@ -197,7 +215,7 @@ impl ExemptArgs {
             "apiVersion: {GROUP}/{VERSION}\nkind: Exemption\nmetadata:\n  name: {}",
             scalar(&name)
         )?;
-        writeln!(text, "spec:\n  reason: {}", scalar(&self.reason))?;
+        writeln!(text, "spec:\n  reason: {}", scalar(self.reason.as_deref().unwrap_or_default()))?;
         if self.approved_by == NOT_APPROVED {
             text += "  # Replace this with the name of the approver.\n";
         }
@@ -343,6 +361,9 @@ fn verify(
 
 impl HasInputs for ExemptArgs {
     fn inputs(&mut self) -> Inputs<'_> {
+        if self.overriding.is_override || self.webhooks.is_some() {
+            return Inputs::of_live(&mut self.inputs.meant.live);
+        }
         Inputs {
             paths: Some(&mut self.paths),
             needs_paths: true,

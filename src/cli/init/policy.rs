@@ -19,6 +19,8 @@ const INTRODUCTION: &str = "\
 #   2. Apply them, and read what they would deny: firebreak audit --context, and later
 #      firebreak denials --audit --context
 #   3. Change each `enforcement` to Deny.
+# With `judgeAs: Maintenance`, limits and windows bind only chaos. A pod may be evicted or deleted
+# whenever its database keeps serving and keeps its data.
 # `kubectl explain blastradiuspolicy.spec.limits` describes all limits.
 ";
 
@@ -47,9 +49,9 @@ const WORKLOAD_LIMITS: &str =
 const DATABASE_LIMITS: &str =
     "  # With `enforcement: Deny`, live chaos is stopped if it comes to violate this policy.
   onBreach: Abort
-  # To deny the deletion of a database unless a recent backup would outlive it, or it is confirmed,
-  # install firebreak with `webhooks.guardData=true`, and add:
-  # deletions: {require: Backup}
+  # Denies the deletion of a database unless a recent backup would outlive it, or it is confirmed.
+  # This needs the chart value `webhooks.guardData=true`.
+  deletions: {require: Backup}
   limits:
     # Experiments on one database at a time.
     maxConcurrent: 1
@@ -97,7 +99,7 @@ impl PolicyArgs {
         let name = scalar(&format!("{}{suffix}", self.name));
         format!(
             "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata:\n  name: {name}\n  \
-             annotations: {{argocd.argoproj.io/sync-wave: \"-1\"}}\nspec:\n  enforcement: Audit\n"
+             annotations: {{argocd.argoproj.io/sync-wave: \"-1\"}}\nspec:\n  enforcement: Audit\n  drains: {{judgeAs: Maintenance}}\n"
         )
     }
 

@@ -6,7 +6,7 @@ use tokio::time::sleep;
 
 use super::Notifier;
 use super::events::MAX_AGE;
-use crate::k8s::deletion_history::selector_after;
+use crate::k8s::record_pages::selector_after;
 use crate::k8s::watch::Mirror;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::deletion::{DeletionRecord, DeletionRecords};

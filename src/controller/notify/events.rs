@@ -216,7 +216,15 @@ impl Sources {
                 .in_namespaces(spec.objects.namespaces.iter().flatten().map(String::as_str))
             };
             all.extend(exemption.created.map(|time| new(Event::ExemptionCreated, time, time)));
-            if exemption.is_active(self.now)
+            if let Some(own) = exemption.as_override() {
+                let time =
+                    if exemption.is_active(self.now) { Some(self.now) } else { exemption.created };
+                let message = format!("{own}\nTo end it: {}", own.end_command());
+                all.extend(time.map(|time| Notification {
+                    message,
+                    ..new(Event::OverrideCreated, until, time)
+                }));
+            } else if exemption.is_active(self.now)
                 && until.duration_since(self.now).unsigned_abs() <= notice
             {
                 all.push(new(NotificationEvent::ExemptionExpiring.into(), until, self.now));
@@ -271,7 +279,8 @@ impl Route {
 
 fn selects(Route { spec: route, events }: &Route, it: &Notification) -> bool {
     let is_everywhere = route.namespaces.is_empty() || it.namespaces.is_empty();
-    (events.is_empty() && matches!(it.event, Event::Standard(_) | Event::DatabaseDeleted)
+    (events.is_empty()
+        && matches!(it.event, Event::Standard(_) | Event::DatabaseDeleted | Event::OverrideCreated)
         || events.contains(&it.event))
         && (route.outcomes.is_empty() || it.outcome.iter().all(|it| route.outcomes.contains(it)))
         && (is_everywhere || it.namespaces.iter().any(|it| route.namespaces.contains(it)))

@@ -74,6 +74,7 @@ fn names(event: Event) -> (&'static str, &'static str) {
         Event::StopReleased => return ("Emergency stop released", "emergency_stop.released"),
         Event::RiskFound => return ("Risk found", "risk.found"),
         Event::DatabaseDeleted => return ("Database deleted", "database.deleted"),
+        Event::OverrideCreated => return ("Override created", "override.created"),
         Event::Standard(event) => event,
     };
     match event {

@@ -209,7 +209,7 @@ pub(super) async fn is_restored(
 }
 
 /// Reverts a change that the run `uid` made.
-pub(super) async fn revert(
+pub(crate) async fn revert(
     client: &DynamicClient,
     undo: &UndoStatus,
     uid: &str,

@@ -56,7 +56,7 @@ mod backups;
 mod backup_objects;
 mod backup_jobs;
 mod backup_manual;
-mod changes;
+pub(crate) mod changes;
 mod removal;
 mod measure;
 mod metrics;

@@ -1,4 +1,4 @@
-//! Reports breaches and stalled Schedules, and aborts the chaos whose policy says so.
+//! Reports breaches, restarts stalled Schedules, and aborts the chaos whose policy says so.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,6 +12,7 @@ use crate::controller::audit::Findings;
 use crate::controller::passes::{Pace, Passes};
 use crate::controller::queue::Requeue;
 use crate::k8s::chaos;
+use crate::k8s::stored_runs::resource_version;
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::BreachAction;
 use crate::run::spec::notification::NotificationEvent;
@@ -50,7 +51,7 @@ struct Pass {
 struct Memory {
     /// Time at which each Schedule first looked stalled.
     stalled_since: BTreeMap<ObjectRef, Instant>,
-    /// Time of the next attempt to abort each object.
+    /// Time of the next attempt to abort or restart each object.
     retry_at: BTreeMap<ObjectRef, Instant>,
 }
 
@@ -118,6 +119,26 @@ impl Supervisor {
             first.elapsed() >= STALL_CONFIRMATION
         });
         self.report(&pass.breaches, &pass.stalls, &existing);
+        for schedule in pass.stalls.iter().filter_map(|stall| existing.get(&stall.schedule)) {
+            if !memory.retry_at.contains_key(schedule.reference()) {
+                let delay = self.restart_schedule(schedule.object).await;
+                memory.retry_at.insert(schedule.reference().clone(), Instant::now() + delay);
+            }
+        }
+    }
+
+    /// Makes Chaos Mesh skip the missed ticks of a Schedule, and wait for the next. Any other update would
+    /// start a run at once. Returns the delay before another attempt.
+    async fn restart_schedule(&self, schedule: &Object) -> Duration {
+        let patch = serde_json::json!({
+            "metadata": {"resourceVersion": resource_version(schedule)},
+            "status": {"time": format!("{:.0}", (self.now)())},
+        });
+        let Err(error) = self.client.patch(schedule.reference(), &patch).await else {
+            return LIVE_INTERVAL;
+        };
+        tracing::warn!(schedule = %schedule.reference(), %error, "failed to restart stalled Schedule");
+        ABORT_RETRY_DELAY
     }
 
     /// Stops the chaos of a breach, with its family. Returns the delay before another attempt.

@@ -8,7 +8,7 @@ use super::env::{Env, NumericVar};
 use super::hub::{HubFault, Sequence, TargetSelection, suggestion};
 use super::intensity::FaultImpact;
 use super::release::Release;
-use super::rounds::{NO_WAIT_NOTE, Rounds, StatusCheck, recreates_at_once};
+use super::rounds::{NO_WAIT_NOTE, Rounds, StatusCheck, WAIT_FIELD, recreates_at_once};
 use super::target::{CountedTarget, TargetResolver};
 use super::variables::ReleasedFault;
 use crate::fault::{
@@ -314,7 +314,7 @@ impl EngineExperiment {
         let mut owners = target.selection.queries.iter().map(|it| it.owner.as_ref());
         if !rounds.waits || !owners.all(|it| it.is_some_and(|it| recreates_at_once(&it.kind))) {
             if !rounds.waits && rounds.count > 1 {
-                findings.note(self.field.clone(), NO_WAIT_NOTE);
+                findings.note(format!("{}{WAIT_FIELD}", self.field), NO_WAIT_NOTE);
             }
             return Overlap::AtMost(rounds.count);
         }

@@ -15,7 +15,10 @@ use crate::object::Field;
 /// Note for a random interval without a lower bound.
 const RANDOM_INTERVAL_NOTE: &str = "with RANDOMNESS, a single number is the maximum wait and the minimum is 0; use a range such as 60-90 to set both";
 
-/// Note for rounds that do not wait. [`waits_for_recovery`] recognizes their fault by it.
+/// The field below an experiment that only [`NO_WAIT_NOTE`] is about, and by which [`waits_for_recovery`] finds it.
+pub(super) const WAIT_FIELD: &str = ".spec.components";
+
+/// Note for rounds that do not wait.
 pub(super) const NO_WAIT_NOTE: &str = "rounds do not wait for deleted pods to be replaced if CHAOS_INTERVAL can be 0, or if statusCheckTimeouts has a timeout below its delay";
 
 /// An experiment's `statusCheckTimeouts`, in seconds. They override the `STATUS_CHECK_*` variables.
@@ -122,7 +125,7 @@ pub(crate) fn waits_for_recovery<'k, K: Iterator<Item = Option<&'k str>>>(
     let mut queries = target.selection.queries.iter();
     fault.overlap != Overlap::AtMost(1)
         && (object.group.as_str(), object.kind.as_str()) == ENGINE
-        && !notes.any(|it| it.field == fault.field && it.message == NO_WAIT_NOTE)
+        && !notes.any(|note| note.field.strip_suffix(WAIT_FIELD) == Some(&fault.field))
         && queries.all(|it| !it.labels.is_empty() || it.names.is_some())
         && owner_kinds(target).all(|kind| kind.is_some_and(recreates_at_once))
 }

@@ -9,6 +9,7 @@ mod apply;
 mod call;
 mod container;
 mod rbac_risk;
+mod erasure;
 mod findings;
 mod kinds;
 mod kubectl;

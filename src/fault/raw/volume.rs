@@ -4,6 +4,7 @@
 use serde_json::Value;
 
 use super::container::is_privileged;
+use super::erasure::erases;
 use super::findings::Findings;
 use super::workload_spec::WorkloadSpec;
 use super::{FaultKind, fault, placement};
@@ -29,9 +30,8 @@ const SOCKET_SUFFIX: &str = ".sock";
 
 const DAMAGE: FaultKind = FaultKind::new(Action::DiskCorruption, Effect::Corrupting);
 
-/// Reads the damage that a workload may do through its volumes. PVCs always count, because only a
-/// database member should mount its PVC. Host directories count only if something else indicates
-/// chaos.
+/// Reads the damage that a workload may do through its volumes. A mounted PVC is evidence only with another
+/// fault, or with a command that erases it. Host directories count only if something else indicates chaos.
 pub(super) fn read(workload: &WorkloadSpec<'_>, is_chaos: bool) -> Result<Findings, Unreadable> {
     let mut findings = Findings::default();
     for volume in workload.pod.get("volumes").items().unwrap_or_default() {
@@ -49,7 +49,9 @@ pub(super) fn read(workload: &WorkloadSpec<'_>, is_chaos: bool) -> Result<Findin
             let lifetime = workload.lifetime(None)?;
             let target = FaultTarget::Pods(Target::all_of(query, volume.path()));
             let damage = vec![fault(volume.path(), DAMAGE, target, lifetime)];
-            findings.add(Findings::new(damage, is_literal(pvc)));
+            let is_shown =
+                is_chaos || workload.containers().any(|container| erases(&container, name));
+            findings.add(Findings::new(damage, is_literal(pvc) && is_shown));
         }
         // A socket contains no data; its use is judged from the container's commands.
         let directory = host_path(&volume);

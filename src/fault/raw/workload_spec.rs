@@ -230,7 +230,7 @@ impl<'a> WorkloadSpec<'a> {
     }
 
     /// Returns the containers of all three types.
-    fn containers(&self) -> impl Iterator<Item = Field<'a>> {
+    pub(super) fn containers(&self) -> impl Iterator<Item = Field<'a>> {
         let lists = ["initContainers", "containers", "ephemeralContainers"].into_iter();
         // A value that is not a list is invalid, and the API server rejects it.
         lists.flat_map(|list| self.pod.get(list).items().unwrap_or_default())

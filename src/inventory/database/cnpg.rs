@@ -84,6 +84,10 @@ fn database(evidence: &Evidence<'_>) -> Database {
         restored: restored(evidence),
         ..Database::with_backups(cnpg_backup::facts(evidence))
     };
+    if database.unhealthy.is_none() && condition(evidence.value(), ARCHIVING) == Some("False") {
+        database.unhealthy = Some(ARCHIVE_FAILS.to_owned());
+        database.backup_facts.is_log_sole_problem = true;
+    }
     let synchronous = &evidence.value()["spec"]["postgresql"]["synchronous"];
     database.replication.is_relaxed =
         synchronous.is_null() || synchronous["dataDurability"] == "preferred";
@@ -241,8 +245,7 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     } else if evidence.members_where(|pod| pod.healthy && role(pod) == "primary").len() > 1 {
         Some("several of its instances are labelled as the primary".to_owned())
     } else {
-        let failing = condition(resource, ARCHIVING) == Some("False");
-        failing.then(|| ARCHIVE_FAILS.to_owned())
+        None
     }
 }
 

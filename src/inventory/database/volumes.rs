@@ -36,6 +36,9 @@ struct CopyKind {
     is_velero: bool,
 }
 
+/// Labels of the VolumeSnapshots that Velero and VolSync delete as a part of taking a backup.
+const WORKING_SNAPSHOT_LABELS: [&str; 2] = ["velero.io/backup-name", "volsync.backube/cleanup"];
+
 const COPY_KINDS: [CopyKind; 5] = [
     CopyKind {
         kind: VOLUME_SNAPSHOT,
@@ -126,7 +129,9 @@ impl VolumeCopies {
         let is_operators = DATABASE_OPERATORS
             .iter()
             .any(|operator| operator.snapshot_label.is_some_and(|key| object.label(key).is_some()));
-        if !is_complete || is_operators || object.is_terminating() {
+        let is_temporary = source.kind == VOLUME_SNAPSHOT
+            && WORKING_SNAPSHOT_LABELS.iter().any(|key| object.label(key).is_some());
+        if !is_complete || is_operators || is_temporary || object.is_terminating() {
             return;
         }
         let namespace = source.namespace.map_or(namespace(object), |field| text(value, field));

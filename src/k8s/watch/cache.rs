@@ -220,9 +220,11 @@ impl CacheWriter {
         let last = Arc::clone(&self.context.view.load().inventory);
         let task = tokio::task::spawn_blocking(move || {
             let policies = dirty_parts.policies.then(|| policies(&cluster));
-            let mut inventory =
-                policies.as_ref().unwrap_or(&previous).isolate(&cluster.inventory()).into_owned();
-            cluster.remember_departed(&mut inventory, &last);
+            let in_force = policies.as_ref().unwrap_or(&previous);
+            let mut inventory = in_force.isolate(&cluster.inventory()).into_owned();
+            if in_force.guards_deletions() {
+                cluster.remember_departed(&mut inventory, &last);
+            }
             let backups = dirty_parts.backups.then(|| BackupCache::from_cluster(&cluster));
             (cluster, inventory, policies, backups)
         });

@@ -7,7 +7,7 @@ mod by_server;
 pub mod follow;
 mod progress;
 mod resume;
-mod stop_all;
+pub(crate) mod stop_all;
 mod stop_fleet;
 mod stop_object;
 

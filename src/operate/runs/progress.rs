@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use crate::controller::run::changes::revert;
 use crate::inputs::kubectl::ClusterFlags;
 use crate::inventory::{ActiveStop, Inventory, Origin};
 use crate::k8s::chaos;
@@ -13,7 +14,7 @@ use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{RUN_KIND, StoredRun, list_all};
 use crate::object::{Object, ObjectRef};
 use crate::operate::status::chaos::read_cluster;
-use crate::run::spec::status::RunPhase;
+use crate::run::spec::status::{RunPhase, UndoAction};
 use crate::run::spec::stop::{EmergencyStopStatus, StopState, StoppedObject};
 use crate::run::target::stop_covers;
 use crate::supervise::attempt::Attempt;
@@ -128,7 +129,11 @@ impl Progress {
             (Selection::Objects(_), _) | (_, Ok(_)) => {}
         }
         let all_runs = all_runs.into_iter().flatten();
-        for run in all_runs.filter_map(|it| StoredRun::read(it).ok()) {
+        for mut run in all_runs.filter_map(|it| StoredRun::read(it).ok()) {
+            if self.is_unguarded && run.status.phase != RunPhase::Closed && selection.has_run(&run)
+            {
+                Box::pin(revert_changes(client, &mut run)).await;
+            }
             let it = run.object.reference();
             if run.status.phase != RunPhase::Closed && selection.has_run(&run)
                 || earlier_runs.iter().any(|run| run.reference() == *it)
@@ -225,6 +230,16 @@ impl Progress {
     }
 }
 
+/// Undoes the scale-downs and cordons of a run in place of the controller, as far as the caller may.
+async fn revert_changes(client: &DynamicClient, run: &mut StoredRun) {
+    let uid = run.uid().to_owned();
+    for undo in
+        run.status.undo.iter_mut().filter(|undo| !undo.done && undo.what != UndoAction::Delete)
+    {
+        undo.done = revert(client, undo, &uid).await.is_ok();
+    }
+}
+
 /// Renders the objects of a stop as a table, followed by the commands that stop the rest.
 pub(crate) fn render_objects(objects: &[StoppedObject]) -> String {
     let row = |it: &StoppedObject| {
@@ -240,5 +255,10 @@ pub(crate) fn render_objects(objects: &[StoppedObject]) -> String {
     } else {
         "to stop the rest, at the cost that its message names:\n"
     };
-    format!("{}{heading}{}", columns(&rows), columns(&commands))
+    let footer = if commands.is_empty() {
+        ""
+    } else {
+        "the role firebreak-on-call may not delete pods or change workloads; a user with the role edit in their namespace may, and an administrator may change nodes\n"
+    };
+    format!("{}{heading}{}{footer}", columns(&rows), columns(&commands))
 }

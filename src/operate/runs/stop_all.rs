@@ -71,7 +71,7 @@ impl Scope {
 }
 
 /// Returns the kind and name of the database, or else of the workload, that has this name.
-fn find_database<'i>(
+pub(crate) fn find_database<'i>(
     wanted: &NamespacedName,
     inventory: &'i Inventory,
 ) -> anyhow::Result<(&'i str, &'i str)> {

@@ -13,6 +13,7 @@ use super::stop_all::Stopping;
 use super::{StopArgs, by_server, whoami};
 use crate::inputs::kubectl::ClusterFlags;
 use crate::inputs::lookup::{NamespacedName, NotFound, has_status};
+use crate::inputs::webhook_state::WebhookState;
 use crate::inventory::{Inventory, Origin};
 use crate::k8s::chaos;
 use crate::k8s::dynamic::DynamicClient;
@@ -21,6 +22,7 @@ use crate::object::ObjectRef;
 use crate::supervise::existing::{ChaosObject, ExistingChaos, pod_rules};
 use crate::supervise::stop::StopCause;
 use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
 
 /// The name of a chaos object, as `NAME`, `NAMESPACE/NAME` or `KIND/NAMESPACE/NAME`.
 pub(super) struct ChaosName {
@@ -158,6 +160,12 @@ pub(super) async fn stop_object(
         let reported = stored_runs::status(&stop);
         let stopping = Stopping { selection, cause: StopCause::of_stop(&stop), since, reported };
         return Box::pin(stopping.follow(&client, &announce, args, out)).await;
+    }
+    if Box::pin(WebhookState::check(&client)).await == WebhookState::NotResponding {
+        progress.is_unguarded = true;
+        print_diagnostic(
+            "warning: firebreak's webhook does not respond, so nothing is enforced, and the history will lack this stop",
+        );
     }
     loop {
         if !progress.is_stopping() || started.elapsed() >= *timeout {

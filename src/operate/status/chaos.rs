@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use kube::Client;
 use serde::Serialize;
 
+use super::notices::Notices;
 use super::paused::PausedRow;
 use super::table::targets;
 use crate::blast;
@@ -94,6 +95,7 @@ pub(super) struct ChaosOverview {
     pub(super) errors: Vec<String>,
     /// The syncs that apply the paused chaos.
     pub(super) syncs: SyncNotes,
+    pub(super) notices: Notices,
 }
 
 /// Returns the chaos that exists in `namespace` or targets it. The rest of the cluster is read only if
@@ -108,6 +110,8 @@ pub(super) async fn fetch(
     errors.extend(team.map(team::gap));
     let partial = Inventory::from_objects(&objects, Origin::Recorded);
     let existing = ExistingChaos::find(objects.iter(), &partial);
+    let dynamic = DynamicClient::new(client.clone());
+    let notices = Box::pin(Notices::fetch(&dynamic, &existing, namespace, &mut errors)).await;
     let mut syncs = SyncNotes::default();
     let paused = existing
         .iter()
@@ -121,7 +125,7 @@ pub(super) async fn fetch(
         .collect();
     if !existing.iter().any(|it| it.is_active) {
         let live = Vec::new();
-        return ChaosOverview { live, paused, errors, syncs };
+        return ChaosOverview { live, paused, errors, syncs, notices };
     }
     let cluster = read_cluster(client).await;
     let cluster = cluster
@@ -137,7 +141,7 @@ pub(super) async fn fetch(
         let hits = |namespace| row.targets.iter().any(|it| it.split('/').next() == Some(namespace));
         namespace.is_none_or(|it| row.namespace == it || hits(it))
     });
-    ChaosOverview { live: rows, paused, errors, syncs }
+    ChaosOverview { live: rows, paused, errors, syncs, notices }
 }
 
 /// Describes the active chaos among `objects`. Without policies, its breaches are unknown.

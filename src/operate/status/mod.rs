@@ -2,6 +2,7 @@
 
 pub(crate) mod chaos;
 mod fleet;
+mod notices;
 mod paused;
 #[cfg(test)]
 mod replay;
@@ -99,6 +100,8 @@ pub struct StatusReport {
 struct FullStatus {
     #[serde(flatten)]
     report: StatusReport,
+    #[serde(flatten)]
+    notices: notices::Notices,
     /// Chaos objects that firebreak has paused.
     paused: Vec<PausedRow>,
     /// The syncs that paused chaos can block.
@@ -122,6 +125,7 @@ impl From<StatusReport> for FullStatus {
     fn from(report: StatusReport) -> Self {
         Self {
             report,
+            notices: notices::Notices::default(),
             paused: Vec::new(),
             blocked_syncs: Vec::new(),
             webhook: WebhookState::NotVerified,
@@ -144,6 +148,7 @@ impl std::ops::Deref for FullStatus {
 impl FullStatus {
     fn set_chaos(&mut self, (chaos, webhook): (ChaosOverview, WebhookState)) {
         (self.report.chaos, self.report.chaos_errors) = (chaos.live, chaos.errors);
+        self.notices = chaos.notices;
         self.blocked_syncs = chaos.syncs.lines(webhook.warning().is_none());
         (self.paused, self.webhook) = (chaos.paused, webhook);
     }
@@ -322,10 +327,12 @@ impl StatusArgs {
     async fn fetch_chaos(&self, client: &Client) -> (ChaosOverview, WebhookState) {
         let namespace = self.selected();
         let dynamic = DynamicClient::new(client.clone());
-        tokio::join!(
+        let (mut overview, webhook) = tokio::join!(
             Box::pin(chaos::fetch(client, namespace, self.live.team())),
             Box::pin(WebhookState::check(&dynamic))
-        )
+        );
+        overview.notices.add_commands(&crate::inputs::kubectl::ClusterFlags::of(&self.live));
+        (overview, webhook)
     }
 
     /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops

@@ -81,8 +81,11 @@ impl Table {
         report: &FullStatus,
         now: Timestamp,
     ) -> String {
-        let mut text =
-            render_stop_changes(before, report) + &render_chaos(before, report, now, self.format);
+        let mut text = render_stop_changes(before, report);
+        if before.is_none_or(|before| before.notices != report.notices) {
+            text += &report.notices.render();
+        }
+        text += &render_chaos(before, report, now, self.format);
         let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
         let cells: Vec<Cells> =

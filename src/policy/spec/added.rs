@@ -13,6 +13,7 @@ pub(crate) const DELETIONS: &str = "/deletions";
 pub(crate) const REQUIRE_RECOGNITION: &str = "/limits/requireRecognition";
 pub(crate) const WRITE_STALLS: &str = "/limits/database/writeStalls";
 pub(crate) const DEPENDENCIES: &str = "/limits/database/dependencies";
+pub(crate) const OVERRIDE: &str = "/override";
 pub(crate) const ONLY: &str = "/only";
 
 /// A field that a public struct lacks.
@@ -36,6 +37,7 @@ const FIELDS: &[AddedField] = &[
     field::<WriteStalls>(POLICY, WRITE_STALLS),
     field::<DependencyLosses>(POLICY, DEPENDENCIES),
     field::<ExemptionScope>(EXEMPTION, ONLY),
+    field::<OverrideSpec>(EXEMPTION, OVERRIDE),
 ];
 
 /// Returns the added fields of a kind, as JSON pointers into its spec.
@@ -43,10 +45,14 @@ pub(crate) fn fields_of(kind: &str) -> impl Iterator<Item = &'static str> {
     FIELDS.iter().filter(move |field| field.kind == kind).map(|field| field.pointer)
 }
 
-/// Rules for evictions of the members of protected databases. They need `guardDeletions`.
+/// Rules for evictions and deletions of the members of protected databases. They need `guardDeletions`.
 #[derive(Debug, Clone, Copy, Default, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct DrainsSpec {
+    /// `Maintenance` asks only whether the database keeps serving and keeps its data, one member at a
+    /// time. `Chaos` applies every limit, window and rule of the policy. Defaults to `Chaos`.
+    #[serde(default, skip_serializing_if = "JudgeAs::is_default")]
+    pub(crate) judge_as: JudgeAs,
     /// Action to take if neither a retry nor a switchover can make an eviction satisfy the limits, as
     /// with a single member. `Deny` blocks the drain. Defaults to `Warn`.
     #[serde(default)]
@@ -55,6 +61,35 @@ pub(crate) struct DrainsSpec {
     /// those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) judge_autoscalers: bool,
+}
+
+/// How a policy judges the eviction or the deletion of a pod.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
+pub(crate) enum JudgeAs {
+    #[default]
+    Chaos,
+    Maintenance,
+}
+
+impl JudgeAs {
+    #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+    fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+/// Makes the exemption an override, which lifts every denial of evicting or deleting a database's pod in
+/// `objects.namespaces`, and admits no chaos. `firebreak exempt --override` creates one.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct OverrideSpec {
+    /// Name of the one database. Defaults to all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub(crate) database: Option<String>,
+    /// If true, it also lifts denials of requests that destroy data.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) data: bool,
 }
 
 /// Rules for requests that destroy the data of protected databases. They need `guardData`.
@@ -179,6 +214,22 @@ pub(crate) fn add<T: JsonSchema>(schema: &mut Schema, pointer: &str) {
     {
         properties[field] = T::json_schema(&mut settings.into_generator()).into();
     }
+}
+
+/// An override as commands and pages show it.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(crate) struct Override {
+    pub(crate) name: String,
+    /// What it admits, and for which databases.
+    pub(crate) effect: String,
+    pub(crate) author: Option<String>,
+    pub(crate) approver: Option<String>,
+    /// How to get the approval of a second person, while a policy requires one.
+    pub(crate) pending: Option<String>,
+    pub(crate) reason: String,
+    pub(crate) until: jiff::Timestamp,
+    /// Empty if it covers all.
+    pub(crate) namespaces: Vec<String>,
 }
 
 #[cfg(test)]

@@ -3,7 +3,9 @@
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::assessment::{self, Archive, Assessment, Evidence, Loss, NoBackup, Survival};
+use crate::assessment::{
+    self, Archive, Assessment, Evidence, Loss, NoBackup, Remains, Scenario, Survival,
+};
 use crate::inventory::Inventory;
 use crate::policy::ReasonCode;
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
@@ -82,6 +84,25 @@ impl From<Survival> for Outlives {
             lost_with,
             cause: survival.first_threat().and_then(|loss| survival.cause(loss)).map(str::to_owned),
         }
+    }
+}
+
+impl Outlives {
+    /// Names a node or zone in place of the cluster, if that holds both the data and its backups.
+    fn with_placement(self, database: Assessment<'_>) -> Self {
+        for scenario in [Scenario::Node, Scenario::Zone] {
+            if self.namespace == Some(true)
+                && self.cluster == Some(false)
+                && let Remains::Nothing(cause) = database.remains(scenario)
+            {
+                return Self {
+                    lost_with: Some(scenario.name().to_owned()),
+                    cause: Some(cause),
+                    ..self
+                };
+            }
+        }
+        self
     }
 }
 
@@ -189,7 +210,9 @@ impl DatabaseBackups {
                 data_age_seconds: drill.data_age_seconds,
                 data_checked: drill.is_checked,
             }),
-            outlives: database.best_survival(rule.thresholds().max_age).map(Outlives::from),
+            outlives: database
+                .best_survival(rule.thresholds().max_age)
+                .map(|survival| Outlives::from(survival).with_placement(database)),
             evidence: backup.map(|backup| match database.evidence(*backup) {
                 Evidence::Restored => BackupEvidence::Restored,
                 Evidence::Recorded => BackupEvidence::Recorded,

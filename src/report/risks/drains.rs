@@ -51,7 +51,7 @@ impl RisksArgs {
         let risks = format!("firebreak risks{flags}{}", policies.collect::<Vec<_>>().concat());
         let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
         let drain = format!(
-            "{risks} --may-drain {} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
+            "{risks} --may-drain {} --no-downtime --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
             names.join(",")
         );
         steps.push(step(
@@ -192,7 +192,8 @@ impl Output<'_> {
             .nodes()
             .filter(|(_, node)| args.may_drain.iter().any(|name| node.name == *name));
         let nodes: Vec<NodeId> = named.map(|(id, _)| id).collect();
-        let DrainCheck { obstacles, outages, notes, .. } = input.drains(args).may_drain(&nodes);
+        let DrainCheck { obstacles, outages, notes, .. } =
+            input.drains(args).may_drain(&nodes, args.no_downtime);
         for note in &notes {
             self.add_note(note);
         }

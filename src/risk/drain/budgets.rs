@@ -106,7 +106,7 @@ impl<'i> Budgets<'i> {
                 }
             }
             if let Some(budget) =
-                self.guarded_primaries.get(id).filter(|_| purpose == Purpose::Gate)
+                self.guarded_primaries.get(id).filter(|_| purpose != Purpose::Order)
                 && Subject::of(pod.group, inventory)
                     .is_some_and(|subject| !subject.settings().leaves_cordoned_node)
             {

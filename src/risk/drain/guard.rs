@@ -50,7 +50,7 @@ impl<'i> Guard<'i> {
         let inventory = if is_switched { &self.switched } else { subject.inventory };
         if let Some(denial) = pods.iter().find_map(|pod| self.denial(*pod, inventory)) {
             let message = match switchover.filter(|_| !is_switched) {
-                Some(standby) => format!("{denial}: {}", subject.switchover(standby)),
+                Some(standby) => format!("{denial}: {}", subject.health.switchover(standby)),
                 None => denial,
             };
             return check.block(message, true);
@@ -84,7 +84,7 @@ impl<'i> Guard<'i> {
             pod.name,
             violation.code().name(),
             violation.message,
-            violation.remedy
+            violation.remedy.lines().next().unwrap_or_default()
         ))
     }
 }

@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
-use super::{Domain, Reason, Subject, acceptance, volumes};
-use crate::assessment::{Health, VolumeHazard, volume_hazard};
+use super::{Domain, Reason, Subject, acceptance};
+use crate::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
 use crate::inventory::{ACCEPT_RISK, GroupId, Inventory, NodeId, PodId};
 use crate::policy::PolicySet;
 use budgets::Budgets;
@@ -36,6 +36,8 @@ enum Purpose {
     Order,
     /// Nothing is done first. What no wait can prevent is only announced, as by the webhook.
     Gate,
+    /// Like `Gate`, but no database may go down without an accepted risk.
+    StrictGate,
 }
 
 /// What a drain would do.
@@ -83,8 +85,9 @@ impl<'i> Drains<'i> {
     }
 
     /// Says whether these nodes may be drained together now.
-    pub(crate) fn may_drain(&self, nodes: &[NodeId]) -> DrainCheck {
-        let mut check = self.check(nodes, Purpose::Gate);
+    pub(crate) fn may_drain(&self, nodes: &[NodeId], forbids_downtime: bool) -> DrainCheck {
+        let purpose = if forbids_downtime { Purpose::StrictGate } else { Purpose::Gate };
+        let mut check = self.check(nodes, purpose);
         for (_, group) in self.inventory.groups().filter(|(_, group)| !group.is_scratch) {
             let health = Health::of(self.inventory, group);
             if health.is_some_and(|health| {
@@ -145,7 +148,7 @@ impl<'i> Drains<'i> {
         let reason = Reason::DataNotPersistent;
         let erased =
             format!("the drain erases the data of {group}, which is on no PersistentVolumeClaim");
-        if engine.or(inventory.engine_without_volume(id)).is_some_and(volumes::is_cache)
+        if engine.or(inventory.engine_without_volume(id)).is_some_and(is_cache)
             || acceptance::is_accepted(inventory, id, reason, self.now)
         {
             return check.notes.push(erased);
@@ -169,12 +172,13 @@ impl<'i> Drains<'i> {
         purpose: Purpose,
         check: &mut DrainCheck,
     ) {
-        if purpose == Purpose::Gate {
-            let assumption = subject.health.unverified_standbys();
-            check
-                .notes
-                .extend(assumption.map(|assumption| format!("{}: {assumption}", subject.group)));
-        }
+        let database = Assessment::of(self.inventory, subject.group, self.now);
+        let notes = [
+            subject.health.unverified_standbys().filter(|_| purpose != Purpose::Order),
+            database.and_then(Assessment::archive_failure),
+            database.and_then(Assessment::switchover_warning),
+        ];
+        check.notes.extend(notes.iter().flatten().map(|note| format!("{}: {note}", subject.group)));
         let loss = subject.lose(pods);
         if let Some(harm) = loss.harm.filter(|_| loss.is_outage()) {
             let reason = harm.reason(Domain::Node);
@@ -187,7 +191,7 @@ impl<'i> Drains<'i> {
                     "have only one of them on the nodes that you drain; `firebreak risks --explain` says how to spread them".to_owned()
                 } else {
                     format!(
-                        "add members first, or accept its downtime with the annotation {ACCEPT_RISK}{}",
+                        "add members first, or accept its downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`",
                         reason.name()
                     )
                 };
@@ -203,7 +207,7 @@ impl<'i> Drains<'i> {
         let primary = subject.primaries().iter().find(|primary| pods.contains(primary));
         // Without a budget that holds it, the primary is evicted before its operator can react.
         let moved_by_operator = primary.filter(|primary| {
-            purpose == Purpose::Gate
+            purpose != Purpose::Order
                 && subject.settings().leaves_cordoned_node
                 && self.budgets.holds_primary(**primary)
         });

@@ -211,7 +211,11 @@ impl Planner<'_, '_> {
         for (quota, amount) in usage {
             *wave.used.entry(quota).or_default() += amount;
         }
-        self.order.notes.extend(alone.notes);
+        for note in alone.notes {
+            if !self.order.notes.contains(&note) {
+                self.order.notes.push(note);
+            }
+        }
     }
 
     /// Moves each primary out of the way, if possible to a member that no later wave evicts.
@@ -254,7 +258,7 @@ impl Planner<'_, '_> {
                     group: subject.id,
                     from: primary,
                     to,
-                    instruction: subject.switchover(to),
+                    instruction: subject.health.switchover(to),
                     is_command: subject.has_switchover_command(to),
                 });
                 (primary, done) = (to, index + 1);

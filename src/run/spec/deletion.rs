@@ -12,6 +12,7 @@ pub(crate) struct DeletionRecords(pub(crate) Vec<DeletionRecord>);
 
 pub(super) fn add_to_history(schema: &mut Schema) {
     add::<DeletionRecords>(schema, "/deletions");
+    add::<super::intervention::Interventions>(schema, "/interventions");
 }
 
 /// What one request did to one database. It holds names of Secrets, and no secret.

@@ -18,7 +18,7 @@ use crate::policy::spec::values::Rfc3339Time;
     kind = "HistoryPage",
     plural = "historypages",
     derive = "PartialEq",
-    doc = "The denials, the finished runs or the deletions of one day in UTC, named denials-DATE, runs-DATE or deletions-DATE. Written only by firebreak."
+    doc = "The denials, finished runs, deletions or interventions of one day in UTC, with a name such as denials-DATE. Written only by firebreak."
 )]
 #[serde(rename_all = "camelCase")]
 #[schemars(transform = super::deletion::add_to_history)]

@@ -2,6 +2,7 @@
 
 pub(crate) mod clients;
 pub(crate) mod deletion;
+pub(crate) mod intervention;
 pub mod history;
 pub mod native;
 pub mod notification;

@@ -130,8 +130,9 @@ optional_events! {
     ExemptionCreated,
     StopReleased,
     RiskFound,
-    // Routes send this one by default, because it occurs only once a policy guards deletions.
+    // Routes send these by default, because they occur only once their features are used.
     DatabaseDeleted,
+    OverrideCreated,
 }
 
 impl From<NotificationEvent> for Event {
@@ -230,7 +231,7 @@ mod tests {
         let schema = schemars::schema_for!(NotificationRouteSpec);
         let description = schema.pointer("/properties/events/description").unwrap().to_string();
         for event in OPTIONAL_EVENTS {
-            let is_default = *event == Event::DatabaseDeleted;
+            let is_default = [Event::DatabaseDeleted, Event::OverrideCreated].contains(event);
             let is_excepted = description.contains(&format!("`{event}`"));
             assert_ne!(is_default, is_excepted, "{event}: {description}");
         }

@@ -60,3 +60,20 @@ fn several_faults_on_one_database_give_one_command() {
     let entries = advice(&[delay("one", &[1]), delay("two", &[2])], "PRR", &[], 60);
     assert_eq!(entries.iter().filter(|entry| entry.command.is_some()).count(), 1, "{entries:?}");
 }
+
+#[test]
+fn repeated_stop_skips_a_pod_that_was_replaced_after_the_injection() {
+    let ago = |seconds| now() - SignedDuration::from_secs(seconds);
+    let mut chaos = [delay("slow", &[1, 2])];
+    for record in chaos[0]["status"]["experiment"]["containerRecords"].as_array_mut().unwrap() {
+        record["events"] =
+            json!([{"operation": "Apply", "type": "Succeeded", "timestamp": ago(90)}]);
+    }
+    let mut objects = database("PRR");
+    objects[1]["metadata"]["creationTimestamp"] = json!(ago(60));
+    let cluster = Cluster::new(&objects, &chaos);
+    let mut entries = [progress(&chaos, &Attempt::NotSent)];
+    Overdue { existing: &cluster.chaos(), since: ago(30), now: now() }
+        .advise(&mut entries, &cluster.inventory);
+    assert_eq!(entries[0].command.as_deref(), Some("kubectl delete pod/pg-2 -n db"));
+}

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::run::spec::stop::{StopState, StoppedObject};
 use crate::supervise::replacement::Overdue;
-use crate::supervise::sidecars::{FailedPods, without_advice};
+use crate::supervise::sidecars::{FailedPods, entry_without_record, without_advice};
 
 const OWN_IMAGE: &str = "archiver:1";
 const PAUSE_IMAGE: &str = "example.com/pause:3";
@@ -87,4 +87,14 @@ fn terminating_pod_is_reported_and_not_deleted_again() {
     advise(&mut entries, &objects);
     assert_eq!(entries[0].command, None);
     assert!(entries[0].message.contains("the pod is being deleted"), "{entries:?}");
+}
+
+#[test]
+fn pod_is_found_without_any_record_once_its_fault_has_ended() {
+    assert!(entry_without_record(&object(&stuck_member(1))).is_some());
+    for pod in
+        [member(1, PAUSE_IMAGE, &json!({})), member(1, OWN_IMAGE, &json!({"image": "archiver:0"}))]
+    {
+        assert_eq!(entry_without_record(&object(&pod)), None, "{pod}");
+    }
 }

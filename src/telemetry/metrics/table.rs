@@ -416,4 +416,6 @@ families! {
     BackupProblem => "firebreak_database_backup_problem", MetricKind::ByLeader,
         ["namespace", "database", "problem", "accepted"],
         "1 for each problem that firebreak backups reports: Missing, Unusable, Stale, Archive, Unscheduled, DrillFailed, Stuck or Unknown. A database without a backup has New instead of Missing for its first 26 hours.";
+    WebhookConfiguration => "firebreak_webhook_configuration", MetricKind::ByLeader, ["kind", "name", "state"],
+        "1 for each webhook configuration, with its state: Present, Lifted, Unknown, or else Missing if firebreak or a policy needs it, and Off if it is optional.";
 }

@@ -205,13 +205,28 @@ impl TestCluster {
 
     /// Creates a client from a kubeconfig.
     pub(crate) fn client(&self, kubeconfig: &Value) -> kube::Client {
-        let kubeconfig: Kubeconfig =
-            serde_json::from_value(kubeconfig.clone()).expect("the kubeconfig should parse");
+        self.connect(
+            serde_json::from_value(kubeconfig.clone()).expect("the kubeconfig should parse"),
+            true,
+        )
+    }
+
+    /// Creates a client for admin that does not repeat a refused eviction.
+    pub(crate) fn client_without_retries(&self) -> kube::Client {
+        self.connect(
+            Kubeconfig::read_from(&self.admin_kubeconfig).expect("the kubeconfig should parse"),
+            false,
+        )
+    }
+
+    fn connect(&self, kubeconfig: Kubeconfig, retries: bool) -> kube::Client {
         self.block_on(async {
             let options = KubeConfigOptions::default();
-            let config = kube::Config::from_custom_kubeconfig(kubeconfig, &options);
-            kube::Client::try_from(config.await.expect("the kubeconfig should be valid"))
-                .expect("the client should build")
+            let mut config = kube::Config::from_custom_kubeconfig(kubeconfig, &options)
+                .await
+                .expect("the kubeconfig should be valid");
+            config.default_retry = retries;
+            kube::Client::try_from(config).expect("the client should build")
         })
     }
 

@@ -15,6 +15,7 @@ from harness.system import Argument, attempt, run, until
 
 CHAOS_MESH, LITMUS, ARGO = "chaos-mesh", "litmus", "argo"
 CRUNCHY, CLOUDNATIVE_PG, PERCONA, S3 = "postgres-operator", "cnpg-system", "pxc-operator", "s3"
+VELERO = "velero"
 FLUX, ARGO_CD = "flux-system", "argocd"
 MARIADB, ETCD = "mariadb-operator", "etcd-operator-system"
 # The Deployment of each tool's controller. A tool's name is also its namespace.
@@ -31,6 +32,7 @@ CONTROLLERS = {
 # Permission to inject faults includes some of what stopping needs, and so could hide that the latter is missing.
 # Only the scenarios that start a run grant it, in their own namespace.
 CHART_SETTINGS = ["runs.enabled=true", "runs.namespaces={firebreak}"]
+ON_CALL = "on-call"
 
 
 @dataclass
@@ -95,6 +97,21 @@ class Cluster:
         finally:
             self.installation.configure(*CHART_SETTINGS)
 
+    @contextmanager
+    def fully_guarded(self) -> Iterator[None]:
+        """Turns every guard on, and enforces the draft policies. The group `ON_CALL` gets the role of on-call."""
+        assert self.installation, "only the real node may be disturbed"
+        guards = ["webhooks.guardDeletions=true", "webhooks.guardData=true", f"rbac.onCallGroups={{{ON_CALL}}}"]
+        self.installation.configure(*CHART_SETTINGS, *guards)
+        draft = self.firebreak("init", "policy", "--context").stdout.replace("enforcement: Audit", "enforcement: Deny")
+        until("the policies to be admitted", lambda: self.kubectl("apply", "--filename=-", stdin=draft))
+        until("the guards to deny a dry run", lambda: self.firebreak("doctor").stdout.count("denied a dry run") == 3)
+        try:
+            yield
+        finally:
+            self.kubectl("delete", "--filename=-", stdin=draft)
+            self.installation.configure(*CHART_SETTINGS)
+
 
 def of_kubeconfig(kubeconfig: Path, audit_log: Path) -> Cluster:
     return Cluster(["env", f"KUBECONFIG={kubeconfig}"], AuditLog(audit_log))
@@ -104,7 +121,7 @@ def of_node(node: Node, tools: Path, only: set[str] | None) -> Cluster:
     """Installs firebreak, and each tool that has a directory in `tools`, unless `only` leaves it out."""
     for database in ("postgres", "mariadb"):
         node.load(images.database(database))
-    for tool in [*CONTROLLERS, S3, FLUX, ARGO_CD]:
+    for tool in [*CONTROLLERS, S3, FLUX, ARGO_CD, VELERO]:
         if (tools / tool).is_dir() and (only is None or tool in only):
             install(node, tools / tool)
     installation = Firebreak(node)

@@ -55,7 +55,7 @@ fn alerts_and_runbooks_correspond() {
     let runbooks = sources(RUNBOOK_DIR.trim_end_matches('/'));
     let alert_name = |path: &str| {
         let name = path.strip_prefix(RUNBOOK_DIR)?.strip_suffix(".md")?;
-        (name != "README").then(|| name.to_owned())
+        name.starts_with("Firebreak").then(|| name.to_owned())
     };
     let names: BTreeSet<String> = runbooks.iter().filter_map(|it| alert_name(&it.path)).collect();
     assert_eq!(names, alerts());

@@ -692,6 +692,102 @@ tests:
               summary: 'firebreak is unreachable or has no leader'
               description: 'For five minutes, no replica was scraped, there was no leader, or the API server failed to call the webhook.'
               runbook_url: 'docs/runbook/FirebreakGuardDown.md'
+  - name: GuardDown does not fire for two timeouts on ordinary pods
+    interval: 1m
+    input_series:
+      - series: 'firebreak_build_info{version="1"}'
+        values: '1x60'
+      - series: 'firebreak_leader{instance="a"}'
+        values: '1x60'
+      - series: 'apiserver_admission_webhook_fail_open_count{job="api", name="create.program.firebreak.dev"}'
+        values: '0x9 1x2 2x30'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: FirebreakGuardDown
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: FirebreakGuardDown
+        exp_alerts: []
+  - name: WebhookMissing fires for a needed configuration, and not for one that was never on
+    interval: 1m
+    input_series:
+      - series: 'firebreak_webhook_configuration{kind="ValidatingWebhookConfiguration", name="firebreak-data", state="Missing"}'
+        values: '1x30'
+      - series: 'firebreak_webhook_configuration{kind="ValidatingWebhookConfiguration", name="firebreak-deletions", state="Off"}'
+        values: '1x30'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: FirebreakWebhookMissing
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: FirebreakWebhookMissing
+        exp_alerts:
+          - exp_labels:
+              kind: 'ValidatingWebhookConfiguration'
+              name: 'firebreak-data'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'ValidatingWebhookConfiguration firebreak-data is not in force'
+              description: 'It is missing, lifted or unreadable, so its requests may not reach firebreak.'
+              runbook_url: 'docs/runbook/FirebreakWebhookMissing.md'
+  - name: WebhookMissing fires for an optional configuration that was deleted
+    interval: 1m
+    input_series:
+      - series: 'firebreak_webhook_configuration{kind="ValidatingWebhookConfiguration", name="firebreak-deletions", state="Present"}'
+        values: '1x9 stale'
+      - series: 'firebreak_webhook_configuration{kind="ValidatingWebhookConfiguration", name="firebreak-deletions", state="Off"}'
+        values: '_x10 1x30'
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: FirebreakWebhookMissing
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: FirebreakWebhookMissing
+        exp_alerts:
+          - exp_labels:
+              kind: 'ValidatingWebhookConfiguration'
+              name: 'firebreak-deletions'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'ValidatingWebhookConfiguration firebreak-deletions is not in force'
+              description: 'It is missing, lifted or unreadable, so its requests may not reach firebreak.'
+              runbook_url: 'docs/runbook/FirebreakWebhookMissing.md'
+  - name: DeletionNotJudged fires for the first failure and for a later one
+    interval: 1m
+    input_series:
+      - series: 'up{job="api"}'
+        values: '1x200'
+      - series: 'apiserver_admission_webhook_fail_open_count{job="api", name="delete.resource.firebreak.dev"}'
+        values: '_x40 1x60 2x60'
+      - series: 'apiserver_admission_webhook_fail_open_count{job="api", name="delete.pod.firebreak.dev"}'
+        values: '0+1x200'
+    alert_rule_test:
+      - eval_time: 39m
+        alertname: FirebreakDeletionNotJudged
+        exp_alerts: []
+      - eval_time: 41m
+        alertname: FirebreakDeletionNotJudged
+        exp_alerts:
+          - exp_labels:
+              name: 'delete.resource.firebreak.dev'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'A deletion was admitted without a verdict'
+              description: 'The API server failed to call delete.resource.firebreak.dev, so a database may have been deleted without a record.'
+              runbook_url: 'docs/runbook/FirebreakDeletionNotJudged.md'
+      - eval_time: 90m
+        alertname: FirebreakDeletionNotJudged
+        exp_alerts: []
+      - eval_time: 103m
+        alertname: FirebreakDeletionNotJudged
+        exp_alerts:
+          - exp_labels:
+              name: 'delete.resource.firebreak.dev'
+              severity: 'warning'
+            exp_annotations:
+              summary: 'A deletion was admitted without a verdict'
+              description: 'The API server failed to call delete.resource.firebreak.dev, so a database may have been deleted without a record.'
+              runbook_url: 'docs/runbook/FirebreakDeletionNotJudged.md'
   - name: CertificateExpiring fires six days before expiry
     interval: 1m
     input_series:

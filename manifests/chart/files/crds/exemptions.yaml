@@ -165,6 +165,20 @@ spec:
                     minItems: 1
                     type: array
                 type: object
+              override:
+                description: |-
+                  Makes the exemption an override, which lifts every denial of evicting or deleting a database's pod in
+                  `objects.namespaces`, and admits no chaos. `firebreak exempt --override` creates one.
+                properties:
+                  data:
+                    description: If true, it also lifts denials of requests that destroy data.
+                    type: boolean
+                  database:
+                    description: Name of the one database. Defaults to all.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                type: object
               permits:
                 description: |-
                   Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as

@@ -9,48 +9,20 @@ import pytest
 import yaml
 
 from conformance.cluster import CLOUDNATIVE_PG, S3, Cluster
-from conformance.drills import storage
-from conformance.drills.drill import Namespace
+from conformance.drills.replicated import CLUSTERS, Replicated
 from conformance.drills.steps import PASSED
 from harness.results import Results
 from harness.system import E2E, REPOSITORY, attempt, run, until
 
 pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, S3)
 
-CLUSTERS = "clusters.postgresql.cnpg.io"
 ALERT = "FirebreakArchiveFailing"
 CAUSE = "WAL archiving is failing"
 COMMANDS = [["backups"], ["databases", "source"], ["risks", "--all"], ["audit"], ["doctor"]]
 PROMETHEUS = "127.0.0.1:9099"
 
 
-class Database(Namespace):
-    def create(self) -> None:
-        self.apply("credentials")
-        manifest = yaml.safe_load((storage.HERE / "cnpg-in-tree.yaml").read_text().replace("NAMESPACE", self.name))
-        manifest["spec"] |= {"instances": 3, "postgresql": {"synchronous": {"method": "any", "number": 1}}}
-        until("the operator's webhook", lambda: self.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(manifest)))
-        until("three members", self.is_whole, timeout=900, interval=3)
-        spec = {"cluster": {"name": "source"}, "schedule": "0 0 2 * * *", "immediate": True, "target": "primary"}
-        schedule = manifest | {"kind": "ScheduledBackup", "spec": spec}
-        self.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(schedule))
-        until("a backup", lambda: "completed" in self.kubectl("get", "backups.postgresql.cnpg.io"), interval=3)
-
-    def primary(self) -> str:
-        return str(self.get(CLUSTERS, "source").get("status", {}).get("currentPrimary"))
-
-    def sql(self, statement: str) -> str:
-        return self.kubectl("exec", self.primary(), "--container=postgres", "--", "psql", "-qtAc", statement).strip()
-
-    def streaming(self) -> list[str]:
-        return self.sql("SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'").split()
-
-    def is_whole(self) -> bool:
-        return self.get(CLUSTERS, "source").get("status", {}).get("readyInstances") == 3 and len(self.streaming()) == 2
-
-    def is_archive_failing(self) -> bool:
-        return self.sql("SELECT last_failed_time > coalesce(last_archived_time, 'epoch') FROM pg_stat_archiver") == "t"
-
+class Database(Replicated):
     def admits_kill(self, pod: str) -> bool:
         job = yaml.safe_load((E2E / "manifests/kill.yaml").read_text().replace("shop", self.name))
         job["spec"]["template"]["spec"]["containers"][0]["command"].append(pod)
@@ -77,14 +49,12 @@ def database(with_storage: Cluster) -> Iterator[Database]:
         pytest.skip(f"not installed: {CLOUDNATIVE_PG}")
     policies = f"--filename={REPOSITORY}/policies/default.yaml"
     with_storage.kubectl("apply", policies)
-    database = Database(with_storage, "Cluster", CLUSTERS)
+    database = Database(with_storage)
     try:
         database.create()
         yield database
     finally:
         with_storage.kubectl("delete", policies)
-        database.kubectl("delete", CLUSTERS, "--all")
-        database.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false")
         database.delete()
 
 

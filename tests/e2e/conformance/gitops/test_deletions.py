@@ -37,7 +37,7 @@ def guarded(cluster: Cluster) -> Iterator[Cluster]:
         pytest.skip(f"needs the real node, with {CLOUDNATIVE_PG}")
     cluster.installation.configure(*CHART_SETTINGS, "webhooks.guardData=true")
     until("the policy", lambda: cluster.kubectl("apply", "--filename=-", stdin=json.dumps(POLICY)))
-    until("doctor", lambda: "firebreak-data is registered" in cluster.firebreak("doctor").stdout, interval=2)
+    until("doctor", lambda: "guards the data of" in cluster.firebreak("doctor").stdout, interval=2)
     yield cluster
     cluster.kubectl("delete", "blastradiuspolicy/keep-data")
     cluster.installation.configure(*CHART_SETTINGS)

@@ -23,7 +23,7 @@ def guarded(cluster: Cluster) -> Iterator[Cluster]:
     cluster.installation.configure(*CHART_SETTINGS, "webhooks.guardDeletions=true", "webhooks.guardData=true")
     policies = [DEFAULT_POLICIES, "--filename=-"]
     until("the policies", lambda: cluster.kubectl("apply", *policies, stdin=json.dumps(KEEP_DATA)))
-    until("doctor", lambda: "firebreak-data is registered" in cluster.firebreak("doctor").stdout, interval=2)
+    until("doctor", lambda: "guards the data of" in cluster.firebreak("doctor").stdout, interval=2)
     yield cluster
     cluster.kubectl("delete", *policies, stdin=json.dumps(KEEP_DATA))
     cluster.installation.configure(*CHART_SETTINGS)
