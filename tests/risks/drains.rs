@@ -289,7 +289,9 @@ fn failing_archive_blocks_no_standby_and_puts_the_primary_last() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     let conditions = json!([{"type": "Ready", "status": "True"}, {"type": "ContinuousArchiving", "status": "False"}]);
     let backup = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});
-    world.patch("pg", &json!({"spec": {"backup": backup}, "status": {"conditions": conditions}}));
+    let status =
+        json!({"phase": "Cluster in healthy state", "readyInstances": 3, "conditions": conditions});
+    world.patch("pg", &json!({"spec": {"backup": backup}, "status": status}));
     world.assert_answer("n1", 0, "or drain n0 last");
 }
 
