@@ -97,10 +97,11 @@ def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, resul
     [report] = reader.follow([Command(f"{doctor} # exits with 1")]).values()
     details = [sorted(finding["details"]) for finding in json.loads(report)["findings"]]
     assert details == [
-        ["unknown field spec.teams"],
-        ["unknown field spec.deletions", "unknown field spec.limits.database.writeStalls"],
+        ["unknown field spec.drains", "unknown field spec.teams"],
+        ["unknown field spec.deletions", "unknown field spec.drains", "unknown field spec.limits.database.writeStalls"],
+        ["unknown field spec.drains"],
     ]
-    remove_new_fields = "sed -i '/writeStalls/d; /teams:/d; /deletions:/d' policy.yaml && kubectl apply -f policy.yaml"
+    remove_new_fields = "sed -Ei '/writeStalls|teams:|deletions:|drains:/d' policy.yaml && kubectl apply -f policy.yaml"
     reader.follow([Command(remove_new_fields), Command(doctor)])
 
 
