@@ -157,6 +157,13 @@ impl<'a> Fixture<'a> {
         for ordinal in 0..3 {
             self.add_claim(namespace, &format!("data-etcd-{ordinal}"), &Value::Null);
         }
+        // The scheduler can miss a later binding, and then tries again only after five minutes.
+        until("the claims are bound", || {
+            let claims = self
+                .cluster
+                .list(&format!("/api/v1/namespaces/{namespace}/persistentvolumeclaims"));
+            ensure(claims.iter().all(|claim| claim["status"]["phase"] == "Bound"), namespace)
+        });
         let mut set = stateful_set(namespace, "etcd", 3);
         let claim = json!({"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}});
         json_patch::merge(
