@@ -1,5 +1,5 @@
 //! Finds the commands of a container that erase a database's files from a volume. Removing a lock file or
-//! old logs is upkeep.
+//! old logs is housekeeping.
 
 use serde_json::Value;
 
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn upkeep_is_not() {
+    fn housekeeping_is_no_evidence() {
         for script in [
             "chown -R 999:999 /mnt/v",
             "rm -rf /mnt/v/lost+found /mnt/v/pgdata/postmaster.pid",
