@@ -46,7 +46,7 @@ impl<'a> Health<'a> {
         self.database.replication.stuck.contains(&member)
     }
 
-    pub(super) fn members_up(self) -> impl Iterator<Item = PodId> {
+    pub(crate) fn members_up(self) -> impl Iterator<Item = PodId> {
         self.group.members.iter().copied().filter(move |member| self.is_up(*member))
     }
 

@@ -353,3 +353,13 @@ fn ready_changed(pod: &Value) -> Option<NonZeroU32> {
         list(pod, "/status/conditions").iter().find(|condition| condition["type"] == "Ready")?;
     NonZeroU32::new(timestamp(ready, "/lastTransitionTime")?.as_second().try_into().ok()?)
 }
+
+impl super::Inventory {
+    /// Whether a pod is Ready, while this inventory has it as not Ready, has its predecessor, or lacks it.
+    pub(crate) fn lacks_ready_pod(&self, current: &Object) -> bool {
+        let reference = current.reference();
+        let created = text(current.value(), "/metadata/creationTimestamp").parse().ok();
+        let cached = self.find_pod(&reference.namespace, &reference.name).map(|id| self.pod(id));
+        serves(current.value()) && cached.is_none_or(|pod| !pod.is_ready() || pod.created < created)
+    }
+}

@@ -28,7 +28,7 @@ use crate::admit::view::View;
 use crate::admit::{Context, Occasion, admit, own_object};
 use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
 use crate::deletion::confirmation::signed_annotations;
-use crate::judge::{Decision, Verdict, deny_always};
+use crate::judge::{Decision, Verdict, deny_always, deny_under_policies};
 use crate::k8s::backup::Injector;
 use crate::k8s::view::ViewSource;
 use crate::k8s::{Clock, probe_secrets, review};
@@ -154,9 +154,21 @@ impl ValidatingWebhook {
         let now = (self.now)();
         let mut view = self.outlook.view(now);
         if let Some(lookups) = lookups
-            && let Some(member) = members::unready_target(request, &view.inventory)
+            && members::may_remove_member(request, &view.inventory)
+            && let Some(other) = Box::pin(members::catch_up(
+                &lookups.client,
+                &*self.outlook,
+                request,
+                &mut view,
+                now,
+            ))
+            .await
+            && Box::pin(lookups.controllers.judge(&mut view, &other, now)).await.decision
+                == Decision::Deny
         {
-            Box::pin(members::refresh(&lookups.client, request, member, &mut view)).await;
+            let reason = ReasonCode::InventoryUnavailable;
+            let verdict = deny_under_policies(&view.policies, request, reason, members::NOT_CACHED);
+            return (verdict, VerdictInputs { now, judged: Err("the cache lacked the pod") });
         }
         let started = Instant::now();
         let mut verdict = match lookups {

@@ -15,7 +15,8 @@ use serde_json::{Value, json};
 use crate::blast::worst_case::{cases, seeds};
 use crate::inventory::shipped_profiles::worlds_by_profile;
 use crate::judge::spec::{objects, sections};
-use crate::support::command::TempDir;
+use crate::server::watch::fake::cluster_of;
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::sources;
 
 const POLICY: &str = "
@@ -227,6 +228,54 @@ impl World {
     }
 }
 
+/// Compares `doctor`, which needs an API server, with what `databases` reads from the same one.
+fn assert_doctor_agrees(world: &World, database: &Value) {
+    let objects: Vec<Object> =
+        world.objects.iter().map(|value| Object::new(value.clone()).unwrap()).collect();
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let api = cluster_of(&objects);
+    let directory = TempDir::with(&[("kubeconfig", &runtime.block_on(api.listen()))]);
+    let run = |command: &str| {
+        let mut command = firebreak_command(&[command, "--context", "--output=json"]);
+        command.env("KUBECONFIG", directory.path().join("kubeconfig"));
+        CommandOutput::from(command.output().unwrap()).json()
+    };
+    let databases = run("databases");
+    let live =
+        items(&databases["databases"]).iter().find(|other| is_same(other, database)).unwrap();
+    let of_resource: Vec<&Value> = items(&databases["databases"])
+        .iter()
+        .filter(|other| other["namespace"] == live["namespace"] && other["name"] == live["name"])
+        .map(|unit| &unit["assessment"])
+        .collect();
+    let [namespace, name] = ["namespace", "name"].map(|key| live[key].as_str().unwrap());
+    let report = run("doctor");
+    let findings: Vec<(&str, &str)> = items(&report["findings"])
+        .iter()
+        .filter_map(|finding| finding["message"].as_str().zip(finding["fix"].as_str()))
+        .filter(|(message, _)| {
+            message.split([' ', ':', ',']).any(|word| word == format!("{namespace}/{name}"))
+        })
+        .collect();
+    assert!(!findings.is_empty(), "{report}");
+    assert_eq!(
+        findings
+            .iter()
+            .any(|(_, fix)| fix.contains("repair it") || fix.contains("members are down")),
+        of_resource.iter().any(|unit| unit["needsAttention"] == true),
+        "{report}"
+    );
+    let of_backups: Vec<_> =
+        findings.iter().filter(|(_, fix)| fix.contains("firebreak risks")).collect();
+    let has_problem = |unit: &&Value| !items(&unit["backupProblems"]).is_empty();
+    assert!(
+        of_backups.len() <= of_resource.iter().copied().filter(has_problem).count(),
+        "{report}"
+    );
+    let has_broken_backups = live["lastBackup"].is_string() && has_problem(&&live["assessment"]);
+    assert!(!has_broken_backups || !of_backups.is_empty(), "{report}");
+}
+
 /// Checks one database of a world, and returns its assessment.
 fn check(objects: &[Object], random: &mut Rng) -> Option<Value> {
     let noon: Timestamp = "2026-11-24T12:00:00Z".parse().unwrap();
@@ -246,6 +295,7 @@ fn check(objects: &[Object], random: &mut Rng) -> Option<Value> {
     println!("{assessed}");
     let member = random.choice(members)?;
     world.assert_agreement(&assessed, member);
+    assert_doctor_agrees(&world, &assessed);
 
     let before = world.assurances(&database);
     let after = world.clone().without_member(member).assurances(&database);
