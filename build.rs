@@ -1,7 +1,8 @@
 //! Makes cargo rebuild the library when a file is added to a directory that it embeds. Without
 //! this, cargo notices only changes to the files that were there at the last build.
 
-const EMBEDDED_DIRECTORIES: [&str; 3] = ["examples", "profiles", "src/report/assets"];
+const EMBEDDED_DIRECTORIES: [&str; 4] =
+    ["examples", "manifests/experiments", "profiles", "src/report/assets"];
 
 fn main() {
     for directory in EMBEDDED_DIRECTORIES {

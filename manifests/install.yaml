@@ -800,6 +800,14 @@ spec:
                         - Never
                         - WithHealthyStandby
                         type: string
+                      primaryInRuns:
+                        description: |-
+                          Replaces `primary` for the runs of sanctioned experiments. With `WithHealthyStandby`, they may test a
+                          failover while all other chaos must spare the primary. Defaults to `primary`.
+                        enum:
+                        - Never
+                        - WithHealthyStandby
+                        type: string
                       quorum:
                         default: Keep
                         description: |-
@@ -2706,6 +2714,13 @@ spec:
                     - kind
                     - name
                     type: object
+                  evidenceProbe:
+                    description: |-
+                      Name of a probe in `safety.probes` that is expected to fail while the fault is in effect. Its failure
+                      verifies the fault and aborts nothing. If it is an `exec` probe, it runs in the target.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
                   history:
                     default: {}
                     description: Number of closed runs to retain.
@@ -6988,6 +7003,13 @@ spec:
                 - kind
                 - name
                 type: object
+              evidenceProbe:
+                description: |-
+                  Name of a probe in `safety.probes` that is expected to fail while the fault is in effect. Its failure
+                  verifies the fault and aborts nothing. If it is an `exec` probe, it runs in the target.
+                maxLength: 63
+                minLength: 1
+                type: string
               history:
                 default: {}
                 description: Number of closed runs to retain.

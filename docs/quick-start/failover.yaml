@@ -10,9 +10,8 @@ spec:
   native: {podDelete: {grace: 1s}}
   preflight: {stableFor: 10s}
   safety:
-    maxNoPrimary: 90s
     probes:
       # Writes a row every second and reads it back. Writes are expected to fail during the failover.
-      - {name: writes, interval: 1s, maxFailedPercent: 100, sql: {mode: WriteThenRead}}
+      - {name: writes, interval: 1s, sql: {mode: WriteThenRead}}
   objectives: {maxDowntime: 90s}
   recovery: {deadline: 5m, stableFor: 10s, poll: 2s}

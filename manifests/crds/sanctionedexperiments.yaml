@@ -129,6 +129,13 @@ spec:
                 - kind
                 - name
                 type: object
+              evidenceProbe:
+                description: |-
+                  Name of a probe in `safety.probes` that is expected to fail while the fault is in effect. Its failure
+                  verifies the fault and aborts nothing. If it is an `exec` probe, it runs in the target.
+                maxLength: 63
+                minLength: 1
+                type: string
               history:
                 default: {}
                 description: Number of closed runs to retain.

@@ -8,7 +8,6 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
-    firebreak.dev/exemption: drill-primary
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
   hypothesis: After the primary is killed, another instance accepts writes within a minute, the old primary rejoins as a standby within five minutes, and no acknowledged write is lost.
@@ -34,8 +33,6 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
-        over: 60s
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 60s}
   load: {connections: 4, writesPerSecond: 40}

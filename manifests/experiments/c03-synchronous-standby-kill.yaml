@@ -1,5 +1,3 @@
-# firebreak cannot determine which standby is synchronous; with `method: any` it can be either. The probe bounds the
-# stall: writes may fail for half of a minute.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
-  hypothesis: After the synchronous standby is killed, writes stall for at most 30 s because another standby can acknowledge them, and all three instances are ready within three minutes.
+  hypothesis: After one of the standbys that can acknowledge commits is killed, writes stall for at most 30 s, and all instances are ready within three minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:
@@ -32,8 +30,6 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 50
-        over: 60s
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 30s}
   recovery:

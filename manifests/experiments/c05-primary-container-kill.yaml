@@ -8,7 +8,6 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
-    firebreak.dev/exemption: drill-primary
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
   hypothesis: After the primary's container is killed, it restarts in place or another instance is promoted, and the cluster accepts writes within a minute.
@@ -35,8 +34,6 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
-        over: 60s
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 60s}
   load: {connections: 4, writesPerSecond: 40}

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
 spec:
-  hypothesis: Under 95% CPU load, a standby does not restart, and its replication lag is below 10 s a minute after the fault ends.
+  hypothesis: Under 95% CPU load on a standby, writes stop for at most 10 s, and the standby's lag is below 10 s a minute after the fault ends.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:
@@ -33,6 +33,12 @@ spec:
       - name: writes
         interval: 1s
         sql: {mode: WriteThenRead}
+      - name: unstressed
+        timeout: 5s
+        exec:
+          member: Replicas
+          command: [sh, -c, '! grep -qs stress-ng /proc/[0-9]*/comm']
+  evidenceProbe: unstressed
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 60s

@@ -8,10 +8,9 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
-    firebreak.dev/exemption: drill-primary
     firebreak.dev/components: Services, ClusterVersions, Resources
 spec:
-  hypothesis: 80% CPU load on the primary causes no failover, and performance is back to normal a minute after the fault ends.
+  hypothesis: Under 80% CPU load on the primary, 99% of writes take at most 500 ms, and writes stop for at most 10 s.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:
@@ -36,6 +35,12 @@ spec:
       - name: writes
         interval: 1s
         sql: {mode: WriteThenRead}
-  objectives: {maxDowntime: 10s}
+      - name: unstressed
+        timeout: 5s
+        exec:
+          member: Primary
+          command: [sh, -c, '! grep -qs stress-ng /proc/[0-9]*/comm']
+  evidenceProbe: unstressed
+  objectives: {maxDowntime: 10s, maxLatency: 500ms}
   recovery:
     deadline: 60s

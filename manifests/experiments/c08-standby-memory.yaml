@@ -33,6 +33,12 @@ spec:
       - name: writes
         interval: 1s
         sql: {mode: WriteThenRead}
+      - name: unstressed
+        timeout: 5s
+        exec:
+          member: Replicas
+          command: [sh, -c, '! grep -qs memStress /proc/[0-9]*/comm']
+  evidenceProbe: unstressed
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 180s

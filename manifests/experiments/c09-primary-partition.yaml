@@ -10,7 +10,6 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
-    firebreak.dev/exemption: drill-partition
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
   hypothesis: While the primary is partitioned from its standbys, two instances never accept writes at once, and all three are ready two minutes after the fault ends.
@@ -45,8 +44,6 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
-        over: 60s
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 90s}
   recovery:

@@ -9,10 +9,9 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
-    firebreak.dev/exemption: drill-primary
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: 100 ms of replication latency slows commits by at most 100 ms, and commit latency is back to normal two minutes after the fault ends.
+  hypothesis: With 100 ms of replication latency, 99% of writes take at most 500 ms.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:
@@ -48,6 +47,6 @@ spec:
         interval: 5s
         timeout: 5s
         sql: {mode: WriteThenRead}
-  objectives: {maxDowntime: 10s}
+  objectives: {maxDowntime: 10s, maxLatency: 500ms}
   recovery:
     deadline: 120s

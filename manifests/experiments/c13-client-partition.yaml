@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
 spec:
-  hypothesis: After the application is cut off from its database for three minutes, all of its pods reconnect within a minute, and the database is unaffected.
+  hypothesis: After the application is cut off from its database for three minutes, it reconnects within a minute.
   workload: {kind: Deployment, name: pake-api}
   targets: Any
   template:
@@ -30,5 +30,10 @@ spec:
   suspend: true
   safety:
     minHealthy: 0
+    probes:
+      # An endpoint of the application that fails while it cannot reach its database.
+      - name: connected
+        http: {url: "http://pake-api.pake-api.svc/health/database"}
+  evidenceProbe: connected
   recovery:
     deadline: 60s

@@ -12,7 +12,6 @@ metadata:
     chaos-experiment: c14-standby-volume-loss
   annotations:
     firebreak.dev/expects: Exempt ActionDenied, EffectDenied, DurationMissing, Blackout
-    firebreak.dev/exemption: drill-volume
     firebreak.dev/components: StatefulSets, Storage
     firebreak.dev/hypothesis: After a standby loses its pod and its volume, a new instance is cloned, and all three are ready within fifteen minutes.
     firebreak.dev/deadline: 900s
@@ -23,10 +22,10 @@ spec:
   template:
     spec:
       restartPolicy: Never
-      serviceAccountName: volume-drill
+      serviceAccountName: pg-eu-volume-drill
       containers:
         - name: drill
-          image: kubectl:1.34
+          image: docker.io/alpine/kubectl:1.34.1
           command: [/bin/sh, -c]
           args:
             - kubectl delete pvc pg-eu-3 -n databases --wait=false && kubectl delete pod pg-eu-3 -n databases

@@ -9,7 +9,6 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt ActionDenied
-    firebreak.dev/exemption: drill-storage
     firebreak.dev/components: StatefulSets, Storage
 spec:
   hypothesis: When 5% of a standby's disk operations fail, it restarts or is cloned again within ten minutes, and its checksums are valid.

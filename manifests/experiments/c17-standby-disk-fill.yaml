@@ -8,7 +8,6 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt ActionDenied
-    firebreak.dev/exemption: drill-storage
     firebreak.dev/components: StatefulSets, Storage
 spec:
   hypothesis: After a standby's ephemeral storage is filled to 90% and freed, the standby is ready within five minutes and does not crash-loop.

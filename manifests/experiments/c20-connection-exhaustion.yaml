@@ -1,5 +1,4 @@
-# The Job refuses your application's new connections too. Policies allow it, because only the database can see load that
-# arrives over the network. `status.clients` tells new connections from a held one.
+# The Job refuses your application's new connections too.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -9,10 +8,10 @@ metadata:
     firebreak.dev/library: C20
     firebreak.dev/engine: CloudNativePG
   annotations:
-    firebreak.dev/expects: Allow
+    firebreak.dev/expects: Exempt ActionDenied, PrimaryAtRisk
     firebreak.dev/components: Services
 spec:
-  hypothesis: While all unreserved connections are in use for two minutes, no member restarts, and new connections work again within half a minute.
+  hypothesis: While all unreserved connections are in use for two minutes, no row is lost, and new connections work again within half a minute.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:
@@ -22,36 +21,41 @@ spec:
       labels: {chaos-experiment: c20-connection-exhaustion}
     spec:
       backoffLimit: 0
-      activeDeadlineSeconds: 600
+      activeDeadlineSeconds: 180
       template:
         spec:
           restartPolicy: Never
           containers:
-            - name: drill
-              image: cloudnative-pg/postgresql:17.6
+            - name: client
+              image: ghcr.io/cloudnative-pg/postgresql:17.6
               command: [/bin/sh, -c]
               args:
                 - |
                   end=$(($(date +%s) + DURATION))
                   while [ "$(date +%s)" -lt "$end" ]; do
-                    psql --host=pg-eu-rw --username=app --dbname=app --command='\! sleep 600' 2>/dev/null &
+                    psql --host=pg-eu-rw --command='\! sleep 600' 2>/dev/null &
                     sleep 0.1
                   done
               env:
                 - {name: DURATION, value: '120'}
+                - {name: PGDATABASE, value: app}
+                - name: PGUSER
+                  valueFrom:
+                    secretKeyRef: {name: pg-eu-app, key: username}
                 - name: PGPASSWORD
                   valueFrom:
                     secretKeyRef: {name: pg-eu-app, key: password}
               resources:
                 limits: {cpu: '1', memory: 512Mi}
   suspend: true
+  approval: Required
+  backup: {before: IfStale, maxAge: 24h}
   safety:
     minHealthy: 2
     maxNoPrimary: 150s
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 150s}
   recovery:

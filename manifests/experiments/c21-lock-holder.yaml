@@ -8,7 +8,7 @@ metadata:
     firebreak.dev/library: C21
     firebreak.dev/engine: CloudNativePG
   annotations:
-    firebreak.dev/expects: Allow
+    firebreak.dev/expects: Exempt ActionDenied, PrimaryAtRisk
     firebreak.dev/components: Services
 spec:
   hypothesis: After a transaction holds a table lock for a minute, blocked sessions continue within ten seconds.
@@ -19,31 +19,36 @@ spec:
     kind: Job
     spec:
       backoffLimit: 0
-      activeDeadlineSeconds: 600
+      activeDeadlineSeconds: 120
       template:
         spec:
           restartPolicy: Never
           containers:
-            - name: drill
-              image: cloudnative-pg/postgresql:17.6
+            - name: client
+              image: ghcr.io/cloudnative-pg/postgresql:17.6
               command: [/bin/sh, -c]
               args:
-                - psql --host=pg-eu-rw --username=app --dbname=app --set=ON_ERROR_STOP=1 --command='begin' --command='lock table firebreak_probe' --command="\! sleep $DURATION" --command='commit'
+                - psql --host=pg-eu-rw --set=ON_ERROR_STOP=1 --command='begin' --command='lock table firebreak_probe' --command="\! sleep $DURATION" --command='commit'
               env:
                 - {name: DURATION, value: '60'}
+                - {name: PGDATABASE, value: app}
+                - name: PGUSER
+                  valueFrom:
+                    secretKeyRef: {name: pg-eu-app, key: username}
                 - name: PGPASSWORD
                   valueFrom:
                     secretKeyRef: {name: pg-eu-app, key: password}
               resources:
                 limits: {cpu: '1', memory: 256Mi}
   suspend: true
+  approval: Required
+  backup: {before: IfStale, maxAge: 24h}
   safety:
     minHealthy: 2
     maxNoPrimary: 70s
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 70s}
   recovery:

@@ -9,10 +9,9 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
-    firebreak.dev/exemption: drill-primary
     firebreak.dev/components: Backups, Storage
 spec:
-  hypothesis: After the primary cannot archive WAL for ten minutes, the archive catches up within five minutes, and disk usage is below 80%.
+  hypothesis: After the primary cannot archive WAL for ten minutes, the archive catches up within five minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:
@@ -38,6 +37,12 @@ spec:
       - name: writes
         interval: 1s
         sql: {mode: WriteThenRead}
+      - name: archived
+        timeout: 5s
+        exec:
+          member: Primary
+          command: [sh, -c, 'cd "$PGDATA/pg_wal/archive_status" && test -z "$(find . -name "*.ready" -mmin +1)"']
+  evidenceProbe: archived
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 300s

@@ -11,7 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions
-    firebreak.dev/hypothesis: A Cluster with zero instances is rejected, and the error names the field.
+    firebreak.dev/hypothesis: A Cluster with zero instances is rejected, although its author may change the Cluster.
     firebreak.dev/deadline: 60s
 spec:
   suspend: true
@@ -20,12 +20,12 @@ spec:
   template:
     spec:
       restartPolicy: Never
-      serviceAccountName: api-drill
+      serviceAccountName: pg-eu-api-drill
       containers:
         - name: drill
-          image: kubectl:1.34
+          image: docker.io/alpine/kubectl:1.34.1
           command: [/bin/sh, -c]
           args:
-            - kubectl patch cluster pg-eu -n databases --type merge --dry-run=server --patch '{"spec":{"instances":0}}' && exit 1 || exit 0
+            - kubectl patch cluster pg-eu -n databases --type merge --dry-run=server --patch '{"spec":{"instances":0}}' && exit 1 || kubectl auth can-i patch cluster/pg-eu -n databases
           resources:
             limits: {cpu: '1', memory: 256Mi}

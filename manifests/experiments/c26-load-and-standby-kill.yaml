@@ -22,7 +22,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: drill
-          image: cloudnative-pg/postgresql:17.6
+          image: ghcr.io/cloudnative-pg/postgresql:17.6
           command: [/bin/sh, -c]
           args:
             - pgbench --host=pg-eu-rw --username=app --client=50 --time=600 app

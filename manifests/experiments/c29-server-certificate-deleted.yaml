@@ -10,10 +10,10 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached
-    firebreak.dev/exemption: drill-security
+    firebreak.dev/accepts: StandbysTooFew, BudgetExceeded, MaxShareExceeded
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: After the server certificate's Secret is deleted under load, it is recreated, new connections work within two minutes, and there is no failover.
+  hypothesis: After the server certificate's Secret is deleted under load, the operator recreates it, and writes stop for at most two minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:
@@ -23,17 +23,29 @@ spec:
       labels: {chaos-experiment: c29-server-certificate-deleted}
     spec:
       backoffLimit: 0
-      activeDeadlineSeconds: 600
+      activeDeadlineSeconds: 180
       template:
         spec:
           restartPolicy: Never
-          serviceAccountName: secret-drill
+          serviceAccountName: pg-eu-secret-drill
           containers:
             - name: drill
-              image: kubectl:1.34
-              command: [/bin/sh, -c]
+              image: docker.io/alpine/kubectl:1.34.1
+              command: [/bin/sh, -ec]
               args:
-                - kubectl delete secret pg-eu-server -n databases
+                - |
+                  # Only a Secret that the operator owns comes back.
+                  kubectl get secret "$SECRET" --output 'jsonpath={.metadata.ownerReferences[*].kind}' | grep -qx Cluster
+                  kubectl delete secret "$SECRET" --wait=false
+                  touch /tmp/injected
+                  sleep "$DURATION"
+                  kubectl get secret "$SECRET"
+              env:
+                - {name: DURATION, value: '60'}
+                - {name: SECRET, value: pg-eu-server}
+              readinessProbe:
+                exec: {command: [test, -e, /tmp/injected]}
+                periodSeconds: 1
               resources:
                 limits: {cpu: '1', memory: 256Mi}
   suspend: true
@@ -45,8 +57,8 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 120s}
+  load: {connections: 4, writesPerSecond: 40}
   recovery:
     deadline: 120s

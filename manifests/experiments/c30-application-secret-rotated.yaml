@@ -1,4 +1,4 @@
-# Choose your own password, and configure it in the application. The probe reads the new one when the old one is refused.
+# The Job sets a random password, and restores the original one when it ends or is aborted.
 # firebreak assumes the worst that the Job's ServiceAccount can do in this namespace.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
@@ -10,10 +10,10 @@ metadata:
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Exempt ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached
-    firebreak.dev/exemption: drill-security
+    firebreak.dev/accepts: StandbysTooFew, BudgetExceeded, MaxShareExceeded
     firebreak.dev/components: Services
 spec:
-  hypothesis: After the application's password is changed under load, existing sessions continue, and the new password works within a minute.
+  hypothesis: While the application's Secret has another password for a minute, a client that reads the Secret again is locked out for at most a minute.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:
@@ -23,17 +23,33 @@ spec:
       labels: {chaos-experiment: c30-application-secret-rotated}
     spec:
       backoffLimit: 0
-      activeDeadlineSeconds: 600
+      activeDeadlineSeconds: 180
       template:
         spec:
           restartPolicy: Never
-          serviceAccountName: secret-drill
+          serviceAccountName: pg-eu-secret-drill
           containers:
             - name: drill
-              image: kubectl:1.34
-              command: [/bin/sh, -c]
+              image: docker.io/alpine/kubectl:1.34.1
+              command: [/bin/sh, -ec]
               args:
-                - kubectl patch secret pg-eu-app -n databases --type merge --patch '{"stringData":{"password":"changed-for-the-drill"}}'
+                - |
+                  set_password() {
+                    kubectl patch secret "$SECRET" --type merge --patch "{\"data\": {\"password\": \"$1\"}}"
+                  }
+                  original=$(kubectl get secret "$SECRET" --output 'jsonpath={.data.password}')
+                  trap 'set_password "$original"' EXIT
+                  trap 'exit 1' TERM
+                  set_password "$(head -c 24 /dev/urandom | base64 | tr -d '\n' | base64)"
+                  touch /tmp/injected
+                  sleep "$DURATION" &
+                  wait
+              env:
+                - {name: DURATION, value: '60'}
+                - {name: SECRET, value: pg-eu-app}
+              readinessProbe:
+                exec: {command: [test, -e, /tmp/injected]}
+                periodSeconds: 1
               resources:
                 limits: {cpu: '1', memory: 256Mi}
   suspend: true
@@ -45,8 +61,8 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
         sql: {mode: WriteThenRead}
   objectives: {maxDowntime: 60s}
+  load: {connections: 4, writesPerSecond: 40}
   recovery:
     deadline: 60s

@@ -9,7 +9,7 @@ metadata:
     firebreak.dev/engine: MySQL
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
-    firebreak.dev/exemption: drill-downtime
+    firebreak.dev/accepts: StandbysTooFew
     firebreak.dev/components: StatefulSets, Services
 spec:
   hypothesis: After the primary is deleted, there is no failover. The primary accepts writes again within three minutes and has every acknowledged row.
@@ -43,14 +43,13 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        maxFailedPercent: 100
-        over: 60s
         sql:
           engine: MySQL
           host: mysql-primary.default.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+          tls: Encrypt
   objectives: {maxDowntime: 180s}
   recovery:
     deadline: 180s

@@ -37,6 +37,7 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+          tls: Encrypt
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 120s

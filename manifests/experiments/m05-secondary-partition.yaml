@@ -1,5 +1,4 @@
-# The run creates a NetworkPolicy that isolates the secondary from all pods, not only from the primary. A NetworkChaos
-# between the two would be a weaker fault.
+# A NetworkPolicy would cut nothing, because that of the chart allows replication.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -15,11 +14,19 @@ spec:
   hypothesis: After a two-minute partition, a secondary catches up within two minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
-  native:
-    partition:
-      count: 1
+  template:
+    apiVersion: chaos-mesh.org/v1alpha1
+    kind: NetworkChaos
+    spec:
+      action: partition
+      mode: one
+      selector:
+        namespaces: [default]
+        labelSelectors:
+          app.kubernetes.io/instance: mysql
+          app.kubernetes.io/component: secondary
+      direction: to
       duration: 2m
-      direction: Both
   suspend: true
   safety:
     minHealthy: 1
@@ -32,6 +39,7 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+          tls: Encrypt
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 120s

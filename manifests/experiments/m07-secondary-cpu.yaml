@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Resources
 spec:
-  hypothesis: Under 80% CPU load, a secondary does not restart, and its replication lag is below 10 s a minute after the fault ends.
+  hypothesis: Under 80% CPU load on a secondary, writes stop for at most 10 s, and the secondary's lag is below 10 s a minute after the fault ends.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:
@@ -38,6 +38,13 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+          tls: Encrypt
+      - name: unstressed
+        timeout: 5s
+        exec:
+          member: Replicas
+          command: [sh, -c, '! grep -qs stress-ng /proc/[0-9]*/comm']
+  evidenceProbe: unstressed
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 60s

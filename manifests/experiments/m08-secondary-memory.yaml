@@ -40,6 +40,13 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+          tls: Encrypt
+      - name: unstressed
+        timeout: 5s
+        exec:
+          member: Replicas
+          command: [sh, -c, '! grep -qs memStress /proc/[0-9]*/comm']
+  evidenceProbe: unstressed
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 180s

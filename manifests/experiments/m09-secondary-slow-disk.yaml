@@ -43,6 +43,7 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+          tls: Encrypt
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 120s

@@ -8,7 +8,6 @@ metadata:
     firebreak.dev/engine: MySQL
   annotations:
     firebreak.dev/expects: Exempt ActionDenied
-    firebreak.dev/exemption: drill-storage
     firebreak.dev/components: StatefulSets, Storage
 spec:
   hypothesis: After a secondary's ephemeral storage is filled to 90% and freed, replication resumes within five minutes.
@@ -46,6 +45,7 @@ spec:
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+          tls: Encrypt
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 300s

@@ -10,7 +10,6 @@ metadata:
     firebreak.dev/engine: PerconaXtraDB
   annotations:
     firebreak.dev/expects: Exempt WriterAtRisk
-    firebreak.dev/exemption: drill-writer
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
   hypothesis: After the writer is killed, the proxy routes writes to another member within 30 s, and no acknowledged write is lost.
@@ -34,12 +33,7 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        # Galera stalls all writes until it has evicted a lost member. A lower limit aborts the run within the objective.
-        maxFailedPercent: 90
-        over: 60s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead

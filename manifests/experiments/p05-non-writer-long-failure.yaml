@@ -1,5 +1,3 @@
-# The only load comes from the probe and from existing writers. Generate additional load, or an incremental state
-# transfer will be enough.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,7 +10,7 @@ metadata:
     firebreak.dev/expects: AllowWithBackup
     firebreak.dev/components: StatefulSets, ClusterVersions, Storage
 spec:
-  hypothesis: After a member misses ten minutes of writes, it needs a full state transfer (SST), and the donor is not the writer.
+  hypothesis: After a member misses ten minutes of writes, it is Synced and has every row within fifteen minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:
@@ -32,12 +30,7 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        # Galera stalls all writes until it has evicted a lost member. A lower limit aborts the run within the objective.
-        maxFailedPercent: 90
-        over: 60s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead

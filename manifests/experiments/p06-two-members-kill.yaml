@@ -1,4 +1,4 @@
-# Not for production. No exemption in exemptions.yaml allows it; it needs a separate policy with its own scope.
+# Not for production. It needs a separate policy with its own scope.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:

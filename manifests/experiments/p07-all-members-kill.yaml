@@ -1,4 +1,4 @@
-# Not for production. No exemption in exemptions.yaml allows it. Add your own probe to verify that the rows are
+# Not for production. Add your own probe to verify that the rows are
 # identical.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment

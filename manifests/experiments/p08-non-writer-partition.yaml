@@ -32,11 +32,7 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        # Galera stalls all writes until it has evicted a lost member. A lower limit aborts the run within the objective.
-        maxFailedPercent: 90
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead

@@ -9,7 +9,6 @@ metadata:
     firebreak.dev/engine: PerconaXtraDB
   annotations:
     firebreak.dev/expects: Exempt WriterAtRisk
-    firebreak.dev/exemption: drill-partition
     firebreak.dev/components: StatefulSets, Services, ClusterVersions
 spec:
   hypothesis: When the writer is partitioned from its peers, the proxy fails over within 30 s, and at most one member accepts writes at any time.
@@ -40,12 +39,7 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        # Galera stalls all writes until it has evicted a lost member. A lower limit aborts the run within the objective.
-        maxFailedPercent: 90
-        over: 60s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services, ClusterVersions
 spec:
-  hypothesis: A member with 100 ms of latency for five minutes is not evicted from the cluster, and write latency is back to normal a minute after the fault ends.
+  hypothesis: While a member has 100 ms of latency for five minutes, 99% of writes take at most a second.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:
@@ -34,11 +34,9 @@ spec:
       - name: writes
         interval: 1s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
-  objectives: {maxDowntime: 30s}
+  objectives: {maxDowntime: 30s, maxLatency: 1s}
   recovery:
     deadline: 60s

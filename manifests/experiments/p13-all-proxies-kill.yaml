@@ -8,7 +8,7 @@ metadata:
     firebreak.dev/engine: PerconaXtraDB
   annotations:
     firebreak.dev/expects: Exempt MinHealthyBreached
-    firebreak.dev/exemption: drill-proxies
+    firebreak.dev/accepts: BudgetExceeded, MaxShareExceeded, DependencyLost
     firebreak.dev/components: Services, Resources
 spec:
   hypothesis: After every proxy pod is killed, the Service has endpoints again within two minutes, and no database member is affected.

@@ -10,7 +10,6 @@ metadata:
     firebreak.dev/engine: PerconaXtraDB
   annotations:
     firebreak.dev/expects: Exempt ActionDenied, ProtectedTarget, MaxNamespacesExceeded
-    firebreak.dev/exemption: drill-node
     firebreak.dev/components: StatefulSets, Resources, AntiAffinity
 spec:
   hypothesis: When the node of a non-writer member restarts, the other members keep quorum, and the member returns with its node.
@@ -41,11 +40,7 @@ spec:
     probes:
       - name: writes
         interval: 1s
-        # Galera stalls all writes until it has evicted a lost member. A lower limit aborts the run within the objective.
-        maxFailedPercent: 90
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead

@@ -10,7 +10,6 @@ metadata:
     firebreak.dev/engine: PerconaXtraDB
   annotations:
     firebreak.dev/expects: Exempt ProtectedTarget, MaxNamespacesExceeded
-    firebreak.dev/exemption: drill-node
     firebreak.dev/components: StatefulSets, Resources, AntiAffinity
 spec:
   hypothesis: After a taint evicts a non-writer member from its node and is removed again, the member is ready within ten minutes.
@@ -43,8 +42,6 @@ spec:
       - name: writes
         interval: 1s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
 spec:
-  hypothesis: Ten minutes of 80% CPU load on a member cause no restart, and flow control stops within a minute after the fault ends.
+  hypothesis: Under 80% CPU load on a member, writes stop for at most 30 s, and the member is Synced a minute after the fault ends.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:
@@ -31,11 +31,15 @@ spec:
       - name: writes
         interval: 1s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+      - name: unstressed
+        timeout: 5s
+        exec:
+          member: Replicas
+          command: [sh, -c, '! grep -qs stress-ng /proc/[0-9]*/comm']
+  evidenceProbe: unstressed
   objectives: {maxDowntime: 30s}
   recovery:
     deadline: 60s

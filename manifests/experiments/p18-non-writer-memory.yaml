@@ -31,11 +31,15 @@ spec:
       - name: writes
         interval: 1s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
+      - name: unstressed
+        timeout: 5s
+        exec:
+          member: Replicas
+          command: [sh, -c, '! grep -qs memStress /proc/[0-9]*/comm']
+  evidenceProbe: unstressed
   objectives: {maxDowntime: 30s}
   recovery:
     deadline: 180s

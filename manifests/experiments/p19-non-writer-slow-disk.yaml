@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: AllowWithBackup
     firebreak.dev/components: ClusterVersions, Storage
 spec:
-  hypothesis: With 100 ms of I/O latency on its data directory, a member stays in the cluster or rejoins it, and write latency is back to normal two minutes after the fault ends.
+  hypothesis: With 100 ms of I/O latency on a member's data directory, 99% of writes take at most 2 s, and the member is Synced two minutes after the fault ends.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:
@@ -36,11 +36,9 @@ spec:
       - name: writes
         interval: 1s
         sql:
-          engine: MySQL
-          host: cluster1-haproxy.percona.svc.cluster.local
           database: firebreak
           credentialsSecret: firebreak-probe
           mode: WriteThenRead
-  objectives: {maxDowntime: 30s}
+  objectives: {maxDowntime: 30s, maxLatency: 2s}
   recovery:
     deadline: 120s

@@ -10,6 +10,7 @@ metadata:
     firebreak.dev/engine: PerconaXtraDB
   annotations:
     firebreak.dev/expects: Allow
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded
     firebreak.dev/components: Backups
 spec:
   hypothesis: Three minutes after the binlog uploader was cut off from its bucket for five minutes, the latest upload is less than two minutes old.

@@ -11,7 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
-    firebreak.dev/scenario: percona_operator_misconfiguration
+    firebreak.dev/scenario: percona_operator_crd_misconfiguration
 spec:
   hypothesis: After the operator pod is deleted, the operator is ready again within two minutes, and the cluster stays `ready` throughout.
   workload: {kind: Deployment, name: percona-xtradb-cluster-operator}

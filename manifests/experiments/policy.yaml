@@ -1,7 +1,6 @@
 # Policies that the experiments in this directory are judged against. They require a minimum of healthy members per
-# database, a protected writer, one fault at a time, bounded duration and intensity, and an opt-in by the owners. They
-# include the limits that exemptions.yaml lifts. An experiment that no exemption covers needs a separate policy with its
-# own scope.
+# database, a protected writer, one fault at a time, bounded duration and intensity, and an opt-in by the owners. The
+# riskier experiments need an Exemption, which `firebreak init experiment --library` prints with them.
 ---
 # Cluster system components, the chaos tools, firebreak, the object store for backups, and monitoring.
 apiVersion: firebreak.dev/v1alpha1

@@ -28,7 +28,7 @@ spec:
             initContainers:
               - name: download
                 terminationMessagePolicy: FallbackToLogsOnError
-                image: amazon/aws-cli:2.27.0
+                image: docker.io/amazon/aws-cli:2.27.0
                 command:
                   - bash
                   - -ec
@@ -43,14 +43,14 @@ spec:
                 volumeMounts: [{name: dump, mountPath: /dump}]
             containers:
               - name: server
-                image: bitnamilegacy/mysql:8.4.5
+                image: docker.io/bitnamilegacy/mysql:8.4.5
                 env:
                   - {name: MYSQL_DATABASE, value: app}
                   - {name: MYSQL_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: mysql, key: mysql-root-password}}}
                 readinessProbe: {tcpSocket: {port: 3306}}
                 volumeMounts: [{name: data, mountPath: /bitnami/mysql}]
               - name: restore
-                image: bitnamilegacy/mysql:8.4.5
+                image: docker.io/bitnamilegacy/mysql:8.4.5
                 command:
                   - bash
                   - -ec

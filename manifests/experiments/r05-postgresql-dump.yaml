@@ -26,13 +26,13 @@ spec:
           spec:
             containers:
               - name: server
-                image: postgres:16.4
+                image: docker.io/library/postgres:16.4
                 env:
                   - {name: POSTGRES_PASSWORD, valueFrom: {secretKeyRef: {name: pake-postgresql, key: postgres-password}}}
                 readinessProbe: {tcpSocket: {port: 5432}}
                 volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
               - name: restore
-                image: postgres:16.4
+                image: docker.io/library/postgres:16.4
                 command:
                   - bash
                   - -ec

@@ -23,14 +23,14 @@ spec:
             initContainers:
               - name: unpack
                 terminationMessagePolicy: FallbackToLogsOnError
-                image: busybox:1.37
+                image: docker.io/library/busybox:1.37
                 command: [sh, -ec, 'tar -xzf "$(ls -t /backups/*.tar.gz | head -n 1)" -C /data']
                 volumeMounts:
                   - {name: backups, mountPath: /backups}
                   - {name: data, mountPath: /data}
             containers:
               - name: server
-                image: chromadb/chroma:1.1.0
+                image: docker.io/chromadb/chroma:1.1.0
                 readinessProbe: {httpGet: {path: /api/v2/heartbeat, port: 8000}}
                 volumeMounts: [{name: data, mountPath: /data}]
             volumes:

@@ -28,5 +28,10 @@ spec:
   suspend: true
   safety:
     minHealthy: 0
+    probes:
+      # An endpoint of the application that fails while it cannot reach its database.
+      - name: connected
+        http: {url: "http://pake-api.pake-api.svc/health/database"}
+  evidenceProbe: connected
   recovery:
     deadline: 30s

@@ -8,10 +8,9 @@ metadata:
     firebreak.dev/engine: Any
   annotations:
     firebreak.dev/expects: Exempt ActionDenied
-    firebreak.dev/exemption: drill-time
     firebreak.dev/components: ClusterVersions
 spec:
-  hypothesis: With its clock five minutes ahead, a standby keeps replicating, certificates stay valid, and no effect remains a minute after the fault ends.
+  hypothesis: With the clock of a standby five minutes ahead, writes stop for at most 10 s, and its clock and its rows are right a minute after the fault ends.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:
@@ -35,6 +34,11 @@ spec:
       - name: writes
         interval: 1s
         sql: {mode: WriteThenRead}
+      - name: on-time
+        timeout: 5s
+        exec:
+          command: [sh, -c, 'test "$(psql -Atc "select extract(epoch from now())::bigint")" -lt $(($(date +%s) + 60))']
+  evidenceProbe: on-time
   objectives: {maxDowntime: 10s}
   recovery:
     deadline: 60s

@@ -10,10 +10,9 @@ metadata:
     firebreak.dev/engine: Any
   annotations:
     firebreak.dev/expects: Exempt MaxNamespacesExceeded
-    firebreak.dev/exemption: drill-zone
     firebreak.dev/components: StatefulSets, Services, Resources, AntiAffinity
 spec:
-  hypothesis: When a zone without a primary is partitioned for ten minutes, every database keeps serving, recovers within fifteen minutes after the fault ends, and loses at most five minutes of data.
+  hypothesis: When the members in a zone without the primary are partitioned for ten minutes, the database keeps serving, loses no row, and recovers within fifteen minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
 spec:
-  hypothesis: When the workers cannot reach Redis for two minutes, they fall back to working without it within 30 s, and are back to normal two minutes after the fault ends.
+  hypothesis: After the workers cannot reach Redis for two minutes, they reconnect within two minutes.
   workload: {kind: Deployment, name: pake-ai-worker}
   targets: Any
   template:
@@ -29,5 +29,10 @@ spec:
   suspend: true
   safety:
     minHealthy: 0
+    probes:
+      # An endpoint of the application that fails while it cannot reach its database.
+      - name: connected
+        http: {url: "http://pake-ai-worker.pake-ai.svc/health/database"}
+  evidenceProbe: connected
   recovery:
     deadline: 120s

@@ -1,7 +1,5 @@
 //! Validates a SanctionedExperiment, and judges it like the chaos that its runs will create.
 
-use std::time::Duration;
-
 use jiff::Timestamp;
 
 use super::configuration::validated;
@@ -19,15 +17,11 @@ use crate::request::Request;
 use crate::run::logins;
 use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
-use crate::run::spec::clients::ClientFields;
 use crate::run::spec::restore::RestoreSpec;
-use crate::run::spec::sanctioned::{SanctionedExperimentSpec, TargetRole};
+use crate::run::spec::sanctioned::TargetRole;
 
 /// Maximum number of possible runs that are judged during admission, which has a deadline.
 const MAX_RUNS_ON_APPLY: usize = 32;
-
-/// Outage that breaches a probe with its defaults: a quarter of a minute.
-const DEFAULT_OUTAGE_LIMIT: Duration = Duration::from_secs(15);
 
 /// Headline of the verdict on a restore drill.
 const RESTORE_DRILL: &str = "a restore drill, which injects no fault";
@@ -88,12 +82,17 @@ pub(super) fn admit(
         None if is_preview => worst_run(request, runs, &obstacles),
         None => allowed(request, denied_run_warnings(request, runs)).into(),
     };
+    ruling
+        .verdict
+        .warnings
+        .retain(|warning| obstacles.iter().all(|obstacle| obstacle.message != *warning));
     ruling.verdict.warnings.splice(..0, obstacles.iter().map(Obstacle::warning));
     let logins = logins::permission_warnings(object, context.inventory);
     let CompiledExperiment { spec, namespace, .. } = runs.sanctioned;
-    let probes =
-        [logins::wrong_database(spec, namespace, context.inventory), impatient_probe(object, spec)];
-    let warnings = logins.into_iter().chain(probes.into_iter().flatten());
+    let warnings = logins
+        .into_iter()
+        .chain(logins::wrong_database(spec, namespace, context.inventory))
+        .chain(logins::connection_warnings(spec, namespace, context.inventory));
     ruling.verdict.warnings.extend(warnings.map(truncate_warning));
     ruling
 }
@@ -110,20 +109,6 @@ fn consent_denial(context: Context<'_>, request: &Request, object: &Object) -> O
     );
     is_rewritten(object, request.old_object.as_ref(), "suspend")
         .then(|| deny_always(request, ReasonCode::AccountDenied, "spec", &cause))
-}
-
-/// Warns of a probe whose default limit fails a run for an outage that the objective allows.
-fn impatient_probe(object: &Object, spec: &SanctionedExperimentSpec) -> Option<String> {
-    let allowed = ClientFields::of(&object.value()["spec"]).objectives.max_downtime?.0;
-    let probe = spec.safety.probes.iter().find(|probe| {
-        probe.sql.is_some() && probe.max_failed_percent.is_none() && probe.over.is_none()
-    })?;
-    (spec.targets == TargetRole::Primary && allowed > DEFAULT_OUTAGE_LIMIT).then(|| {
-        format!(
-            "the probe {} fails a run after an outage of about 15s, whatever maxDowntime allows; give it maxFailedPercent: 100",
-            probe.name
-        )
-    })
 }
 
 fn allowed(request: &Request, warnings: Vec<String>) -> Verdict {
@@ -232,6 +217,9 @@ fn locate(mut violation: Violation, sanctioned: &CompiledExperiment) -> Violatio
     if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {
         "spec.targets".clone_into(&mut violation.field);
         "set it to Replicas".clone_into(&mut violation.remedy);
+        if violation.code() == ReasonCode::PrimaryAtRisk {
+            violation.remedy += ", or allow sanctioned failovers with limits.database.primaryInRuns: WithHealthyStandby in that policy";
+        }
     } else if sanctioned.spec.native.is_none() && !violation.field.is_empty() {
         violation.field = format!("spec.template.{}", violation.field);
     }

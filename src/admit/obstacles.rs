@@ -3,13 +3,14 @@
 
 use crate::assessment::Assessment;
 use crate::fault::FaultTarget;
-use crate::inventory::{Group, Inventory, ROLE_LABEL, Writer, families};
+use crate::inventory::{Group, Inventory, ROLE_LABEL, TrafficDirection, Writer, families};
 use crate::object::Object;
+use crate::policy::ineffective;
 use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
 use crate::run::pin::{self, PinError, RunRef, Victim};
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::selection::{Selection, as_victims, cached_members};
-use crate::run::spec::native::{NativeSpec, PodRemoval};
+use crate::run::spec::native::{NativeSpec, PartitionDirection, PodRemoval};
 use crate::run::spec::sanctioned::TargetRole;
 use crate::run::target::{find, min_healthy};
 
@@ -27,6 +28,7 @@ pub(crate) enum ObstacleKind {
     DatabaseUncertain,
     PrimaryUnknown,
     EvictionRefused,
+    FaultCannotWork,
     /// The controller would skip each run for this reason.
     Targeting(TargetingErrorReason),
 }
@@ -42,6 +44,7 @@ impl ObstacleKind {
             Self::DatabaseUncertain => "DatabaseUncertain",
             Self::PrimaryUnknown => "PrimaryUnknown",
             Self::EvictionRefused => "EvictionRefused",
+            Self::FaultCannotWork => "FaultCannotWork",
             Self::Targeting(reason) => reason.name(),
         }
     }
@@ -83,7 +86,7 @@ pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) 
         && Assessment::lasting(inventory, group)
             .map_or(healthy >= group.size, |database| database.disturbance().is_none());
     let has_operator = has_operator(group);
-    let mut found = Vec::new();
+    let mut found = Vec::from_iter(ineffective_fault(sanctioned, inventory));
     let doubt = database.and_then(|it| it.doubt.as_ref());
     if let Some(doubt) = doubt.filter(|_| is_steady || !has_operator) {
         let message = format!("{group} may be read incorrectly: {doubt}");
@@ -101,6 +104,39 @@ pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) 
         found.extend(targeting(sanctioned, group, inventory));
     }
     found
+}
+
+/// Returns an obstacle if the fault can work on none of the members that a run may choose.
+pub(crate) fn ineffective_fault(
+    sanctioned: &CompiledExperiment,
+    inventory: &Inventory,
+) -> Option<Obstacle> {
+    let group = inventory.group(find(&sanctioned.spec, &sanctioned.namespace, inventory).ok()?);
+    let members = cached_members(group, inventory);
+    let candidates = Selection::of(sanctioned, group, &members, inventory).ok()?.candidates;
+    let pods: Vec<_> = candidates
+        .iter()
+        .filter_map(|member| inventory.find_pod(&member.namespace, &member.name))
+        .collect();
+    let message = if let Some(template) = &sanctioned.template {
+        let experiment = pin::experiment(template, inventory.referenced_objects()).ok()?;
+        experiment.faults.iter().find_map(|fault| {
+            ineffective::for_all(&pods, |pod| {
+                ineffective::of_tool(experiment.tool, fault.action, template, inventory.pod(pod))
+            })
+        })
+    } else {
+        let directions: &[_] = match sanctioned.spec.native.as_ref()?.partition.as_ref()?.direction
+        {
+            PartitionDirection::Ingress => &[TrafficDirection::Ingress],
+            PartitionDirection::Egress => &[TrafficDirection::Egress],
+            PartitionDirection::Both => &[TrafficDirection::Ingress, TrafficDirection::Egress],
+        };
+        // Other workloads do not depend on their peers.
+        group.database.as_ref()?;
+        ineffective::for_all(&pods, |pod| ineffective::of_partition(directions, pod, inventory))
+    };
+    Some(Obstacle::new(ObstacleKind::FaultCannotWork, message?))
 }
 
 fn count(pods: usize) -> u32 {

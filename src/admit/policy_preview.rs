@@ -122,11 +122,15 @@ impl PreviewContext<'_> {
     /// fault on a placeholder pod in the target's namespace.
     pub(super) fn run_without_target(self) -> Result<Verdict, String> {
         let CompiledExperiment { spec, namespace, .. } = self.sanctioned;
-        let Some(native) = &spec.native else {
-            return Ok(self.judge_object(self.template()?.clone()).0);
-        };
-        let own = spec.subject().and_then(|it| it.namespace.as_deref());
+        let own = spec.subject().and_then(|subject| subject.namespace.as_deref());
         let placeholder = Victim { namespace: own.unwrap_or(namespace), name: "", node: "" };
+        let Some(native) = &spec.native else {
+            let template = self.template()?;
+            if template.is("batch", "Job") {
+                return Ok(self.judge_run(&[placeholder])?.0);
+            }
+            return Ok(self.judge_object(template.clone()).0);
+        };
         let (mut verdict, _) = self.judge_native_run(native, &[placeholder])?;
         // The intensity of a native fault depends on the size of the node.
         verdict.violations.retain(|it| it.code() != ReasonCode::IntensityExceeded);

@@ -225,9 +225,9 @@ impl Baseline {
                 .filter(|name| ADDED_STEPS.contains(&text(name).as_str()))
                 .map(|name| unknown_value(&name)),
         );
-        let own = steps
-            .iter()
-            .flat_map(|step| ["objectives", "load"].map(|name| step.get("experiment").get(name)));
+        let own = steps.iter().flat_map(|step| {
+            ["objectives", "load", "evidenceProbe"].map(|name| step.get("experiment").get(name))
+        });
         found.extend(
             own.filter(Field::is_set).map(|field| format!("unknown field {}", field.path())),
         );

@@ -26,6 +26,7 @@ mod kube_monkey;
 mod raw;
 mod nodes;
 mod removal;
+pub(crate) mod run_job;
 mod parent;
 
 // Classification of writes, and the users whose writes are never denied.
@@ -51,7 +52,8 @@ pub use krkn::RUNS as RUNS_OF_KRKN;
 pub(crate) use labels::NEGATIVE_VALUES;
 pub use labels::{POLICY_LABELS, PROGRAM_LABELS};
 pub(crate) use litmus::{
-    StatusCheck, is_account_of_engine, is_created_for_engine, is_litmus_fault, waits_for_recovery,
+    StatusCheck, has_random_interval, is_account_of_engine, is_created_for_engine, is_litmus_fault,
+    waits_for_recovery,
 };
 pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
 pub use parent::{child_creator_account, parent_of};
@@ -232,7 +234,7 @@ pub fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
     };
     match reader.read {
         ReadFn::Standalone(read) => read(object),
-        ReadFn::WithReferences(read) => read(object, referenced),
+        ReadFn::WithReferences(read) => Ok(run_job::with_target(read(object, referenced)?, object)),
     }
 }
 

@@ -112,6 +112,21 @@ impl ResolvedAddresses {
 }
 
 impl Inventory {
+    /// Returns the name and the pods of each Service in a namespace.
+    pub(crate) fn services_in<'i>(
+        &'i self,
+        namespace: &'i str,
+    ) -> impl Iterator<Item = (&'i str, &'i [PodId])> {
+        let services = &self.resources.services;
+        let start =
+            services.partition_point(|service| service.facts.namespace.as_str() < namespace);
+        services
+            .iter()
+            .skip(start)
+            .take_while(move |service| service.facts.namespace == namespace)
+            .map(|service| (service.facts.name.as_str(), service.pods.as_slice()))
+    }
+
     /// Returns the pods behind the host of a URL that a pod of `namespace` uses, or `None` if the
     /// host is outside the cluster. There are none if only its name shows that it is a Service.
     pub(crate) fn backends_of_url(&self, url: &str, namespace: &str) -> Option<Vec<PodId>> {

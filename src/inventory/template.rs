@@ -32,10 +32,33 @@ pub struct SharedPodSpec {
     pub(crate) unmounted_data: Option<SharedStr>,
     /// Whether the startup probe of a native sidecar runs a command.
     pub(crate) has_sidecar_with_startup_command: bool,
+    pub(crate) root: RootFileSystem,
     pub(crate) spread: Vec<SpreadRule>,
     pub(crate) needs: PodNeeds,
     /// The program that each container runs, used to recognize databases.
     pub(super) programs: Vec<ContainerSummary>,
+}
+
+/// The root file systems of a pod's containers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+pub(crate) struct RootFileSystem {
+    /// Whether all are read-only.
+    pub(crate) is_read_only: bool,
+    /// Whether any has an ephemeral-storage limit.
+    pub(crate) is_limited: bool,
+}
+
+impl RootFileSystem {
+    fn read(containers: &[Value]) -> Self {
+        let is_read_only =
+            |container: &Value| container["securityContext"]["readOnlyRootFilesystem"] == true;
+        Self {
+            is_read_only: !containers.is_empty() && containers.iter().all(is_read_only),
+            is_limited: containers
+                .iter()
+                .any(|container| !container["resources"]["limits"]["ephemeral-storage"].is_null()),
+        }
+    }
 }
 
 /// A declared container port.
@@ -50,6 +73,12 @@ pub struct ContainerPort {
 }
 
 impl SharedPodSpec {
+    /// Returns the name and the image of the container that runs a database server, or else of the first.
+    pub(crate) fn server(&self) -> Option<(&str, &str)> {
+        let server = self.programs.iter().find(|program| program.served_engine().is_some());
+        server.or(self.programs.first()).map(|server| (server.name.as_str(), server.image.as_str()))
+    }
+
     /// Reads the spec of a pod or pod template, applying API defaults.
     pub(super) fn read(value: &Value, interner: &mut Interner) -> Self {
         let containers = list(value, "/spec/containers");
@@ -74,6 +103,7 @@ impl SharedPodSpec {
             has_data_in_empty_dir: has_data_in_empty_dir(value),
             unmounted_data: super::data_directory::unmounted(value).map(SharedStr::from),
             has_sidecar_with_startup_command: has_sidecar_with_startup_command(value),
+            root: RootFileSystem::read(containers),
             spread: SpreadRule::from_pod(value),
             needs: PodNeeds::read(value),
             programs: containers.iter().map(|it| ContainerSummary::read(it, interner)).collect(),

@@ -45,6 +45,8 @@ pub(super) struct Workload {
     pub(super) first_ordinal: u32,
     /// `spec.suspend`.
     pub(super) suspended: bool,
+    /// Whether it is a Job that has succeeded or failed.
+    pub(super) has_finished: bool,
     /// Names of its `volumeClaimTemplates`.
     pub(super) claims: Arc<[SharedStr]>,
     /// Whether its claims are deleted with it.
@@ -90,6 +92,8 @@ impl Workload {
                 let surge = &strategy["rollingUpdate"]["maxSurge"];
                 strategy["type"] != "Recreate" && surge != 0 && surge != "0%"
             }),
+            has_finished: object.has_condition(&["Complete", "Failed"])
+                || value["status"]["completionTime"].is_string(),
             suspended: is_true(value, "/spec/suspend"),
             created: timestamp(value, "/metadata/creationTimestamp"),
             terminating: object.is_terminating(),

@@ -24,6 +24,7 @@ use crate::run::spec::run::ExperimentRunSpec;
 use crate::run::spec::sanctioned::{ApprovalPolicy, SanctionedExperimentSpec};
 use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, RunPhase};
 use crate::run::state::{FINALIZER, Run, STOP_REASON};
+use crate::run::tolerance;
 
 /// API version of firebreak's kinds.
 const VERSION: &str = "v1alpha1";
@@ -279,18 +280,19 @@ pub(crate) struct LoadedRun {
 impl LoadedRun {
     /// Loads a run. Returns `None` if its experiment is not frozen yet.
     pub(crate) fn load(stored: StoredRun, referenced: &ReferencedObjects) -> Option<Self> {
-        let spec = stored.experiment()?.clone();
+        let mut spec = stored.experiment()?.clone();
         let sanctioned = compile_frozen(&stored, referenced);
         let approved = match spec.approval {
             ApprovalPolicy::Never => true,
             ApprovalPolicy::Once | ApprovalPolicy::Required => stored.spec.approved_by.is_some(),
         };
-        let plan = match &sanctioned {
+        let mut plan = match &sanctioned {
             Ok(sanctioned) => sanctioned.plan.clone(),
             // Any fault that the run injected must be reverted, even if its experiment no longer
             // compiles.
             Err(_) => Plan::new(&spec, &empty_experiment(&stored)),
         };
+        tolerance::widen(&mut spec, &mut plan, &stored.client_fields());
         let run = Run {
             namespace: stored.namespace().to_owned(),
             name: stored.name().to_owned(),

@@ -15,6 +15,7 @@ use crate::inventory::{ActiveExperiment, GroupId, Inventory, LiveChaos, PodId, f
 use crate::judge::Verdict;
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
+use crate::policy::runs::FENCE_ANNOTATION;
 use crate::request::Request;
 
 /// Maximum length of a Kubernetes object name.
@@ -259,7 +260,11 @@ impl Reservation {
     /// either one may be the one that exists.
     fn is_superseded_by(&self, other: &Self) -> bool {
         let same_uid = !self.uid.is_empty() && self.uid == other.uid;
-        let content = |it: &Self| it.object.value().get("spec").cloned();
+        // The API server adds to the spec of a Job, so that of a run is known by its fence.
+        let content = |Self { object, .. }: &Self| {
+            let fence = object.annotation(FENCE_ANNOTATION).filter(|_| object.is("batch", "Job"));
+            fence.map(Into::into).or_else(|| object.value().get("spec").cloned())
+        };
         self.holder() == other.holder()
             && (same_uid
                 || self.is_removal()
@@ -405,6 +410,21 @@ mod tests {
         let over = Reservation { state: State::Releasing, ..pod_kill_reservation("", "one") };
         let expected = "(admitted at ten) counts as live: it has ended, but not all of its victims have recovered; they are awaited for 30m at most";
         assert_eq!(over.to_string(), format!("PodChaos db/kill {expected}"));
+    }
+
+    #[test]
+    fn job_of_a_run_supersedes_its_reservation_despite_defaults() {
+        let job = |fence: &str, spec| {
+            let object = json!({"apiVersion": "batch/v1", "kind": "Job", "spec": spec,
+                "metadata": {"name": "lock", "namespace": "db", "annotations": {FENCE_ANNOTATION: fence}}});
+            Reservation {
+                object: Object::new(object).unwrap(),
+                state: State::Tentative,
+                ..pod_kill_reservation("", "one")
+            }
+        };
+        assert!(job("1", json!({})).is_superseded_by(&job("1", json!({"parallelism": 1}))));
+        assert!(!job("1", json!({})).is_superseded_by(&job("2", json!({}))));
     }
 
     #[test]

@@ -13,7 +13,7 @@ use crate::deletion::{HOUSEKEEPERS, RESTORE_ANNOTATIONS};
 use crate::inventory::{RESTORE_DRILL_LABEL, shipped_profiles};
 use crate::k8s::resources::{ANY, Scope, of_kind};
 use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
-use crate::webhook::handlers::CONFIRM_PATH;
+use crate::webhook::mutation::CONFIRM_PATH;
 
 /// Name of both configurations.
 pub(crate) const NAME: &str = "firebreak-data";

@@ -136,6 +136,7 @@ fn login_names(cluster: &Value) -> LoginNames {
     let methods =
         ["initdb", "recovery", "pg_basebackup"].map(|name| &cluster["spec"]["bootstrap"][name]);
     LoginNames {
+        proxy: None,
         database: methods.iter().find_map(|method| name_in(&method["database"])),
         secret: methods.iter().find_map(|method| name_in(&method["secret"]["name"])),
     }

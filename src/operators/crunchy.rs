@@ -76,6 +76,7 @@ fn login_names(cluster: &Value) -> LoginNames {
         .zip(name_in(&user["name"]))
         .map(|(cluster, user)| format!("{cluster}-pguser-{user}"));
     LoginNames {
+        proxy: None,
         database: name_in(&user["databases"][0]),
         secret: name_in(&user["secretName"]).or(generated),
     }

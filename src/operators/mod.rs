@@ -93,6 +93,14 @@ pub(crate) struct SqlDefaults {
 pub(crate) struct LoginNames {
     pub(crate) database: Option<String>,
     pub(crate) secret: Option<String>,
+    pub(crate) proxy: Option<OtherProxy>,
+}
+
+/// A proxy that a resource enables in place of its operator's default. The names follow that of the resource.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct OtherProxy {
+    pub(crate) service: &'static str,
+    pub(crate) ca_secret: &'static str,
 }
 
 impl LoginNames {

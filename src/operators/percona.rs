@@ -39,6 +39,9 @@ const XTRADB_SQL: SqlDefaults = SqlDefaults {
     ca_secrets: &["{name}-ssl-internal", "{name}-ssl"],
     own_names: |cluster| LoginNames {
         database: None,
+        // ProxySQL ends TLS itself, with the external certificate.
+        proxy: (cluster["spec"]["proxysql"]["enabled"] == true)
+            .then_some(super::OtherProxy { service: "-proxysql", ca_secret: "-ssl" }),
         secret: name_in(&cluster["spec"]["secretsName"]),
     },
 };

@@ -16,6 +16,7 @@ use super::spec::added::{
     WriteStalls,
 };
 use super::spec::limits::Limits;
+use super::spec::limits::Primary;
 use super::spec::{BlastRadiusPolicySpec, BreachAction, EXEMPTION, GROUP, POLICY, VERSION};
 use super::windows::{PolicyWindows, WindowTime};
 use crate::calendar::Windows;
@@ -64,6 +65,7 @@ pub struct Policy {
     /// Whether it has `deletions`, and says nothing else about what it protects.
     pub(super) has_only_deletions: bool,
     pub(super) require_recognition: bool,
+    pub(super) primary_in_runs: Option<Primary>,
     pub(super) write_stalls: Strictness,
     pub(super) dependencies: Strictness,
 }
@@ -321,6 +323,8 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
     let teams = super::teams::compile(object, spec.enforcement.into(), &mut errors);
     let drains = read_added(object, added::DRAINS, &mut errors);
     let deletions = super::deletions::compile(object, &mut errors);
+    let in_runs: Option<added::PrimaryInRuns> =
+        read_added(object, added::PRIMARY_IN_RUNS, &mut errors);
     let WriteStalls(write_stalls) = read_added(object, added::WRITE_STALLS, &mut errors);
     let DependencyLosses(dependencies) = read_added(object, added::DEPENDENCIES, &mut errors);
     let RequireRecognition(require_recognition) =
@@ -356,6 +360,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         deletions,
         has_only_deletions: deletions.is_some() && super::deletions::is_alone_in(object),
         require_recognition,
+        primary_in_runs: in_runs.map(Primary::from),
         write_stalls,
         dependencies,
     };

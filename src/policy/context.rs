@@ -307,7 +307,7 @@ impl<'a> LimitContext<'a> {
     /// defers to the other policies that apply to the database, unless they are less strictly
     /// enforced.
     pub(super) fn permits_failover(&self, database: GroupId) -> bool {
-        let primary = |policy: &Policy| policy.limits.database.as_ref().map(|it| it.primary);
+        let primary = |policy: &Policy| policy.primary_for(self.case.request);
         if let Some(own) = primary(self.policy) {
             return own == Primary::WithHealthyStandby;
         }

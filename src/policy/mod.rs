@@ -29,6 +29,8 @@ mod tool_remedy;
 mod undeclared;
 mod drains;
 mod maintenance;
+pub(crate) mod runs;
+pub(crate) mod ineffective;
 mod deletions;
 mod unlisted;
 

@@ -232,6 +232,17 @@ impl<'a> LargestFault<'a> {
                 let hint = format!("; leave at least {} between runs", format_duration(gap));
                 (&schedule.field, hint)
             }
+            None if experiment.tool == Tool::Litmus
+                && context
+                    .case
+                    .request
+                    .object
+                    .iter()
+                    .any(|object| crate::fault::has_random_interval(object.value())) =>
+            {
+                let hint = "; turn RANDOMNESS off, and set CHAOS_INTERVAL to at least this duration so that pods are selected only once";
+                (&self.fault.duration_field, hint.to_owned())
+            }
             None if experiment.tool == Tool::Litmus => {
                 let hint = "; set CHAOS_INTERVAL to at least this duration so that pods are selected only once";
                 (&self.fault.duration_field, hint.to_owned())

@@ -107,6 +107,7 @@ pub struct RunProbes<'a> {
 #[derive(Default)]
 struct RunState {
     members: Members,
+    targets: Members,
     runners: Vec<ProbeRunner>,
     monitor: Option<ReplicationMonitor>,
     queries: Option<Queries>,
@@ -178,10 +179,13 @@ impl Prober {
         let mut runs = self.runs();
         let state = runs.entry(run.uid.to_owned()).or_default();
         state.members.set(run.members);
+        state.targets.set(&safety.targets_among(run.members));
         state.retain_runners(|it| wanted.contains(&it.spec()) || it.writes() || it.is_measuring());
         for spec in wanted {
             if state.runner(spec).is_none() && state.runners.len() < MAX_PROBES_PER_RUN {
-                let context = self.context(run, &state.members);
+                let is_evidence = safety.evidence.as_ref() == Some(&spec.name);
+                let context =
+                    self.context(run, if is_evidence { &state.targets } else { &state.members });
                 let settings = safety.specs.contains(spec).then_some(safety.clients);
                 state.runners.push(ProbeRunner::start(
                     spec.clone(),

@@ -25,12 +25,33 @@ const ADDED_LATENCY: Duration = Duration::from_millis(10);
 pub(crate) struct SafetyProbes {
     pub(super) specs: Vec<ProbeSpec>,
     pub(super) clients: ClientSettings,
+    /// Name of the probe that looks at the targets.
+    pub(super) evidence: Option<String>,
+    /// Names of the pinned pods.
+    targets: Vec<String>,
 }
 
 impl SafetyProbes {
     pub(crate) fn new(safety: &SafetySpec, clients: ClientSettings) -> Self {
         let breakers = safety.circuit_breakers.iter().map(super::as_probe);
-        Self { specs: safety.probes.iter().cloned().chain(breakers).collect(), clients }
+        Self {
+            specs: safety.probes.iter().cloned().chain(breakers).collect(),
+            clients,
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn with_evidence(self, evidence: Option<String>, targets: Vec<String>) -> Self {
+        Self { evidence, targets, ..self }
+    }
+
+    /// Returns the members that are targets, or all while none is chosen.
+    pub(super) fn targets_among(&self, members: &[Member]) -> Vec<Member> {
+        members
+            .iter()
+            .filter(|member| self.targets.is_empty() || self.targets.contains(&member.name))
+            .cloned()
+            .collect()
     }
 }
 

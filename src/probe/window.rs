@@ -39,6 +39,8 @@ pub(super) struct ResultWindow {
     results: VecDeque<(Instant, bool)>,
     last: Option<(Instant, AttemptResult)>,
     streak: FailureStreak,
+    /// Time of the first result, and whether any has been a success.
+    start: Option<(Instant, bool)>,
 }
 
 /// Current streak of consecutive failures.
@@ -51,7 +53,13 @@ struct FailureStreak {
 
 impl ResultWindow {
     pub(super) fn new(rule: ProbeRule) -> Self {
-        Self { rule, results: VecDeque::new(), last: None, streak: FailureStreak::default() }
+        Self {
+            rule,
+            results: VecDeque::new(),
+            last: None,
+            streak: FailureStreak::default(),
+            start: None,
+        }
     }
 
     /// Discards all results.
@@ -70,6 +78,7 @@ impl ResultWindow {
                 streak.no_data = if is_no_data { streak.no_data.saturating_add(1) } else { 0 };
             }
         }
+        self.start.get_or_insert((at, false)).1 |= result.is_ok();
         self.results.push_back((at, result.is_ok()));
         self.last = Some((at, result));
         self.evict(at);
@@ -95,7 +104,7 @@ impl ResultWindow {
             let detail = format!("no result for {}", format_age(age));
             return (CheckOutcome::Unknown, detail);
         }
-        let breach = self.failure_rate_breach().or_else(|| self.streak_breach(*at));
+        let breach = self.failure_rate_breach(now).or_else(|| self.streak_breach(*at));
         match (breach, last) {
             (Some(breach), Err(error)) => {
                 (CheckOutcome::Bad, format!("{breach}: {}", error.detail()))
@@ -106,12 +115,25 @@ impl ResultWindow {
         }
     }
 
-    /// Describes the breach if the failure rate exceeds its limit.
-    fn failure_rate_breach(&self) -> Option<String> {
+    /// Returns the number of attempts that a window which is not full yet has room for. A probe that has
+    /// never succeeded gets no such credit.
+    fn attempts_to_come(&self, now: Instant) -> usize {
+        let Some((start, true)) = self.start else {
+            return 0;
+        };
+        let covered = now.saturating_duration_since(start).saturating_add(self.rule.interval);
+        let attempts = self.rule.window.saturating_sub(covered).as_millis()
+            / self.rule.interval.as_millis().max(1);
+        usize::try_from(attempts).unwrap_or_default()
+    }
+
+    /// Describes the breach if the failure rate of the whole window exceeds its limit.
+    fn failure_rate_breach(&self, now: Instant) -> Option<String> {
         let limit = self.rule.max_failed_percent?;
         let total = self.results.len();
         let failed = self.results.iter().filter(|(_, success)| !success).count();
-        let scaled_limit = total.saturating_mul(usize::try_from(limit).unwrap_or(usize::MAX));
+        let scaled_limit = (total + self.attempts_to_come(now))
+            .saturating_mul(usize::try_from(limit).unwrap_or(usize::MAX));
         let breach = total >= self.rule.min_samples() && failed.saturating_mul(100) > scaled_limit;
         let window_length = format_duration(self.rule.window);
         breach.then(|| {
@@ -189,9 +211,15 @@ mod tests {
         let (result, detail) = evaluate_after(&probe, &[failed, failed, failed]);
         assert_eq!(result, CheckOutcome::Bad);
         assert_eq!(detail, "3 of 3 attempts in 1m failed, exceeding the limit of 25%: refused");
-        // A quarter may fail but a third may not, regardless of the latest result.
-        assert_eq!(evaluate_after(&probe, &[failed, GOOD, GOOD, GOOD]).0, CheckOutcome::Good);
-        assert_eq!(evaluate_after(&probe, &[failed, GOOD, GOOD]).0, CheckOutcome::Bad);
+        // A quarter of a minute's twelve attempts may fail, regardless of the latest result.
+        assert_eq!(
+            evaluate_after(&probe, &[GOOD, failed, failed, failed, GOOD]).0,
+            CheckOutcome::Good
+        );
+        assert_eq!(
+            evaluate_after(&probe, &[GOOD, failed, failed, failed, failed, GOOD]).0,
+            CheckOutcome::Bad
+        );
         assert_eq!(evaluate_after(&probe, &[GOOD, GOOD, GOOD, failed]).0, CheckOutcome::Waiting);
     }
 
@@ -235,7 +263,7 @@ mod tests {
         // Failures that are not a breach do not accumulate, unless `maxFailedPercent` is set.
         let broken: [fn() -> AttemptResult; 4] = [failed, failed, GOOD, GOOD];
         assert_eq!(evaluate_after(&probe, &broken).0, CheckOutcome::Good);
-        let strict = ProbeSpec { max_failed_percent: Some(25), ..probe };
+        let strict = ProbeSpec { max_failed_percent: Some(10), ..probe };
         assert_eq!(evaluate_after(&strict, &broken).0, CheckOutcome::Bad);
     }
 

@@ -17,7 +17,8 @@ const EXPRESSIONS: [(&str, &str); 3] =
     [("matchConditions", "condition"), ("rules", "rule"), ("variables", "variable")];
 
 /// Limit values, as JSON, that impose no restriction.
-const PERMISSIVE: [(&str, &str); 9] = [
+const PERMISSIVE: [(&str, &str); 10] = [
+    ("database.primaryInRuns", "\"WithHealthyStandby\""),
     ("requireRecognition", "false"),
     ("database.writeStalls", "\"Warn\""),
     ("database.dependencies", "\"Warn\""),
@@ -30,7 +31,8 @@ const PERMISSIVE: [(&str, &str); 9] = [
 ];
 
 /// Pairs of a declared limit and a companion limit under whose name its violations can be reported.
-const COMPANIONS: [(&str, &str); 8] = [
+const COMPANIONS: [(&str, &str); 9] = [
+    ("database.primaryInRuns", "database.primary"),
     ("deletions", "deletions.require"),
     ("deletions", "deletions.secondPerson"),
     ("database", "database.primary"),

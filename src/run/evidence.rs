@@ -5,6 +5,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use serde_json::Value;
 
+use super::observed::ToolState;
 use super::spec::status::PinnedPod;
 use crate::object::Object;
 
@@ -150,6 +151,26 @@ pub(crate) fn confirm_stress(targets: &[PinnedPod], pods: &[Object]) -> Confirma
         };
     }
     Confirmation::Confirmed(format!("the stress container ran on {}", nodes.join(", ")))
+}
+
+/// Confirms the fault of a Job by its readiness probe, with which it declares its evidence.
+pub(crate) fn confirm_job(job: &Value, state: &ToolState) -> Confirmation {
+    let mut containers =
+        job["spec"]["template"]["spec"]["containers"].as_array().into_iter().flatten();
+    let declares_evidence = containers.any(|container| container["readinessProbe"].is_object());
+    if *state == ToolState::Beginning {
+        Confirmation::Pending("the pod of the Job is not ready".to_owned())
+    } else if !declares_evidence {
+        Confirmation::Unobservable(
+            "the Job ran, but it has no readinessProbe, and no probe saw an effect".to_owned(),
+        )
+    } else if *state == ToolState::InEffect {
+        Confirmation::Confirmed("the readinessProbe of the Job passed".to_owned())
+    } else {
+        Confirmation::Unobservable(
+            "the Job ended before its readinessProbe was seen to pass".to_owned(),
+        )
+    }
 }
 
 #[cfg(test)]

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 use super::restore::warnings::may_read_secret;
-use super::spec::probe::{ProbeSpec, SqlSpec};
+use super::spec::probe::{ProbeSpec, SqlSpec, SqlTlsMode};
 use super::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
-use super::sql_endpoint::SqlEndpoint;
+use super::sql_endpoint::{CaSource, SqlEndpoint};
 use super::target;
 use crate::inventory::Inventory;
 use crate::object::Object;
@@ -43,10 +43,31 @@ pub(crate) fn fill(spec: &mut SanctionedExperimentSpec, namespace: &str, names: 
     };
     let lists = [&mut spec.preflight.probes, &mut spec.safety.probes, &mut spec.recovery.probes];
     let probes = lists.into_iter().flatten().filter_map(|probe| probe.sql.as_mut());
-    let drill = spec.native.as_mut().and_then(|native| native.restore.as_mut());
-    let queries = drill.map(|drill| drill.sql.get_or_insert_default());
-    for sql in probes.chain(queries) {
+    for sql in probes {
         fill_login(sql, &database, namespace, names);
+        fill_proxy(sql, &database, namespace, names);
+    }
+    if let Some(drill) = spec.native.as_mut().and_then(|native| native.restore.as_mut()) {
+        fill_login(drill.sql.get_or_insert_default(), &database, namespace, names);
+    }
+}
+
+fn fill_proxy(sql: &mut SqlSpec, database: &SubjectSpec, namespace: &str, names: &LoginNames) {
+    let Some(proxy) = names.proxy.filter(|_| sql.host.is_empty()) else {
+        return;
+    };
+    let Ok(default) = SqlEndpoint::resolve(sql, Some(database), namespace) else {
+        return;
+    };
+    let name = &database.name;
+    sql.host = format!(
+        "{name}{}.{}.svc",
+        proxy.service,
+        database.namespace.as_deref().unwrap_or(namespace)
+    );
+    sql.server_name = Some(default.server_name);
+    if matches!(default.login.ca, CaSource::Operator(_)) {
+        sql.ca_secret = Some(format!("{name}{}", proxy.ca_secret));
     }
 }
 
@@ -117,6 +138,46 @@ pub(crate) fn permission_warnings(object: &Object, inventory: &Inventory) -> Vec
             "runs will be skipped, because firebreak may not get Secret {namespace}/{name} for a probe; add {namespace} to the chart value runs.enabledIn"
         ))
         .collect()
+}
+
+/// Warns of each SQL probe whose Service is missing, or whose server's certificate it cannot verify.
+pub(crate) fn connection_warnings(
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    inventory: &Inventory,
+) -> Vec<String> {
+    let spec = with_real_names(spec, namespace, inventory);
+    let describe = |probe: &ProbeSpec| {
+        let sql = probe.sql.as_ref()?;
+        let endpoint = SqlEndpoint::resolve(sql, spec.database.as_ref(), namespace).ok()?;
+        let problem = missing_service(&endpoint.host, inventory).or_else(|| {
+            inventory.backends_of_url(&endpoint.host, namespace)?;
+            let lacks_ca = endpoint.tls == SqlTlsMode::Verify && endpoint.login.ca == CaSource::Credentials && sql.ca_key.is_none() && sql.server_name.is_none();
+            lacks_ca.then(|| format!("no public CA signs the certificate of a Service; set caSecret, or caKey if Secret {} has the CA, or tls: Encrypt", endpoint.login.secret))
+        })?;
+        Some(format!("the probe {} may not connect: {problem}", probe.name))
+    };
+    [&spec.preflight.probes, &spec.safety.probes, &spec.recovery.probes]
+        .into_iter()
+        .flatten()
+        .filter_map(describe)
+        .collect()
+}
+
+/// A namespace without any Service may be one whose Services were not read.
+fn missing_service(host: &str, inventory: &Inventory) -> Option<String> {
+    let ([name, namespace] | [name, namespace, "svc", ..]) =
+        host.split('.').collect::<Vec<_>>()[..]
+    else {
+        return None;
+    };
+    let names: Vec<&str> = inventory.services_in(namespace).map(|(name, _)| name).collect();
+    (!inventory.is_from_manifests() && !names.is_empty() && !names.contains(&name)).then(|| {
+        format!(
+            "Service {namespace}/{name} does not exist; set its host to one of {}",
+            names.join(", ")
+        )
+    })
 }
 
 #[cfg(test)]

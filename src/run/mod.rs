@@ -8,6 +8,7 @@ pub mod evidence;
 pub mod observed;
 pub(crate) mod outcome;
 pub mod plan;
+pub(crate) mod tolerance;
 pub mod replication;
 pub(crate) mod clients;
 pub(crate) mod sql_endpoint;

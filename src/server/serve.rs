@@ -35,6 +35,7 @@ use crate::webhook::denial_history::DenialHistory;
 use crate::webhook::denials::Denials;
 use crate::webhook::exemption_usage::ExemptionUsage;
 use crate::webhook::handlers::{MutatingWebhook, ValidatingWebhook};
+use crate::webhook::lookups::{ClusterLookups, with_lookups};
 use crate::webhook::middleware::Middleware;
 use crate::webhook::recognition::ControllerRecognizer;
 use crate::webhook::records::RecordWriter;
@@ -279,7 +280,7 @@ impl Server {
         let background: JoinSet<()> = tasks.into_iter().collect();
         let mutating =
             Arc::new(MutatingWebhook { outlook: Arc::clone(&views), injector: self.injector });
-        let lookups = handlers::ClusterLookups {
+        let lookups = ClusterLookups {
             stops: StopCheck::new(client.clone()),
             data,
             interventions,
@@ -298,8 +299,7 @@ impl Server {
         });
         let middleware_state = Arc::new(Middleware::new(self.client_names, phases.clone()));
         let routes = handlers::validate_router(validating).merge(handlers::mutate_router(mutating));
-        let routes =
-            middleware::with_middleware(middleware_state, handlers::with_lookups(routes, lookups));
+        let routes = middleware::with_middleware(middleware_state, with_lookups(routes, lookups));
         let ops_routes = ops::router(Arc::new(OpsState {
             measured: scrape_hooks(hooks, Arc::clone(&self.serving_cert)),
             missing: readiness_checks(self.serving_cert, cache_check, now),

@@ -1,35 +1,31 @@
-//! HTTP handlers of the validating and mutating webhooks.
+//! HTTP handlers of the validating webhook.
 
 use std::sync::Arc;
 
+use axum::Router;
 use axum::body::Bytes;
 use axum::extract::rejection::BytesRejection;
 use axum::extract::{DefaultBodyLimit, State};
-use axum::http::StatusCode;
 use axum::response::Response;
 use axum::routing::post;
-use axum::{Extension, Router};
 use tokio::time::Instant;
 
 use super::bodies::{error_response, invalid_review, parse_review, reply};
-use super::deletions::DataGuard;
 use super::denials::Denials;
 use super::exemption_usage::ExemptionUsage;
+use super::lookups::{ClusterLookups, Lookups};
 use super::members;
 use super::middleware::{Deadline, TRUNCATED_BODY_BYTES, TraceParent};
-use super::recognition::ControllerRecognizer;
-use super::records::RecordWriter;
+pub use super::mutation::{MutatingWebhook, mutate_router};
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::{Fence, access_denial};
-use super::stops::{self, StopCheck};
+use super::stops::{self};
 use crate::admit::access::{changes_probes, requirements};
-use crate::admit::identities::{APPROVAL_FIELD, identities, is_from_suite};
+use crate::admit::identities::{identities, is_from_suite};
 use crate::admit::view::View;
 use crate::admit::{Context, Occasion, admit, own_object};
-use crate::backup::{BackupSkip, BackupSkipReason, Injection, assign_provisional_identity};
-use crate::deletion::confirmation::signed_annotations;
-use crate::judge::{Decision, Verdict, deny_always, deny_under_policies};
-use crate::k8s::backup::Injector;
+use crate::deletion;
+use crate::judge::{Decision, Verdict, deny_under_policies};
 use crate::k8s::view::ViewSource;
 use crate::k8s::{Clock, probe_secrets, review};
 use crate::ledger::Reservation;
@@ -38,11 +34,8 @@ use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 use crate::recording::{JudgeInputs, Recorder, VerdictInputs};
 use crate::request::Request;
 use crate::run::spec::intervention::Intervention;
-use crate::supervise::hold::HELD_GROUPS;
 use crate::telemetry::metrics::{Family, metrics};
-use crate::telemetry::traces::SpanContext;
 use crate::telemetry::{logging, metrics, traces};
-use crate::{deletion, gitops};
 
 /// State of the validating webhook.
 pub struct ValidatingWebhook {
@@ -153,21 +146,7 @@ impl ValidatingWebhook {
     ) -> (Verdict, VerdictInputs) {
         let now = (self.now)();
         let mut view = self.outlook.view(now);
-        if let Some(lookups) = lookups
-            && members::may_remove_member(request, &view.inventory)
-            && let Some(other) = Box::pin(members::catch_up(
-                &lookups.client,
-                &*self.outlook,
-                request,
-                &mut view,
-                now,
-            ))
-            .await
-            && Box::pin(lookups.controllers.judge(&mut view, &other, now)).await.decision
-                == Decision::Deny
-        {
-            let reason = ReasonCode::InventoryUnavailable;
-            let verdict = deny_under_policies(&view.policies, request, reason, members::NOT_CACHED);
+        if let Some(verdict) = self.denial_if_not_cached(request, lookups, &mut view, now).await {
             return (verdict, VerdictInputs { now, judged: Err("the cache lacked the pod") });
         }
         let started = Instant::now();
@@ -219,6 +198,30 @@ impl ValidatingWebhook {
         (verdict, VerdictInputs { now, judged: judge_inputs })
     }
 
+    /// Waits for the cache to have a member that is being removed. Asks for a retry if it does not, and
+    /// the database can spare no other.
+    async fn denial_if_not_cached(
+        &self,
+        request: &Request,
+        lookups: Option<&ClusterLookups>,
+        view: &mut View,
+        now: jiff::Timestamp,
+    ) -> Option<Verdict> {
+        let lookups = lookups.filter(|_| members::may_remove_member(request, &view.inventory))?;
+        let other =
+            Box::pin(members::catch_up(&lookups.client, &*self.outlook, request, view, now))
+                .await?;
+        let verdict = Box::pin(lookups.controllers.judge(view, &other, now)).await;
+        (verdict.decision == Decision::Deny).then(|| {
+            deny_under_policies(
+                &view.policies,
+                request,
+                ReasonCode::InventoryUnavailable,
+                members::NOT_CACHED,
+            )
+        })
+    }
+
     /// Reserves what a request may hit. Returns its verdict with the other reservations, and those.
     async fn reserve(
         &self,
@@ -245,150 +248,6 @@ fn own_verdict(request: &Request, views: &dyn ViewSource, now: jiff::Timestamp) 
         ..Context::new(Occasion::Apply, &view.inventory, &view.policies)
     };
     admit(context, request, now).verdict
-}
-
-/// The checks that send requests to the API server.
-pub(crate) struct ClusterLookups {
-    pub(crate) controllers: ControllerRecognizer,
-    pub(crate) stops: StopCheck,
-    pub(crate) data: DataGuard,
-    pub(crate) interventions: RecordWriter<Intervention>,
-    pub(crate) client: kube::Client,
-    /// User name of firebreak's ServiceAccount.
-    pub(crate) account: String,
-}
-
-/// The lookups that [`with_lookups`] adds. Without them, controllers are recognized as in `check`, and only cached stops
-/// count.
-type Lookups = Option<Extension<Arc<ClusterLookups>>>;
-
-/// Makes these routes use `lookups`.
-pub(crate) fn with_lookups(routes: Router, lookups: ClusterLookups) -> Router {
-    routes.layer(Extension(Arc::new(lookups)))
-}
-
-/// State of the mutating webhook, which adds backup defaults to databases and records users on
-/// firebreak's own objects.
-pub struct MutatingWebhook {
-    /// Source of the cached cluster state.
-    pub outlook: Arc<dyn ViewSource>,
-    /// Computes the JSON Patch.
-    pub injector: Arc<Injector>,
-}
-
-/// Path of the mutating webhook that records who confirms a deletion.
-pub(crate) const CONFIRM_PATH: &str = "/mutate/confirmations";
-
-/// Returns the router for `POST /mutate`, and for the path below it.
-pub fn mutate_router(webhook: Arc<MutatingWebhook>) -> Router {
-    Router::new()
-        .route("/mutate", post(mutate))
-        .route(CONFIRM_PATH, post(record_confirmation))
-        .layer(DefaultBodyLimit::max(TRUNCATED_BODY_BYTES))
-        .with_state(webhook)
-}
-
-async fn mutate(
-    State(webhook): State<Arc<MutatingWebhook>>,
-    TraceParent(trace_parent): TraceParent,
-    lookups: Lookups,
-    body: Result<Bytes, BytesRejection>,
-) -> Response {
-    let body = match body {
-        Ok(body) => body,
-        Err(rejection) => return error_response(rejection.status(), &rejection.body_text()),
-    };
-    let problem = match parse_review(&body) {
-        Ok((uid, mut request)) => {
-            let is_sync = gitops::is_sync(&request.user.name, &review::field_manager(&body));
-            if let Some(lookups) = &lookups
-                && let Some(response) =
-                    Box::pin(record_users(&webhook, lookups, &uid, &request, is_sync)).await
-            {
-                return reply(&response);
-            }
-            if is_sync && HELD_GROUPS.contains(&request.target.group.as_str()) {
-                return reply(&super::hold::response(uid, &request, &*webhook.outlook));
-            }
-            review::read_managed_fields(&body, &mut request);
-            // The API server generates a random UID for each review.
-            assign_provisional_identity(&mut request, &uid, jiff::Timestamp::now());
-            return inject_defaults(&webhook, lookups, trace_parent, uid, &request).await;
-        }
-        Err(problem) => problem,
-    };
-    // Allow the request: the operator may accept a database that firebreak cannot parse.
-    metrics().count(Family::Refused, &["mutate"]);
-    match review::uid(&body) {
-        Some(uid) => reply(&review::allow_unparsed(uid, &problem)),
-        None => invalid_review(&problem),
-    }
-}
-
-async fn record_confirmation(body: Bytes) -> Response {
-    match parse_review(&body) {
-        Ok((uid, request)) => {
-            reply(&review::annotations_response(uid, signed_annotations(&request)))
-        }
-        Err(problem) => invalid_review(&problem),
-    }
-}
-
-/// Responds to a request on a kind whose users are recorded.
-async fn record_users(
-    webhook: &MutatingWebhook,
-    lookups: &ClusterLookups,
-    uid: &str,
-    request: &Request,
-    is_sync: bool,
-) -> Option<review::ReviewResponse> {
-    let object = own_object(request)?;
-    let started = Instant::now();
-    let view = webhook.outlook.view(jiff::Timestamp::now());
-    let mut identities = identities(request, &view, &lookups.account)?;
-    if is_sync {
-        identities.ignore_approval_by(&request.user.name);
-    }
-    let denial = match &identities.denial {
-        Some(cause) => Some(deny_always(request, ReasonCode::AccountDenied, APPROVAL_FIELD, cause)),
-        None => {
-            access_denial(request, &identities.requirements, &lookups.controllers.authorizer).await
-        }
-    };
-    let Some(denial) = denial else {
-        return Some(review::annotations_response(uid.to_owned(), identities.annotations(object)));
-    };
-    logging::log_verdict(uid, request, &denial, started.elapsed());
-    Some(review::verdict_response(uid.to_owned(), &denial))
-}
-
-async fn inject_defaults(
-    webhook: &MutatingWebhook,
-    lookups: Lookups,
-    trace_parent: Option<SpanContext>,
-    uid: String,
-    request: &Request,
-) -> Response {
-    let started = Instant::now();
-    let backups = webhook.outlook.beside();
-    let mut injection = webhook.injector.injection(request, &backups).await;
-    if let Some(lookups) = lookups.filter(|_| !injection.patch.is_empty())
-        && lookups.controllers.is_operator(request).await
-    {
-        let message = format!("{} is the operator of this database", request.user.name);
-        injection = Injection {
-            left: Some(BackupSkip { why: BackupSkipReason::Operator, message }),
-            ..Injection::default()
-        };
-    }
-    let elapsed = started.elapsed();
-    logging::log_backup_injection(&uid, request, &injection, elapsed);
-    metrics::record_backup_injection(request, &injection, elapsed);
-    traces::trace_injection((trace_parent, &uid, request), &injection, elapsed);
-    match review::injection_response(uid, &injection) {
-        Ok(response) => reply(&response),
-        Err(error) => error_response(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),
-    }
 }
 
 /// Returns the router for `POST /validate`.

@@ -15,6 +15,8 @@ mod hold;
 mod members;
 pub(crate) mod records;
 mod bodies;
+pub(crate) mod lookups;
+pub(crate) mod mutation;
 pub mod handlers;
 
 pub use crate::compat::server_paths::webhook::*;

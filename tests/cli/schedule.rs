@@ -453,7 +453,7 @@ fn zero_data_loss_scenario_gets_a_write_then_read_probe() {
     for expected in [
         "# The probes log in with the Secret firebreak-probe in the same namespace.\n",
         "mode: WriteThenRead",
-        "host: pxc-haproxy.db.svc.cluster.local",
+        "engine: MySQL",
         "firebreak.dev/components: pxc",
     ] {
         assert!(supported.contains(expected), "{expected:?} not found in {supported}");

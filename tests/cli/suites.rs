@@ -263,22 +263,26 @@ fn check_warns_of_a_probe_that_cannot_measure_the_objective() {
         json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": format!("{name}-rw"), "namespace": "shop"},
             "spec": {"selector": {"cnpg.io/cluster": name, "cnpg.io/instanceRole": "primary"}}})
     };
-    let warnings = |host: &str, max_failed_percent: Option<u8>| {
+    let warnings = |host: &str| {
         let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
             "metadata": {"name": "crash", "namespace": "shop"},
             "spec": {"hypothesis": "it holds", "database": {"kind": "Cluster", "name": "orders"},
                 "native": {"podDelete": {}}, "targets": "Primary", "objectives": {"maxDowntime": "1m"},
-                "safety": {"probes": [{"name": "writes", "maxFailedPercent": max_failed_percent, "sql": {"host": host}}]}}});
+                "safety": {"probes": [{"name": "writes", "sql": {"host": host}}]}}});
         let others = vec![service("orders"), service("dev")];
         let objects = [cnpg("orders", 3, &json!({})), cnpg("dev", 1, &json!({})), others].concat();
         let policy = json!({"limits": {"minHealthy": 1}});
         let checked = with_input("check suite.json", &objects, &policy, &experiment.to_string());
-        ["measures Cluster shop/dev, and not Cluster shop/orders", "maxFailedPercent: 100"]
-            .map(|warning| checked.out.contains(warning))
+        [
+            "measures Cluster shop/dev, and not Cluster shop/orders",
+            "Service shop/order-rw does not exist",
+            "no public CA",
+        ]
+        .map(|warning| checked.out.contains(warning))
     };
-    assert_eq!(warnings("orders-rw.shop", Some(100)), [false, false]);
-    assert_eq!(warnings("dev-rw.shop.svc", Some(100)), [true, false]);
-    assert_eq!(warnings("orders-rw.shop", None), [false, true]);
+    assert_eq!(warnings("orders-rw.shop"), [false, false, false]);
+    assert_eq!(warnings("dev-rw.shop.svc"), [true, false, true]);
+    assert_eq!(warnings("order-rw.shop"), [false, true, false]);
 }
 
 #[test]

@@ -46,6 +46,7 @@ spec:
       quorum: Ignore # > Quorum is not checked.
       maxUnits: 1 # > at most 1 unit of a database
       state: Healthy # > The database must be healthy
+      primaryInRuns: WithHealthyStandby # > Sanctioned runs may hit the primary
       writeStalls: Deny # > Writes must not stall.
       dependencies: Deny # > The database must keep its proxies, its storage and its operator.
       maxReplicationLag: 5s # > Replication may lag by at most 5s.

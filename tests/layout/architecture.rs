@@ -75,6 +75,8 @@ const SERDE_USERS: &[&str] = &[
 /// Files that serve HTTP.
 const HTTP_SERVERS: &[&str] = &[
     "src/webhook/handlers.rs",
+    "src/webhook/lookups.rs",
+    "src/webhook/mutation.rs",
     "src/webhook/bodies.rs",
     "src/webhook/middleware.rs",
     "src/listener/",
@@ -207,7 +209,12 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("ignore", &["src/inputs/repository/"]),
     (
         "include_dir",
-        &["src/inputs/examples.rs", "src/report/templates.rs", "src/inventory/profile/set.rs"],
+        &[
+            "src/inputs/examples.rs",
+            "src/report/templates.rs",
+            "src/inventory/profile/set.rs",
+            "src/cli/init/library.rs",
+        ],
     ),
     ("indicatif", &["src/inputs/fleet/", "src/operate/", "src/cli/"]),
     ("ipnet", &["src/cel/functions/network/cidr.rs", "src/k8s/proxy.rs"]),

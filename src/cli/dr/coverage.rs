@@ -25,6 +25,7 @@ use crate::run::disaster::{SCENARIO, Scenario};
 use crate::run::sanctioned::KIND;
 use crate::run::sanctioned::is_restore_drill;
 use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
 
 const RUN_KIND: &str = "ExperimentRun";
 
@@ -61,7 +62,7 @@ enum Admission {
 impl CoverageArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let list = read_scenarios(&self.file)?;
-        let coverage = self.coverage_by_scenario()?;
+        let coverage = self.coverage_by_scenario(&list.scenarios)?;
         let mut scenarios: Vec<&Scenario> = list.scenarios.iter().collect();
         scenarios.sort_by_key(|it| std::cmp::Reverse(it.risk()));
         for it in &scenarios {
@@ -78,7 +79,10 @@ impl CoverageArgs {
     }
 
     /// Returns the best coverage of each scenario that has an experiment.
-    fn coverage_by_scenario(&self) -> anyhow::Result<BTreeMap<String, Coverage>> {
+    fn coverage_by_scenario(
+        &self,
+        scenarios: &[Scenario],
+    ) -> anyhow::Result<BTreeMap<String, Coverage>> {
         let reader = ManifestReader::default();
         let mut files = reader.read(&self.experiments, &mut io::stdin()).into_result()?;
         let mut objects: Vec<Object> = files.manifests.iter().map(|it| it.object.clone()).collect();
@@ -93,6 +97,17 @@ impl CoverageArgs {
             // A file overrides the cluster's copy.
             let is_first = seen.insert(name.clone());
             let Some(slug) = experiment.annotation(SCENARIO).filter(|_| is_first) else {
+                continue;
+            };
+            let named: Vec<&Scenario> =
+                scenarios.iter().filter(|scenario| scenario.is_named(slug)).collect();
+            let Some(Scenario { slug, .. }) =
+                named.iter().find(|scenario| named.len() == 1 || scenario.slug == slug)
+            else {
+                print_diagnostic(&format!(
+                    "warning: {name} names the scenario {slug:?}, which matches {} in the list",
+                    named.len()
+                ));
                 continue;
             };
             let coverage = Coverage {

@@ -93,8 +93,31 @@ impl Targets {
         Ok(())
     }
 
+    /// Aims a scenario at the one workload that its label selects, such as a proxy or the operator.
+    fn follow_label(&mut self, scenario: &Scenario, namespace: &str, inventory: &Inventory) {
+        let Some((key, value)) =
+            scenario.text("target_label").and_then(|label| label.split_once('='))
+        else {
+            return;
+        };
+        let selected: Vec<_> = inventory
+            .groups_in(namespace)
+            .filter(|(_, group)| {
+                group.members.iter().any(|pod| inventory.pod(*pod).label(key) == value)
+            })
+            .collect();
+        if let [(_, group)] = selected[..]
+            && group.database.is_none()
+            && !self.overrides.keys().any(|name| scenario.is_named(name))
+        {
+            self.overrides
+                .insert(scenario.slug.clone(), (group.kind.to_string(), group.name.to_string()));
+        }
+    }
+
     fn for_scenario(&self, scenario: &Scenario) -> (&str, &str, &str) {
-        let (kind, name) = self.overrides.get(&scenario.slug).unwrap_or(&self.default_target);
+        let named = self.overrides.iter().rfind(|(name, _)| scenario.is_named(name));
+        let (kind, name) = named.map_or(&self.default_target, |(_, target)| target);
         let workload = WORKLOAD_KINDS.contains(&kind.as_str());
         let key = if workload { "workload" } else { "database" };
         (key, kind, name)
@@ -120,7 +143,8 @@ impl DrImportArgs {
         let mut targets = Targets::parse(&self.database, &self.target)?;
         let list = read_scenarios(&self.file)?;
         let mut overrides = targets.overrides.keys();
-        let unknown = overrides.find(|slug| list.scenarios.iter().all(|it| it.slug != **slug));
+        let unknown =
+            overrides.find(|slug| list.scenarios.iter().all(|scenario| !scenario.is_named(slug)));
         if let Some(slug) = unknown {
             bail!("--target names scenario {slug:?}, which is not in the list");
         }
@@ -138,6 +162,9 @@ impl DrImportArgs {
         }
         let mut failed = 0;
         for scenario in list.scenarios.iter().filter(|it| it.enabled) {
+            if let Some(cluster) = &cluster {
+                targets.follow_label(scenario, &self.namespace, &cluster.inventory);
+            }
             match self.import_scenario(&list, scenario, &targets, cluster.as_ref()) {
                 Ok(text) => write!(out, "---\n{text}")?,
                 Err(reason) => {
@@ -168,7 +195,15 @@ impl DrImportArgs {
             schedule::compile_experiment(&object).map_err(|invalid| invalid.to_string())?;
         if let Some(cluster) = cluster {
             let now = self.now.unwrap_or_else(Timestamp::now);
+            let selects_nothing = |label: &&str| {
+                label.split_once('=').filter(|(_, value)| !value.contains(',')).is_some_and(
+                    |(key, value)| cluster.inventory.pods().all(|(_, pod)| pod.label(key) != value),
+                )
+            };
             let with_target_hint = |reason: String| {
+                if let Some(label) = scenario.text("target_label").filter(selects_nothing) {
+                    return format!("no pod has the label {label}; correct its target_label");
+                }
                 let slug = &scenario.slug;
                 format!("{reason}; use --target {slug}=KIND/NAME to choose another target")
             };

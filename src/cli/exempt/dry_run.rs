@@ -55,7 +55,11 @@ impl ExemptArgs {
             denied += 1;
             let warning = if targets.is_empty() { comment(NO_TARGETS) } else { String::new() };
             let denial = Denial { targets, ..denial };
-            write!(out, "---\n{warning}{}", self.exemption(&lifted, &denial, &mut names, now)?)?;
+            write!(
+                out,
+                "---\n{warning}{}",
+                self.terms().exemption(&lifted, &denial, &mut names, now)?
+            )?;
         }
         print_diagnostic(if denied == 0 {
             "the webhook denies no object, so no Exemption is needed"

@@ -3,10 +3,10 @@
 
 mod dry_run;
 mod overrides;
+mod text;
 mod webhooks;
 
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 use std::io::Write;
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use jiff::Timestamp;
 
 use crate::admit::{Context, admit};
 use crate::calendar::parse_own_duration;
-use crate::fault::{Experiment, Lifetime};
+use crate::fault::Experiment;
 use crate::identity::{APPROVER, AUTHOR};
 use crate::inputs::list_errors::ClusterForbidden;
 use crate::inputs::policies::{ActivePolicies, PolicyOverride};
@@ -24,17 +24,17 @@ use crate::inputs::project::{HasInputs, Inputs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::{InputArgs, SubmitterArgs};
 use crate::object::{Object, ObjectRef};
-use crate::policy::spec::{GROUP, VERSION};
+use crate::policy::spec::GROUP;
 use crate::policy::{
-    Enforcement, MAX_VALIDITY, NOT_APPROVED, ReasonCode, Violation, exemption_targets, permit,
-    schema_errors,
+    Enforcement, MAX_VALIDITY, NOT_APPROVED, Violation, exemption_targets, permit, schema_errors,
 };
 use crate::request::Request;
 use crate::run::sanctioned::{self, CompiledExperiment};
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::print_diagnostic;
-use crate::terminal::yaml_text::{UniqueNames, comment, list, scalar};
+use crate::terminal::yaml_text::UniqueNames;
 use crate::yaml;
+use text::Terms;
 
 /// Maximum length of the name of an Exemption that is generated.
 const MAX_NAME_LEN: usize = 63;
@@ -159,7 +159,7 @@ impl ExemptArgs {
             let remaining = match denial {
                 Ok(denial) => {
                     let lifted: Vec<Lifted> = denial.violations.iter().map(Lifted::from).collect();
-                    let text = self.exemption(&lifted, &denial, &mut names, loaded.now)?;
+                    let text = self.terms().exemption(&lifted, &denial, &mut names, loaded.now)?;
                     let remaining = verify(&text, &denial, context, &subject.request, loaded.now)?;
                     if remaining.is_empty() {
                         write!(out, "---\n{text}")?;
@@ -186,79 +186,30 @@ impl ExemptArgs {
         Ok(Outcome::from_counts(refused, 0))
     }
 
-    /// Returns the Exemption that lifts these violations, as YAML.
-    fn exemption(
-        &self,
-        lifted: &[Lifted],
-        denial: &Denial,
-        names: &mut UniqueNames,
-        from: Timestamp,
-    ) -> anyhow::Result<String> {
-        let Denial { object, experiment, .. } = denial;
-        let until =
-            from.checked_add(self.validity.unwrap_or_default()).context("--now is too late")?;
-        let name =
-            names.next(&object.name, &from.strftime("%Y%m%d-%H%M%S").to_string(), MAX_NAME_LEN);
-        let policies: BTreeSet<&str> = lifted.iter().map(|one| one.policy.as_str()).collect();
-        let mut permits: BTreeSet<&str> = lifted.iter().map(|one| one.permit.as_str()).collect();
-        let mut text = comment(&format!("Admits {object}, although:"));
-        let messages: BTreeSet<&str> = lifted.iter().map(|one| one.message.as_str()).collect();
-        text.extend(messages.iter().map(|it| comment(&format!("  {it}"))));
-        let mut faults = experiment.iter().flat_map(|it| &it.faults);
-        if faults.any(|it| it.lifetime == Lifetime::Forever)
-            && permits.insert(ReasonCode::DurationMissing.name())
-        {
-            text += "#   DurationMissing: the fault never ends, so it outlasts the Exemption\n";
+    fn terms(&self) -> Terms<'_> {
+        Terms {
+            validity: self.validity.unwrap_or_default(),
+            reason: self.reason.as_deref().unwrap_or_default(),
+            approved_by: &self.approved_by,
         }
-        writeln!(
-            text,
-            "apiVersion: {GROUP}/{VERSION}\nkind: Exemption\nmetadata:\n  name: {}",
-            scalar(&name)
-        )?;
-        writeln!(text, "spec:\n  reason: {}", scalar(self.reason.as_deref().unwrap_or_default()))?;
-        if self.approved_by == NOT_APPROVED {
-            text += "  # Replace this with the name of the approver.\n";
-        }
-        writeln!(text, "  approvedBy: {}", scalar(&self.approved_by))?;
-        writeln!(text, "  policies: {}\n  permits: {}", list(policies), list(&permits))?;
-        if permits.iter().any(|it| permit::risks_primary(it)) {
-            text += "  # Confirms that the primary of a database may be hit.\n  primary: Allowed\n";
-        }
-        denial.write_scope(&mut text)?;
-        writeln!(text, "  from: \"{from}\"\n  until: \"{until}\"")?;
-        Ok(text)
     }
 }
 
-impl Denial {
-    /// Writes the fields that limit an Exemption to this object, its targets and its user.
-    fn write_scope(&self, text: &mut String) -> std::fmt::Result {
-        let Self { object, user, .. } = self;
-        writeln!(text, "  objects:\n    kinds: {}", list([&object.kind]))?;
-        if !object.namespace.is_empty() {
-            writeln!(text, "    namespaces: {}", list([&object.namespace]))?;
-        }
-        writeln!(text, "    names: {}", list(&self.names))?;
-        if self.sanctioned.is_some() || !self.targets.is_empty() || !self.actions.is_empty() {
-            writeln!(text, "  only:")?;
-        }
-        if let Some(name) = &self.sanctioned {
-            writeln!(text, "    experiment: {}", scalar(name))?;
-        }
-        if !self.targets.is_empty() {
-            writeln!(text, "    targets: {}", list(&self.targets))?;
-        }
-        if !self.actions.is_empty() {
-            writeln!(text, "    actions: {}", list(&self.actions))?;
-        }
-        // The runs of a schedule and the steps of a workflow are created by a controller.
-        let is_direct = |experiment: &Experiment| {
-            experiment.schedule.is_none() && !object.kind.contains("Workflow")
-        };
-        if !user.is_empty() && self.experiment.as_ref().is_some_and(is_direct) {
-            writeln!(text, "  accounts:\n    allow: {}", list([user]))?;
-        }
-        Ok(())
+/// Returns the narrowest Exemption that admits the runs of an experiment for a day, as YAML.
+pub(super) fn for_experiment(
+    context: Context<'_>,
+    request: &Request,
+    reason: &str,
+    now: Timestamp,
+) -> anyhow::Result<String> {
+    let now = Timestamp::from_second(now.as_second())?;
+    let denial = judge(context, request, now).map_err(|problems| anyhow!(problems.join("; ")))?;
+    let lifted: Vec<Lifted> = denial.violations.iter().map(Lifted::from).collect();
+    let terms = Terms { validity: Duration::from_hours(24), reason, approved_by: NOT_APPROVED };
+    let text = terms.exemption(&lifted, &denial, &mut UniqueNames::default(), now)?;
+    match verify(&text, &denial, context, request, now)?.first() {
+        Some(remaining) => bail!("no Exemption can admit it: {remaining}"),
+        None => Ok(text),
     }
 }
 

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use serde::Deserialize as _;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
+use super::dump_drill;
 use crate::assessment::{Assessment, NoBackup};
 use crate::inventory::{Group, Inventory};
 use crate::object::Object;
@@ -57,7 +58,8 @@ impl DrillArgs {
         let namespace = group.namespace.as_str();
         let rbac = inventory.referenced_objects();
         let (name, existing) = self.unused_name(group, &inventory);
-        let text = drill(group, &name);
+        let dump = dump_drill::draft(group, &name, &inventory);
+        let text = drill(group, &name, dump.as_ref());
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
             anyhow!("failed to write a drill for {group}: {}", errors.join("; "))
@@ -86,6 +88,7 @@ impl DrillArgs {
             }
             Some(Ok(_) | Err(NoBackup::Unknown(_))) | None => {}
         }
+        steps.extend(dump.map(|_| dump_drill::STEP.to_owned()));
         steps.extend(existing);
         write_with_steps(out, &text, steps)?;
         Ok(Outcome::Fine)
@@ -122,7 +125,7 @@ impl DrillArgs {
 }
 
 /// Returns a SanctionedExperiment as YAML.
-fn drill(group: &Group, name: &str) -> String {
+fn drill(group: &Group, name: &str, dump: Option<&(&str, String)>) -> String {
     let method = RestoreMethod::OPERATORS.into_iter().find(|method| {
         let first = method.kinds().first();
         first.is_some_and(|(api_group, _, kind)| {
@@ -139,7 +142,9 @@ fn drill(group: &Group, name: &str) -> String {
     let body = match method {
         Some(RestoreMethod::CloudNativePG | RestoreMethod::Crunchy) => checks(POSTGRES_TABLES),
         Some(RestoreMethod::PerconaXtraDB) => checks(MYSQL_TABLES),
-        Some(RestoreMethod::Job) | None => format!("{RPO}{JOB}"),
+        Some(RestoreMethod::Job) | None => {
+            dump.map_or_else(|| format!("{RPO}{JOB}"), |(query, job)| checks(query) + job)
+        }
     };
     let unit = match group.unit.as_str() {
         "" => String::new(),

@@ -7,7 +7,9 @@ use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
+use super::library::Library;
 use super::{JudgeArgs, comment_list};
+use crate::admit::obstacles::ineffective_fault;
 use crate::admit::{Context, admit};
 use crate::fault::ReferencedObjects;
 use crate::inventory::{Group, Inventory};
@@ -25,6 +27,7 @@ const INTRODUCTION: &str = "\
 # checked when a run starts. They need no chaos tool, and nothing runs until you start it:
 #   firebreak run NAMESPACE/NAME --dry-run
 #   firebreak run NAMESPACE/NAME --wait
+# To list more faults for one database, name it and add --library.
 ";
 
 const CHECKS: &str = "  # The run fails unless the target is healthy again in time.
@@ -77,6 +80,12 @@ const PROPOSALS: [Proposal; 2] = [
 pub(super) struct ExperimentArgs {
     /// Database or workload to target, as NAME or NAMESPACE/NAME. Defaults to all
     target: Option<String>,
+
+    /// Print this experiment of the library, such as C02, for the target database, with the account and
+    /// the Exemption that it needs. Without an ID, list those that fit
+    #[arg(long, value_name = "ID", num_args = 0..=1, default_missing_value = "", requires = "target")]
+    library: Option<String>,
+
     #[command(flatten)]
     pub(super) judge: JudgeArgs,
 }
@@ -85,6 +94,13 @@ impl ExperimentArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let (inventory, policies) = self.judge.read()?;
         let now = self.judge.now.unwrap_or_else(Timestamp::now);
+        if let Some(id) = &self.library {
+            let [group] = self.targets(&inventory)?[..] else {
+                bail!("the target is ambiguous; name it as NAMESPACE/NAME");
+            };
+            return Library { group, inventory: &inventory, policies: &policies, now }
+                .print(id, out);
+        }
         let mut names = UniqueNames::default();
         let mut allowed = Vec::new();
         let mut omitted = Vec::new();
@@ -216,6 +232,12 @@ fn verify(
     now: Timestamp,
 ) -> Result<(), String> {
     let object = super::database::parse(text).map_err(|error| error.to_string())?;
+    let compiled = CompiledExperiment::compile(&object, inventory.referenced_objects());
+    if let Some(obstacle) =
+        compiled.ok().and_then(|compiled| ineffective_fault(&compiled, inventory))
+    {
+        return Err(obstacle.message);
+    }
     let request = Request::create(object, User::default());
     let ruling = admit(Context::preview(inventory, policies), &request, now);
     if let Some(cause) = ruling.no_run() {

@@ -4,7 +4,10 @@ mod backup_defaults;
 mod backup_lookup;
 mod database;
 mod drill;
+mod dump_drill;
 mod experiment;
+mod library;
+mod retarget;
 mod policy;
 mod profile;
 mod suite;
@@ -47,7 +50,7 @@ pub(super) struct InitArgs {
 enum InitCommand {
     /// Print policies in Audit mode for the namespaces and databases of a cluster
     Policy(policy::PolicyArgs),
-    /// Print SanctionedExperiments that the policies of a cluster allow
+    /// Print SanctionedExperiments that the policies of a cluster allow, or one from the library
     ///
     /// Exits with 1 if they allow none.
     Experiment(experiment::ExperimentArgs),

@@ -56,8 +56,10 @@ const DATABASE_LIMITS: &str =
     # Experiments on one database at a time.
     maxConcurrent: 1
     database:
-      # WithHealthyStandby allows failover drills.
       primary: Never
+      # Only a SanctionedExperiment may test a failover. Where any member can take writes, as in
+      # Galera, the quorum is protected instead.
+      primaryInRuns: WithHealthyStandby
       quorum: Keep
       # Warn allows cutting off a member that commits wait for.
       writeStalls: Deny

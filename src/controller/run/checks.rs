@@ -4,6 +4,7 @@
 use jiff::SignedDuration;
 
 use super::skew::MAX_SKEW;
+use crate::admit::obstacles::ineffective_fault;
 use crate::calendar::format_age;
 use crate::inventory::{Inventory, Pod};
 use crate::k8s::stored_runs::LoadedRun;
@@ -32,6 +33,7 @@ pub(super) fn preflight_checks(
     invalid
         .into_iter()
         .chain(check_daemons(loaded, inventory).or_else(|| check_tool(loaded, inventory)))
+        .chain(check_fault(loaded, inventory))
         .chain(ahead.map(check_clock))
         .collect()
 }
@@ -73,6 +75,16 @@ fn check_daemons(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
         name: "ToolAway".to_owned(),
         result: CheckOutcome::Waiting,
         seen: format!("no chaos-daemon of Chaos Mesh is ready on node {}", nodes.first()?),
+    })
+}
+
+/// Returns a failed check if the fault cannot work on its target.
+fn check_fault(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
+    let obstacle = ineffective_fault(loaded.sanctioned.as_ref().ok()?, inventory)?;
+    Some(Check {
+        name: obstacle.kind.name().to_owned(),
+        result: CheckOutcome::Bad,
+        seen: obstacle.message,
     })
 }
 

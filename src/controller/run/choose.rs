@@ -7,10 +7,12 @@ use super::{changes, evidence, native, removal};
 use crate::admit::view::View;
 use crate::controller::queue::hash_of;
 use crate::inventory::GroupId;
+use crate::judge::judge;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::{Object, ObjectRef};
 use crate::policy::Enforcement;
+use crate::request::{Request, User};
 use crate::run::observed::{
     Member, RunSubject, SelectedTargets, TargetingError, TargetingErrorReason,
 };
@@ -69,11 +71,15 @@ pub(super) async fn choose(
             native::drain_undo(spec, &members)?
         };
         let object = native::object(spec, &members, run, inventory)?;
-        check_policies(&members, loaded, context)?;
+        check_policies(&members, None, loaded, context)?;
         dry_run_native(client, spec, &members, &undo, object.as_ref(), run).await?;
         (undo, object)
     } else {
         let desired = pin_template(sanctioned, &members, run, context)?;
+        // The webhook does not judge the dry run of a Job.
+        if desired.is("batch", "Job") {
+            check_policies(&members, Some(&desired), loaded, context)?;
+        }
         (Vec::new(), Some(dry_run_create(client, &desired).await?))
     };
     Ok(SelectedTargets {
@@ -172,9 +178,10 @@ fn with_spec(object: &Object, defaulted: &Object) -> Object {
     Object::new(value).unwrap_or_else(|_| object.clone())
 }
 
-/// Checks a native fault against the policies.
+/// Checks a Job, or else the native fault, against the policies.
 fn check_policies(
     members: &[&Member],
+    job: Option<&Object>,
     loaded: &LoadedRun,
     context: SelectionContext<'_>,
 ) -> Result<(), TargetingError> {
@@ -188,10 +195,14 @@ fn check_policies(
         let cause = format!("a policy is invalid: {}", broken.problem);
         return refused(TargetingErrorReason::GuardUnavailable, cause);
     }
-    let Some(fault) = NativeFault::new(loaded, &as_victims(members), context.account) else {
-        return Ok(());
+    let violations = match (job, NativeFault::new(loaded, &as_victims(members), context.account)) {
+        (Some(job), _) => {
+            let request = Request::create(job.clone(), User::named(context.account));
+            judge(inventory, policies, &request, context.now).violations
+        }
+        (None, Some(fault)) => fault.violations(inventory, policies, context.now),
+        (None, None) => Vec::new(),
     };
-    let violations = fault.violations(inventory, policies, context.now);
     let denying = violations
         .iter()
         .filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());

@@ -14,6 +14,8 @@ use crate::run::clients::ClientView;
 use crate::run::history::first_action;
 use crate::run::logins;
 use crate::run::observed::Observed;
+use crate::run::replication::FaultEffect;
+use crate::run::spec::status::CheckOutcome;
 
 const SLOWING_ACTIONS: [Action; 7] = [
     Action::NetworkDelay,
@@ -56,7 +58,9 @@ pub(super) fn safety_probes(loaded: &LoadedRun) -> SafetyProbes {
         load: loaded.stored.client_fields().load,
         patience: loaded.run.plan.max_no_primary,
     };
+    let targets = loaded.run.status.pinned.iter().flatten().map(|pod| pod.name.clone());
     SafetyProbes::new(&loaded.spec.safety, settings)
+        .with_evidence(loaded.stored.client_fields().evidence_probe, targets.collect())
 }
 
 fn expected_effect(loaded: &LoadedRun) -> Option<ExpectedEffect> {
@@ -71,6 +75,15 @@ fn expected_effect(loaded: &LoadedRun) -> Option<ExpectedEffect> {
         .iter()
         .any(|slowing| slowing.name() == action)
         .then_some(ExpectedEffect::LagOrLatency)
+}
+
+/// Returns the failure of the evidence probe, which passed before the fault.
+fn declared_effect(name: &str, observed: &Observed) -> Option<FaultEffect> {
+    let probe = observed
+        .probes
+        .iter()
+        .find(|probe| probe.name == name && probe.result == CheckOutcome::Waiting)?;
+    Some(FaultEffect::Seen(format!("the probe {name} failed, as expected: {}", probe.seen)))
 }
 
 impl Scheduler {
@@ -90,7 +103,10 @@ impl Scheduler {
             expected: expected_effect(loaded),
             max_lag: loaded.run.plan.max_lag,
         });
-        let view = ClientView { objectives: loaded.stored.client_fields().objectives, ..view };
+        let fields = loaded.stored.client_fields();
+        let effect =
+            fields.evidence_probe.map_or(view.effect, |name| declared_effect(&name, observed));
+        let view = ClientView { objectives: fields.objectives, effect, ..view };
         let inventory = self.views.view((self.now)()).inventory;
         match logins::wrong_database(&loaded.spec, &loaded.run.namespace, &inventory) {
             None => view,

@@ -13,7 +13,7 @@ use super::ReplicaRole;
 use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref, named_ref};
 use crate::k8s::stored_runs::LoadedRun;
 use crate::object::Object;
-use crate::run::evidence::{Confirmation, Partition, confirm_stress, tcp_addresses};
+use crate::run::evidence::{Confirmation, Partition, confirm_job, confirm_stress, tcp_addresses};
 use crate::run::observed::{ChaosObjectState, Member, Observation, ToolState};
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::status::RunPhase;
@@ -80,11 +80,7 @@ async fn confirm(
     let object = status.chaos_object.as_ref().filter(|it| it.uid.is_some())?;
     let targets = status.pinned.as_deref()?;
     if object.kind == "Job" && loaded.spec.native.is_none() {
-        return Some(if *state == ToolState::Beginning {
-            Confirmation::Pending("the pod of the Job is not ready".to_owned())
-        } else {
-            Confirmation::Unobservable("the Job ran, but no sql probe saw an effect".to_owned())
-        });
+        return Some(confirm_job(&object.object, state));
     }
     if object.kind == "Job" {
         let kind = kind_ref("", "v1", "Pod", &object.namespace);

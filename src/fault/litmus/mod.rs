@@ -50,5 +50,5 @@ pub(crate) fn is_litmus_fault(fault: &super::Fault) -> bool {
     fault.duration_field.ends_with("env[TOTAL_CHAOS_DURATION]")
 }
 
-pub(crate) use rounds::{StatusCheck, waits_for_recovery};
+pub(crate) use rounds::{StatusCheck, has_random_interval, waits_for_recovery};
 pub(crate) use standalone::{is_account_of_engine, is_created_for_engine};

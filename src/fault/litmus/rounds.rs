@@ -129,3 +129,15 @@ pub(crate) fn waits_for_recovery<'k, K: Iterator<Item = Option<&'k str>>>(
         && queries.all(|it| !it.labels.is_empty() || it.names.is_some())
         && owner_kinds(target).all(|kind| kind.is_some_and(recreates_at_once))
 }
+
+/// Whether a manifest turns `RANDOMNESS` on, with which an interval is only a maximum.
+pub(crate) fn has_random_interval(manifest: &Value) -> bool {
+    match manifest {
+        Value::Object(_) if manifest["name"] == "RANDOMNESS" => {
+            manifest["value"].as_str().is_some_and(|value| value.starts_with(['1', 't', 'T']))
+        }
+        Value::Object(fields) => fields.values().any(has_random_interval),
+        Value::Array(entries) => entries.iter().any(has_random_interval),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => false,
+    }
+}

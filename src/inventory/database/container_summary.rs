@@ -14,9 +14,9 @@ use crate::inventory::lenient::{list, text};
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub(in crate::inventory) struct ContainerSummary {
     /// Container name.
-    pub(super) name: SharedStr,
+    pub(in crate::inventory) name: SharedStr,
     /// Container image.
-    pub(super) image: SharedStr,
+    pub(in crate::inventory) image: SharedStr,
     /// Declared container ports.
     pub(super) ports: Vec<ContainerPort>,
     /// Whether its environment marks it as a dedicated coordinator that holds no data.
@@ -48,9 +48,14 @@ impl ContainerSummary {
         for key in ["name", "image", "ports"] {
             trimmed.extend(container.get(key).map(|it| (key.to_owned(), it.clone())));
         }
-        if let Some(memory) = container.pointer("/resources/limits/memory") {
-            let resources = json!({"limits": {"memory": memory}});
-            trimmed.insert("resources".to_owned(), resources);
+        for resource in ["memory", "ephemeral-storage"] {
+            if let Some(limit) = container["resources"]["limits"].get(resource) {
+                trimmed.entry("resources").or_insert(Value::Null)["limits"][resource] =
+                    limit.clone();
+            }
+        }
+        if container["securityContext"]["readOnlyRootFilesystem"] == true {
+            trimmed.insert("securityContext".to_owned(), json!({"readOnlyRootFilesystem": true}));
         }
         if let Some(requests) = container.pointer("/resources/requests") {
             trimmed.entry("resources").or_insert(Value::Null)["requests"] = requests.clone();

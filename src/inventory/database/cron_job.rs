@@ -5,7 +5,7 @@ use super::pod_set::{COMPONENT_LABELS, INSTANCE_LABELS, NAME_LABELS};
 use super::workload_role::backs_up;
 use crate::inventory::claims::mounted_claims;
 use crate::inventory::foreign::{self, Claim};
-use crate::inventory::kinds::{CRON_JOB, Kind};
+use crate::inventory::kinds::{CRON_JOB, JOB, Kind};
 use crate::inventory::lenient::{is_true, list, text, timestamp};
 use crate::inventory::lookup::key_of;
 use crate::inventory::world::{World, namespace};
@@ -67,10 +67,14 @@ impl<'c> BackupCronJobs<'c> {
         self
     }
 
-    pub(super) fn running(&self) -> Vec<RunningBackup> {
-        let active =
-            self.0.iter().filter(|cron_job| !list(cron_job.value(), "/status/active").is_empty());
-        active.map(|cron_job| RunningBackup::of(cron_job, "is running")).collect()
+    pub(super) fn running(&self, world: &World<'_>) -> Vec<RunningBackup> {
+        let of_cron_job = |cron_job: &&Object| {
+            let is_active = !list(cron_job.value(), "/status/active").is_empty();
+            is_active
+                .then(|| RunningBackup::of(cron_job, "is running"))
+                .or_else(|| manual_run(cron_job, world))
+        };
+        self.0.iter().filter_map(of_cron_job).collect()
     }
 
     pub(super) fn schedules(&self) -> impl Iterator<Item = BackupSchedule> {
@@ -180,4 +184,27 @@ fn label<'o>(cron_job: &'o Object, key: &str) -> Option<&'o str> {
     const POD_LABELS: &str = "/spec/jobTemplate/spec/template/metadata/labels";
     let of_pods = || cron_job.value().pointer(POD_LABELS)?.get(key)?.as_str();
     cron_job.label(key).or_else(of_pods)
+}
+
+/// Returns an unfinished Job from `kubectl create job --from`, which its CronJob owns but does not list as active.
+fn manual_run(cron_job: &Object, world: &World<'_>) -> Option<RunningBackup> {
+    let jobs = world.store.workloads.get(JOB.group())?.get(JOB.name())?.get(namespace(cron_job))?;
+    let job = jobs.values().find(|job| {
+        let is_own = job.controller.iter().any(|owner| {
+            owner.kind == CRON_JOB.name() && owner.name == cron_job.reference().name.as_str()
+        });
+        is_own
+            && !is_scheduled(&job.name)
+            && !job.has_finished
+            && !job.suspended
+            && !job.terminating
+    })?;
+    let description = format!("Job {} of {} is running", job.name, kind_and_name(cron_job));
+    Some(RunningBackup { description, started: job.created })
+}
+
+/// Whether a Job has a name from its CronJob, which ends in the minutes since 1970. A date is a lower number.
+fn is_scheduled(name: &str) -> bool {
+    let minutes = name.rsplit('-').next().and_then(|suffix| suffix.parse::<u32>().ok());
+    minutes.is_some_and(|minutes| (25_000_000..100_000_000).contains(&minutes))
 }

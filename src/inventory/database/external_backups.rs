@@ -98,7 +98,7 @@ pub(super) fn of_release(
     let mut facts = BackupFacts::starting(sets().filter_map(PodSet::created).min(), &restores);
     let attested = attested(sets().flat_map(|set| set.annotation_values(world, LAST_BACKUP)));
     let possible_dump = tools.add_to(&mut facts, attested, world);
-    facts.running = tools.cron_jobs.running();
+    facts.running = tools.cron_jobs.running(world);
     facts.running.extend(tools.velero.running_backups());
     if world.origin == Origin::Manifests {
         facts.unseen.get_or_insert(Unseen::Manifests);

@@ -64,6 +64,11 @@ fn grouping_key(workload: &DatabaseWorkload<'_>) -> String {
     if spans_workloads && !instance.is_empty() {
         return format!("release {instance} {engine} {}", set.label("shard"));
     }
+    if workload_role::has_fixed_role(engine, &components)
+        && let Some(name) = set.application()
+    {
+        return format!("application {name} {engine}");
+    }
     format!("{} {}", set.owner.kind, set.owner.name)
 }
 

@@ -190,6 +190,13 @@ impl<'s> PodSet<'s> {
         values.next().unwrap_or_default()
     }
 
+    /// Returns its `app` label, if the workload is named after that and its role, as in `APP-replica-north`.
+    pub(super) fn application(&self) -> Option<&'s str> {
+        let name = self.first_label(&NAME_LABELS);
+        let suffix = self.owner.name.strip_prefix(name)?.strip_prefix('-')?;
+        self.components().iter().any(|role| suffix.starts_with(role)).then_some(name)
+    }
+
     /// Returns a label of the pod template.
     fn template_label(&self, key: &str) -> Option<&'s str> {
         self.template?.labels.get(key)

@@ -92,7 +92,10 @@ impl<'s> DatabaseRelease<'s> {
             Some(stem) => stem,
             None => match SearchNode::of(&first.set, &first.engine) {
                 Some(node) => node.cluster.to_string(),
-                None => first.set.first_label(&INSTANCE_LABELS).to_owned(),
+                None => match first.set.first_label(&INSTANCE_LABELS) {
+                    "" => first.set.application().unwrap_or_default().to_owned(),
+                    instance => instance.to_owned(),
+                },
             },
         };
         let unit = (several && !shard.is_empty()).then(|| format!("shard {shard}"));

@@ -164,7 +164,11 @@ fn backup_facts(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> BackupFact
              database with {LAST_BACKUP}"
         )
     }));
-    BackupFacts { running: cron_job.running(), schedules: schedules(evidence, names), ..facts }
+    BackupFacts {
+        running: cron_job.running(evidence.world),
+        schedules: schedules(evidence, names),
+        ..facts
+    }
 }
 
 /// Returns when a backup of this database was last restored into another one that is running. A

@@ -92,7 +92,8 @@ fn is_strict(
     let protects_primary = protects_primary.is_some_and(|(limits, database)| {
         // A fault that waits for the primary's label hits the next primary, when no standby may be
         // left to take over.
-        let guarded = limits.primary == Primary::Never || applicable.armed;
+        let guarded = context.policy.primary_for(context.case.request) == Some(Primary::Never)
+            || applicable.armed;
         guarded && !quorum_decides(limits, database)
     });
     let allows_no_pods = limits.max_pods == Some(0) || limits.max_share_percent == Some(0);

@@ -86,7 +86,7 @@ fn sole_writer_warning(
         }
     };
     let forbids_primary = |policy: &Policy| {
-        policy.limits.database.as_ref().is_some_and(|limits| limits.primary == Primary::Never)
+        policy.primary_for(case.request) == Some(Primary::Never)
             && policy.protects.covers(group, &[], case.inventory)
     };
     policies
@@ -111,6 +111,7 @@ pub(crate) fn caveats(
         .filter(|stall| !is_reported(ReasonCode::WritesCanStall, stall.group))
         .map(|stall| stall.message)
         .collect();
+    warnings.extend(crate::policy::ineffective::warning(case));
     if violations.iter().all(|found| found.code() != ReasonCode::DependencyLost) {
         warnings.extend(super::dependencies::warnings(case));
     }

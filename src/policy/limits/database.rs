@@ -60,12 +60,15 @@ pub(super) fn check_each_database(
 }
 
 pub(super) fn primary(context: &LimitContext<'_>) -> Vec<Violation> {
-    check_each_database(context, |db| match db.limits.primary {
-        Primary::Never => is_primary_at_risk(db).then(|| primary_violation(db)),
-        // A live experiment may hit the primary while this one hits the last standby.
-        Primary::WithHealthyStandby => {
-            let together = db.reached.impact.standbys_left.is_some();
-            (together || is_primary_at_risk(db)).then(|| check_standbys(db)).flatten()
+    check_each_database(context, |db| {
+        match db.context.policy.primary_for(db.context.case.request)? {
+            Primary::Never if is_primary_at_risk(db) => Some(primary_violation(db)),
+            Primary::Never if db.context.policy.primary_in_runs.is_none() => None,
+            // A live experiment may hit the primary while this one hits the last standby.
+            Primary::Never | Primary::WithHealthyStandby => {
+                let together = db.reached.impact.standbys_left.is_some();
+                (together || is_primary_at_risk(db)).then(|| check_standbys(db)).flatten()
+            }
         }
     })
 }

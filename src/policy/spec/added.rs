@@ -4,6 +4,7 @@ use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
+use super::limits::Primary;
 use super::values::{ActionName, DurationString};
 use super::{EXEMPTION, POLICY};
 
@@ -12,6 +13,7 @@ pub(crate) const DRAINS: &str = "/drains";
 pub(crate) const DELETIONS: &str = "/deletions";
 pub(crate) const REQUIRE_RECOGNITION: &str = "/limits/requireRecognition";
 pub(crate) const WRITE_STALLS: &str = "/limits/database/writeStalls";
+pub(crate) const PRIMARY_IN_RUNS: &str = "/limits/database/primaryInRuns";
 pub(crate) const DEPENDENCIES: &str = "/limits/database/dependencies";
 pub(crate) const OVERRIDE: &str = "/override";
 pub(crate) const ONLY: &str = "/only";
@@ -34,6 +36,7 @@ const FIELDS: &[AddedField] = &[
     field::<DrainsSpec>(POLICY, DRAINS),
     field::<DeletionsSpec>(POLICY, DELETIONS),
     field::<RequireRecognition>(POLICY, REQUIRE_RECOGNITION),
+    field::<PrimaryInRuns>(POLICY, PRIMARY_IN_RUNS),
     field::<WriteStalls>(POLICY, WRITE_STALLS),
     field::<DependencyLosses>(POLICY, DEPENDENCIES),
     field::<ExemptionScope>(EXEMPTION, ONLY),
@@ -125,6 +128,23 @@ pub(crate) enum Strictness {
 /// annotated with `firebreak.dev/database: none`. Otherwise it gets a warning.
 #[derive(Default, Deserialize, JsonSchema)]
 pub(crate) struct RequireRecognition(pub(crate) bool);
+
+/// Replaces `primary` for the runs of sanctioned experiments. With `WithHealthyStandby`, they may test a
+/// failover while all other chaos must spare the primary. Defaults to `primary`.
+#[derive(Clone, Copy, Deserialize, JsonSchema)]
+pub(crate) enum PrimaryInRuns {
+    Never,
+    WithHealthyStandby,
+}
+
+impl From<PrimaryInRuns> for Primary {
+    fn from(limit: PrimaryInRuns) -> Self {
+        match limit {
+            PrimaryInRuns::Never => Self::Never,
+            PrimaryInRuns::WithHealthyStandby => Self::WithHealthyStandby,
+        }
+    }
+}
 
 /// Action to take if a fault can block commits although quorum is kept, as isolating a synchronous
 /// standby does. Defaults to `Warn`.

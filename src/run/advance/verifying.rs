@@ -7,6 +7,7 @@ use jiff::Timestamp;
 
 use super::active::EXCESS_KILLS;
 use super::clients;
+use super::confirming::UNCONFIRMED;
 use super::engine;
 use super::preflight::{BUSY, SPLIT_BRAIN, subject_checks};
 use super::reverting;
@@ -202,10 +203,15 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
         UNOBSERVED => detail,
         _ => format!("{detail}; {summary}"),
     };
+    if let Some(remark) = unseen_fault(transition) {
+        return transition.close(outcome, &reason, &format!("{remark}; {message}"));
+    }
     transition.close(outcome, &reason, &message);
     transition.next.score = score(outcome, &reason, survived, transition.clients.downtime());
 }
 
+const DECLARE_EVIDENCE: &str =
+    "spec.evidenceProbe can name a safety probe that fails under this fault";
 const UNOBSERVED: &str = "the target could not be observed for too long during recovery";
 
 /// Returns the outcome of a run that has lost no data, its reason, and what the summary does not say.
@@ -237,12 +243,14 @@ fn outcome(transition: &mut Transition<'_>, recovered: bool) -> (RunOutcome, Str
         failed(reason, &detail)
     } else if let Some((outcome, reason, detail)) = clients::unmet_objective(transition) {
         (outcome, reason.to_owned(), detail)
+    } else if unseen_fault(transition).is_some() {
+        (RunOutcome::Inconclusive, UNCONFIRMED.to_owned(), DECLARE_EVIDENCE.to_owned())
     } else {
         (RunOutcome::Passed, "Recovered".to_owned(), String::new())
     }
 }
 
-/// Describes the recovery, what clients saw, and any doubt about the fault.
+/// Describes the recovery, and what clients saw.
 fn summary(transition: &Transition<'_>, recovered: bool) -> String {
     let recovery = transition.next.recovery.as_ref();
     let missing = recovery.map_or_else(String::new, |recovery| recovery.missing.join("; "));
@@ -256,17 +264,15 @@ fn summary(transition: &Transition<'_>, recovered: bool) -> String {
         format!("did not recover in time: {missing}")
     }];
     parts.extend(transition.clients.remarks());
-    parts.extend(not_verified(transition));
     parts.join("; ")
 }
 
 /// Returns the remark for a fault that counts as injected although firebreak did not observe it.
-fn not_verified(transition: &Transition<'_>) -> Option<String> {
+fn unseen_fault(transition: &Transition<'_>) -> Option<String> {
     let status = &transition.run.status;
     let reason = status.revert.as_ref().map(|it| it.reason.as_str());
     let injection = status.injection.as_ref().filter(|it| !it.verified)?;
-    (reason != Some("InjectionUnconfirmed"))
-        .then(|| format!("injection not verified: {}", injection.evidence))
+    (reason != Some(UNCONFIRMED)).then(|| format!("injection not verified: {}", injection.evidence))
 }
 
 #[cfg(test)]

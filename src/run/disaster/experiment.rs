@@ -19,12 +19,9 @@ const ALIASES: [(&str, &str); 8] = [
 /// Lower-case phrases that mean that no data loss is acceptable.
 const NO_DATA_LOSS: [&str; 5] = ["none", "zero", "no loss", "no data loss", "nothing"];
 
-/// Write endpoints of databases: kind, protocol, suffix of the Service name, and the database that
-/// probes use.
-const WRITE_ENDPOINTS: [(&str, &str, &str, &str); 2] = [
-    ("PerconaXtraDBCluster", "MySQL", "-haproxy", "firebreak"),
-    ("Cluster", "PostgreSQL", "-rw", "app"),
-];
+/// Kind of each database whose operator has a Service for writes, its protocol, and the database that probes use.
+const WRITE_ENDPOINTS: [(&str, &str, &str); 2] =
+    [("PerconaXtraDBCluster", "MySQL", "firebreak"), ("Cluster", "PostgreSQL", "app")];
 
 /// Name of the Secret with the probes' credentials, the same as in the experiment library.
 pub const PROBE_SECRET: &str = "firebreak-probe";
@@ -54,7 +51,7 @@ impl Scenario {
             .iter()
             .map(|(name, value)| json!({"name": name, "value": value.to_string()}))
             .collect();
-        let approval = match text("business_impact") {
+        let approval = match super::text::level(text("business_impact")) {
             "Critical" => "Required",
             _ => "Never",
         };
@@ -92,7 +89,7 @@ impl Scenario {
                 "recovery": {"deadline": format!("{mttr}s"), "poll": format!("{}s", seconds("poll_interval"))},
             },
         });
-        let endpoint = write_endpoint(kind, name, namespace);
+        let endpoint = write_endpoint(kind);
         if let Some(mut sql) = endpoint.filter(|_| self.forbids_data_loss()) {
             // Detect bad credentials before any fault is injected.
             let login = json!([{"name": "login", "sql": sql}]);
@@ -129,13 +126,12 @@ impl Scenario {
 
 /// Returns the SQL probe settings for a database's write endpoint, or `None` if the kind is not
 /// supported.
-fn write_endpoint(kind: &str, name: &str, namespace: &str) -> Option<Value> {
+fn write_endpoint(kind: &str) -> Option<Value> {
     let kind = kind.split('.').next().unwrap_or_default();
     let row = WRITE_ENDPOINTS.iter().find(|(it, ..)| *it == kind)?;
-    let (_, engine, service, database) = row;
+    let (_, engine, database) = row;
     Some(json!({
         "engine": engine,
-        "host": format!("{name}{service}.{namespace}.svc.cluster.local"),
         "database": database,
         "credentialsSecret": PROBE_SECRET,
     }))

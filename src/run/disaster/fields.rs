@@ -67,7 +67,8 @@ impl FieldType {
                 (is_text(value) || value.is_null(), "a file name or null".to_owned())
             }
             Self::OneOf(allowed) => {
-                let one = value.as_str().is_some_and(|text| allowed.contains(&text));
+                let one =
+                    value.as_str().is_some_and(|text| allowed.contains(&super::text::level(text)));
                 (one, format!("one of {}", allowed.join(", ")))
             }
             Self::Count => {

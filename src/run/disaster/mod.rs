@@ -6,6 +6,7 @@
 
 mod experiment;
 mod fields;
+mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -13,11 +14,11 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::sanctioned::CompiledExperiment;
-use crate::calendar::parse_duration;
 use crate::fault::ReferencedObjects;
 use crate::object::Object;
 pub use experiment::PROBE_SECRET;
 use fields::{AUTOMATED_FIELDS, FieldType, REQUIRED_FIELDS};
+use text::{level, parse_loose_duration, without_remark};
 
 /// Annotation of an experiment that names the scenario it exercises.
 pub const SCENARIO: &str = "firebreak.dev/scenario";
@@ -200,9 +201,12 @@ impl ScenarioList {
             let message = format!("{interval}, expected at most total_chaos_duration ({total})");
             self.add(FindingLevel::Error, &path("chaos_interval"), message);
         }
-        if let (Some(expected), Some(seconds)) =
-            (it.text("mttr_expected").and_then(parse_loose_duration), it.number("mttr_seconds"))
-            && expected != Duration::from_secs(seconds)
+        if let (Some(expected), Some(seconds)) = (
+            it.text("mttr_expected")
+                .filter(|text| !text.contains(['–', '—', '-']))
+                .and_then(parse_loose_duration),
+            it.number("mttr_seconds"),
+        ) && expected != Duration::from_secs(seconds)
         {
             let message =
                 format!("{}s differs from mttr_expected ({}s)", seconds, expected.as_secs());
@@ -211,6 +215,7 @@ impl ScenarioList {
         for name in ["rto_target", "rpo_target"] {
             if let Some(text) = it.text(name)
                 && parse_loose_duration(text).is_none()
+                && without_remark(text) != "N/A"
             {
                 let message =
                     format!("{text:?} is not a duration, so results cannot be compared with it");
@@ -227,7 +232,7 @@ impl ScenarioList {
             let message =
                 format!("{file:?}, expected the form test_dr_<scenario>.py, here {expected}");
             self.add(FindingLevel::Error, &path, message);
-        } else if file != expected {
+        } else if !middle.is_some_and(|name| it.is_named(name)) {
             let message = format!("{file:?} does not match the scenario name, expected {expected}");
             self.add(FindingLevel::Warning, &path, message);
         }
@@ -319,28 +324,13 @@ impl ScenarioList {
     }
 }
 
-/// Parses a loosely written duration: `15m`, `15 minutes`, `< 2 min`.
-fn parse_loose_duration(text: &str) -> Option<Duration> {
-    let text = text.trim().trim_start_matches(['<', '≤', '~', '=']).trim();
-    let compact: String = text.split_whitespace().collect();
-    if let Ok(duration) = parse_duration(&compact) {
-        return Some(duration);
-    }
-    let end = text.find(|it: char| !it.is_ascii_digit())?;
-    let (number, unit) = text.split_at(end);
-    let seconds = match unit.trim().trim_end_matches('s') {
-        "sec" | "second" => 1,
-        "min" | "minute" => 60,
-        "hour" | "hr" => 3_600,
-        "day" | "d" => 86_400,
-        _ => return None,
-    };
-    let number: u64 = number.parse().ok()?;
-    Some(Duration::from_secs(number.saturating_mul(seconds)))
-}
-
 impl Scenario {
-    fn text(&self, name: &str) -> Option<&str> {
+    /// Whether this is its slug, with or without the remark at the end of its name.
+    pub(crate) fn is_named(&self, name: &str) -> bool {
+        self.slug == name || slug(without_remark(&self.name)) == name
+    }
+
+    pub(crate) fn text(&self, name: &str) -> Option<&str> {
         self.said.get(name).and_then(Value::as_str)
     }
 
@@ -352,7 +342,7 @@ impl Scenario {
     #[must_use]
     pub fn risk(&self) -> u32 {
         let rank = |name: &str, levels: &[&str]| {
-            let level = self.text(name).unwrap_or_default();
+            let level = level(self.text(name).unwrap_or_default());
             let at = levels.iter().position(|it| *it == level);
             at.map_or(0, |at| u32::try_from(at).unwrap_or(0) + 1)
         };

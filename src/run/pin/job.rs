@@ -1,20 +1,12 @@
 //! A Job as the fault of a run, such as one that uses up connections or holds a lock.
 //!
-//! Nothing can pin what a Job does. Policies judge it like a Job that a user applies, and the run only
-//! names the member that it expects to be affected.
-
-use std::time::Duration;
+//! Nothing can pin what a Job does. Policies judge its commands, and the member that the run has chosen.
 
 use serde_json::{Value, json};
 
-use super::{RUN_LABEL, RUN_UID_LABEL, RunRef};
-use crate::fault::{
-    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
-    Overlap, PodQuery, Selection, Target, Tool,
-};
+use super::{RUN_LABEL, RUN_UID_LABEL, RunRef, Victim};
+use crate::fault::{Experiment, Namespaces, PodQuery, run_job};
 use crate::object::{Object, Unreadable};
-
-const DEADLINE: &str = "spec.activeDeadlineSeconds";
 
 pub(super) fn is_job(object: &Object) -> bool {
     object.is("batch", "Job")
@@ -30,41 +22,16 @@ pub(super) fn experiment(job: &Object) -> Result<Experiment, Unreadable> {
     if ![metadata, &metadata["labels"]].iter().all(|map| map.is_null() || map.is_object()) {
         return Err(pod.get("metadata").unreadable("a map, with a map of labels"));
     }
-    let deadline =
-        job.value()["spec"]["activeDeadlineSeconds"].as_u64().filter(|seconds| *seconds > 0);
     let any_pod = PodQuery { namespaces: Namespaces::All, ..PodQuery::default() };
-    let fault = Fault {
-        action: Action::ArbitraryCode,
-        effect: Effect::Degraded,
-        aim: FaultTarget::Pods(Target {
-            selection: Selection { queries: vec![any_pod], list: Listing::WithRepeats },
-            mode: Mode::One,
-            mode_field: String::new(),
-            value_field: String::new(),
-            selector_field: String::new(),
-        }),
-        lifetime: deadline
-            .map_or(Lifetime::Forever, |seconds| Lifetime::For(Duration::from_secs(seconds))),
-        overlap: Overlap::AtMost(1),
-        intensity: Intensity::default(),
-        field: "spec".to_owned(),
-        duration_field: DEADLINE.to_owned(),
-        later: true,
-    };
-    Ok(Experiment {
-        object: job.reference().clone(),
-        tool: Tool::Kubernetes,
-        faults: vec![fault],
-        schedule: None,
-        notes: Vec::new(),
-        refusals: Vec::new(),
-        dormant: false,
-        declared: true,
-    })
+    Ok(Experiment { dormant: false, ..run_job::experiment(job, any_pod) })
 }
 
-/// Makes a valid Job start at once, and labels its pods so that the run waits until they are gone.
-pub(super) fn prepare(job: &mut Value, run: RunRef<'_>) {
+/// Makes a valid Job start at once, names its target, and labels its pods so that the run waits until they are gone.
+pub(super) fn prepare(job: &mut Value, victims: &[Victim<'_>], run: RunRef<'_>) {
+    if let Some(Victim { namespace, name, .. }) = victims.first() {
+        job["metadata"]["annotations"][run_job::TARGET_ANNOTATION] =
+            json!(format!("{namespace}/{name}"));
+    }
     job["spec"]["suspend"] = json!(false);
     let labels = &mut job["spec"]["template"]["metadata"]["labels"];
     labels[RUN_LABEL] = json!(run.name);

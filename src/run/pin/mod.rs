@@ -26,7 +26,7 @@ pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 /// Label with the run's UID.
 pub const RUN_UID_LABEL: &str = "firebreak.dev/run-uid";
 /// Annotation with the run's fence.
-pub const FENCE_ANNOTATION: &str = "firebreak.dev/fence";
+pub const FENCE_ANNOTATION: &str = crate::policy::runs::FENCE_ANNOTATION;
 /// Label set on every object that firebreak creates.
 pub const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
@@ -206,7 +206,7 @@ pub fn pin_template(
     let mut value = template.value().clone();
     let unpinned = experiment(template, referenced)?;
     if job::is_job(template) {
-        job::prepare(&mut value, run);
+        job::prepare(&mut value, victims, run);
     } else {
         (pinner_for(template)?.pin)(&mut value, victims, &unpinned)?;
     }

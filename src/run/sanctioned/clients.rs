@@ -1,9 +1,11 @@
-//! Static validation of objectives and load.
+//! Static validation of objectives, load and evidence.
 
 use crate::object::{Object, Unreadable};
 use crate::policy::spec::crds::spec_schema;
 use crate::policy::{read_added, schema_errors};
-use crate::run::spec::clients::{LOAD, LoadSpec, OBJECTIVES, ObjectivesSpec};
+use crate::run::spec::clients::{
+    EVIDENCE_PROBE, EvidenceProbe, LOAD, LoadSpec, OBJECTIVES, ObjectivesSpec,
+};
 use crate::run::spec::probe::{ProbeSpec, SqlProbeMode};
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 
@@ -17,7 +19,14 @@ pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<
     let load: Option<LoadSpec> = read_added(object, LOAD, &mut errors);
     let [objectives_field, load_field] = ["objectives", "load"].map(|name| object.spec().get(name));
     let probes = &spec.safety.probes;
+    let evidence: Option<EvidenceProbe> = read_added(object, EVIDENCE_PROBE, &mut errors);
     let rules = [
+        (
+            object.spec().get("evidenceProbe"),
+            evidence
+                .is_none_or(|EvidenceProbe(name)| probes.iter().any(|probe| probe.name == name)),
+            "the name of a probe in spec.safety.probes",
+        ),
         (
             objectives_field.clone(),
             objectives == ObjectivesSpec::default() || probes.iter().any(is_client),

@@ -10,6 +10,7 @@ use crate::policy::spec::values::DurationString;
 
 pub(crate) const OBJECTIVES: &str = "/objectives";
 pub(crate) const LOAD: &str = "/load";
+pub(crate) const EVIDENCE_PROBE: &str = "/evidenceProbe";
 /// Field of a run's status that holds a [`ClientsStatus`].
 pub(crate) const CLIENTS: &str = "clients";
 
@@ -40,11 +41,17 @@ pub(crate) struct LoadSpec {
     pub(crate) writes_per_second: u32,
 }
 
+/// Name of a probe in `safety.probes` that is expected to fail while the fault is in effect. Its failure
+/// verifies the fault and aborts nothing. If it is an `exec` probe, it runs in the target.
+#[derive(Deserialize, JsonSchema)]
+pub(crate) struct EvidenceProbe(#[schemars(length(min = 1, max = 63))] pub(crate) String);
+
 /// The fields of an experiment's spec that its struct lacks.
-#[derive(Debug, Clone, Copy, PartialEq, Default)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub(crate) struct ClientFields {
     pub(crate) objectives: ObjectivesSpec,
     pub(crate) load: Option<LoadSpec>,
+    pub(crate) evidence_probe: Option<String>,
 }
 
 impl ClientFields {
@@ -54,12 +61,15 @@ impl ClientFields {
         Self {
             objectives: Deserialize::deserialize(read(OBJECTIVES)).unwrap_or_default(),
             load: Deserialize::deserialize(read(LOAD)).ok(),
+            evidence_probe: read(EVIDENCE_PROBE).as_str().map(str::to_owned),
         }
     }
 
     /// Copies them from one spec to another.
     pub(crate) fn copy(from: &Value, to: &mut Value) {
-        for field in [OBJECTIVES, LOAD].map(|pointer| pointer.trim_start_matches('/')) {
+        for field in
+            [OBJECTIVES, LOAD, EVIDENCE_PROBE].map(|pointer| pointer.trim_start_matches('/'))
+        {
             if !from[field].is_null() {
                 to[field] = from[field].clone();
             }
@@ -121,6 +131,7 @@ pub(crate) struct WritesStatus {
 pub(super) fn add_to_experiment(schema: &mut Schema) {
     add::<ObjectivesSpec>(schema, OBJECTIVES);
     add::<LoadSpec>(schema, LOAD);
+    add::<EvidenceProbe>(schema, EVIDENCE_PROBE);
 }
 
 pub(super) fn add_to_status(schema: &mut Schema) {

@@ -163,13 +163,17 @@ fn backup_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
     vec![it.increment(Family::Backups, &[outcome])]
 }
 
-/// Counts the outcome of the injection when the run leaves `Injecting`.
+/// Counts the outcome of the injection once it is known. Until a fault ends, it can still be verified.
 fn injection_samples(it: &RunStatusChange<'_>) -> Vec<Sample> {
-    if it.exited_phase() != Some(RunPhase::Injecting) {
+    if it.before.phase < RunPhase::Injecting
+        || it.before.phase > RunPhase::Active
+        || it.after.phase <= RunPhase::Active
+    {
         return Vec::new();
     }
     let revert = it.after.revert.as_ref();
-    let outcome = if it.after.injected_at.is_some() {
+    let is_unseen = it.after.injection.as_ref().is_some_and(|injection| !injection.verified);
+    let outcome = if it.after.injected_at.is_some() && !is_unseen {
         "Confirmed"
     } else {
         match revert.map(|it| it.reason.as_str()) {

@@ -233,7 +233,7 @@ families! {
     /// Fault injection outcomes.
     Faults => "firebreak_injections_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
-        "Number of fault injections, by outcome: Confirmed (the fault took effect), Unconfirmed (reverted before that was confirmed), Failed (as reported by the chaos tool) or NotMade (the fault was never created).";
+        "Number of faults that have ended, by outcome: Confirmed (its effect was seen), Unconfirmed (it was not), Failed (as reported by the chaos tool) or NotMade (the fault was never created).";
     /// Pods affected by faults.
     Victims => "firebreak_pods_affected_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault"],

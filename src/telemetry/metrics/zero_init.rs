@@ -82,6 +82,7 @@ const OUTCOME_REASONS: &[(&str, &[&str])] = &[
             "TargetDrift",
             "TooLate",
             "ToolAway",
+            "FaultCannotWork",
             "Unhealthy",
             "UnrelatedFailure",
             "Unseen",

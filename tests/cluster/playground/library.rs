@@ -137,7 +137,21 @@ fn check_outcome(cluster: &TestCluster, (experiment, dry_run): Entry<'_>) -> Opt
         _ => run_experiment(cluster, experiment, dry_run),
     };
     let denied = expects.starts_with("Deny");
-    let expected_prefix = if denied { "Denied" } else { "Passed" };
+    let fault = experiment["spec"]["template"].to_string();
+    // Simulated pods show only the faults that take them down.
+    let is_unseen = experiment["spec"]["template"].is_object()
+        && !["PodChaos", "pod-delete", "node-", "readinessProbe"]
+            .iter()
+            .any(|sign| fault.contains(sign));
+    let expected_prefix = if denied {
+        "Denied"
+    } else if fault.contains("disk-fill") {
+        "Skipped (FaultCannotWork)"
+    } else if is_unseen && !dry_run {
+        "Inconclusive (InjectionUnconfirmed): injection not verified"
+    } else {
+        "Passed"
+    };
     (!outcome.starts_with(expected_prefix))
         .then(|| format!("{name}, expected {expects}: {outcome}"))
 }

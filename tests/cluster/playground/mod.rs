@@ -25,10 +25,15 @@ use crate::support::tools::FakeTools;
 
 /// Directories with the experiments and their policies: the library, and the playground's own
 /// experiment.
-const EXPERIMENTS: [&str; 2] = ["manifests/experiments", "examples/playground"];
+const EXPERIMENTS: [&str; 3] =
+    ["manifests/experiments", "tests/data/experiments/exemptions.yaml", "examples/playground"];
 /// Directories with the cluster that the library is written for: the example cluster with one node
 /// per member, and all other targets of the experiments.
-const WORLD: [&str; 2] = ["tests/data/experiments/world", "tests/data/experiments/extra"];
+const WORLD: [&str; 3] = [
+    "tests/data/experiments/world",
+    "manifests/experiments/accounts.yaml",
+    "tests/data/experiments/extra",
+];
 /// Namespace of the playground's own experiment.
 const EXPERIMENT_NAMESPACE: &str = "experiments";
 /// RBAC objects that let firebreak inject faults, and read the database for one experiment's probe.
@@ -258,6 +263,7 @@ fn without_probes(mut experiment: Value) -> Value {
     let spec = experiment["spec"].as_object_mut().expect("the experiment should have a spec");
     spec.remove("objectives");
     spec.remove("load");
+    spec.remove("evidenceProbe");
     experiment
 }
 

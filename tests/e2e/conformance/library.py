@@ -11,7 +11,7 @@ from functools import partial
 
 from conformance import chaos
 from conformance.cluster import CHAOS_MESH, LITMUS
-from conformance.sandbox import GALERA, PG, WEB, Sandbox, Workload, documents
+from conformance.sandbox import GALERA, PG, Sandbox, documents
 from conformance.scenario import Isolation, Scenario
 from harness.node import Object
 from harness.runs import outcome
@@ -29,12 +29,11 @@ CANNOT_RUN = {
     "needs the database's operator or proxy": "P12 P13 P22",
     "aims at the operator, which other tests share": "C23 C24",
     "needs an object store or a backup Job": "P21 C22 M12",
-    "needs a network plugin that enforces NetworkPolicies; test_injection.py covers the fault": "M05",
+    "needs an application that reports its connection": "C13 M11 X05",
     "needs Chaos Mesh's DNS server": "X01",
     "changes a clock": "X02",
     "aims at kube-system": "C28 X03",
     "is a plain Job, which no run measures": "C14 C25 C26",
-    "needs an image with kubectl, and changes a Secret that other tests share": "C29 C30",
     "is a restore drill with an operator or image of its own": "R01 R02 R03 R04 R05 R06",
 }
 SKIPPED = {key: reason for reason, keys in CANNOT_RUN.items() for key in keys.split()}
@@ -50,7 +49,11 @@ def policies(database: str) -> list[Object]:
 
 
 def exempt(box: Sandbox, name: str) -> None:
-    [exemption] = (it for it in documents(LIBRARY / "exemptions.yaml") if it["metadata"]["name"] == name)
+    [exemption] = (
+        exemption
+        for exemption in documents(REPOSITORY / "tests/data/experiments/exemptions.yaml")
+        if f"{name}*" in exemption["spec"]["objects"]["names"]
+    )
     spec, now = exemption["spec"], datetime.now(UTC)
     existing = box.cluster.kubectl("get", "blastradiuspolicies", "--output=jsonpath={.items[*].metadata.name}").split()
     spec["policies"] = [box.own(policy) for policy in spec["policies"] if box.own(policy) in existing]
@@ -83,7 +86,6 @@ def retarget(box: Sandbox, fault: Object) -> None:
     replacements = {
         "duration": DURATION,
         "containerNames": ["postgres" if box.workload == PG else "mariadb"],
-        "externalTargets": [f"pg-rw.{box.namespace}.svc.cluster.local"],
     }
     fault |= {key: value for key, value in replacements.items() if key in fault}
     if memory := fault.get("stressors", {}).get("memory"):
@@ -93,15 +95,17 @@ def retarget(box: Sandbox, fault: Object) -> None:
 
 def play(experiment: Object, box: Sandbox) -> None:
     spec, annotations = experiment["spec"], experiment["metadata"]["annotations"]
-    if box.workload == WEB:
-        box.deploy(PG)
     if "template" in spec:
         retarget(box, spec["template"]["spec"])
     for probe in spec["safety"].get("probes", []):
-        probe["sql"] = chaos.write_probe(box)
+        if "sql" in probe:
+            probe["sql"] = chaos.write_probe(box)
+        else:
+            box.kubectl("create", "role", "exec", "--verb=create,get", "--resource=pods/exec")
+            box.kubectl("create", "rolebinding", "exec", "--role=exec", "--serviceaccount=firebreak:firebreak")
     spec.pop("backup", None)
-    if name := annotations.get("firebreak.dev/exemption"):
-        exempt(box, name)
+    if annotations["firebreak.dev/expects"].startswith("Exempt"):
+        exempt(box, experiment["metadata"]["name"])
     box.expects_hits = not annotations["firebreak.dev/expects"].startswith("Deny")
 
     box.start_run(spec, experiment["metadata"]["name"])
@@ -113,8 +117,7 @@ def play(experiment: Object, box: Sandbox) -> None:
 
 def scenario(experiment: Object) -> Scenario:
     spec = experiment["spec"]
-    database, policy = DATABASES[experiment["metadata"]["name"][0].upper()]
-    workload: Workload = WEB if "workload" in spec else database
+    workload, policy = DATABASES[experiment["metadata"]["name"][0].upper()]
     if workload == GALERA and spec["targets"] == "Primary":
         # There is no proxy that would fail over, so writes go to a member that survives.
         workload = replace(GALERA, writer="galera-1")
@@ -126,6 +129,6 @@ def scenario(experiment: Object) -> Scenario:
 
 FILES = sorted(LIBRARY.glob("[a-z][0-9][0-9]-*.yaml"))
 RUNNABLE = [documents(file)[0] for file in FILES if file.name[:3].upper() not in SKIPPED]
-# test_results.py runs these against the operator.
+# drills/test_library.py runs these against the operator.
 CLOUDNATIVE_PG = [it for it in RUNNABLE if it["spec"].get("database", {}).get("kind") == "Cluster.postgresql.cnpg.io"]
 SCENARIOS = [scenario(experiment) for experiment in RUNNABLE if experiment not in CLOUDNATIVE_PG]

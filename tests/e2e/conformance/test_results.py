@@ -207,33 +207,6 @@ def test_frozen_replication_loses_writes(estate: Estate, results: Results) -> No
     assert 20 * span < writes["lost"] <= 50 * (span + 1)
 
 
-@pytest.mark.parametrize("experiment", library.CLOUDNATIVE_PG, ids=lambda it: it["metadata"]["name"])
-def test_library(experiment: Object, estate: Estate, results: Results) -> None:
-    name, spec = experiment["metadata"]["name"], deepcopy(experiment["spec"])
-    spec.pop("backup", None)
-    fault = spec.get("template", {}).get("spec", {})
-    if "duration" in fault:
-        fault["duration"] = "15s"
-    for container in fault.get("template", {}).get("spec", {}).get("containers", []):
-        container["image"] = estate.get("pod", "pg-eu-1")["spec"]["containers"][0]["image"]
-        # The lock must hold up the independent clients too.
-        container["args"] = [
-            script.replace("firebreak_probe", "firebreak_probe, client_writes") for script in container["args"]
-        ]
-        duration, password = container["env"]
-        duration["value"], password["valueFrom"]["secretKeyRef"]["name"] = "30", "app"
-    if memory := fault.get("stressors", {}).get("memory"):
-        memory["size"] = "1%"
-    with protected(estate, library.policies("cnpg")), estate.clients("pg-eu"):
-        if exemption := experiment["metadata"]["annotations"].get("firebreak.dev/exemption"):
-            library.exempt(estate, exemption)
-        status = estate.finish(estate.begin(name, spec))
-        assert outcome(status) == "Passed (Recovered)", status["message"]
-        said, seen = estate.compare("pg-eu", status)
-    results.add(f"Library: {name}", f"{outcome(status)}; {said}; {status['injection']['evidence']}", seen)
-    assert status["injection"]["verified"] or "stressors" in fault
-
-
 @pytest.mark.usefixtures("failovers_allowed")
 def test_chaos_mesh_kill_fails_max_no_primary_and_closes_despite_its_finalizer(
     estate: Estate, results: Results

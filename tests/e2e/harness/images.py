@@ -6,7 +6,7 @@ import platform
 import shutil
 from pathlib import Path
 
-from harness import debian
+from harness import debian, programs
 from harness.system import cached, run
 
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}
@@ -24,6 +24,19 @@ def busybox(directory: Path) -> Path:
     files.mkdir(parents=True)
     shutil.copy(debian.root("node") / "bin/busybox", files)
     _write(directory, files, ["pause:e2e", "busybox:e2e", "nginx:alpine"], "/busybox", "sleep", "infinity")
+    return directory / "image.tar"
+
+
+def kubectl(directory: Path) -> Path:
+    """Returns the archive of BusyBox with kubectl, under the name that the library's Jobs use."""
+    files = directory / "files"
+    commands = files / "usr/bin"
+    commands.mkdir(parents=True)
+    (files / "tmp").mkdir()
+    (files / "bin").symlink_to("usr/bin")
+    shutil.copy(programs.go_binaries() / "kubectl", commands)
+    run(shutil.copy(debian.root("node") / "bin/busybox", commands), "--install", commands)
+    _write(directory, files, ["docker.io/alpine/kubectl:1.34.1"])
     return directory / "image.tar"
 
 

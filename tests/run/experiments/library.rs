@@ -14,7 +14,7 @@ use crate::support::source::{source, sources};
 pub(super) const LIBRARY_DIR: &str = "manifests/experiments/";
 
 /// Files in the directory that are not experiments.
-const SUPPORT_FILES: [&str; 2] = ["policy.yaml", "exemptions.yaml"];
+const SUPPORT_FILES: [&str; 3] = ["accounts.yaml", "policy.yaml", "exemptions.yaml"];
 
 /// Components of an installation that an experiment can exercise.
 pub(super) const COMPONENTS: [&str; 7] = [
@@ -80,11 +80,6 @@ impl Entry {
     pub(super) fn engine(&self) -> &str {
         let engine = self.object.label("firebreak.dev/engine");
         engine.unwrap_or_else(|| panic!("{} has no firebreak.dev/engine label", self.file))
-    }
-
-    /// Returns the name of the Exemption that admits the experiment.
-    pub(super) fn exemption(&self) -> Option<&str> {
-        self.annotation("exemption")
     }
 
     /// Returns the components that the experiment exercises.

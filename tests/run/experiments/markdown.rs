@@ -12,10 +12,20 @@ const INTRO: &str = "\
 `manifests/experiments` has 69 faults for three databases and six [restore drills](#restore-drills), one per file. Each fault states the hypothesis,
 the target, the conditions that must hold meanwhile, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
 
-The scenarios target `percona/cluster1`, `databases/pg-eu`, `default/mysql` and related objects; replace these names with your own.
-Each run on a database has a write probe and a [downtime objective](probes.md#objectives). On CloudNativePG the probe uses the application's login. The others
-read `username` and `password` from the Secret `firebreak-probe` in the namespace of the experiment. Each template has a selector, so it can
-also be applied on its own. A run is pinned by name to members that the selector matches and `targets` permits. Six files declare in
+## Aim one at your database
+
+List the faults that fit a database of CloudNativePG, Percona XtraDB Cluster or MySQL, each with what your policies say. Then print one:
+
+```sh
+firebreak init experiment shop/orders --context --library
+firebreak init experiment shop/orders --context --library C02 > experiment.yaml
+```
+
+The file has your database's names and proxy, a write probe with a [downtime objective](probes.md#objectives), and the ServiceAccount of its Job. If a policy
+denies the risk that the experiment is about, such as hitting the primary, the file ends with an Exemption for one day. Any other denial is an error.
+Take the steps at the top of the file, and [apply and run it](sanctioned-experiments.md#check-and-apply-it).
+
+Copy the files that target an application, an operator or a backup Job, and set their names. Six files declare in
 `firebreak.dev/scenario` which [disaster-recovery scenario](runs.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
 
 ## Verdicts
@@ -23,12 +33,9 @@ also be applied on its own. A run is pinned by name to members that the selector
 The tables show the verdict of the guard (the validating webhook) under [policy.yaml](../manifests/experiments/policy.yaml), if everything is healthy
 and every database has a backup from the previous night.
 
-That policy only warns about [write stalls](databases.md#write-stalls). If the default policy is in force too, cutting off a Galera member or
-restarting its node needs an Exemption that permits `WritesCanStall`.
-
 - **Allow**: admitted.
 - **AllowWithBackup**: admitted. The run first takes a backup if the latest one is more than a day old.
-- **Exempt**: denied for the listed reasons, but admitted by the named Exemption in [exemptions.yaml](../manifests/experiments/exemptions.yaml).
+- **Exempt**: denied for the listed reasons, and admitted with an Exemption.
   The run needs a backup and an approval.
 - **Deny**: denied for the listed reasons, and no Exemption admits it. These files demonstrate the denial.
 
@@ -150,9 +157,8 @@ fn target(entry: &Entry) -> String {
 
 fn verdict(entry: &Entry) -> String {
     let reasons: Vec<&str> = entry.expects.reasons.iter().map(String::as_str).collect();
-    let exemption = entry.exemption().map(|name| format!("({name})"));
     let parts = [format!("**{}**", entry.expects.verdict), reasons.join(", ")];
-    let parts = parts.into_iter().chain(exemption);
+    let parts = parts.into_iter();
     let parts: Vec<String> = parts.filter(|part| !part.is_empty()).collect();
     parts.join(" ")
 }

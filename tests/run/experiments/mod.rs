@@ -2,6 +2,7 @@
 //! a valid SanctionedExperiment or a Job, and the webhook returns the verdict that the file
 //! expects. `docs/experiments.md` is generated from the files (`UPDATE=1` rewrites it).
 
+mod aimed;
 mod library;
 mod markdown;
 
@@ -49,14 +50,15 @@ fn world(id: &str) -> Arc<Inventory> {
 
 fn load_inventory(parts: &[&str]) -> Arc<Inventory> {
     let path = |part: &&str| root().join(FIXTURES).join(part).display().to_string();
-    let paths: Vec<String> = parts.iter().map(path).collect();
+    let accounts = root().join("manifests/experiments/accounts.yaml").display().to_string();
+    let paths: Vec<String> = parts.iter().map(path).chain([accounts]).collect();
     Arc::new(cluster::read_world_inventory(&ManifestReader::default(), &paths).unwrap())
 }
 
 /// Compiles the policies, with the exemptions whose names satisfy `wanted`.
 fn policies(wanted: impl Fn(&str) -> bool) -> PolicySet {
     let mut all = objects("manifests/experiments/policy.yaml");
-    let exemptions = objects("manifests/experiments/exemptions.yaml").into_iter();
+    let exemptions = objects("tests/data/experiments/exemptions.yaml").into_iter();
     all.extend(exemptions.filter(|it| wanted(&it.reference().name)));
     PolicySet::compile(&all).unwrap()
 }
@@ -172,8 +174,10 @@ fn unpinned_denial_reasons(entry: &Entry, policies: &PolicySet, inventory: &Inve
     match &entry.sanctioned {
         None => denial_reasons(entry.object.clone(), policies, inventory),
         Some(sanctioned) => match &sanctioned.template {
-            Some(template) => denial_reasons(template.clone(), policies, inventory),
-            None => run_denial_reasons(entry, policies, inventory),
+            Some(template) if !template.is("batch", "Job") => {
+                denial_reasons(template.clone(), policies, inventory)
+            }
+            Some(_) | None => run_denial_reasons(entry, policies, inventory),
         },
     }
 }
@@ -238,11 +242,8 @@ fn every_experiment_gets_its_expected_verdict() {
             mismatches
                 .push(format!("{}: {found:?}, expected {:?}", entry.file, entry.expects.reasons));
         }
-        let (policy_set, admitted) = match entry.exemption() {
-            Some(named) => (policies(|name| name == named), true),
-            None => (all.clone(), entry.expects.verdict != "Deny"),
-        };
-        let remaining = unpinned_denial_reasons(&entry, &policy_set, &inventory);
+        let admitted = entry.expects.verdict != "Deny";
+        let remaining = unpinned_denial_reasons(&entry, &all, &inventory);
         if remaining.is_empty() != admitted {
             mismatches.push(format!("{}: {remaining:?} with exemptions applied", entry.file));
         }
@@ -268,17 +269,10 @@ fn allowed_experiment_is_also_allowed_when_pinned() {
 }
 
 #[test]
-fn every_exemption_belongs_to_an_experiment_that_needs_it() {
-    let entries = entries();
-    let named: BTreeSet<&str> = entries.iter().filter_map(Entry::exemption).collect();
-    let defined = objects("manifests/experiments/exemptions.yaml");
-    let defined: BTreeSet<&str> = defined.iter().map(|it| it.reference().name.as_str()).collect();
-    assert_eq!(named, defined);
-    for entry in &entries {
-        let exempt = entry.expects.verdict == "Exempt";
-        assert_eq!(exempt, entry.exemption().is_some(), "{}", entry.file);
-        let needed = exempt || entry.expects.verdict == "Deny";
-        assert_eq!(needed, !entry.expects.reasons.is_empty(), "{}", entry.file);
+fn only_exempt_or_denied_experiment_lists_reasons() {
+    for entry in entries() {
+        let is_needed = ["Exempt", "Deny"].contains(&entry.expects.verdict.as_str());
+        assert_eq!(is_needed, !entry.expects.reasons.is_empty(), "{}", entry.file);
     }
 }
 

@@ -284,6 +284,14 @@ spec:
                         - Never
                         - WithHealthyStandby
                         type: string
+                      primaryInRuns:
+                        description: |-
+                          Replaces `primary` for the runs of sanctioned experiments. With `WithHealthyStandby`, they may test a
+                          failover while all other chaos must spare the primary. Defaults to `primary`.
+                        enum:
+                        - Never
+                        - WithHealthyStandby
+                        type: string
                       quorum:
                         default: Keep
                         description: |-

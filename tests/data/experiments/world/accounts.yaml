@@ -1,5 +1,4 @@
-# The accounts of the Jobs among the experiments, each with the rights that its Job needs and no more.
----
+# With bindings of both kinds, the RBAC objects of a world count as read.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: admins}
@@ -7,62 +6,9 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-
 subjects:
   - {kind: Group, name: admins, apiGroup: rbac.authorization.k8s.io}
 ---
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: volume-drill, namespace: databases}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: {name: volume-drill, namespace: databases}
-rules:
-  - apiGroups: ['']
-    resources: [persistentvolumeclaims, pods]
-    resourceNames: [pg-eu-3]
-    verbs: [get, delete]
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: volume-drill, namespace: databases}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: volume-drill}
+metadata: {name: owners, namespace: databases}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: admin}
 subjects:
-  - {kind: ServiceAccount, name: volume-drill, namespace: databases}
----
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: secret-drill, namespace: databases}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: {name: secret-drill, namespace: databases}
-rules:
-  - apiGroups: ['']
-    resources: [secrets]
-    resourceNames: [pg-eu-app, pg-eu-server]
-    verbs: [get, delete, patch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: {name: secret-drill, namespace: databases}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: secret-drill}
-subjects:
-  - {kind: ServiceAccount, name: secret-drill, namespace: databases}
----
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: api-drill, namespace: databases}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: {name: api-drill, namespace: databases}
-rules:
-  - apiGroups: [postgresql.cnpg.io]
-    resources: [clusters]
-    resourceNames: [pg-eu]
-    verbs: [get, patch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: {name: api-drill, namespace: databases}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: api-drill}
-subjects:
-  - {kind: ServiceAccount, name: api-drill, namespace: databases}
+  - {kind: Group, name: owners, apiGroup: rbac.authorization.k8s.io}

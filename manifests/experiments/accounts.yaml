@@ -1,0 +1,61 @@
+# The ServiceAccounts of the Jobs in this directory, each with only the permissions that its Job needs.
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: pg-eu-volume-drill, namespace: databases}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: pg-eu-volume-drill, namespace: databases}
+rules:
+  - apiGroups: ['']
+    resources: [persistentvolumeclaims, pods]
+    resourceNames: [pg-eu-3]
+    verbs: [get, delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: pg-eu-volume-drill, namespace: databases}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pg-eu-volume-drill}
+subjects:
+  - {kind: ServiceAccount, name: pg-eu-volume-drill, namespace: databases}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: pg-eu-secret-drill, namespace: databases}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: pg-eu-secret-drill, namespace: databases}
+rules:
+  - apiGroups: ['']
+    resources: [secrets]
+    resourceNames: [pg-eu-app, pg-eu-server]
+    verbs: [get, delete, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: pg-eu-secret-drill, namespace: databases}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pg-eu-secret-drill}
+subjects:
+  - {kind: ServiceAccount, name: pg-eu-secret-drill, namespace: databases}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: pg-eu-api-drill, namespace: databases}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: pg-eu-api-drill, namespace: databases}
+rules:
+  - apiGroups: [postgresql.cnpg.io]
+    resources: [clusters]
+    resourceNames: [pg-eu]
+    verbs: [get, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: pg-eu-api-drill, namespace: databases}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pg-eu-api-drill}
+subjects:
+  - {kind: ServiceAccount, name: pg-eu-api-drill, namespace: databases}

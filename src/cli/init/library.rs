@@ -1,0 +1,227 @@
+//! `firebreak init experiment --library`: lists the library's experiments for one database, or prints one.
+
+use std::io::Write;
+
+use anyhow::{Context as _, bail};
+use include_dir::{Dir, include_dir};
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use super::database::write_with_steps;
+use super::retarget::Retarget;
+use crate::admit::obstacles::obstacles;
+use crate::admit::{Context, admit};
+use crate::cli::exempt::for_experiment;
+use crate::inventory::{Group, Inventory};
+use crate::object::{Object, escape_to_one_line};
+use crate::policy::{Enforcement, PolicySet, ReasonCode, Violation};
+use crate::request::{Request, User};
+use crate::run::disaster::PROBE_SECRET;
+use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
+use crate::terminal::yaml_text::{comment, document};
+use crate::yaml;
+
+static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/manifests/experiments");
+
+/// Annotation with a file's verdict under the library's policies, and the reasons that it accepts.
+const EXPECTS: &str = "firebreak.dev/expects";
+/// Annotation with further reasons for which other policies deny the same risk.
+const ACCEPTS: &str = "firebreak.dev/accepts";
+
+pub(super) struct Library<'a> {
+    pub(super) group: &'a Group,
+    pub(super) inventory: &'a Inventory,
+    pub(super) policies: &'a PolicySet,
+    pub(super) now: Timestamp,
+}
+
+/// An experiment for the database, with what it needs.
+struct Draft {
+    experiment: Object,
+    /// The ServiceAccount of its Job, with its Role and RoleBinding.
+    account: Vec<Object>,
+    exemption: Option<String>,
+    warnings: Vec<String>,
+}
+
+fn objects() -> Vec<Value> {
+    let texts = FILES.files().filter_map(include_dir::File::contents_utf8);
+    texts
+        .flat_map(|text| yaml::read(text, usize::MAX))
+        .flatten()
+        .map(|document| document.value)
+        .collect()
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn id_of(file: &Value) -> &str {
+    text(&file["metadata"]["labels"]["firebreak.dev/library"])
+}
+
+fn expectation(file: &Value) -> &str {
+    text(&file["metadata"]["annotations"][EXPECTS])
+}
+
+/// Whether a violation is the risk that a file is about. Its objective for downtime bounds a stall.
+fn accepts(file: &Value, denial: &Violation) -> bool {
+    let lists = [expectation(file), text(&file["metadata"]["annotations"][ACCEPTS])];
+    denial.code() == ReasonCode::WritesCanStall
+        || lists
+            .iter()
+            .flat_map(|list| list.split([' ', ',']))
+            .any(|reason| reason == denial.reason_name())
+}
+
+impl Library<'_> {
+    /// Prints the experiment with this ID or name, or lists all if it is empty.
+    pub(super) fn print(&self, id: &str, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let group = self.group;
+        let retarget = Retarget::to(group, self.inventory).with_context(|| format!(
+            "the library has faults for CloudNativePG, Percona XtraDB Cluster and MySQL, and none for {group}; leave out --library for those that fit any target"
+        ))?;
+        let all = objects();
+        let mut fitting =
+            all.iter().filter(|file| retarget.fits(file) && !expectation(file).starts_with("Deny"));
+        if id.is_empty() {
+            for file in fitting {
+                let state = match self.draft(file, &all, &retarget) {
+                    Ok(Draft { exemption: None, .. }) => "allowed".to_owned(),
+                    Ok(_) => "needs an Exemption".to_owned(),
+                    Err(cause) => format!(
+                        "cannot run: {}",
+                        escape_to_one_line(cause.to_string().lines().next().unwrap_or_default())
+                    ),
+                };
+                let (_, title) =
+                    text(&file["metadata"]["name"]).split_once('-').unwrap_or_default();
+                let tool = file["spec"]["template"]["kind"].as_str().unwrap_or("native");
+                writeln!(out, "{}  {title:<28}{tool:<14}{state}", id_of(file))?;
+            }
+            writeln!(
+                out,
+                "\nTo print one, add its ID after --library. For a restore drill, run `firebreak init drill`."
+            )?;
+            return Ok(Outcome::Fine);
+        }
+        let file = fitting
+            .find(|file| id_of(file).eq_ignore_ascii_case(id) || file["metadata"]["name"] == id)
+            .with_context(|| format!("the library has no experiment {id:?} for {group}; --library without an ID lists them, and a file for an application, an operator or a Job is copied from manifests/experiments"))?;
+        match self.draft(file, &all, &retarget) {
+            Ok(draft) => draft.write(out).map(|()| Outcome::Fine),
+            Err(cause) => {
+                print_diagnostic(&format!("{id} cannot run on {group}: {cause}"));
+                Ok(Outcome::Denied)
+            }
+        }
+    }
+
+    /// Aims a file at the database. Fails if it cannot run there, or is denied for a risk that is not its purpose.
+    fn draft(&self, file: &Value, all: &[Value], retarget: &Retarget<'_>) -> anyhow::Result<Draft> {
+        if let Some(premise) = retarget.unmet_premise(file) {
+            bail!(premise);
+        }
+        let mut value = retarget.experiment(file);
+        value["metadata"]["name"] = json!(self.name_for(file));
+        if let Some(annotations) = value["metadata"]["annotations"].as_object_mut() {
+            annotations.retain(|key, _| key != EXPECTS && key != ACCEPTS);
+        }
+        value["spec"].as_object_mut().and_then(|spec| spec.remove("suspend"));
+        let experiment = Object::new(value)?;
+        let account_name = file.pointer("/spec/template/spec/template/spec/serviceAccountName");
+        let account: Vec<Object> = all
+            .iter()
+            .filter(|object| Some(&object["metadata"]["name"]) == account_name)
+            .map(|object| Object::new(retarget.rename(object)))
+            .collect::<Result<_, _>>()?;
+        let inventory =
+            self.inventory.clone().with_input(&account.iter().collect::<Vec<_>>(), false);
+        let compiled = CompiledExperiment::compile(&experiment, inventory.referenced_objects());
+        if let Some(obstacle) =
+            compiled.iter().flat_map(|compiled| obstacles(compiled, &inventory)).next()
+        {
+            bail!(obstacle.message);
+        }
+        let context = Context::preview(&inventory, self.policies);
+        let request = Request::create(experiment.clone(), User::default());
+        let ruling = admit(context, &request, self.now);
+        if let Some(cause) = ruling.no_run() {
+            bail!("{cause}");
+        }
+        let denials: Vec<_> = ruling.verdict.enforced(Enforcement::Deny).collect();
+        if let Some(denial) = denials.iter().find(|denial| !accepts(file, denial)) {
+            let Violation { policy, message, remedy, .. } = denial;
+            let advice = denials
+                .iter()
+                .find(|other| other.code() == ReasonCode::PrimaryAtRisk)
+                .map_or(remedy, |other| &other.remedy);
+            bail!("policy {policy} denies it, {}: {message}\n  {advice}", denial.reason_name());
+        }
+        let reason = format!("test of the hypothesis: {}", text(&file["spec"]["hypothesis"]));
+        let exemption = denials
+            .first()
+            .map(|_| for_experiment(context, &request, &reason, self.now))
+            .transpose()?;
+        Ok(Draft { experiment, account, exemption, warnings: ruling.verdict.warnings })
+    }
+
+    /// Returns the name of the database with that of the file, or with its ID if both do not fit.
+    fn name_for(&self, file: &Value) -> String {
+        let full = format!("{}-{}", self.group.name, text(&file["metadata"]["name"]));
+        if full.len() <= MAX_NAME_LEN {
+            return full;
+        }
+        crate::terminal::yaml_text::UniqueNames::default().next(
+            &self.group.name,
+            &id_of(file).to_lowercase(),
+            MAX_NAME_LEN,
+        )
+    }
+}
+
+impl Draft {
+    fn steps(&self) -> Vec<String> {
+        let namespace = &self.experiment.reference().namespace;
+        let probes =
+            || self.experiment.value()["spec"]["safety"]["probes"].as_array().into_iter().flatten();
+        let mut steps = self.warnings.clone();
+        if probes().any(|probe| probe["exec"].is_object()) {
+            steps.push("set the chart value runs.probeExec=true, because a probe runs a command in the target".to_owned());
+        }
+        if probes().any(|probe| probe["sql"]["credentialsSecret"] == PROBE_SECRET) {
+            steps.extend([
+                "create the probe's user once, with a PASSWORD of your own: CREATE DATABASE firebreak; CREATE USER firebreak IDENTIFIED BY 'PASSWORD'; GRANT ALL ON firebreak.* TO firebreak; GRANT REPLICATION CLIENT ON *.* TO firebreak;".to_owned(),
+                format!("store its login: kubectl create secret generic {PROBE_SECRET} --namespace {namespace} --from-literal=username=firebreak --from-literal=password=PASSWORD"),
+            ]);
+        }
+        if let Some(host) = self.experiment.value().pointer("/spec/template/spec/externalTargets/0")
+        {
+            steps.push(format!(
+                "check that {host} in externalTargets is the host of the database's bucket"
+            ));
+        }
+        if self.exemption.is_some() {
+            steps.push("review the Exemption at the end, which lasts for a day, and have it applied by a user who may create Exemptions; `firebreak check` counts it from then on".to_owned());
+        }
+        steps
+    }
+
+    fn write(&self, out: &mut dyn Write) -> anyhow::Result<()> {
+        let reference = self.experiment.reference();
+        let mut start = comment(&format!(
+            "To start it: firebreak run {}/{} --wait",
+            reference.namespace, reference.name
+        ));
+        if self.experiment.value()["spec"]["approval"] == "Required" {
+            start += &comment("Each run then waits for `firebreak approve NAMESPACE/RUN`.");
+        }
+        let objects =
+            self.account.iter().chain([&self.experiment]).map(|object| document(object.value()));
+        let documents: Vec<String> = objects.chain(self.exemption.clone()).collect();
+        write_with_steps(out, &(start + &documents.join("---\n")), self.steps())
+    }
+}

@@ -1,0 +1,283 @@
+//! What the commands print and say for the databases that the library is written for.
+
+use serde_json::{Value, json};
+
+use super::library::objects;
+use crate::support::command::{CommandOutput, TempDir};
+use crate::support::shop::assert_output;
+use crate::support::source::{source, sources};
+
+const TODAY: &str = "--now=2026-11-21T12:00:00Z";
+const IN_FIVE_YEARS: &str = "--now=2031-11-21T12:00:00Z";
+
+/// The library's world with other names for its databases, and with ProxySQL.
+struct World(TempDir);
+
+impl World {
+    fn with(change: impl Fn(&mut Value)) -> Self {
+        let files = sources("tests/data/experiments/world");
+        let mut items: Vec<Value> = files
+            .iter()
+            .flat_map(|file| objects(&file.path))
+            .map(|object| object.value().clone())
+            .collect();
+        items.iter_mut().for_each(change);
+        let text = json!({"apiVersion": "v1", "kind": "List", "items": items})
+            .to_string()
+            .replace("pg-eu", "orders")
+            .replace("cluster1", "sales")
+            .replace("haproxy", "proxysql")
+            .replace("\"databases\"", "\"shop\"")
+            .replace("mysql-primary", "stock-primary");
+        Self(TempDir::with(&[
+            ("world.json", &text),
+            ("policy.yaml", &source("manifests/experiments/policy.yaml").text),
+        ]))
+    }
+
+    fn new() -> Self {
+        Self::with(|_| ())
+    }
+
+    fn run(&self, command: &str) -> CommandOutput {
+        self.0.run(&command.split(' ').chain(["--world=world.json"]).collect::<Vec<_>>())
+    }
+
+    fn aim(&self, database: &str, id: &str, now: &str) -> CommandOutput {
+        self.run(&format!("init experiment {database} --library={id} --policy=policy.yaml {now}"))
+    }
+
+    fn check(&self, text: &str) -> CommandOutput {
+        self.0.add("input.yaml", text);
+        self.run(&format!("check input.yaml --policy=policy.yaml {TODAY}"))
+    }
+}
+
+#[test]
+fn listed_experiments_are_admitted_today_and_in_five_years() {
+    let world = World::new();
+    for (database, count, disk_fill) in
+        [("orders", 24, "C17"), ("sales", 19, "P20"), ("mysql", 10, "M10")]
+    {
+        let list = world.aim(database, "", TODAY).out;
+        assert_eq!(world.aim(database, "", IN_FIVE_YEARS).out, list);
+        let rows: Vec<&str> = list.lines().take_while(|row| !row.is_empty()).collect();
+        assert_eq!(rows.len(), count, "{list}");
+        let mut experiments = String::new();
+        let mut needed = String::new();
+        for row in rows {
+            let id = row.split(' ').next().unwrap();
+            let output = world.aim(database, id, IN_FIVE_YEARS);
+            assert_eq!(output.code, Some(i32::from(id == disk_fill)), "{}", output.describe());
+            assert_eq!(output.out.contains("kind: Exemption"), row.ends_with("needs an Exemption"));
+            for leftover in ["pg-eu", "cluster1", "haproxy", "mysql-primary", "may not connect"] {
+                assert!(!output.out.contains(leftover), "{leftover}: {}", output.out);
+            }
+            for document in output.out.split("---\n") {
+                let file = if document.contains("kind: Exemption") {
+                    &mut needed
+                } else {
+                    &mut experiments
+                };
+                file.extend(["---\n", document]);
+            }
+        }
+        world.0.add("experiments.yaml", &experiments);
+        world.0.add("exemptions.yaml", &needed);
+        let check = format!("check experiments.yaml --policy=policy.yaml {IN_FIVE_YEARS}");
+        assert_output(&world.run(&check), 1, &[]);
+        assert_output(&world.run(&format!("{check} --policy=exemptions.yaml")), 0, &[]);
+    }
+}
+
+#[test]
+fn unintended_denial_gets_no_exemption() {
+    let world = World::new();
+    let policy = source("manifests/experiments/policy.yaml").text;
+    world.0.add("policy.yaml", &policy.replace("minHealthy: 2", "minHealthy: 3"));
+    for (database, id, code, cause) in [
+        ("orders", "C02", 1, "MinHealthyBreached"),
+        ("orders", "P01", 2, "has no experiment"),
+        ("minio", "C01", 2, "leave out --library"),
+    ] {
+        let output = world.aim(database, id, TODAY);
+        assert_eq!((output.code, output.out.as_str()), (Some(code), ""));
+        assert!(output.err.contains(cause), "{}", output.err);
+    }
+}
+
+#[test]
+fn only_a_sanctioned_run_may_hit_the_primary() {
+    let world = World::new();
+    let protect = |limits: Value| {
+        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+            "metadata": {"name": "own"}, "spec": {"limits": {"database": limits}}});
+        world.0.add("policy.yaml", &policy.to_string());
+    };
+    let for_runs = json!({"primaryInRuns": "WithHealthyStandby"});
+    protect(for_runs.clone());
+    // A kill by Chaos Mesh, and a Job that only speaks SQL.
+    for experiment in ["C02", "C21"].map(|id| world.aim("orders", id, TODAY).out) {
+        assert!(!experiment.contains("kind: Exemption"), "{experiment}");
+        protect(json!({}));
+        assert_output(&world.check(&experiment), 1, &["PrimaryAtRisk", "primaryInRuns"]);
+        protect(json!({"primaryInRuns": "WithHealthyStandby", "minStandbys": 3}));
+        assert_output(&world.check(&experiment), 1, &["StandbysTooFew"]);
+        protect(for_runs.clone());
+        assert_output(&world.check(&experiment), 0, &[]);
+    }
+    let mut imitation = kill("shop", "orders-1");
+    imitation["metadata"]["annotations"] = json!({"firebreak.dev/fence": "1"});
+    assert_output(&world.check(&imitation.to_string()), 1, &["PrimaryAtRisk"]);
+}
+
+fn kill(namespace: &str, pod: &str) -> Value {
+    json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "metadata": {"name": "kill", "namespace": namespace},
+        "spec": {"action": "pod-kill", "mode": "all", "selector": {"pods": {namespace: [pod]}}}})
+}
+
+#[test]
+fn fault_that_cannot_work_names_the_cause() {
+    let with_containers = |patch: Value| {
+        World::with(move |object| {
+            for container in object
+                .pointer_mut("/spec/containers")
+                .and_then(Value::as_array_mut)
+                .into_iter()
+                .flatten()
+            {
+                json_patch::merge(container, &patch);
+            }
+        })
+    };
+    let read_only = with_containers(json!({"securityContext": {"readOnlyRootFilesystem": true}}));
+    let limited = with_containers(json!({"resources": {"limits": {"ephemeral-storage": "1Gi"}}}));
+    for id in ["C15", "C17"] {
+        assert!(read_only.aim("orders", id, TODAY).err.contains("read-only root"), "{id}");
+        assert_output(&limited.aim("orders", id, TODAY), 0, &[]);
+    }
+    assert!(World::new().aim("orders", "C17", TODAY).err.contains("ephemeral-storage limit"));
+}
+
+#[test]
+fn partition_that_a_network_policy_undoes_is_not_drafted() {
+    let world = World::new();
+    for (egress, expected) in
+        [(json!([{}]), "NetworkPolicy chart allows"), (json!([]), "name: mysql-partition")]
+    {
+        let policy = json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+            "metadata": {"name": "chart", "namespace": "default"},
+            "spec": {"podSelector": {}, "policyTypes": ["Ingress", "Egress"], "ingress": [{}], "egress": egress}});
+        world.0.add("more.json", &policy.to_string());
+        assert_output(
+            &world.run(&format!(
+                "init experiment mysql --world=more.json --policy=policy.yaml {TODAY}"
+            )),
+            0,
+            &[expected],
+        );
+    }
+}
+
+#[test]
+fn manual_backup_holds_off_chaos_until_it_ends() {
+    let world = World::new();
+    world.0.add("kill.json", &kill("default", "mysql-secondary-0").to_string());
+    for (condition, code) in [("Suspended", 1), ("Complete", 0), ("Failed", 0)] {
+        let owner = json!({"apiVersion": "batch/v1", "kind": "CronJob", "name": "mysql-backup", "controller": true});
+        let job = json!({"apiVersion": "batch/v1", "kind": "Job",
+            "metadata": {"name": "by-hand", "namespace": "default", "ownerReferences": [owner]},
+            "spec": {"template": {"spec": {"containers": [{"name": "dump", "image": "dump"}]}}},
+            "status": {"conditions": [{"type": condition, "status": if code == 0 { "True" } else { "False" }}]}});
+        world.0.add("job.json", &job.to_string());
+        let output =
+            world.run(&format!("check kill.json --world=job.json --policy=policy.yaml {TODAY}"));
+        assert_output(&output, code, &[]);
+        assert_eq!(output.out.contains("Job by-hand"), code == 1);
+    }
+}
+
+#[test]
+fn workloads_named_after_one_application_are_one_database() {
+    let members = |replica: &str| {
+        let items = [("leads-primary", "primary"), (replica, "replica")].map(|(name, role)| {
+            json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": "crm"},
+                "spec": {"volumeClaimTemplates": [{"metadata": {"name": "data"}}], "template": {
+                    "metadata": {"labels": {"app": "leads", "role": role}},
+                    "spec": {"containers": [{"name": "postgres", "image": "postgres:17", "ports": [{"containerPort": 5432}]}]}}}})
+        });
+        let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
+        let world = World::new();
+        world.0.add("more.json", &list.to_string());
+        let listed = world.run("databases --world=more.json --namespace=crm --output=json").json();
+        listed["databases"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|database| database["name"].clone())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(members("leads-replica-north"), ["leads"]);
+    assert_eq!(members("other-replica"), ["leads-primary", "other-replica"]);
+}
+
+#[test]
+fn scenario_with_remarks_and_ranges_is_imported_and_covered() {
+    let world = World::new();
+    let list = json!([{
+        "scenario": "Ingress/VIP failure (no proxy answers)", "primary_recovery_method": "Wait", "alternate_fallback": "Connect directly",
+        "detection_signals": "An alert", "rto_target": "5–10 minutes (by day)", "rpo_target": "N/A (no data moves)",
+        "mttr_expected": "10–20 minutes", "expected_data_loss": "None", "likelihood": "Medium",
+        "business_impact": "Low → Critical (if it lasts)", "affected_components": "Proxy", "notes_assumptions": "Three proxies",
+        "test_enabled": true, "test_file": "test_dr_ingressvip_failure.py", "test_description": "A drill",
+        "chaos_type": "pod-delete", "target_label": "app.kubernetes.io/component=proxysql", "app_kind": "statefulset",
+        "expected_recovery": "service_endpoints", "mttr_seconds": 600, "poll_interval": 10, "total_chaos_duration": 60, "chaos_interval": 10,
+    }]);
+    world.0.add("list.json", &list.to_string());
+    assert_output(&world.0.run(&["dr", "validate", "list.json"]), 0, &["0 errors, 0 warnings"]);
+    let imported = world
+        .run(&format!("dr import list.json --namespace=percona --database=percona/sales {TODAY}"));
+    assert_output(&imported, 0, &["name: sales-proxysql", "approval: Required"]);
+    world.0.add("proxy.yaml", &world.aim("sales", "P12", TODAY).out);
+    assert_output(
+        &world.run("dr coverage list.json proxy.yaml"),
+        0,
+        &["  8  Ingress", "has experiment percona/sales-p12"],
+    );
+}
+
+#[test]
+fn drill_of_a_dump_has_a_server_and_an_assertion() {
+    assert_output(
+        &World::new().run("init drill mysql"),
+        0,
+        &["name: server", "MYSQL_ROOT_PASSWORD", "has-tables", "container `fetch`"],
+    );
+}
+
+#[test]
+fn experiment_whose_premise_is_false_is_not_printed() {
+    let world = World::with(|object| {
+        if object["kind"] == "Node" {
+            object["metadata"]["labels"]["topology.kubernetes.io/zone"] = json!("one");
+        } else if object["kind"] == "Cluster" {
+            json_patch::merge(
+                &mut object["spec"],
+                &json!({"postgresql": null, "minSyncReplicas": null, "maxSyncReplicas": null}),
+            );
+        }
+    });
+    for (id, cause) in [("C19", "another zone"), ("C03", "no synchronous standby")] {
+        assert!(world.aim("orders", id, TODAY).err.contains(cause), "{id}");
+    }
+}
+
+#[test]
+fn mistaken_names_in_an_experiment_are_reported() {
+    let world = World::new();
+    let kill = world.aim("orders", "C04", TODAY).out.replace("- postgres\n", "- server\n");
+    assert_output(&world.check(&kill), 0, &["has none of the containers"]);
+    let stress =
+        world.aim("orders", "C06", TODAY).out.replace("evidenceProbe: un", "evidenceProbe: ");
+    assert!(world.check(&stress).describe().contains("the name of a probe in spec.safety.probes"));
+}
