@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions, Resources
 spec:
-  hypothesis: With 80% of its memory consumed, a standby is either not OOM-killed or ready again within three minutes.
+  hypothesis: After a process in a standby has tried to take 80% of the node's memory, the standby is ready and has every row within three minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

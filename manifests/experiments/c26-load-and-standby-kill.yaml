@@ -1,7 +1,5 @@
-# This Job only generates the load. firebreak allows it, because only the database can see that load. A run injects a
-# single fault, so start the Job and then run c01-standby-pod-kill at peak load.
-apiVersion: batch/v1
-kind: Job
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
 metadata:
   name: c26-load-and-standby-kill
   namespace: databases
@@ -11,24 +9,21 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Services, Resources
-    firebreak.dev/hypothesis: When a standby is lost at five times the usual load, at most 1% of requests fail, and all three instances are ready within five minutes.
-    firebreak.dev/deadline: 300s
 spec:
+  hypothesis: When a standby is lost under 100 writes a second, writes are available 99% of the time, and all instances are ready within five minutes.
+  database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
+  targets: Replicas
+  native:
+    podDelete:
+      count: 1
   suspend: true
-  backoffLimit: 0
-  activeDeadlineSeconds: 600
-  template:
-    spec:
-      restartPolicy: Never
-      containers:
-        - name: drill
-          image: ghcr.io/cloudnative-pg/postgresql:17.6
-          command: [/bin/sh, -c]
-          args:
-            - pgbench --host=pg-eu-rw --username=app --client=50 --time=600 app
-          env:
-            - name: PGPASSWORD
-              valueFrom:
-                secretKeyRef: {name: pg-eu-app, key: password}
-          resources:
-            limits: {cpu: '1', memory: 256Mi}
+  safety:
+    minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {minAvailability: 99}
+  load: {connections: 16, writesPerSecond: 100}
+  recovery:
+    deadline: 300s

@@ -12,7 +12,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Resources
 spec:
-  hypothesis: With 80% of its memory consumed, a secondary is either not OOM-killed or ready again within three minutes.
+  hypothesis: After a process in a secondary has tried to take 80% of the node's memory, the secondary is ready and has every row within three minutes.
   database: {kind: StatefulSet, name: mysql}
   targets: Replicas
   template:

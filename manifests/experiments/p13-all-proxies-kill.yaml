@@ -11,7 +11,7 @@ metadata:
     firebreak.dev/accepts: BudgetExceeded, MaxShareExceeded, DependencyLost
     firebreak.dev/components: Services, Resources
 spec:
-  hypothesis: After every proxy pod is killed, the Service has endpoints again within two minutes, and no database member is affected.
+  hypothesis: After every proxy pod is killed, writes through their Service work again within two minutes, and no row is lost.
   workload: {kind: StatefulSet, name: cluster1-haproxy}
   targets: Any
   template:
@@ -29,5 +29,17 @@ spec:
   approval: Required
   safety:
     minHealthy: 0
+    probes:
+      - name: writes
+        interval: 1s
+        sql:
+          engine: MySQL
+          host: cluster1-haproxy.percona.svc
+          database: firebreak
+          credentialsSecret: firebreak-probe
+          mode: WriteThenRead
+          tls: Encrypt
+          memberHealth: false
+  objectives: {maxDowntime: 120s}
   recovery:
     deadline: 120s

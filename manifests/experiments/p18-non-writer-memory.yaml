@@ -10,7 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions, Resources
 spec:
-  hypothesis: With 80% of its memory consumed, a member is either not OOM-killed or Synced again within three minutes.
+  hypothesis: After a process in a member has tried to take 80% of the node's memory, the member is ready and has every row within three minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:

@@ -22,12 +22,13 @@ spec:
   suspend: true
   safety:
     minHealthy: 0
-  recovery:
-    deadline: 120s
     probes:
       - name: cluster
+        maxFailedPercent: 0
         condition:
           apiVersion: pxc.percona.com/v1
           kind: PerconaXtraDBCluster
           name: cluster1
           type: ready
+  recovery:
+    deadline: 120s

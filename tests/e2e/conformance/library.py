@@ -33,7 +33,7 @@ CANNOT_RUN = {
     "needs Chaos Mesh's DNS server": "X01",
     "changes a clock": "X02",
     "aims at kube-system": "C28 X03",
-    "is a plain Job, which no run measures": "C14 C25 C26",
+    "is a plain Job, which no run measures": "C14 C25",
     "is a restore drill with an operator or image of its own": "R01 R02 R03 R04 R05 R06",
 }
 SKIPPED = {key: reason for reason, keys in CANNOT_RUN.items() for key in keys.split()}

@@ -35,6 +35,10 @@ def kubectl(directory: Path) -> Path:
     (files / "tmp").mkdir()
     (files / "bin").symlink_to("usr/bin")
     shutil.copy(programs.go_binaries() / "kubectl", commands)
+    # kubectl needs no library, but it may be position-independent.
+    for loader in Path("/").glob("lib*/ld-linux-*"):
+        (files / loader.parent.name).mkdir(exist_ok=True)
+        shutil.copy(loader, files / loader.parent.name)
     run(shutil.copy(debian.root("node") / "bin/busybox", commands), "--install", commands)
     _write(directory, files, ["docker.io/alpine/kubectl:1.34.1"])
     return directory / "image.tar"

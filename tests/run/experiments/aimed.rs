@@ -57,7 +57,7 @@ impl World {
 fn listed_experiments_are_admitted_today_and_in_five_years() {
     let world = World::new();
     for (database, count, disk_fill) in
-        [("orders", 24, "C17"), ("sales", 19, "P20"), ("mysql", 10, "M10")]
+        [("orders", 25, "C17"), ("sales", 19, "P20"), ("mysql", 10, "M10")]
     {
         let list = world.aim(database, "", TODAY).out;
         assert_eq!(world.aim(database, "", IN_FIVE_YEARS).out, list);
