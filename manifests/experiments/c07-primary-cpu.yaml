@@ -39,7 +39,7 @@ spec:
         timeout: 5s
         exec:
           member: Primary
-          command: [sh, -c, '! grep -qs stress-ng /proc/[0-9]*/comm']
+          command: [sh, -c, '! grep -aqs ^stress-ng /proc/[0-9]*/cmdline']
   evidenceProbe: unstressed
   objectives: {maxDowntime: 10s, maxLatency: 500ms}
   recovery:

@@ -37,7 +37,7 @@ spec:
         timeout: 5s
         exec:
           member: Replicas
-          command: [sh, -c, '! grep -qs memStress /proc/[0-9]*/comm']
+          command: [sh, -c, '! grep -aqs ^memStress /proc/[0-9]*/cmdline']
   evidenceProbe: unstressed
   objectives: {maxDowntime: 10s}
   recovery:

@@ -124,7 +124,8 @@ impl RunState {
                 (effect @ Some(FaultEffect::Seen(_)), _)
                 | (effect, ExpectedEffect::ReplicationStops) => effect,
                 (_, ExpectedEffect::LagOrLatency) => slowdown(),
-                (_, ExpectedEffect::ClientsWait) => self.outage().or_else(slowdown),
+                // A busy node slows statements too, also beside a Job that does nothing.
+                (_, ExpectedEffect::ClientsWait) => self.outage(),
             };
         }
         self.effect.clone()

@@ -139,7 +139,7 @@ fn check_outcome(cluster: &TestCluster, (experiment, dry_run): Entry<'_>) -> Opt
     let denied = expects.starts_with("Deny");
     let fault = experiment["spec"]["template"].to_string();
     // Simulated pods show only the faults that take them down.
-    let is_unseen = experiment["spec"]["template"].is_object()
+    let is_unseen = experiment["spec"]["template"]["kind"].is_string()
         && !["PodChaos", "pod-delete", "node-", "readinessProbe"]
             .iter()
             .any(|sign| fault.contains(sign));
