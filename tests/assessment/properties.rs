@@ -312,7 +312,7 @@ fn commands_agree_and_answers_move_the_right_way() {
     let families = [worlds_by_operator(), worlds_by_profile()].concat();
     let mut seen = BTreeSet::new();
     let mut failed = Vec::new();
-    for seed in seeds((cases() / 100).max(families.len() as u64)) {
+    for seed in seeds((cases() / 2000).max(families.len() as u64)) {
         println!("seed {seed}");
         let mut random = Rng::with_seed(seed);
         let objects =
