@@ -208,13 +208,14 @@ fn broken_pipe_exits_2_without_panic() {
         &["plan", "examples", "--world", "examples/world"],
         &["crds"],
     ] {
-        let mut child = firebreak_command(arguments)
+        let (reader, writer) = std::io::pipe().unwrap();
+        drop(reader);
+        let child = firebreak_command(arguments)
             .current_dir(crate::support::source::root())
-            .stdout(Stdio::piped())
+            .stdout(writer)
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
-        drop(child.stdout.take());
         let ended: CommandOutput = child.wait_with_output().unwrap().into();
         assert_eq!((ended.code, ended.err.as_str()), (Some(2), ""), "{arguments:?}");
     }

@@ -95,7 +95,7 @@ async fn records_are_those_of_each_cluster_with_its_name() {
         json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "HistoryPage", "spec": {"denials": [denial]}}),
     );
     for (command, list, code) in [
-        ("databases", "databases", 0),
+        ("databases --now=2026-11-21T10:00:00Z", "databases", 0),
         ("backups --now=2026-11-21T10:00:00Z", "databases", 1),
         ("denials --now=2026-11-21T10:00:00Z", "denials", 0),
         ("report --since=7d --now=2026-11-21T10:00:00Z", "databases", 0),

@@ -1,8 +1,6 @@
 //! The command line against a live cluster: it gives the same verdicts as for a snapshot, uses the
 //! caller's RBAC permissions, and only reads.
 
-use std::process::Stdio;
-
 use firebreak::cli::examples;
 use firebreak::object::Object;
 use firebreak::yaml;
@@ -147,9 +145,9 @@ async fn snapshot_is_complete_even_if_stdout_is_closed() {
     let cluster = start_cluster(&ledger_objects()).await;
     let mut command = firebreak_command(&["snapshot", "-o", "unread"]);
     let command = command.args(LIVE_ARGS).current_dir(cluster.dir.path());
-    let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
-    drop(child.stdout.take());
-    assert_eq!(child.wait().unwrap().code(), Some(2));
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    assert_eq!(command.stdout(writer).status().unwrap().code(), Some(2));
     let output = cluster.run(&["snapshot", "-o", "read"]);
     assert_output(&output, 0, &["read/pods.yaml: 10\n"]);
     let files = |dir| std::fs::read_dir(cluster.dir.path().join(dir)).unwrap();

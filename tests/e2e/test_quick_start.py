@@ -98,7 +98,12 @@ def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, resul
     details = [sorted(finding["details"]) for finding in json.loads(report)["findings"]]
     assert details == [
         ["unknown field spec.drains", "unknown field spec.teams"],
-        ["unknown field spec.deletions", "unknown field spec.drains", "unknown field spec.limits.database.writeStalls"],
+        [
+            "unknown field spec.deletions",
+            "unknown field spec.drains",
+            "unknown field spec.limits.database.primaryInRuns",
+            "unknown field spec.limits.database.writeStalls",
+        ],
         ["unknown field spec.drains"],
     ]
     remove_new_fields = "sed -Ei '/writeStalls|teams:|deletions:|drains:/d' policy.yaml && kubectl apply -f policy.yaml"

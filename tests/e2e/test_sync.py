@@ -35,6 +35,7 @@ FILES = {
     """,
     "src/word.rs": 'pub const WORD: &str = "old";',
     "page.md": "page",
+    "manifests/experiments/a": "",
     "profiles/a": "a",
     "profiles/b": "b",
     "examples/README.md": "",
