@@ -106,7 +106,9 @@ def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, resul
         ],
         ["unknown field spec.drains"],
     ]
-    remove_new_fields = "sed -Ei '/writeStalls|teams:|deletions:|drains:/d' policy.yaml && kubectl apply -f policy.yaml"
+    remove_new_fields = (
+        "sed -Ei '/primaryInRuns|writeStalls|teams:|deletions:|drains:/d' policy.yaml && kubectl apply -f policy.yaml"
+    )
     reader.follow([Command(remove_new_fields), Command(doctor)])
 
 
