@@ -1,0 +1,34 @@
+# No chaos may reach these namespaces.
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: cnpg-test-protected}
+spec:
+  protects: {namespaces: [kube-system, firebreak, chaos-mesh]}
+  drains: {judgeAs: Maintenance}
+  limits:
+    protected: true
+---
+# One fault at a time, which ends by itself. Delays go up to one second, plus jitter.
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: cnpg-test}
+spec:
+  protects: {namespaces: [cnpg-test, cnpg-system]}
+  drains: {judgeAs: Maintenance}
+  limits:
+    maxConcurrent: 1
+    maxDuration: 10m
+    intensity: {latency: 1100ms, lossPercent: 50}
+---
+# Two of the three instances stay up. Only a sanctioned run may hit the primary.
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: cnpg-test-database}
+spec:
+  protects: {namespaces: [cnpg-test], databases: [Cluster.postgresql.cnpg.io]}
+  drains: {judgeAs: Maintenance}
+  limits:
+    minHealthy: 2
+    maxSharePercent: 34
+    database: {primary: Never, primaryInRuns: WithHealthyStandby, quorum: Keep, state: Healthy}
+  onBreach: Abort
