@@ -552,6 +552,11 @@ spec:
                       Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
                       probes in `safety.probes` measure it. A run that misses an objective fails.
                     properties:
+                      maxDataLoss:
+                        description: Maximum total downtime.
+                        maxLength: 32
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                        type: string
                       maxDowntime:
                         description: Maximum total downtime.
                         maxLength: 32

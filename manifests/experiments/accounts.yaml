@@ -10,7 +10,6 @@ metadata: {name: pg-eu-volume-drill, namespace: databases}
 rules:
   - apiGroups: ['']
     resources: [persistentvolumeclaims, pods]
-    resourceNames: [pg-eu-3]
     verbs: [get, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -59,3 +58,33 @@ metadata: {name: pg-eu-api-drill, namespace: databases}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pg-eu-api-drill}
 subjects:
   - {kind: ServiceAccount, name: pg-eu-api-drill, namespace: databases}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: pg-eu-region-drill, namespace: databases}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: pg-eu-region-drill, namespace: databases}
+rules:
+  - apiGroups: [postgresql.cnpg.io]
+    resources: [clusters]
+    resourceNames: [pg-eu, pg-us]
+    verbs: [get, patch]
+  - apiGroups: ['']
+    resources: [services]
+    resourceNames: [pg-global]
+    verbs: [get, patch]
+  - apiGroups: ['']
+    resources: [pods]
+    verbs: [get]
+  - apiGroups: ['']
+    resources: [pods/exec]
+    verbs: [create, get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: pg-eu-region-drill, namespace: databases}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pg-eu-region-drill}
+subjects:
+  - {kind: ServiceAccount, name: pg-eu-region-drill, namespace: databases}

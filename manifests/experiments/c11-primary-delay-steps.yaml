@@ -1,4 +1,4 @@
-# Each run tests one step. For the other steps, set `delay.latency` to 10ms, 500ms and 1000ms and run it again.
+# `firebreak init experiment` prints one experiment for each step, and a command that runs them until one does not pass.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -10,8 +10,9 @@ metadata:
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
     firebreak.dev/components: Services, ClusterVersions
+    firebreak.dev/steps: 50ms, 100ms, 500ms, 1000ms
 spec:
-  hypothesis: With 100 ms of replication latency, 99% of writes take at most 500 ms.
+  hypothesis: With up to a second of replication latency, 99% of writes take at most 3 s.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Primary
   template:
@@ -35,7 +36,6 @@ spec:
             cnpg.io/instanceRole: replica
       delay:
         latency: 100ms
-        jitter: 10ms
       duration: 3m
   suspend: true
   approval: Required
@@ -47,6 +47,6 @@ spec:
         interval: 5s
         timeout: 5s
         sql: {mode: WriteThenRead}
-  objectives: {maxDowntime: 10s, maxLatency: 500ms}
+  objectives: {maxLatency: 3s}
   recovery:
     deadline: 120s

@@ -1,4 +1,4 @@
-# Each run tests one step. For the other steps, set `loss.loss` to 1, 25 and 50 and run it again.
+# `firebreak init experiment` prints one experiment for each step, and a command that runs them until one does not pass.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -10,8 +10,9 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services, ClusterVersions
+    firebreak.dev/steps: 1, 10, 25, 50
 spec:
-  hypothesis: After 10% packet loss, a standby is replicating again within two minutes.
+  hypothesis: After packet loss of up to 50%, a standby is replicating again within two minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:

@@ -10,6 +10,9 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
+    firebreak.dev/needs: Application
+    firebreak.dev/databases: pg-eu
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 spec:
   hypothesis: After the application is cut off from its database for three minutes, it reconnects within a minute.
   workload: {kind: Deployment, name: pake-api}

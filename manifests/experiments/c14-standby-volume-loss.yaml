@@ -1,33 +1,53 @@
-# This is a suspended Job, not a SanctionedExperiment, because no Chaos Mesh kind or native fault deletes a volume. Take
-# a backup, start the Job with `kubectl patch job c14-standby-volume-loss -n databases -p '{"spec":{"suspend":false}}'`,
-# and wait for a third ready instance.
-apiVersion: batch/v1
-kind: Job
+# The operator replaces the standby with a new instance, which it clones from the primary.
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
 metadata:
   name: c14-standby-volume-loss
   namespace: databases
   labels:
     firebreak.dev/library: C14
     firebreak.dev/engine: CloudNativePG
-    chaos-experiment: c14-standby-volume-loss
   annotations:
     firebreak.dev/expects: Exempt ActionDenied, EffectDenied, DurationMissing, Blackout
     firebreak.dev/components: StatefulSets, Storage
-    firebreak.dev/hypothesis: After a standby loses its pod and its volume, a new instance is cloned, and all three are ready within fifteen minutes.
-    firebreak.dev/deadline: 900s
 spec:
-  suspend: true
-  backoffLimit: 0
-  activeDeadlineSeconds: 600
+  hypothesis: After a standby loses its pod and its volume, a new instance has every row within fifteen minutes.
+  database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
+  targets: Replicas
   template:
+    apiVersion: batch/v1
+    kind: Job
     spec:
-      restartPolicy: Never
-      serviceAccountName: pg-eu-volume-drill
-      containers:
-        - name: drill
-          image: docker.io/alpine/kubectl:1.34.1
-          command: [/bin/sh, -c]
-          args:
-            - kubectl delete pvc pg-eu-3 -n databases --wait=false && kubectl delete pod pg-eu-3 -n databases
-          resources:
-            limits: {cpu: '1', memory: 256Mi}
+      backoffLimit: 0
+      activeDeadlineSeconds: 120
+      template:
+        spec:
+          restartPolicy: Never
+          serviceAccountName: pg-eu-volume-drill
+          containers:
+            - name: drill
+              image: docker.io/alpine/kubectl:1.34.1
+              command: [/bin/sh, -ec]
+              args:
+                - |
+                  kubectl delete pvc $(FIREBREAK_POD) --wait=false
+                  kubectl delete pod $(FIREBREAK_POD) --wait=false
+                  touch /tmp/injected
+                  sleep 10
+              readinessProbe:
+                exec: {command: [test, -e, /tmp/injected]}
+                periodSeconds: 1
+              resources:
+                limits: {cpu: '1', memory: 256Mi}
+  suspend: true
+  approval: Required
+  backup: {before: IfStale, maxAge: 24h}
+  safety:
+    minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
+  recovery:
+    deadline: 900s

@@ -1,3 +1,5 @@
+# A Job mounts the data volume beside the member, as its user, so the fault needs no writable root file system and no
+# storage limit.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -7,30 +9,50 @@ metadata:
     firebreak.dev/library: C15
     firebreak.dev/engine: CloudNativePG
   annotations:
-    firebreak.dev/expects: AllowWithBackup
+    firebreak.dev/expects: Exempt ActionDenied
     firebreak.dev/components: ClusterVersions, Storage
 spec:
-  hypothesis: After 100 ms of I/O latency on a standby's data directory, its replication lag is below 10 s within two minutes.
+  hypothesis: After other writes have competed for a standby's data volume for two minutes, it has every row within two minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:
-    apiVersion: chaos-mesh.org/v1alpha1
-    kind: IOChaos
+    apiVersion: batch/v1
+    kind: Job
     spec:
-      action: latency
-      mode: one
-      selector:
-        namespaces: [databases]
-        labelSelectors:
-          cnpg.io/cluster: pg-eu
-          cnpg.io/instanceRole: replica
-      volumePath: /var/lib/postgresql/data
-      path: /var/lib/postgresql/data/**/*
-      delay: 100ms
-      percent: 100
-      containerNames: [postgres]
-      duration: 5m
+      backoffLimit: 0
+      activeDeadlineSeconds: 180
+      template:
+        spec:
+          restartPolicy: Never
+          nodeName: $(FIREBREAK_NODE)
+          automountServiceAccountToken: false
+          securityContext: {runAsUser: 26, runAsGroup: 26}
+          volumes: [{name: data, persistentVolumeClaim: {claimName: $(FIREBREAK_POD)}}]
+          containers:
+            - name: drill
+              image: docker.io/library/busybox:1.37
+              command: [/bin/sh, -ec]
+              args:
+                - |
+                  trap 'exit 1' TERM
+                  # The file has no name, so its space is free again however this pod ends.
+                  exec 3>/data/firebreak-ballast
+                  rm /data/firebreak-ballast
+                  end=$(($(date +%s) + DURATION))
+                  while [ "$(date +%s)" -lt "$end" ]; do
+                    dd if=/dev/zero of=/proc/self/fd/3 bs=1M count=64 conv=fsync,notrunc 2>/dev/null
+                    touch /tmp/injected
+                  done
+              env:
+                - {name: DURATION, value: '120'}
+              volumeMounts: [{name: data, mountPath: /data}]
+              readinessProbe:
+                exec: {command: [test, -e, /tmp/injected]}
+                periodSeconds: 1
+              resources:
+                limits: {cpu: '1', memory: 256Mi}
   suspend: true
+  approval: Required
   backup: {before: IfStale, maxAge: 24h}
   safety:
     minHealthy: 2

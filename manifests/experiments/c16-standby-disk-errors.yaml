@@ -1,4 +1,5 @@
-# Add your own probe to verify the checksums.
+# A Job mounts the data volume beside the member, as its user, so the fault needs no writable root file system and no
+# storage limit.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,26 +12,51 @@ metadata:
     firebreak.dev/expects: Exempt ActionDenied
     firebreak.dev/components: StatefulSets, Storage
 spec:
-  hypothesis: When 5% of a standby's disk operations fail, it restarts or is cloned again within ten minutes, and its checksums are valid.
+  hypothesis: After a standby's data volume was full for two minutes, so that no file could grow, it has every row within ten minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:
-    apiVersion: chaos-mesh.org/v1alpha1
-    kind: IOChaos
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      annotations: {firebreak.dev/takes-down: Pod}
     spec:
-      action: fault
-      mode: one
-      selector:
-        namespaces: [databases]
-        labelSelectors:
-          cnpg.io/cluster: pg-eu
-          cnpg.io/instanceRole: replica
-      volumePath: /var/lib/postgresql/data
-      path: /var/lib/postgresql/data/**/*
-      errno: 5
-      percent: 5
-      containerNames: [postgres]
-      duration: 2m
+      backoffLimit: 0
+      activeDeadlineSeconds: 180
+      template:
+        spec:
+          restartPolicy: Never
+          nodeName: $(FIREBREAK_NODE)
+          automountServiceAccountToken: false
+          securityContext: {runAsUser: 26, runAsGroup: 26}
+          volumes: [{name: data, persistentVolumeClaim: {claimName: $(FIREBREAK_POD)}}]
+          containers:
+            - name: drill
+              image: docker.io/library/busybox:1.37
+              command: [/bin/sh, -ec]
+              args:
+                - |
+                  size() { df -Pk "$1" | awk 'NR == 2 { print $2 }'; }
+                  [ "$(size /data)" != "$(size /)" ] || { echo "the volume is on the disk of the node" >/dev/termination-log; exit 1; }
+                  trap 'exit 1' TERM
+                  # The file has no name, so its space is free again however this pod ends.
+                  exec 3>/data/firebreak-ballast
+                  rm /data/firebreak-ballast
+                  kilobytes=$(df -Pk /data | awk -v percent="$PERCENT" 'NR == 2 { printf "%.0f", ($3 + $4) * percent / 100 - $3 - 1024 }')
+                  fallocate -l "$((kilobytes * 1024))" /proc/self/fd/3
+                  cat /dev/zero >>/proc/self/fd/3 || true
+                  touch /tmp/injected
+                  sleep "$DURATION" &
+                  wait
+              env:
+                - {name: DURATION, value: '120'}
+                - {name: PERCENT, value: '100'}
+              volumeMounts: [{name: data, mountPath: /data}]
+              readinessProbe:
+                exec: {command: [test, -e, /tmp/injected]}
+                periodSeconds: 1
+              resources:
+                limits: {cpu: '1', memory: 256Mi}
   suspend: true
   approval: Required
   backup: {before: Always}

@@ -17,8 +17,6 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
-    metadata:
-      labels: {chaos-experiment: c20-connection-exhaustion}
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180

@@ -1,4 +1,3 @@
-# Set the host of your own bucket.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -10,6 +9,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Exempt PrimaryAtRisk
     firebreak.dev/components: Backups, Storage
+    firebreak.dev/note: check that externalTargets has the host of the database's bucket
 spec:
   hypothesis: After the primary cannot archive WAL for ten minutes, the archive catches up within five minutes.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
@@ -41,7 +41,7 @@ spec:
         timeout: 5s
         exec:
           member: Primary
-          command: [sh, -c, 'cd "$PGDATA/pg_wal/archive_status" && test -z "$(find . -name "*.ready" -mmin +1)"']
+          command: [sh, -c, 'cd "$PGDATA/pg_wal/archive_status" && test -z "$(find . -name "*.ready" ! -newermt "30 seconds ago")"']
   evidenceProbe: archived
   objectives: {maxDowntime: 10s}
   recovery:

@@ -3,16 +3,19 @@ apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
   name: c24-operator-webhook-away
-  namespace: cnpg-database
+  namespace: databases
   labels:
     firebreak.dev/library: C24
     firebreak.dev/engine: CloudNativePG
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
+    firebreak.dev/needs: Operator
+    firebreak.dev/databases: pg-eu
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded, DependencyLost
 spec:
-  hypothesis: While the operator is down for two minutes, changes to Clusters are rejected, and they are accepted again within a minute after the fault ends.
-  workload: {kind: Deployment, name: cnpg-controller-manager}
+  hypothesis: While the operator is down for two minutes, writes stop for at most 10 s, and its webhook accepts connections within a minute after the fault ends.
+  workload: {kind: Deployment, name: cnpg-controller-manager, namespace: cnpg-database}
   targets: Any
   template:
     apiVersion: chaos-mesh.org/v1alpha1
@@ -28,5 +31,21 @@ spec:
   suspend: true
   safety:
     minHealthy: 0
+    probes:
+      - name: writes
+        interval: 1s
+        sql:
+          engine: PostgreSQL
+          host: pg-eu-rw.databases.svc
+          database: app
+          credentialsSecret: pg-eu-app
+          mode: WriteThenRead
+          tls: Encrypt
+          memberHealth: false
+  objectives: {maxDowntime: 10s}
   recovery:
     deadline: 60s
+    probes:
+      - name: webhook
+        interval: 1s
+        tcp: {host: cnpg-webhook-service.cnpg-database.svc, port: 443}

@@ -1,31 +1,53 @@
-# This is a Job, not a SanctionedExperiment, and injects no fault. It succeeds if the API server rejects the Cluster.
-apiVersion: batch/v1
-kind: Job
+# Both changes are dry runs. The valid one shows that the other is rejected for its content.
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
 metadata:
   name: c25-invalid-cluster
   namespace: databases
   labels:
     firebreak.dev/library: C25
     firebreak.dev/engine: CloudNativePG
-    chaos-experiment: c25-invalid-cluster
   annotations:
-    firebreak.dev/expects: Allow
+    firebreak.dev/expects: Exempt ActionDenied
     firebreak.dev/components: ClusterVersions
-    firebreak.dev/hypothesis: A Cluster with zero instances is rejected, although its author may change the Cluster.
-    firebreak.dev/deadline: 60s
 spec:
-  suspend: true
-  backoffLimit: 0
-  activeDeadlineSeconds: 600
+  hypothesis: A change to zero instances is rejected, while a valid change is accepted and writes go on.
+  database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
+  targets: Replicas
   template:
+    apiVersion: batch/v1
+    kind: Job
     spec:
-      restartPolicy: Never
-      serviceAccountName: pg-eu-api-drill
-      containers:
-        - name: drill
-          image: docker.io/alpine/kubectl:1.34.1
-          command: [/bin/sh, -c]
-          args:
-            - kubectl patch cluster pg-eu -n databases --type merge --dry-run=server --patch '{"spec":{"instances":0}}' && exit 1 || kubectl auth can-i patch cluster/pg-eu -n databases
-          resources:
-            limits: {cpu: '1', memory: 256Mi}
+      backoffLimit: 0
+      activeDeadlineSeconds: 120
+      template:
+        spec:
+          restartPolicy: Never
+          serviceAccountName: pg-eu-api-drill
+          containers:
+            - name: drill
+              image: docker.io/alpine/kubectl:1.34.1
+              command: [/bin/sh, -ec]
+              args:
+                - |
+                  kubectl patch cluster pg-eu --type merge --dry-run=server --patch '{"spec":{"description":"valid"}}'
+                  kubectl patch cluster pg-eu --type merge --dry-run=server --patch '{"spec":{"instances":0}}' 2>&1 | grep 'Invalid value'
+                  touch /tmp/injected
+                  sleep 10
+              readinessProbe:
+                exec: {command: [test, -e, /tmp/injected]}
+                periodSeconds: 1
+              resources:
+                limits: {cpu: '1', memory: 256Mi}
+  suspend: true
+  approval: Required
+  backup: {before: IfStale, maxAge: 24h}
+  safety:
+    minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
+  recovery:
+    deadline: 60s

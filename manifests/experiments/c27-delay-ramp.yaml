@@ -1,5 +1,4 @@
-# Each run tests one of four steps. For the other steps, set `delay.latency` to 10ms, 500ms and 1000ms. The last step
-# must end as Aborted.
+# `firebreak init experiment` prints one experiment for each step, and a command that runs them until one does not pass.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -11,8 +10,9 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services, ClusterVersions
+    firebreak.dev/steps: 50ms, 250ms, 500ms, 1000ms
 spec:
-  hypothesis: As the latency of a standby increases, the circuit breaker aborts the run cleanly before users are affected.
+  hypothesis: With up to a second of latency on one standby, 99% of writes take at most 500 ms.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}
   targets: Replicas
   template:
@@ -29,22 +29,14 @@ spec:
       direction: to
       delay:
         latency: 250ms
-        jitter: 25ms
       duration: 5m
   suspend: true
   safety:
     minHealthy: 2
-    circuitBreakers:
-      - name: slow-requests
-        prometheus:
-          url: http://prometheus.monitoring.svc.cluster.local:9090
-          query: histogram_quantile(0.99, sum by (le) (rate(http_request_duration_seconds_bucket{app="pake-api"}[1m])))
-          over: 0.8
-          for: 30s
     probes:
       - name: writes
         interval: 1s
         sql: {mode: WriteThenRead}
-  objectives: {maxDowntime: 10s}
+  objectives: {maxDowntime: 10s, maxLatency: 500ms}
   recovery:
     deadline: 120s

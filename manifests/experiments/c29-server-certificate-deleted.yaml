@@ -1,5 +1,3 @@
-# The Secret's name does not identify its owner, so firebreak assumes the worst that the Job's ServiceAccount can do: harm
-# to every pod in the namespace.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -9,8 +7,7 @@ metadata:
     firebreak.dev/library: C29
     firebreak.dev/engine: CloudNativePG
   annotations:
-    firebreak.dev/expects: Exempt ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached
-    firebreak.dev/accepts: StandbysTooFew, BudgetExceeded, MaxShareExceeded
+    firebreak.dev/expects: Exempt ActionDenied, PrimaryAtRisk
     firebreak.dev/components: Services, ClusterVersions
 spec:
   hypothesis: After the server certificate's Secret is deleted under load, the operator recreates it, and writes stop for at most two minutes.
@@ -19,8 +16,6 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
-    metadata:
-      labels: {chaos-experiment: c29-server-certificate-deleted}
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180

@@ -1,5 +1,4 @@
 # The Job sets a random password, and restores the original one when it ends or is aborted.
-# firebreak assumes the worst that the Job's ServiceAccount can do in this namespace.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -9,8 +8,7 @@ metadata:
     firebreak.dev/library: C30
     firebreak.dev/engine: CloudNativePG
   annotations:
-    firebreak.dev/expects: Exempt ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached
-    firebreak.dev/accepts: StandbysTooFew, BudgetExceeded, MaxShareExceeded
+    firebreak.dev/expects: Exempt ActionDenied, PrimaryAtRisk
     firebreak.dev/components: Services
 spec:
   hypothesis: While the application's Secret has another password for a minute, a client that reads the Secret again is locked out for at most a minute.
@@ -19,8 +17,6 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
-    metadata:
-      labels: {chaos-experiment: c30-application-secret-rotated}
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180

@@ -15,25 +15,9 @@ spec:
   hypothesis: After the primary is deleted, there is no failover. The primary accepts writes again within three minutes and has every acknowledged row.
   database: {kind: StatefulSet, name: mysql}
   targets: Primary
-  template:
-    apiVersion: litmuschaos.io/v1alpha1
-    kind: ChaosEngine
-    spec:
-      engineState: active
-      appinfo:
-        appns: default
-        applabel: app.kubernetes.io/component=primary
-        appkind: statefulset
-      chaosServiceAccount: litmus-admin
-      experiments:
-        - name: pod-delete
-          spec:
-            components:
-              env:
-                - {name: TOTAL_CHAOS_DURATION, value: '30'}
-                - {name: CHAOS_INTERVAL, value: '30'}
-                - {name: FORCE, value: 'false'}
-                - {name: TARGET_PODS, value: mysql-primary-0}
+  native:
+    podDelete:
+      count: 1
   suspend: true
   approval: Required
   backup: {before: Always}

@@ -10,6 +10,9 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
+    firebreak.dev/needs: Application
+    firebreak.dev/databases: mysql
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 spec:
   hypothesis: After the application is cut off from MySQL for five minutes, its connection pool recovers within a minute.
   workload: {kind: Deployment, name: pake-api}

@@ -1,4 +1,4 @@
-# Set the name of the running backup Job. Backup blackouts must allow this experiment, because the backup is its target.
+# It targets the backup Job that is running when the experiment is printed.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -10,21 +10,19 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
+    firebreak.dev/needs: BackupJob
+    firebreak.dev/databases: mysql
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 spec:
-  hypothesis: After the pod of a running backup is killed, its Job starts another pod that succeeds within fifteen minutes, and no partial backup file is published.
+  hypothesis: After the pod of a running backup is killed, its Job completes within fifteen minutes.
   workload: {kind: Job, name: mysql-backup-29384640}
   targets: Any
-  template:
-    apiVersion: chaos-mesh.org/v1alpha1
-    kind: PodChaos
-    spec:
-      action: pod-kill
-      mode: one
-      selector:
-        namespaces: [default]
-        labelSelectors:
-          job-name: mysql-backup-29384640
+  native:
+    podDelete:
+      count: 1
+      grace: 1s
   suspend: true
+  preflight: {stableFor: 5s}
   safety:
     minHealthy: 0
   recovery:

@@ -1,5 +1,5 @@
-# Restarting a node also hits the pods that run on every node, including kube-proxy, which is protected. The exemption
-# permits that. Litmus needs a key to log in to the node.
+# The Job freezes the kubelet, and wakes it after 90 s. Every pod on the node is not Ready meanwhile. An abort cannot
+# reach the node any sooner.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -12,26 +12,42 @@ metadata:
     firebreak.dev/expects: Exempt ActionDenied, ProtectedTarget, MaxNamespacesExceeded
     firebreak.dev/components: StatefulSets, Resources, AntiAffinity
 spec:
-  hypothesis: When the node of a non-writer member restarts, the other members keep quorum, and the member returns with its node.
+  hypothesis: While the kubelet of a non-writer member is stopped for 90 s, writes stop for at most 30 s, and the member returns with its node.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:
-    apiVersion: litmuschaos.io/v1alpha1
-    kind: ChaosEngine
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      annotations: {firebreak.dev/takes-down: Node}
     spec:
-      engineState: active
-      appinfo:
-        appns: percona
-        applabel: app.kubernetes.io/component=pxc
-        appkind: statefulset
-      chaosServiceAccount: litmus-admin
-      experiments:
-        - name: node-restart
-          spec:
-            components:
-              env:
-                - {name: TOTAL_CHAOS_DURATION, value: '60'}
-                - {name: TARGET_NODE, value: pxc-1d}
+      backoffLimit: 0
+      activeDeadlineSeconds: 180
+      template:
+        spec:
+          restartPolicy: Never
+          nodeName: $(FIREBREAK_NODE)
+          hostPID: true
+          automountServiceAccountToken: false
+          containers:
+            - name: drill
+              image: docker.io/library/busybox:1.37
+              command: [/bin/sh, -ec]
+              args:
+                - |
+                  kubelet=$(pidof kubelet)
+                  # Several nodes can share one machine.
+                  for process in $kubelet; do
+                    if tr '\0=' '\n\n' <"/proc/$process/cmdline" | grep -qx $(FIREBREAK_NODE); then kubelet=$process; fi
+                  done
+                  # The kubelet first reports that this pod has started.
+                  sleep 5
+                  trap 'kill -CONT "$kubelet"' EXIT
+                  kill -STOP "$kubelet"
+                  sleep 90
+              securityContext: {appArmorProfile: {type: Unconfined}}
+              resources:
+                limits: {cpu: '1', memory: 256Mi}
   suspend: true
   approval: Required
   backup: {before: IfStale, maxAge: 24h}

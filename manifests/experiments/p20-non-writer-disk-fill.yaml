@@ -1,3 +1,5 @@
+# A Job mounts the data volume beside the member, as its user, so the fault needs no writable root file system and no
+# storage limit.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -10,27 +12,48 @@ metadata:
     firebreak.dev/expects: Exempt ActionDenied
     firebreak.dev/components: StatefulSets, Storage
 spec:
-  hypothesis: After a member's ephemeral storage is filled to 90% and freed, the member is Synced within five minutes and does not crash-loop.
+  hypothesis: After a member's data volume was 90% full for two minutes, it has every row within five minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}
   targets: Replicas
   template:
-    apiVersion: litmuschaos.io/v1alpha1
-    kind: ChaosEngine
+    apiVersion: batch/v1
+    kind: Job
     spec:
-      engineState: active
-      appinfo:
-        appns: percona
-        applabel: app.kubernetes.io/component=pxc
-        appkind: statefulset
-      chaosServiceAccount: litmus-admin
-      experiments:
-        - name: disk-fill
-          spec:
-            components:
+      backoffLimit: 0
+      activeDeadlineSeconds: 180
+      template:
+        spec:
+          restartPolicy: Never
+          nodeName: $(FIREBREAK_NODE)
+          automountServiceAccountToken: false
+          securityContext: {runAsUser: 1001, runAsGroup: 1001}
+          volumes: [{name: data, persistentVolumeClaim: {claimName: datadir-$(FIREBREAK_POD)}}]
+          containers:
+            - name: drill
+              image: docker.io/library/busybox:1.37
+              command: [/bin/sh, -ec]
+              args:
+                - |
+                  size() { df -Pk "$1" | awk 'NR == 2 { print $2 }'; }
+                  [ "$(size /data)" != "$(size /)" ] || { echo "the volume is on the disk of the node" >/dev/termination-log; exit 1; }
+                  trap 'exit 1' TERM
+                  # The file has no name, so its space is free again however this pod ends.
+                  exec 3>/data/firebreak-ballast
+                  rm /data/firebreak-ballast
+                  kilobytes=$(df -Pk /data | awk -v percent="$PERCENT" 'NR == 2 { printf "%.0f", ($3 + $4) * percent / 100 - $3 - 1024 }')
+                  fallocate -l "$((kilobytes * 1024))" /proc/self/fd/3
+                  touch /tmp/injected
+                  sleep "$DURATION" &
+                  wait
               env:
-                - {name: TOTAL_CHAOS_DURATION, value: '120'}
-                - {name: FILL_PERCENTAGE, value: '90'}
-                - {name: TARGET_PODS, value: cluster1-pxc-2}
+                - {name: DURATION, value: '120'}
+                - {name: PERCENT, value: '90'}
+              volumeMounts: [{name: data, mountPath: /data}]
+              readinessProbe:
+                exec: {command: [test, -e, /tmp/injected]}
+                periodSeconds: 1
+              resources:
+                limits: {cpu: '1', memory: 256Mi}
   suspend: true
   approval: Required
   backup: {before: IfStale, maxAge: 24h}

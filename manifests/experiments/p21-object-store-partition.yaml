@@ -1,5 +1,4 @@
-# Isolates the uploader from everything, including its bucket. Run it while no backup is in progress, and check the next
-# night that the full backup succeeds.
+# Isolates the uploader from everything, including its bucket. R02 shows whether the uploaded logs restore.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -13,7 +12,7 @@ metadata:
     firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded
     firebreak.dev/components: Backups
 spec:
-  hypothesis: Three minutes after the binlog uploader was cut off from its bucket for five minutes, the latest upload is less than two minutes old.
+  hypothesis: After the binlog uploader was cut off for five minutes, it is ready and can connect again within three minutes.
   workload: {kind: Deployment, name: cluster1-pitr}
   targets: Any
   template:
@@ -32,5 +31,12 @@ spec:
   suspend: true
   safety:
     minHealthy: 0
+    probes:
+      - name: connected
+        timeout: 5s
+        exec:
+          member: Any
+          command: [timeout, '2', bash, -c, '</dev/tcp/$KUBERNETES_SERVICE_HOST/$KUBERNETES_SERVICE_PORT']
+  evidenceProbe: connected
   recovery:
     deadline: 180s

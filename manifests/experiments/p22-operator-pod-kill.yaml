@@ -12,6 +12,9 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: ClusterVersions, Resources
     firebreak.dev/scenario: percona_operator_crd_misconfiguration
+    firebreak.dev/needs: Operator
+    firebreak.dev/databases: cluster1
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded, DependencyLost
 spec:
   hypothesis: After the operator pod is deleted, the operator is ready again within two minutes, and the cluster stays `ready` throughout.
   workload: {kind: Deployment, name: percona-xtradb-cluster-operator}

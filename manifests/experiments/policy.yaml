@@ -54,7 +54,7 @@ spec:
     minHealthy: 1
 ---
 # Galera: two of three members stay healthy, and the writer must not be hit. No label or status identifies the writer,
-# but HAProxy writes to the first member while it is up, and an experiment only starts when all members are up.
+# but both proxies write to the first member while it is up, and an experiment only starts when all members are up.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -70,7 +70,7 @@ spec:
     - name: writer-kept
       expression: |-
         !blast.pods.exists(pod, pod.labels[?'app.kubernetes.io/component'].orValue('') == 'pxc' && pod.name.endsWith('-pxc-0'))
-      message: the experiment can hit the first member, which HAProxy uses as the writer while it is up
+      message: the experiment can hit the first member, which the proxy uses as the writer while it is up
       reason: WriterAtRisk
   windows:
     blackouts:

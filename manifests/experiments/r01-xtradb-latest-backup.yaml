@@ -10,6 +10,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
     firebreak.dev/scenario: backups_complete_but_are_nonrestorable
+    firebreak.dev/note: replace orders.created_at in the queries with a table that is written often
 spec:
   hypothesis: The latest full backup and the binary logs after it restore within four hours, and the data is at most fifteen minutes behind.
   database: {kind: PerconaXtraDBCluster, name: cluster1}

@@ -11,6 +11,7 @@ metadata:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
     firebreak.dev/scenario: accidental_dropdeletetruncate
+    firebreak.dev/note: replace orders.created_at in the queries with a table that is written often
 spec:
   hypothesis: The data of an hour ago restores within four hours, with no later row, and at most five minutes of earlier rows missing.
   database: {kind: PerconaXtraDBCluster, name: cluster1}

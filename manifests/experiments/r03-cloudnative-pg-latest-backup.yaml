@@ -10,6 +10,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
+    firebreak.dev/note: replace orders.created_at in the queries with a table that is written often
 spec:
   hypothesis: The latest base backup and the WAL after it restore within an hour, and the data is at most ten minutes behind.
   database: {kind: Cluster.postgresql.cnpg.io, name: pg-eu}

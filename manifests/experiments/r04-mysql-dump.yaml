@@ -11,6 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
+    firebreak.dev/note: replace orders.created_at in the queries with a table that is written often, and set the bucket, the schema and the Secrets; `firebreak init drill` takes these from a CronJob
 spec:
   hypothesis: The nightly dump is complete and loads within thirty minutes, and the data is at most 25 hours behind.
   database: {kind: StatefulSet, name: mysql}

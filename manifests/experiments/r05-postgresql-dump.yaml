@@ -10,6 +10,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
+    firebreak.dev/note: replace orders.created_at in the queries with a table that is written often, and set the claim with the dumps and the Secret
 spec:
   hypothesis: The nightly dump loads within fifteen minutes, and the data is at most 25 hours behind.
   database: {kind: StatefulSet, name: pake-postgresql}

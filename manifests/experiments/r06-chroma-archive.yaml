@@ -11,6 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Backups
+    firebreak.dev/note: set the claim with the archives, and the name of your collection
 spec:
   hypothesis: Within fifteen minutes, a server starts from the latest archive and has the collection.
   database: {kind: Deployment, name: chromadb}

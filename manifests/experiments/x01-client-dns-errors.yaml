@@ -9,6 +9,9 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
+    firebreak.dev/needs: Application
+    firebreak.dev/databases: pg-eu, mysql, pake-postgresql
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 spec:
   hypothesis: After the application cannot resolve its database hosts for two minutes, DNS works again within 30 s, and its connection pool recovers.
   workload: {kind: Deployment, name: pake-api}

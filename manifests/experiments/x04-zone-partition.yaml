@@ -25,7 +25,7 @@ spec:
         namespaces: [percona, databases]
         nodeSelectors:
           topology.kubernetes.io/zone: us-east-1d
-      direction: both
+      direction: to
       duration: 10m
   suspend: true
   approval: Required

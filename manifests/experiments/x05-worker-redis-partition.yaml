@@ -9,6 +9,9 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: Services
+    firebreak.dev/needs: Application
+    firebreak.dev/databases: redis
+    firebreak.dev/accepts: MinHealthyBreached, MaxShareExceeded, BudgetExceeded
 spec:
   hypothesis: After the workers cannot reach Redis for two minutes, they reconnect within two minutes.
   workload: {kind: Deployment, name: pake-ai-worker}

@@ -7,21 +7,15 @@ use jiff::Timestamp;
 
 use super::policy_preview::preview_policies;
 use super::{Context, Ruling, admit};
-use crate::inventory::{Group, Inventory, is_audited, may_inject};
-use crate::judge::{self, Verdict, evaluate_experiment, partition_owned, without_status};
+use crate::inventory::{Group, GroupId, Inventory, is_audited, may_inject};
+use crate::judge::{self, Verdict, partition_owned, without_status};
 use crate::object::Object;
 use crate::policy::spec::GROUP;
 use crate::policy::{Enforcement, PolicySet, ReasonCode, Violation};
 use crate::request::{Request, User};
-use crate::run::native;
-use crate::run::pin::{RUN_UID_LABEL, Victim};
+use crate::run::pin::RUN_UID_LABEL;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
-use crate::run::spec::native::{NativeSpec, PodDeleteSpec};
 use crate::{backup, fault};
-
-/// Violations that concern the backups of a database, regardless of the fault.
-const BACKUP_REASONS: [ReasonCode; 3] =
-    [ReasonCode::BackupStale, ReasonCode::BackupUnknown, ReasonCode::RestoreTestStale];
 
 /// Inputs for judging existing objects.
 #[derive(Debug, Clone, Copy)]
@@ -132,7 +126,7 @@ impl AuditContext<'_> {
         let names = [&it.group, &it.kind, &it.namespace, &it.name].map(String::as_str);
         let units = self.inventory.groups_in(&it.namespace);
         let units = units.filter(|(_, group)| group.resource() == names);
-        let violations = units.flat_map(|(_, unit)| self.backup_violations(unit, &request));
+        let violations = units.flat_map(|(id, unit)| self.backup_violations(id, unit));
         let violations: Vec<Violation> = violations.collect();
         if violations.is_empty() {
             Verdict::passed(&request, "no chaos object")
@@ -141,25 +135,17 @@ impl AuditContext<'_> {
         }
     }
 
-    fn backup_violations(self, unit: &Group, request: &Request) -> Vec<Violation> {
-        let Some(member) = unit.members.first() else {
-            return Vec::new();
-        };
-        let pod = self.inventory.pod(*member);
-        let victim = Victim { namespace: &pod.namespace, name: &pod.name, node: &pod.node_name };
-        let kill =
-            NativeSpec { pod_delete: Some(PodDeleteSpec::default()), ..NativeSpec::default() };
-        let experiment = native::experiment(&kill, &request.target, &[victim]);
-        let (violations, _) =
-            evaluate_experiment(&experiment, request, self.inventory, self.policies, self.now);
-        let about_backups = violations.into_iter();
-        let about_backups = about_backups.filter(|it| BACKUP_REASONS.contains(&it.code()));
-        about_backups
-            .map(|it| Violation {
-                enforcement: it.enforcement.min(Enforcement::Warn),
+    fn backup_violations(self, id: GroupId, unit: &Group) -> Vec<Violation> {
+        self.policies
+            .policies()
+            .iter()
+            .filter(|policy| policy.protects.covers(unit, &[], self.inventory))
+            .flat_map(|policy| policy.backup_violations(unit, self.inventory, self.now))
+            .map(|violation| Violation {
+                enforcement: violation.enforcement.min(Enforcement::Warn),
                 remedy: String::new(),
-                field: String::new(),
-                ..it
+                group: Some(id),
+                ..violation
             })
             .collect()
     }

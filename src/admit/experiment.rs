@@ -92,6 +92,7 @@ pub(super) fn admit(
     let warnings = logins
         .into_iter()
         .chain(logins::wrong_database(spec, namespace, context.inventory))
+        .chain(crate::run::forecast::warning(object, spec, context.inventory))
         .chain(logins::connection_warnings(spec, namespace, context.inventory));
     ruling.verdict.warnings.extend(warnings.map(truncate_warning));
     ruling

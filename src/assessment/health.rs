@@ -46,6 +46,18 @@ impl<'a> Health<'a> {
         self.database.replication.stuck.contains(&member)
     }
 
+    /// Whether a member would not work even if it became Ready. A run reads readiness from the API server, which is
+    /// ahead of the inventory.
+    pub(crate) fn is_down_despite_readiness(self, member: PodId) -> bool {
+        self.is_stuck(member) || self.inventory.pod(member).is_down()
+    }
+
+    /// Says why a run can neither start nor count as recovered, even with all members Ready.
+    pub(crate) fn problem_despite_readiness(self) -> Option<&'a str> {
+        let paused = self.database.paused.then_some("the database is paused");
+        paused.or(self.complaint()).or(self.database.doubt.as_deref())
+    }
+
     pub(crate) fn members_up(self) -> impl Iterator<Item = PodId> {
         self.group.members.iter().copied().filter(move |member| self.is_up(*member))
     }

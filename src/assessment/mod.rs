@@ -102,3 +102,8 @@ pub(crate) fn age_of(time: Timestamp, now: Timestamp) -> Option<Duration> {
     let age = now.duration_since(time);
     (age >= -MAX_CLOCK_SKEW).then(|| Duration::try_from(age).unwrap_or_default())
 }
+
+/// Whether a backup from this time is recent enough. That is unknown if the time is in the future.
+pub(crate) fn is_recent(time: Timestamp, limit: Duration, now: Timestamp) -> Option<bool> {
+    age_of(time, now).map(|age| age <= limit)
+}

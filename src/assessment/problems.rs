@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use super::{Archive, Assessment, Backup, DEFAULT_BACKUP_MAX_AGE, Flaw, NoBackup, Plan, age_of};
+use super::{
+    Archive, Assessment, Backup, DEFAULT_BACKUP_MAX_AGE, Flaw, NoBackup, Plan, age_of, is_recent,
+};
 use crate::calendar::{format_age, format_duration};
 use crate::inventory::FailedDrill;
 
@@ -89,7 +91,7 @@ impl<'a> Assessment<'a> {
     /// Returns the newest backup that counts, if it is recent enough.
     pub(crate) fn backup_within(self, limit: Duration) -> Result<Backup<'a>, Problem<'a>> {
         let backup = self.latest().map_err(Problem::NoBackup)?;
-        if backup.age <= limit {
+        if is_recent(backup.point.time, limit, self.now) == Some(true) {
             return Ok(backup);
         }
         // Another backup would not help while a newer one does not count.

@@ -17,6 +17,8 @@ use crate::telemetry::metrics::{AddedFamily, Family, Metrics, Sample, metrics};
 
 /// Interval between updates, which only read the cache.
 const UPDATE_INTERVAL: Duration = Duration::from_secs(15);
+/// Interval while the cache is empty, so that a new leader leaves no gap in the series.
+const STARTUP_INTERVAL: Duration = Duration::from_millis(250);
 
 const FAMILIES: [Family; 4] = [
     Family::DatabaseBackup,
@@ -30,8 +32,12 @@ pub(crate) fn leader_task(views: &Arc<dyn ViewSource>, clock: &Clock) -> LeaderT
     task((Arc::clone(views), Arc::clone(clock)), |(views, clock)| async move {
         loop {
             let now = clock();
-            export(metrics(), &views.view(now).inventory, now);
-            sleep(UPDATE_INTERVAL).await;
+            let inventory = views.view(now).inventory;
+            export(metrics(), &inventory, now);
+            let interval =
+                if inventory.groups().len() == 0 { STARTUP_INTERVAL } else { UPDATE_INTERVAL };
+            drop(inventory);
+            sleep(interval).await;
         }
     })
 }

@@ -4,23 +4,30 @@ use std::time::Duration;
 
 use super::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
-    Overlap, PodQuery, Selection, Target, Tool,
+    NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
 };
 use crate::object::Object;
 
-/// Annotation with the pod that a run has chosen, as `NAMESPACE/NAME`.
+/// Annotation with the pods that a run has chosen, as `NAMESPACE/NAME`, with further names after commas.
 pub(crate) const TARGET_ANNOTATION: &str = "firebreak.dev/target";
+
+/// Annotation of a Job that takes all members of a database down, with the replica cluster that it promotes.
+pub(crate) const REPLICA_CLUSTER_ANNOTATION: &str = "firebreak.dev/replica-cluster";
+
+/// Annotation with which a Job declares that it takes down the `Pod` that a run has chosen, or its `Node`.
+pub(crate) const TAKES_DOWN_ANNOTATION: &str = "firebreak.dev/takes-down";
 
 /// Describes a Job as a fault of one of these pods, which lasts until the Job's deadline at most.
 pub(crate) fn experiment(job: &Object, pods: PodQuery) -> Experiment {
     let deadline =
         job.value()["spec"]["activeDeadlineSeconds"].as_u64().filter(|seconds| *seconds > 0);
+    let is_outage = job.annotation(REPLICA_CLUSTER_ANNOTATION).is_some();
     let fault = Fault {
         action: Action::ArbitraryCode,
-        effect: Effect::Degraded,
+        effect: if is_outage || job.annotation(TAKES_DOWN_ANNOTATION).is_some() { Effect::Down } else { Effect::Degraded },
         aim: FaultTarget::Pods(Target {
             selection: Selection { queries: vec![pods], list: Listing::WithRepeats },
-            mode: Mode::One,
+            mode: if is_outage { Mode::All } else { Mode::One },
             mode_field: String::new(),
             value_field: String::new(),
             selector_field: String::new(),
@@ -48,15 +55,21 @@ pub(crate) fn experiment(job: &Object, pods: PodQuery) -> Experiment {
 /// Adds the declared target of a run's Job to what was read from its containers.
 pub(super) fn with_target(read: Option<Experiment>, object: &Object) -> Option<Experiment> {
     let target = object.annotation(TARGET_ANNOTATION).filter(|_| object.is("batch", "Job"));
-    let Some((namespace, name)) = target.and_then(|target| target.split_once('/')) else {
+    let Some((namespace, names)) = target.and_then(|target| target.split_once('/')) else {
         return read;
     };
     let pod = PodQuery {
         namespaces: Namespaces::Named(vec![namespace.to_owned()]),
-        names: Some(vec![name.to_owned()]),
+        names: Some(names.split(',').map(str::to_owned).collect()),
         ..PodQuery::default()
     };
-    let declared = experiment(object, pod);
+    let mut declared = experiment(object, pod.clone());
+    if object.annotation(TAKES_DOWN_ANNOTATION) == Some("Node")
+        && let Some(fault) = declared.faults.first_mut()
+    {
+        let hosting = Some(Selection { queries: vec![pod], list: Listing::WithRepeats });
+        fault.aim = FaultTarget::Nodes(NodeTarget { nodes: None, hosting, mode: Mode::All, field: String::new() });
+    }
     Some(match read {
         Some(read) => {
             Experiment { faults: [read.faults, declared.faults].concat(), declared: true, ..read }

@@ -22,11 +22,12 @@ impl ClusterFlags {
         )
     }
 
-    /// Adds the flags to each call of kubectl in a command. Other text is returned as it is.
+    /// Adds the flags to each call of kubectl or `firebreak stop` in a command. Other text is returned as it is.
     pub(crate) fn add_to(&self, command: &str) -> String {
         // A plugin's name must come before any flag.
-        let program =
-            ["kubectl cnpg", "kubectl"].into_iter().find(|name| command.starts_with(name));
+        let program = ["kubectl cnpg", "kubectl", "firebreak stop"]
+            .into_iter()
+            .find(|name| command.starts_with(name));
         let Some((program, rest)) = program.map(|name| command.split_at(name.len())) else {
             return command.to_owned();
         };

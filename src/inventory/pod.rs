@@ -223,6 +223,11 @@ impl PodFacts {
 }
 
 impl Pod {
+    /// Whether its node is gone, or its profile says that it is down.
+    pub(crate) fn is_down(&self) -> bool {
+        self.is_down
+    }
+
     /// Creates an observed pod. Its node and group are assigned later, once all objects are known.
     pub(super) fn from_facts(facts: &Arc<PodFacts>, owner: Option<Arc<Owner>>) -> Self {
         Self {

@@ -71,6 +71,12 @@ impl ActiveStop {
         )
     }
 
+    /// Returns the namespace and name of its object, if that is a pod.
+    pub(crate) fn pod(&self) -> Option<(&str, &str)> {
+        let object = self.object.as_ref().filter(|object| object["kind"] == "Pod.")?;
+        object["namespace"].as_str().zip(object["name"].as_str())
+    }
+
     /// Whether it stops nothing, and asks for its object to be restarted.
     pub(crate) fn is_resume_request(&self) -> bool {
         self.object.as_ref().is_some_and(|object| object["resume"] == true)

@@ -49,6 +49,40 @@ pub(crate) async fn observe(
     }
 }
 
+/// Makes a Job that is the target count as recovered when it is Complete, and not before.
+pub(crate) async fn add_job_result(
+    client: &DynamicClient,
+    spec: &SanctionedExperimentSpec,
+    namespace: &str,
+    subject: &mut Observation<RunSubject>,
+) {
+    let Some(target) =
+        spec.workload.as_ref().filter(|workload| workload.kind_and_group().0 == "Job")
+    else {
+        return;
+    };
+    let reference = named_ref(
+        "batch",
+        "v1",
+        "Job",
+        target.namespace.as_deref().unwrap_or(namespace),
+        &target.name,
+    );
+    *subject = match client.get(&reference).await {
+        // It has no running pod, so the Job itself stands for its member.
+        Ok(Some(job)) if job.has_condition(&["Complete"]) => Observation::Seen(RunSubject {
+            size: 1,
+            members: vec![Member { ready: true, ..member_from_pod(&job, false) }],
+            ..RunSubject::default()
+        }),
+        Ok(_) => Observation::Seen(RunSubject {
+            unhealthy: Some("the Job has not completed".to_owned()),
+            ..subject.value().cloned().unwrap_or_default()
+        }),
+        Err(error) => Observation::Blind(format!("failed to read the Job: {error}")),
+    };
+}
+
 fn subject(
     spec: &SanctionedExperimentSpec,
     group: &Group,
@@ -56,18 +90,14 @@ fn subject(
     members: Vec<Member>,
 ) -> RunSubject {
     let database = group.database.as_deref();
-    let paused = database.is_some_and(|it| it.paused);
-    let paused = paused.then(|| "the database is paused".to_owned());
     RunSubject {
         size: group.size,
         minimum: min_healthy(spec, group),
         members,
         has_primary: database.is_some_and(|it| matches!(it.writer, Writer::Known(_))),
-        unhealthy: paused.or_else(|| {
-            let doubt = database.and_then(|it| it.doubt.clone());
-            // Its members were just read from the API server, which is ahead of the inventory.
-            assessment?.health().complaint().map(str::to_owned).or(doubt)
-        }),
+        unhealthy: assessment
+            .and_then(|database| database.health().problem_despite_readiness())
+            .map(str::to_owned),
         busy: assessment.and_then(Assessment::operation).map(str::to_owned),
         mending: assessment.is_some_and(Assessment::is_repairing),
         lag: database.and_then(|it| it.lag),
@@ -143,7 +173,8 @@ fn member(inventory: &Inventory, id: PodId, object: &Object) -> Member {
     // A faulted pod can still be Ready. Only the records of the chaos tool show the fault then.
     member.hidden = member.ready && !pod.healthy && has_recorded_fault(inventory, id);
     let health = Health::of(inventory, inventory.group(pod.group));
-    member.ready &= !member.hidden && !health.is_some_and(|health| health.is_stuck(id));
+    member.ready &=
+        !member.hidden && !health.is_some_and(|health| health.is_down_despite_readiness(id));
     member
 }
 

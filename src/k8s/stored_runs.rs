@@ -11,6 +11,7 @@ use crate::identity::{self, APPROVER};
 use crate::object::{Object, ObjectRef, group_version};
 use crate::policy::spec::GROUP;
 use crate::run::availability;
+use crate::run::logins::only_read;
 use crate::run::narrative::Narrative;
 use crate::run::native;
 use crate::run::plan::Plan;
@@ -131,6 +132,12 @@ impl StoredRun {
 
     pub(crate) fn created(&self) -> Timestamp {
         created(&self.object).unwrap_or(Timestamp::UNIX_EPOCH)
+    }
+
+    /// Whether the run was restored from a backup, or copied in another way.
+    fn is_copy(&self) -> bool {
+        self.requested_at() < self.created()
+            || self.object.label("velero.io/restore-name").is_some()
     }
 
     /// Returns the time at which the run was requested. A copy, such as one restored from a backup
@@ -293,6 +300,12 @@ impl LoadedRun {
             Err(_) => Plan::new(&spec, &empty_experiment(&stored)),
         };
         tolerance::widen(&mut spec, &mut plan, &stored.client_fields());
+        if stored.is_copy() && stored.status.phase == RunPhase::Pending {
+            plan.starting_deadline = std::time::Duration::ZERO;
+        }
+        if stored.spec.dry_run {
+            only_read(&mut spec);
+        }
         let run = Run {
             namespace: stored.namespace().to_owned(),
             name: stored.name().to_owned(),

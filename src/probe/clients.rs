@@ -28,9 +28,10 @@ const IDLE_PACE: Duration = Duration::from_secs(1);
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct ClientSettings {
     pub(crate) load: Option<LoadSpec>,
-    /// Outage of new connections after which none is held any longer. The run has failed by then, and
-    /// an open connection may be what keeps a server from shutting down.
+    /// Outage of new connections after which none is held any longer, because an open connection can keep
+    /// a server from shutting down.
     pub(crate) patience: Duration,
+    pub(crate) max_data_loss: Option<Duration>,
 }
 
 pub(super) struct Clients {
@@ -80,6 +81,9 @@ impl Clients {
 
     /// Runs all clients until it is dropped.
     pub(super) async fn run(&self, probe: &SqlProbe) {
+        if let Some(mut writes) = probe.writes() {
+            writes.max_data_loss = self.settings.max_data_loss;
+        }
         let load = self.settings.load.filter(|_| probe.writes().is_some());
         let connections = load.iter().flat_map(|load| {
             let step = Duration::from_secs(1) / load.writes_per_second.max(1);

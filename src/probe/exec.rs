@@ -2,7 +2,9 @@
 //! may contain anything.
 
 use std::convert::Infallible;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 
 use futures::future::{join, pending};
 use k8s_openapi::api::core::v1::Pod;
@@ -16,6 +18,9 @@ use super::window::{AttemptResult, ProbeError};
 use crate::run::observed::Member;
 use crate::run::spec::probe::ExecSpec;
 use crate::run::spec::sanctioned::TargetRole;
+
+/// From this exit code on, a container runtime may mean that it could not start the command.
+const NOT_STARTED: i32 = 126;
 
 /// Last observed members of a database or workload.
 #[derive(Clone, Default)]
@@ -43,12 +48,32 @@ impl Members {
 
 /// Probe that runs a command in a member pod.
 pub(super) struct ExecProbe {
-    pub(super) spec: ExecSpec,
-    pub(super) client: Client,
-    pub(super) members: Members,
+    spec: ExecSpec,
+    client: Client,
+    members: Members,
+    timeout: Duration,
+    /// Whether the image lacks the program `timeout`.
+    lacks_timeout: AtomicBool,
+    /// Whether the last command that ended did so with an exit code of its own, other than 0.
+    has_failed: AtomicBool,
 }
 
 impl ExecProbe {
+    pub(super) fn new(spec: ExecSpec, client: Client, members: Members, timeout: Duration) -> Self {
+        Self {
+            spec,
+            client,
+            members,
+            timeout,
+            lacks_timeout: AtomicBool::new(false),
+            has_failed: AtomicBool::new(false),
+        }
+    }
+
+    pub(super) fn has_failed(&self) -> bool {
+        self.has_failed.load(Ordering::Relaxed)
+    }
+
     pub(super) async fn probe(&self) -> AttemptResult {
         let Some(member) = self.members.first_ready(self.spec.member) else {
             let message = match self.spec.member {
@@ -58,15 +83,40 @@ impl ExecProbe {
             };
             return Err(ProbeError::Failed(message.to_owned()));
         };
-        let pod = member.name;
+        let status = self.run_with_timeout(&member).await?;
+        self.has_failed.store(
+            status.as_ref().and_then(exit_code).is_some_and(|code| code < NOT_STARTED),
+            Ordering::Relaxed,
+        );
+        exit_result(&member.name, status)
+    }
+
+    /// Closing the connection does not end a command, so `timeout` does that in the pod, a second after the probe gave up.
+    async fn run_with_timeout(&self, member: &Member) -> Result<Option<Status>, ProbeError> {
+        if !self.lacks_timeout.load(Ordering::Relaxed) {
+            let seconds = (self.timeout.as_secs() + 1).to_string();
+            let prefix = ["timeout", "-s", "KILL", &seconds].map(str::to_owned);
+            let status =
+                self.run(member, &[&prefix, self.spec.command.as_slice()].concat()).await?;
+            if status.as_ref().is_none_or(has_started) {
+                return Ok(status);
+            }
+        }
+        let status = self.run(member, &self.spec.command).await?;
+        self.lacks_timeout.store(status.as_ref().is_some_and(has_started), Ordering::Relaxed);
+        Ok(status)
+    }
+
+    async fn run(&self, member: &Member, command: &[String]) -> Result<Option<Status>, ProbeError> {
+        let pod = &member.name;
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), &member.namespace);
         // The API server does not choose a default among several containers.
-        let default_container = Some(member.container).filter(|it| !it.is_empty());
+        let default_container = Some(member.container.clone()).filter(|it| !it.is_empty());
         let params = AttachParams {
             container: self.spec.container.clone().or(default_container),
             ..AttachParams::default()
         };
-        let process = pods.exec(&pod, &self.spec.command, &params).await;
+        let process = pods.exec(pod, command, &params).await;
         let mut process = process.map_err(|error| {
             ProbeError::Failed(format!("failed to exec in {pod}: {}", describe_api_error(&error)))
         })?;
@@ -85,7 +135,7 @@ impl ExecProbe {
             pending::<Infallible>().await
         };
         tokio::select! {
-            status = status => exit_result(&pod, status),
+            status = status => Ok(status),
             never = output => match never {},
         }
     }
@@ -97,6 +147,16 @@ async fn drain(output: Option<impl AsyncRead + Unpin>) {
     }
 }
 
+fn exit_code(status: &Status) -> Option<i32> {
+    let mut causes = status.details.as_ref()?.causes.iter().flatten();
+    causes.find(|cause| cause.reason.as_deref() == Some("ExitCode"))?.message.as_ref()?.parse().ok()
+}
+
+fn has_started(status: &Status) -> bool {
+    status.status.as_deref() == Some("Success")
+        || exit_code(status).is_some_and(|code| code < NOT_STARTED)
+}
+
 /// Converts the exec status to a result. A missing status is a failure.
 fn exit_result(pod: &str, status: Option<Status>) -> AttemptResult {
     let Some(status) = status else {
@@ -105,11 +165,7 @@ fn exit_result(pod: &str, status: Option<Status>) -> AttemptResult {
     if status.status.as_deref() == Some("Success") {
         return Ok(format!("exit code 0 in {pod}"));
     }
-    let causes = status.details.and_then(|it| it.causes).unwrap_or_default();
-    let mut causes = causes.into_iter();
-    let code = causes.find(|it| it.reason.as_deref() == Some("ExitCode"));
-    let code = code.and_then(|it| it.message);
-    let code = code.map(|it| format!("exit code {it}")).or(status.reason);
+    let code = exit_code(&status).map(|code| format!("exit code {code}")).or(status.reason);
     let code = code.unwrap_or_else(|| "unknown exit status".to_owned());
     Err(ProbeError::Failed(format!("{code} in {pod}")))
 }

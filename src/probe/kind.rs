@@ -50,7 +50,12 @@ impl ProbeKind {
             Self::Tcp(spec.clone())
         } else if let Some(spec) = exec {
             let spec = spec.clone();
-            Self::Exec(ExecProbe { spec, client, members })
+            Self::Exec(ExecProbe::new(
+                spec,
+                client,
+                members,
+                super::rule::ProbeRule::from_spec(probe_spec).timeout,
+            ))
         } else if let Some(spec) = sql {
             // Validation rejects a spec that does not resolve.
             SqlEndpoint::resolve(spec, database.as_ref(), &namespace).map_or(Self::Empty, |it| {

@@ -126,6 +126,10 @@ impl ReplicationMonitor {
         state.latencies.values_mut().for_each(LatencyShift::start_fault);
     }
 
+    pub(super) fn has_read(&self, name: &str) -> bool {
+        self.shared.state().history.has_answered(name)
+    }
+
     pub(super) fn add_answered<'n>(&self, names: impl IntoIterator<Item = &'n str>) {
         self.shared.state().history.add_answered(names);
     }

@@ -151,6 +151,13 @@ impl ProbeRunner {
         self.worker.kind.writes()
     }
 
+    pub(super) fn shows_fault(&self) -> bool {
+        if let ProbeKind::Exec(exec) = &self.worker.kind {
+            return exec.has_failed();
+        }
+        self.worker.state().unbroken.fails_repeatedly()
+    }
+
     pub(super) fn is_safety(&self) -> bool {
         self.worker.is_safety
     }

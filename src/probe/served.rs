@@ -74,6 +74,21 @@ pub(crate) struct FaultedRun<'a> {
 }
 
 impl Prober {
+    /// Whether a probe fails in a way that one slow attempt does not explain.
+    pub(crate) fn shows_fault(&self, uid: &str, name: &str) -> bool {
+        self.runs().get(uid).is_some_and(|state| {
+            state.runners.iter().any(|runner| runner.spec().name == name && runner.shows_fault())
+        })
+    }
+
+    /// Whether the run has read the replication state of a member.
+    pub(crate) fn has_read(&self, uid: &str, member: &str) -> bool {
+        self.runs()
+            .get(uid)
+            .and_then(|state| state.monitor.as_ref())
+            .is_some_and(|monitor| monitor.has_read(member))
+    }
+
     /// Returns what the run's clients have seen, without its objectives.
     pub(crate) fn client_view(&self, run: &FaultedRun<'_>) -> ClientView {
         let now = (self.now)();

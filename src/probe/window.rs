@@ -67,6 +67,10 @@ impl ResultWindow {
         *self = Self::new(self.rule.clone());
     }
 
+    pub(super) fn fails_repeatedly(&self) -> bool {
+        self.streak.count > 1 && self.streak.no_data == 0
+    }
+
     pub(super) fn add(&mut self, at: Instant, result: AttemptResult) {
         match &result {
             Ok(_) => self.streak = FailureStreak::default(),

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use crate::calendar::format_measured;
+use crate::calendar::{format_duration, format_measured};
 
 /// Number of most recent rows that are checked. Older rows were checked as many times before they
 /// were evicted.
@@ -38,6 +38,8 @@ pub(super) struct WriteLog {
     /// Whether an attempt has failed since then.
     missed: bool,
     past_downtime: Duration,
+    /// Span of lost rows that is no error.
+    pub(super) max_data_loss: Option<Duration>,
 }
 
 #[derive(Debug, Default, Clone, Copy)]
@@ -156,13 +158,33 @@ impl WriteLog {
             Duration::ZERO => String::new(),
             span => format!(", written over {}", format_measured(span)),
         };
+        let objective = match self.max_data_loss {
+            None => String::new(),
+            Some(limit) if self.lost_span() > limit => {
+                format!(", which exceeds the objective of {}", format_duration(limit))
+            }
+            Some(_) if !self.has_kept_oldest_row() => {
+                ", and the loss may reach back further than the probe's rows".to_owned()
+            }
+            Some(_) if anomalies.duplicated == 0 => return None,
+            Some(_) => String::new(),
+        };
         let messages = [
-            (anomalies.lost, format!("acknowledged rows lost: {}{lost}{span}", anomalies.lost)),
+            (
+                anomalies.lost,
+                format!("acknowledged rows lost: {}{lost}{span}{objective}", anomalies.lost),
+            ),
             (anomalies.duplicated, format!("duplicate rows: {}{duplicated}", anomalies.duplicated)),
         ];
         let messages = messages.into_iter().filter(|(count, _)| *count > 0);
         let messages: Vec<String> = messages.map(|(_, message)| message).collect();
         (!messages.is_empty()).then(|| messages.join(", "))
+    }
+
+    /// Whether the start of a loss is known. It was, if the rows from then are no longer tracked.
+    fn has_kept_oldest_row(&self) -> bool {
+        let oldest = self.rows.iter().find(|row| row.acknowledged_at.is_some());
+        self.evicted_anomalies.lost > 0 || oldest.is_some_and(|row| !row.is_lost())
     }
 
     pub(super) fn anomalies(&self) -> Anomalies {
@@ -227,6 +249,32 @@ mod tests {
             }
         }
         writes
+    }
+
+    #[test]
+    fn loss_is_tolerated_only_within_the_objective_and_with_a_known_start() {
+        for (limit, kept, cause) in [
+            (Some(60), 1, None),
+            (Some(2), 1, Some("exceeds")),
+            (Some(60), 0, Some("reach back")),
+            (None, 4, Some("rows lost: 1")),
+        ] {
+            let start = Instant::now();
+            let mut log =
+                WriteLog { max_data_loss: limit.map(Duration::from_secs), ..WriteLog::default() };
+            for second in 0..5 {
+                let now = start + Duration::from_secs(second);
+                let number = log.start_attempt(now);
+                log.acknowledge(number, now);
+            }
+            log.record_read(
+                &(1..=kept).map(|number| (number, 1)).collect(),
+                start + Duration::from_mins(1),
+            );
+            let error = log.data_error();
+            assert_eq!(error.is_some(), cause.is_some(), "{error:?}");
+            assert!(error.unwrap_or_default().contains(cause.unwrap_or_default()));
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::restore::warnings::may_read_secret;
-use super::spec::probe::{ProbeSpec, SqlSpec, SqlTlsMode};
+use super::spec::probe::{ProbeSpec, SqlProbeMode, SqlSpec, SqlTlsMode};
 use super::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use super::sql_endpoint::{CaSource, SqlEndpoint};
 use super::target;
@@ -34,6 +34,14 @@ pub(crate) fn names_of(
 ) -> Option<LoginNames> {
     let group = inventory.group(target::find(spec, namespace, inventory).ok()?);
     Some(group.login.as_deref().cloned().unwrap_or_default())
+}
+
+/// Makes the probes that run before a fault log in without writing.
+pub(crate) fn only_read(spec: &mut SanctionedExperimentSpec) {
+    let probes = spec.preflight.probes.iter_mut().chain(&mut spec.safety.probes);
+    for sql in probes.filter_map(|probe| probe.sql.as_mut()) {
+        sql.mode = SqlProbeMode::default();
+    }
 }
 
 /// Puts `names` in place of the operator's defaults.
@@ -116,13 +124,13 @@ pub(crate) fn wrong_database(
         let other = inventory.group(inventory.pod(*backends.first()?).group);
         // The units of one resource, such as its shards, have its name.
         let is_other = other.database.is_some()
+            && super::region::replica_cluster(spec) != Some(other.name.as_str())
             && (&other.namespace, &other.name) != (&target.namespace, &target.name)
             && !backends.iter().any(|pod| target.members.contains(pod));
         is_other.then(|| format!("the probe {} measures {other}, and not {target}", probe.name))
     };
     let probes = spec.safety.probes.iter();
-    let clients =
-        probes.filter(|probe| probe.sql.is_some() || probe.http.is_some() || probe.tcp.is_some());
+    let clients = probes.filter(|probe| probe.is_client());
     clients.map(describe).collect::<Option<Vec<_>>>()?.into_iter().next()
 }
 

@@ -19,7 +19,6 @@ pub(crate) fn widen(spec: &mut SanctionedExperimentSpec, plan: &mut Plan, fields
         plan.max_no_primary = plan.max_no_primary.max(allowed);
     }
     for probe in &mut safety.probes {
-        let is_client = probe.sql.is_some() || probe.http.is_some() || probe.tcp.is_some();
         // A lasting fault needs something that aborts it. For writes, that is `maxNoPrimary`.
         let is_bounded = plan.lasts.is_none()
             || probe.sql.iter().any(|sql| sql.mode == SqlProbeMode::WriteThenRead);
@@ -29,7 +28,7 @@ pub(crate) fn widen(spec: &mut SanctionedExperimentSpec, plan: &mut Plan, fields
                 query.lasting = Some(DurationString(plan.max_duration()));
             }
             recovery.probes.push(probe.clone());
-        } else if is_client && is_bounded && allowed > DEFAULT_OUTAGE_LIMIT {
+        } else if probe.is_client() && is_bounded && allowed > DEFAULT_OUTAGE_LIMIT {
             probe.max_failed_percent.get_or_insert(100);
         }
     }

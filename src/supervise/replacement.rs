@@ -10,9 +10,11 @@ use jiff::{SignedDuration, Timestamp};
 use super::existing::ExistingChaos;
 use super::remains::affected_pods;
 use super::sidecars::is_stuck_pod;
+use super::stop::STOPPED_BY;
 use crate::fault;
 use crate::inventory::{GroupId, Inventory, PodId, Writer, injection_times};
 use crate::judge::{Decision, Verdict, judge};
+use crate::object::Object;
 use crate::policy::{PolicySet, overrides};
 use crate::request::Request;
 use crate::run::spec::stop::{StopState, StoppedObject};
@@ -23,16 +25,42 @@ const TOOL_TIMEOUT: SignedDuration = SignedDuration::from_secs(30);
 
 /// For a pod with a stuck sidecar. A database that waits for its sidecar may not shut down, and would
 /// use up its own grace period, which is half an hour with CloudNativePG.
-const SHORT_GRACE_PERIOD: &str = " --grace-period=30";
+pub(crate) const SHORT_GRACE_SECONDS: u32 = 30;
 
-/// Says who can follow the advice to delete a pod.
-pub(crate) const WHO_DELETES: &str =
-    "the role firebreak-on-call cannot do that, and a user with the role edit in its namespace can";
+/// Returns the command with which a user who may not delete a pod has the server do that.
+pub(crate) fn delete_by_server_command(namespace: &str, name: &str) -> String {
+    format!("firebreak stop --delete-pod {}", shell_quote(&format!("{namespace}/{name}")))
+}
 
 pub(crate) fn delete_command(namespace: &str, name: &str, has_stuck_sidecar: bool) -> String {
-    let grace = if has_stuck_sidecar { SHORT_GRACE_PERIOD } else { "" };
+    let grace = if has_stuck_sidecar {
+        format!(" --grace-period={SHORT_GRACE_SECONDS}")
+    } else {
+        String::new()
+    };
     let name = shell_quote(&format!("pod/{name}"));
     format!("kubectl delete {name} -n {}{grace}", shell_quote(namespace))
+}
+
+/// Returns the pods whose deletion a stop advises now, for all chaos that has been asked to end and for
+/// the entries of pods with a stuck sidecar.
+pub(crate) fn advised_pods(
+    existing: &ExistingChaos<'_>,
+    stuck: Vec<StoppedObject>,
+    inventory: &Inventory,
+    now: Timestamp,
+) -> Vec<PodId> {
+    let is_ending =
+        |object: &Object| object.is_terminating() || object.annotation(STOPPED_BY).is_some();
+    let mut entries: Vec<StoppedObject> = existing
+        .iter()
+        .filter(|chaos| existing.lineage(chaos).any(|ancestor| is_ending(ancestor.object)))
+        .map(|chaos| {
+            StoppedObject::new(chaos.reference(), StopState::Stopping, String::new(), None)
+        })
+        .chain(stuck)
+        .collect();
+    Overdue { existing, since: now - TOOL_TIMEOUT, now }.advise(&mut entries, inventory)
 }
 
 /// The faults that a stop is still waiting for.
@@ -67,8 +95,13 @@ impl Overdue<'_, '_> {
             && entries.iter().any(|entry| !self.pods_of(entry).is_empty())
     }
 
-    /// Adds the next step to each entry whose fault is still in effect in some pods.
-    pub(crate) fn advise(&self, entries: &mut [StoppedObject], inventory: &Inventory) {
+    /// Adds the next step to each entry whose fault is still in effect in some pods. Returns the pods to delete now.
+    pub(crate) fn advise(
+        &self,
+        entries: &mut [StoppedObject],
+        inventory: &Inventory,
+    ) -> Vec<PodId> {
+        let mut advised = Vec::new();
         let is_due = self.needs_pods(entries);
         let affected: Vec<BTreeSet<PodId>> =
             entries.iter().map(|entry| self.unreplaced_pods(entry, inventory)).collect();
@@ -114,7 +147,9 @@ impl Overdue<'_, '_> {
                 delete_command(&pod.namespace, &pod.name, stuck.contains(&id))
             });
             entry.command = commands.reduce(|all, next| format!("{all} && {next}"));
+            advised.extend(steps.iter().filter_map(|step| step.pod));
         }
+        advised
     }
 
     /// Returns the affected pods of an entry that are older than the stop, and than the fault.

@@ -41,7 +41,7 @@ pub(crate) fn list<S: AsRef<str>>(items: impl IntoIterator<Item = S>) -> String 
     format!("[{}]", items.join(", "))
 }
 
-/// Returns a value as a YAML document in block style. Every string stays on one line.
+/// Returns a value as a YAML document in block style. Every string stays on one line, except a plain script in a list.
 pub(crate) fn document(value: &Value) -> String {
     block(value, "") + "\n"
 }
@@ -66,7 +66,7 @@ fn block(value: &Value, indent: &str) -> String {
     let lines: Vec<String> = match value {
         Value::String(text) => return scalar(text),
         Value::Array(items) if !items.is_empty() => {
-            items.iter().map(|item| format!("- {}", block(item, &deeper))).collect()
+            items.iter().map(|item| format!("- {}", script(item, &deeper).unwrap_or_else(|| block(item, &deeper)))).collect()
         }
         Value::Object(fields) if !fields.is_empty() => fields.iter().map(field).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::Array(_) | Value::Object(_) => {
@@ -74,6 +74,14 @@ fn block(value: &Value, indent: &str) -> String {
         }
     };
     lines.join(&format!("\n{indent}"))
+}
+
+/// Formats a text of several lines as a literal block, unless it has anything that needs escaping.
+fn script(value: &Value, indent: &str) -> Option<String> {
+    let text = value.as_str()?.strip_suffix('\n')?;
+    let is_plain = |line: &str| line.chars().all(|letter| letter == ' ' || letter.is_ascii_graphic()) && escape_ci_commands(line) == line;
+    let lines = text.split('\n').map(|line| if line.is_empty() { "\n".to_owned() } else { format!("\n{indent}{line}") });
+    (text.contains('\n') && text.trim() == text && text.split('\n').all(is_plain)).then(|| format!("|{}", lines.collect::<String>()))
 }
 
 /// Returns a comment line with this text.

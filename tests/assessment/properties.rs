@@ -13,9 +13,11 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::blast::worst_case::{cases, seeds};
+use crate::cli::console::Console;
 use crate::inventory::shipped_profiles::worlds_by_profile;
 use crate::judge::spec::{objects, sections};
-use crate::server::watch::fake::cluster_of;
+use crate::server::serve::ServerProcess;
+use crate::server::watch::fake::{FakeWatchApi, cluster_of};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::sources;
 
@@ -160,6 +162,41 @@ impl World {
             .collect()
     }
 
+    fn assert_console_agrees(&self, database: &Value) {
+        let list = json!({"apiVersion": "v1", "kind": "List", "items": self.objects});
+        let directory = TempDir::with(&[("world.json", &list.to_string())]);
+        let console = Console::start(&[
+            "ui",
+            "--world",
+            directory.path().to_str().unwrap(),
+            "--now",
+            &self.now.to_string(),
+        ]);
+        let name = ["kind", "namespace", "name", "unit"]
+            .map(|key| database[key].as_str().unwrap_or_default())
+            .join("/");
+        let page = console.text(&format!("database?name={}", name.trim_end_matches('/')));
+        let assessment = &database["assessment"];
+        for (title, key) in
+            [("Serving", "serving"), ("Redundant", "redundant"), ("Backed up", "backedUp")]
+        {
+            let answer = match assessment[key].as_bool() {
+                _ if key == "backedUp" && assessment["needsBackup"] != true => "Not needed",
+                Some(true) => "Yes",
+                Some(false) => "No",
+                None => "Unknown",
+            };
+            assert!(page.contains(&format!("{title}{answer}")), "{title}: {page}");
+        }
+        let degraded = self
+            .databases("databases")
+            .iter()
+            .filter(|other| other["assessment"]["needsAttention"] == true)
+            .count();
+        let overview = console.text("now");
+        assert!(overview.contains(&format!("{degraded} degraded")), "{overview}");
+    }
+
     /// Compares `backups`, `risks`, `audit` and a verdict with what `databases` says.
     fn assert_agreement(&self, database: &Value, member: &Value) {
         let assessment = &database["assessment"];
@@ -228,8 +265,38 @@ impl World {
     }
 }
 
-/// Compares `doctor`, which needs an API server, with what `databases` reads from the same one.
-fn assert_doctor_agrees(world: &World, database: &Value) {
+/// Compares the metric that the alerts read with the assessments of the units of a database.
+async fn assert_metrics_agree(api: &FakeWatchApi, database: &Value, units: &[&Value]) {
+    if units.iter().all(|unit| unit["needsBackup"] != true) {
+        return;
+    }
+    let directory = TempDir::with(&[]);
+    let server = ServerProcess::with_kubeconfig(&directory, &api.listen_for_server().await, &[]);
+    let [namespace, name] = ["namespace", "name"].map(|key| database[key].as_str().unwrap());
+    let label = format!(" {namespace}/{name}\"");
+    let has_problem = units.iter().any(|unit| !items(&unit["backupProblems"]).is_empty());
+    let mut series = Vec::new();
+    for _ in 0..600 {
+        series = server
+            .metrics()
+            .await
+            .lines()
+            .filter(|line| line.contains(&label))
+            .map(str::to_owned)
+            .collect();
+        let alerts = series
+            .iter()
+            .any(|line| line.contains("backup_problem{") && !line.contains("\"Unknown\""));
+        if !series.is_empty() && alerts == has_problem {
+            return;
+        }
+        tokio::time::sleep(std::time::Duration::from_millis(50)).await;
+    }
+    panic!("{series:?} disagree with {units:?}");
+}
+
+/// Compares `doctor` and the metrics, which need an API server, with what `databases` reads from the same one.
+fn assert_live_consumers_agree(world: &World, database: &Value) {
     let objects: Vec<Object> =
         world.objects.iter().map(|value| Object::new(value.clone()).unwrap()).collect();
     let runtime = tokio::runtime::Runtime::new().unwrap();
@@ -249,6 +316,7 @@ fn assert_doctor_agrees(world: &World, database: &Value) {
         .map(|unit| &unit["assessment"])
         .collect();
     let [namespace, name] = ["namespace", "name"].map(|key| live[key].as_str().unwrap());
+    runtime.block_on(assert_metrics_agree(&api, live, &of_resource));
     let report = run("doctor");
     let findings: Vec<(&str, &str)> = items(&report["findings"])
         .iter()
@@ -295,7 +363,8 @@ fn check(objects: &[Object], random: &mut Rng) -> Option<Value> {
     println!("{assessed}");
     let member = random.choice(members)?;
     world.assert_agreement(&assessed, member);
-    assert_doctor_agrees(&world, &assessed);
+    world.assert_console_agrees(&assessed);
+    assert_live_consumers_agree(&world, &assessed);
 
     let before = world.assurances(&database);
     let after = world.clone().without_member(member).assurances(&database);

@@ -11,14 +11,14 @@ use super::reports::WORLD;
 use crate::support::command::firebreak_command;
 use crate::support::source::{root, source};
 
-pub(super) struct Console {
+pub(crate) struct Console {
     process: Child,
     host: String,
     token: String,
 }
 
 impl Console {
-    pub(super) fn start(arguments: &[&str]) -> Self {
+    pub(crate) fn start(arguments: &[&str]) -> Self {
         let mut command = firebreak_command(arguments);
         let mut process = command.current_dir(root()).stdout(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(process.stdout.as_mut().unwrap()).lines();
@@ -37,7 +37,7 @@ impl Console {
     }
 
     /// Returns the text of a page, without markup and with single spaces.
-    fn text(&self, path: &str) -> String {
+    pub(crate) fn text(&self, path: &str) -> String {
         let (status, page) = self.get(path);
         assert_eq!(status, 200, "{path}: {page}");
         assert!(!page.contains("<img src=x"), "{path}");

@@ -8,7 +8,7 @@ pub(crate) mod backup_freshness;
 pub(crate) mod backups;
 pub(crate) mod commands;
 pub(crate) mod connections;
-mod console;
+pub(crate) mod console;
 pub(crate) mod deployers;
 mod demo;
 mod drills;

@@ -55,11 +55,13 @@ pub(crate) fn on_call_gets_past_a_denial_and_an_administrator_past_an_outage(
             assert_eq!(fixture.send("ann", "firebreak", &command).code, Some(0));
         }
         add_guarded_etcd(&fixture, NAMESPACE);
+        add_stuck_pod(cluster);
         expect_guards(&fixture, "Ok");
         // The replacement of the first member cannot start.
         cluster.kubectl(&["cordon", "--selector=kubernetes.io/hostname"]).succeeds();
         cluster.kubectl(&["delete", "pod/etcd-0", "--wait=false", "-n", NAMESPACE]).succeeds();
         check_override(&fixture);
+        check_stuck_sidecar(&fixture);
         check_data(&fixture);
         check_lifting(fixture);
     });
@@ -70,6 +72,8 @@ fn check_override(fixture: &Fixture<'_>) {
     let denial = fixture.expect("ann", NAMESPACE, SECOND_MEMBER, false);
     let advice = denial.lines().find_map(|line| line.trim().strip_prefix("firebreak ")).unwrap();
     let created = expect_output(fixture, advice, "by pager: TEXT");
+    fixture.expect("ann", NAMESPACE, SECOND_MEMBER, true);
+    sync_with_pruning(fixture);
     fixture.expect("ann", NAMESPACE, SECOND_MEMBER, true);
     fixture.expect("ann", NAMESPACE, DATA, false);
     let mut failure = chaos("second", 1);
@@ -89,6 +93,60 @@ fn check_override(fixture: &Fixture<'_>) {
     assert_eq!(fixture.send("pager", NAMESPACE, &format!("delete exemption/{name}")).code, Some(0));
     fixture.expect("ann", NAMESPACE, SECOND_MEMBER, false);
     assert!(expect_output(fixture, "denials --interventions", name).contains("pager"));
+}
+
+/// Does what a GitOps controller does: applies everything again, and prunes an Exemption that has left Git.
+fn sync_with_pruning(fixture: &Fixture<'_>) {
+    let cluster = fixture.cluster;
+    let now = jiff::Timestamp::now();
+    let in_git = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption", "metadata": {"name": "in-git"},
+        "spec": {"policies": ["keep"], "permits": ["MaxPodsExceeded"], "objects": {"names": ["other"], "namespaces": [NAMESPACE]},
+            "reason": "a test", "from": now, "until": now + jiff::SignedDuration::from_hours(1)}});
+    let sync = [
+        "apply",
+        "--filename=-",
+        "--prune",
+        "--all",
+        "--prune-allowlist=firebreak.dev/v1alpha1/Exemption",
+    ];
+    cluster.kubectl(&sync).input(format!("{POLICY}\n---\n{in_git}")).succeeds();
+    fixture.guarded.registration.reapply();
+    let output = cluster.kubectl(&sync).input(POLICY).succeeds();
+    assert!(output.contains("in-git pruned"), "{output}");
+    assert!(cluster.kubectl(&["get", "exemptions"]).succeeds().contains("override-"));
+}
+
+/// The pod has no node, so only this test writes its status, which is what a kubelet reported after a `pod-failure`.
+fn add_stuck_pod(cluster: &TestCluster) {
+    let pod = json!({"apiVersion": "v1", "kind": "Pod",
+        "metadata": {"name": "stuck", "namespace": NAMESPACE, "labels": {"cnpg.io/podRole": "instance"}},
+        "spec": {"schedulerName": "none", "containers": [{"name": "server", "image": "server:1"}],
+            "initContainers": [{"name": "archiver", "image": "archiver:1", "restartPolicy": "Always"}]}});
+    cluster.create(&pod, "pods").unwrap();
+    let status = json!({"status": {"initContainerStatuses": [{"name": "archiver", "image": "pause:3", "imageID": "",
+        "ready": false, "started": false, "restartCount": 1, "state": {"running": {}}}]}});
+    cluster
+        .request(
+            "PATCH",
+            &format!("/api/v1/namespaces/{NAMESPACE}/pods/stuck/status"),
+            Some(&status),
+        )
+        .unwrap();
+}
+
+fn check_stuck_sidecar(fixture: &Fixture<'_>) {
+    let repair = "stop --delete-pod recent/stuck";
+    let status = expect_output(fixture, "status", "DOWN recent/stuck");
+    assert!(
+        status.contains("--grace-period=30") && status.contains("--delete-pod recent/stuck"),
+        "{status}"
+    );
+    expect_output(fixture, repair, "a user with the role edit can run: kubectl delete");
+    let binding = "create rolebinding injections --clusterrole=firebreak-injections --serviceaccount=firebreak:firebreak";
+    assert_eq!(fixture.send("ann", NAMESPACE, binding).code, Some(0));
+    expect_output(fixture, "stop --delete-pod recent/etcd-1", "deletes only the pod that");
+    expect_output(fixture, repair, "has deleted");
+    assert!(fixture.send("ann", NAMESPACE, "get pod/stuck").stderr.contains("NotFound"));
 }
 
 fn check_data(fixture: &Fixture<'_>) {

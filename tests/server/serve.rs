@@ -249,7 +249,7 @@ users: [{name: test, user: {token: none}}]
 ";
 
 /// A `firebreak serve` process, killed on drop.
-struct ServerProcess {
+pub(crate) struct ServerProcess {
     child: Child,
     log: BufReader<std::process::ChildStderr>,
     addresses: [SocketAddr; 2],
@@ -262,7 +262,15 @@ struct ServerProcess {
 impl ServerProcess {
     /// Starts the server on free ports, with `tls.crt` and `tls.key` from `dir`.
     fn start(dir: &TempDir, arguments: &[&str]) -> Self {
-        dir.add("kubeconfig", UNREACHABLE_KUBECONFIG);
+        Self::with_kubeconfig(dir, UNREACHABLE_KUBECONFIG, arguments)
+    }
+
+    pub(crate) async fn metrics(&self) -> String {
+        probe(self.addresses[1], "/metrics").await
+    }
+
+    pub(crate) fn with_kubeconfig(dir: &TempDir, kubeconfig: &str, arguments: &[&str]) -> Self {
+        dir.add("kubeconfig", kubeconfig);
         let fixed = [
             "serve",
             "--kubeconfig=kubeconfig",
@@ -505,5 +513,43 @@ async fn verdict_logs_one_line_and_objects_and_keys_are_never_logged() {
     assert!(!log.contains("pod-kill"), "{log}");
     for line in issued.key.lines().filter(|line| !line.starts_with('-')) {
         assert!(!log.contains(line), "{log}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn deletion_of_a_member_that_the_cache_lacks_must_be_retried() {
+    let pod = |ordinal: u32| {
+        serde_json::json!({"apiVersion": "v1", "kind": "Pod",
+        "metadata": {"namespace": "db", "name": format!("etcd-{ordinal}"),
+            "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "etcd", "controller": true}]},
+        "spec": {"nodeName": "n1"}, "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+    };
+    let api = super::watch::fake::fake();
+    api.put("StatefulSet", "db/etcd", serde_json::json!({"metadata": {"annotations": {"firebreak.dev/database": "etcd"}}, "spec": {"replicas": 3}}));
+    api.put("BlastRadiusPolicy", "keep", serde_json::json!({"spec": {"drains": {"judgeAs": "Maintenance"}, "limits": {"database": {"quorum": "Keep"}}}}));
+    api.put("Pod", "db/etcd-1", pod(1));
+    api.put("Pod", "db/etcd-2", pod(2));
+    let ca = TestCa::new("test");
+    let dir = cert_dir(&ca.issue("localhost"));
+    let mut server = ServerProcess::with_kubeconfig(&dir, &api.listen_for_server().await, &[]);
+    server.wait_for_log("loaded serving certificate");
+    let review = serde_json::json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
+        "request": {"uid": "a-uid", "kind": {"group": "", "version": "v1", "kind": "Pod"}, "operation": "DELETE", "dryRun": true,
+            "namespace": "db", "name": "etcd-0", "userInfo": {"username": "engineer"}, "oldObject": pod(0)}});
+    for expected in ["retry in a few seconds", "\"allowed\":true"] {
+        let mut body = String::new();
+        let answered = async {
+            while !body.contains(expected) {
+                tokio::time::sleep(Duration::from_millis(200)).await;
+                body = TlsClient::trusting(&ca.pem())
+                    .post(server.addresses[0], "/validate", review.to_string())
+                    .await
+                    .unwrap()
+                    .1;
+            }
+        };
+        let result = timeout(LONG_TIMEOUT, answered).await;
+        assert!(result.is_ok(), "{expected}: {body}");
+        api.put("Pod", "db/etcd-0", pod(0));
     }
 }

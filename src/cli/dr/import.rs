@@ -189,7 +189,13 @@ impl DrImportArgs {
             return Err(format!("{}: {}", error.field, error.message));
         }
         let (key, kind, name) = targets.for_scenario(scenario);
-        let value = scenario.to_experiment(&self.namespace, key, kind, name);
+        let mut value = scenario.to_experiment(&self.namespace, key, kind, name);
+        scenario.use_native_fault(&mut value);
+        scenario.add_recovery_probe(
+            &mut value,
+            &targets.default_target.0,
+            &targets.default_target.1,
+        );
         let object = Object::new(value.clone()).map_err(|error| error.to_string())?;
         let sanctioned =
             schedule::compile_experiment(&object).map_err(|invalid| invalid.to_string())?;

@@ -16,7 +16,7 @@ use crate::inputs::policies::ReadOptions;
 use crate::inventory::{Group, Inventory};
 use crate::k8s::dynamic::{Consistency, DynamicClient, with_timeout};
 use crate::k8s::stored_runs::firebreak_ref;
-use crate::object::Object;
+use crate::object::{Object, ObjectRef};
 use crate::policy::{did_you_mean, nearest};
 use crate::terminal::sanitize::print_diagnostic;
 use crate::yaml;
@@ -61,11 +61,15 @@ impl DatabaseArgs {
 
     /// Returns the SanctionedExperiments of a namespace.
     pub(super) fn experiments(&self, namespace: &str) -> anyhow::Result<Vec<Object>> {
+        self.list(&firebreak_ref("SanctionedExperiment", namespace, ""))
+    }
+
+    /// Returns the objects of a kind in its namespace.
+    pub(super) fn list(&self, kind: &ObjectRef) -> anyhow::Result<Vec<Object>> {
         let cluster = &self.scope.cluster;
-        let kind = firebreak_ref("SanctionedExperiment", namespace, "");
         if cluster.world.is_empty() {
             let listed = cluster.live.with_client(async |client| {
-                DynamicClient::new(client).list(&kind, "", Consistency::Latest).await
+                DynamicClient::new(client).list(kind, "", Consistency::Latest).await
             })?;
             return listed.map_err(|error| anyhow!("{error}"));
         }
@@ -73,7 +77,7 @@ impl DatabaseArgs {
         let objects = world.manifests.into_iter().map(|manifest| manifest.object);
         Ok(objects
             .filter(|object| {
-                object.is(&kind.group, &kind.kind) && object.reference().namespace == namespace
+                object.is(&kind.group, &kind.kind) && object.reference().namespace == kind.namespace
             })
             .collect())
     }

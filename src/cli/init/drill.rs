@@ -8,9 +8,11 @@ use jiff::Timestamp;
 use serde::Deserialize as _;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
+use super::dump_download::Download;
 use super::dump_drill;
 use crate::assessment::{Assessment, NoBackup};
 use crate::inventory::{Group, Inventory};
+use crate::k8s::dynamic::kind_ref;
 use crate::object::Object;
 use crate::run::logins::with_real_names;
 use crate::run::restore::warnings::{login, missing_roles};
@@ -58,7 +60,8 @@ impl DrillArgs {
         let namespace = group.namespace.as_str();
         let rbac = inventory.referenced_objects();
         let (name, existing) = self.unused_name(group, &inventory);
-        let dump = dump_drill::draft(group, &name, &inventory);
+        let download = self.download(group, &inventory);
+        let dump = dump_drill::draft(group, &name, download.as_ref(), &inventory);
         let text = drill(group, &name, dump.as_ref());
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
@@ -88,10 +91,19 @@ impl DrillArgs {
             }
             Some(Ok(_) | Err(NoBackup::Unknown(_))) | None => {}
         }
-        steps.extend(dump.map(|_| dump_drill::STEP.to_owned()));
+        steps.extend(dump.filter(|_| download.is_none()).map(|_| dump_drill::STEP.to_owned()));
         steps.extend(existing);
         write_with_steps(out, &text, steps)?;
         Ok(Outcome::Fine)
+    }
+
+    fn download(&self, group: &Group, inventory: &Inventory) -> Option<Download> {
+        let name = Assessment::lasting(inventory, group)?
+            .schedules()
+            .find_map(|schedule| schedule.cron_job.as_ref())?;
+        let cron_jobs =
+            self.database.list(&kind_ref("batch", "v1", "CronJob", &group.namespace)).ok()?;
+        Download::of(cron_jobs.iter().find(|cron_job| cron_job.reference().name == *name)?)
     }
 
     /// Returns a name that replaces no experiment, and a step for each drill that the database has already.

@@ -1,8 +1,9 @@
 //! The Job of a drill that loads an SQL dump into a server with the image of its source.
 
+use super::dump_download::Download;
 use crate::inventory::{Group, Inventory, basename};
 use crate::run::suite::experiments::{MYSQL_TABLES, POSTGRES_TABLES};
-use crate::terminal::yaml_text::scalar;
+use crate::terminal::yaml_text::{document, scalar};
 
 /// What the official image of an engine and that of Bitnami have in common.
 struct Server {
@@ -42,10 +43,12 @@ const SERVERS: [Server; 2] = [
 
 pub(super) const STEP: &str = "replace the command of the container `fetch` with one that writes the latest dump to /dump/dump.sql";
 
-/// Returns the query that counts tables, and the fields `sql` and `job`. The copy's password is in the Secret `name`.
+/// Returns the query that counts tables, and the fields `sql` and `job`. The copy's password is that of the
+/// CronJob, or else in the Secret `name`.
 pub(super) fn draft(
     group: &Group,
     name: &str,
+    download: Option<&Download>,
     inventory: &Inventory,
 ) -> Option<(&'static str, String)> {
     let (_, image) = inventory.pod(*group.members.first()?).server()?;
@@ -61,20 +64,20 @@ pub(super) fn draft(
     } = SERVERS
         .iter()
         .find(|server| group.api_group == "apps" && server.images.contains(&basename(image)))?;
-    let [image, name, load] = [image, name, load].map(scalar);
-    let password = format!("valueFrom: {{secretKeyRef: {{name: {name}, key: password}}}}");
+    let secret = |field: &str| download?.password.as_ref()?[field].as_str();
+    let [image, name, key, load] =
+        [image, secret("name").unwrap_or(name), secret("key").unwrap_or("password"), load]
+            .map(scalar);
+    let fetch = fetch_container(download, &image);
+    let password = format!("valueFrom: {{secretKeyRef: {{name: {name}, key: {key}}}}}");
     let fields = format!(
-        r#"      sql: {{{login}, database: restored, credentialsSecret: {name}}}
+        r#"      sql: {{{login}, database: restored, credentialsSecret: {name}, passwordKey: {key}}}
       # The pod of this Job is the scratch instance. Mount only backups, and read-only.
       job:
         template:
           spec:
             initContainers:
-              # The library's R04 fetches a dump from S3, and R05 reads one from a volume.
-              - name: fetch
-                image: {image}
-                command: [sh, -c, "echo 'replace this with a download to /dump/dump.sql' >/dev/termination-log; exit 1"]
-                volumeMounts: [{{name: dump, mountPath: /dump}}]
+              {fetch}
             containers:
               - name: server
                 image: {image}
@@ -93,4 +96,21 @@ pub(super) fn draft(
 "#
     );
     Some((tables, fields))
+}
+
+/// Returns the entry of `initContainers`, without the indentation of its first line.
+fn fetch_container(download: Option<&Download>, image: &str) -> String {
+    let text = match download {
+        Some(download) => {
+            format!("- {}", document(&download.container).trim_end().replace('\n', "\n  "))
+        }
+        None => format!(
+            r#"# The library's R04 fetches a dump from S3, and R05 reads one from a volume.
+- name: fetch
+  image: {image}
+  command: [sh, -c, "echo 'replace this with a download to /dump/dump.sql' >/dev/termination-log; exit 1"]
+  volumeMounts: [{{name: dump, mountPath: /dump}}]"#
+        ),
+    };
+    text.replace('\n', "\n              ")
 }

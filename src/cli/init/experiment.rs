@@ -86,6 +86,10 @@ pub(super) struct ExperimentArgs {
     #[arg(long, value_name = "ID", num_args = 0..=1, default_missing_value = "", requires = "target")]
     library: Option<String>,
 
+    /// For the library's faults of an application: an endpoint of it that fails while it cannot reach the database
+    #[arg(long, value_name = "URL", requires = "library")]
+    application: Option<String>,
+
     #[command(flatten)]
     pub(super) judge: JudgeArgs,
 }
@@ -98,8 +102,14 @@ impl ExperimentArgs {
             let [group] = self.targets(&inventory)?[..] else {
                 bail!("the target is ambiguous; name it as NAMESPACE/NAME");
             };
-            return Library { group, inventory: &inventory, policies: &policies, now }
-                .print(id, out);
+            return Library {
+                group,
+                inventory: &inventory,
+                policies: &policies,
+                application: self.application.as_deref(),
+                now,
+            }
+            .print(id, out);
         }
         let mut names = UniqueNames::default();
         let mut allowed = Vec::new();

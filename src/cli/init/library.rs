@@ -8,7 +8,8 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::database::write_with_steps;
-use super::retarget::Retarget;
+use super::related::{NEEDS, Related};
+use super::retarget::{DATABASES, Retarget};
 use crate::admit::obstacles::obstacles;
 use crate::admit::{Context, admit};
 use crate::cli::exempt::for_experiment;
@@ -29,11 +30,16 @@ static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/manifests/experiments"
 const EXPECTS: &str = "firebreak.dev/expects";
 /// Annotation with further reasons for which other policies deny the same risk.
 const ACCEPTS: &str = "firebreak.dev/accepts";
+/// Annotation with the values that the delay or loss of a file steps through.
+const STEPS: &str = "firebreak.dev/steps";
+/// Annotation with what a user must check in a file.
+const NOTE: &str = "firebreak.dev/note";
 
 pub(super) struct Library<'a> {
     pub(super) group: &'a Group,
     pub(super) inventory: &'a Inventory,
     pub(super) policies: &'a PolicySet,
+    pub(super) application: Option<&'a str>,
     pub(super) now: Timestamp,
 }
 
@@ -81,7 +87,7 @@ impl Library<'_> {
     /// Prints the experiment with this ID or name, or lists all if it is empty.
     pub(super) fn print(&self, id: &str, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let group = self.group;
-        let retarget = Retarget::to(group, self.inventory).with_context(|| format!(
+        let retarget = Retarget::to(Related { database: group, inventory: self.inventory, application: self.application }).with_context(|| format!(
             "the library has faults for CloudNativePG, Percona XtraDB Cluster and MySQL, and none for {group}; leave out --library for those that fit any target"
         ))?;
         let all = objects();
@@ -89,8 +95,10 @@ impl Library<'_> {
             all.iter().filter(|file| retarget.fits(file) && !expectation(file).starts_with("Deny"));
         if id.is_empty() {
             for file in fitting {
-                let state = match self.draft(file, &all, &retarget) {
-                    Ok(Draft { exemption: None, .. }) => "allowed".to_owned(),
+                let state = match self.drafts(file, &all, &retarget) {
+                    Ok(drafts) if drafts.iter().all(|draft| draft.exemption.is_none()) => {
+                        "allowed".to_owned()
+                    }
                     Ok(_) => "needs an Exemption".to_owned(),
                     Err(cause) => format!(
                         "cannot run: {}",
@@ -102,17 +110,14 @@ impl Library<'_> {
                 let tool = file["spec"]["template"]["kind"].as_str().unwrap_or("native");
                 writeln!(out, "{}  {title:<28}{tool:<14}{state}", id_of(file))?;
             }
-            writeln!(
-                out,
-                "\nTo print one, add its ID after --library. For a restore drill, run `firebreak init drill`."
-            )?;
+            writeln!(out, "\nTo print one, add its ID after --library.")?;
             return Ok(Outcome::Fine);
         }
         let file = fitting
             .find(|file| id_of(file).eq_ignore_ascii_case(id) || file["metadata"]["name"] == id)
-            .with_context(|| format!("the library has no experiment {id:?} for {group}; --library without an ID lists them, and a file for an application, an operator or a Job is copied from manifests/experiments"))?;
-        match self.draft(file, &all, &retarget) {
-            Ok(draft) => draft.write(out).map(|()| Outcome::Fine),
+            .with_context(|| format!("the library has no experiment {id:?} for {group}; --library without an ID lists them"))?;
+        match self.drafts(file, &all, &retarget) {
+            Ok(drafts) => write(&drafts, out).map(|()| Outcome::Fine),
             Err(cause) => {
                 print_diagnostic(&format!("{id} cannot run on {group}: {cause}"));
                 Ok(Outcome::Denied)
@@ -120,15 +125,46 @@ impl Library<'_> {
         }
     }
 
+    /// Returns one experiment for each step of a file, the mildest first.
+    fn drafts(
+        &self,
+        file: &Value,
+        all: &[Value],
+        retarget: &Retarget<'_>,
+    ) -> anyhow::Result<Vec<Draft>> {
+        let Some(steps) = file["metadata"]["annotations"][STEPS].as_str() else {
+            return Ok(vec![self.draft(file, all, retarget)?]);
+        };
+        steps
+            .split(", ")
+            .zip(1..)
+            .map(|(value, number)| {
+                let mut step = file.clone();
+                step["metadata"]["name"] =
+                    json!(format!("{}-step{number}", id_of(file).to_lowercase()));
+                for field in ["/delay/latency", "/loss/loss"] {
+                    super::related::replace(
+                        &mut step["spec"]["template"]["spec"],
+                        field,
+                        json!(value),
+                    );
+                }
+                self.draft(&step, all, retarget)
+            })
+            .collect()
+    }
+
     /// Aims a file at the database. Fails if it cannot run there, or is denied for a risk that is not its purpose.
     fn draft(&self, file: &Value, all: &[Value], retarget: &Retarget<'_>) -> anyhow::Result<Draft> {
         if let Some(premise) = retarget.unmet_premise(file) {
             bail!(premise);
         }
-        let mut value = retarget.experiment(file);
+        let mut value = retarget.experiment(file)?;
         value["metadata"]["name"] = json!(self.name_for(file));
         if let Some(annotations) = value["metadata"]["annotations"].as_object_mut() {
-            annotations.retain(|key, _| key != EXPECTS && key != ACCEPTS);
+            annotations.retain(|key, _| {
+                ![EXPECTS, ACCEPTS, NEEDS, DATABASES, STEPS, NOTE].contains(&key.as_str())
+            });
         }
         value["spec"].as_object_mut().and_then(|spec| spec.remove("suspend"));
         let experiment = Object::new(value)?;
@@ -166,10 +202,12 @@ impl Library<'_> {
             .first()
             .map(|_| for_experiment(context, &request, &reason, self.now))
             .transpose()?;
-        Ok(Draft { experiment, account, exemption, warnings: ruling.verdict.warnings })
+        let mut warnings = ruling.verdict.warnings;
+        warnings.extend(file["metadata"]["annotations"][NOTE].as_str().map(str::to_owned));
+        Ok(Draft { experiment, account, exemption, warnings })
     }
 
-    /// Returns the name of the database with that of the file, or with its ID if both do not fit.
+    /// Returns the name of the database with that of the file, or with its start if both do not fit.
     fn name_for(&self, file: &Value) -> String {
         let full = format!("{}-{}", self.group.name, text(&file["metadata"]["name"]));
         if full.len() <= MAX_NAME_LEN {
@@ -177,7 +215,7 @@ impl Library<'_> {
         }
         crate::terminal::yaml_text::UniqueNames::default().next(
             &self.group.name,
-            &id_of(file).to_lowercase(),
+            &text(&file["metadata"]["name"]).split('-').take(2).collect::<Vec<_>>().join("-"),
             MAX_NAME_LEN,
         )
     }
@@ -198,10 +236,12 @@ impl Draft {
                 format!("store its login: kubectl create secret generic {PROBE_SECRET} --namespace {namespace} --from-literal=username=firebreak --from-literal=password=PASSWORD"),
             ]);
         }
-        if let Some(host) = self.experiment.value().pointer("/spec/template/spec/externalTargets/0")
+        if let Some(other) = self.experiment.value()["spec"]["workload"]["namespace"]
+            .as_str()
+            .filter(|other| other != namespace)
         {
             steps.push(format!(
-                "check that {host} in externalTargets is the host of the database's bucket"
+                "check that the chart value runs.enabledIn lists both {namespace} and {other}"
             ));
         }
         if self.exemption.is_some() {
@@ -209,19 +249,25 @@ impl Draft {
         }
         steps
     }
+}
 
-    fn write(&self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let reference = self.experiment.reference();
-        let mut start = comment(&format!(
-            "To start it: firebreak run {}/{} --wait",
-            reference.namespace, reference.name
-        ));
-        if self.experiment.value()["spec"]["approval"] == "Required" {
-            start += &comment("Each run then waits for `firebreak approve NAMESPACE/RUN`.");
-        }
-        let objects =
-            self.account.iter().chain([&self.experiment]).map(|object| document(object.value()));
-        let documents: Vec<String> = objects.chain(self.exemption.clone()).collect();
-        write_with_steps(out, &(start + &documents.join("---\n")), self.steps())
+fn write(drafts: &[Draft], out: &mut dyn Write) -> anyhow::Result<()> {
+    let first = drafts.first().context("the file has no steps")?;
+    let commands: Vec<String> = drafts
+        .iter()
+        .map(|draft| draft.experiment.reference())
+        .map(|experiment| {
+            format!("firebreak run {}/{} --wait", experiment.namespace, experiment.name)
+        })
+        .collect();
+    let mut start = comment(&format!("To start it: {}", commands.join(" && ")));
+    if first.experiment.value()["spec"]["approval"] == "Required" {
+        start += &comment("Each run then waits for `firebreak approve NAMESPACE/RUN`.");
     }
+    let objects = first.account.iter().chain(drafts.iter().map(|draft| &draft.experiment));
+    let documents: Vec<String> = objects
+        .map(|object| document(object.value()))
+        .chain(drafts.iter().filter_map(|draft| draft.exemption.clone()))
+        .collect();
+    write_with_steps(out, &(start + &documents.join("---\n")), first.steps())
 }

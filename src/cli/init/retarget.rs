@@ -1,15 +1,21 @@
 //! Replaces the names in a file of the library with those of a user's database.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
+use super::related::{NEEDS, Related, SELECTING_LABELS, replace};
 use crate::assessment::Assessment;
 use crate::inventory::{BackupStore, CommitWait, Group, Inventory, Pod, PodId};
+use crate::run::region::REGION_LABEL;
 use crate::run::target::is_primary;
 
+/// Annotation with the examples that a file for another workload is about.
+pub(super) const DATABASES: &str = "firebreak.dev/databases";
 const ZONE: &str = "topology.kubernetes.io/zone";
-/// Labels that tell the workloads of a database without an operator apart.
-const SELECTING_LABELS: [&str; 4] =
-    ["app", "app.kubernetes.io/component", "app.kubernetes.io/instance", "role"];
+/// The names of the replica cluster and of the redirected Service in a region drill.
+const REPLICA_CLUSTER: &str = "pg-us";
+const APPLICATION_SERVICE: &str = "pg-global";
 /// Number of members that the files are written for.
 const SIZE: u32 = 3;
 
@@ -21,7 +27,7 @@ struct Example {
     name: &'static str,
 }
 
-const EXAMPLES: [Example; 3] = [
+const EXAMPLES: [Example; 6] = [
     Example {
         api_group: "pxc.percona.com",
         engine: "mysql",
@@ -35,6 +41,14 @@ const EXAMPLES: [Example; 3] = [
         name: "pg-eu",
     },
     Example { api_group: "apps", engine: "mysql", namespace: "default", name: "mysql" },
+    Example {
+        api_group: "apps",
+        engine: "postgresql",
+        namespace: "database",
+        name: "pake-postgresql",
+    },
+    Example { api_group: "apps", engine: "redis", namespace: "pake-ai", name: "redis" },
+    Example { api_group: "apps", engine: "chroma", namespace: "pake-ai", name: "chromadb" },
 ];
 
 /// A database, and the example that it takes the place of.
@@ -42,36 +56,47 @@ pub(super) struct Retarget<'a> {
     example: &'static Example,
     group: &'a Group,
     inventory: &'a Inventory,
+    related: Related<'a>,
 }
 
 impl<'a> Retarget<'a> {
-    pub(super) fn to(group: &'a Group, inventory: &'a Inventory) -> Option<Self> {
+    pub(super) fn to(related: Related<'a>) -> Option<Self> {
+        let Related { database: group, inventory, .. } = related;
         let engine = &group.database.as_ref()?.engine;
         let example = EXAMPLES
             .iter()
             .find(|example| group.api_group == example.api_group && engine == example.engine)?;
-        Some(Self { example, group, inventory })
+        Some(Self { example, group, inventory, related })
     }
 
     fn has_operator(&self) -> bool {
         self.example.api_group != "apps"
     }
 
-    /// Whether an experiment is a fault of the example, or of a workload that its operator names after it.
+    /// Whether an experiment is about the example, or about a workload that its operator names after it.
     pub(super) fn fits(&self, experiment: &Value) -> bool {
         let spec = &experiment["spec"];
         let workload = spec["workload"]["name"].as_str().filter(|_| self.has_operator());
-        spec["native"]["restore"].is_null()
-            && (spec["database"]["name"] == self.example.name
-                || workload.is_some_and(|name| name.starts_with(self.example.name)))
+        let listed = experiment["metadata"]["annotations"][DATABASES].as_str().unwrap_or_default();
+        spec["database"]["name"] == self.example.name
+            || workload.is_some_and(|name| name.starts_with(self.example.name))
+            || listed.split(", ").any(|name| name == self.example.name)
     }
 
     /// Says what the hypothesis of an experiment assumes, and the database lacks.
     pub(super) fn unmet_premise(&self, experiment: &Value) -> Option<&'static str> {
         let zone_of = |is_primary| self.zone(self.member(is_primary)?);
-        if experiment.pointer("/spec/template/spec/selector/nodeSelectors").is_some()
-            && zone_of(false) == zone_of(true)
-        {
+        let nodes = &experiment["spec"]["template"]["spec"]["selector"]["nodeSelectors"];
+        let regions: BTreeSet<_> = self
+            .group
+            .members
+            .iter()
+            .filter_map(|member| self.node_label(self.inventory.pod(*member), REGION_LABEL))
+            .collect();
+        if nodes[REGION_LABEL].is_string() && regions.len() < 2 {
+            return Some("its members are not in several regions");
+        }
+        if nodes[ZONE].is_string() && zone_of(false) == zone_of(true) {
             return Some("no member is in another zone than the primary");
         }
         let is_asynchronous =
@@ -80,7 +105,10 @@ impl<'a> Retarget<'a> {
             .then_some("it has no synchronous standby")
     }
 
-    pub(super) fn experiment(&self, original: &Value) -> Value {
+    pub(super) fn experiment(&self, original: &Value) -> anyhow::Result<Value> {
+        if original["metadata"]["annotations"][NEEDS] == "ReplicaCluster" {
+            self.related.replica_cluster()?;
+        }
         let mut experiment = self.rename(original);
         let spec = &mut experiment["spec"];
         if spec["database"].is_object() {
@@ -88,11 +116,14 @@ impl<'a> Retarget<'a> {
             if !self.has_operator() {
                 spec["database"]["kind"] = json!(self.group.kind.as_str());
             }
-            if let Some(safety) = spec["safety"].as_object_mut().filter(|_| self.group.size != SIZE)
+            if let Some(safety) =
+                spec.get_mut("safety").and_then(Value::as_object_mut).filter(|safety| {
+                    self.group.size != SIZE && safety.get("minHealthy") != Some(&json!(0))
+                })
             {
                 safety.remove("minHealthy");
             }
-            let member = self.member(spec["targets"] == "Primary");
+            let member = self.member(spec["targets"] != "Replicas");
             if let Some((fault, member)) = spec.pointer_mut("/template/spec").zip(member) {
                 self.aim_fault(fault, member);
             }
@@ -102,7 +133,13 @@ impl<'a> Retarget<'a> {
         {
             *host = json!(format!("{service}.{}.svc", self.group.namespace));
         }
-        experiment
+        if let Some(database) =
+            self.group.login.as_ref().and_then(|login| login.database.as_deref())
+        {
+            replace(spec, "/safety/probes/0/sql/database", json!(database));
+        }
+        self.related.aim(&mut experiment)?;
+        Ok(experiment)
     }
 
     /// Replaces the names in every string and key.
@@ -113,7 +150,12 @@ impl<'a> Retarget<'a> {
             Value::Object(fields) => Value::Object(
                 fields
                     .iter()
-                    .map(|(key, field)| (self.rename_text(key), self.rename(field)))
+                    .map(|(key, field)| {
+                        (
+                            if self.has_operator() { self.rename_text(key) } else { key.clone() },
+                            self.rename(field),
+                        )
+                    })
                     .collect(),
             ),
             Value::Null | Value::Bool(_) | Value::Number(_) => value.clone(),
@@ -133,9 +175,15 @@ impl<'a> Retarget<'a> {
             return secret;
         }
         let proxy = login.proxy.map_or("haproxy", |proxy| proxy.service.trim_start_matches('-'));
-        text.replace("haproxy", proxy)
-            .replace(&format!(".{namespace}.svc"), &format!(".{}.svc", self.group.namespace))
-            .replace(name, &self.group.name)
+        let text = text
+            .replace("haproxy", proxy)
+            .replace(&format!(".{namespace}.svc"), &format!(".{}.svc", self.group.namespace));
+        if (text == REPLICA_CLUSTER || text.starts_with(APPLICATION_SERVICE))
+            && let Ok([replica, service]) = self.related.replica_cluster()
+        {
+            return text.replace(REPLICA_CLUSTER, replica).replace(APPLICATION_SERVICE, service);
+        }
+        text.replace(name, &self.group.name)
     }
 
     fn is_primary(&self, member: PodId) -> bool {
@@ -154,7 +202,11 @@ impl<'a> Retarget<'a> {
     }
 
     fn zone(&self, pod: &Pod) -> Option<String> {
-        self.inventory.node(pod.node?).labels.get(ZONE).map(ToString::to_string)
+        self.node_label(pod, ZONE)
+    }
+
+    fn node_label(&self, pod: &Pod, key: &str) -> Option<String> {
+        self.inventory.node(pod.node?).labels.get(key).map(ToString::to_string)
     }
 
     /// Returns the Service that leads only to the primary of a database without an operator.
@@ -177,31 +229,28 @@ impl<'a> Retarget<'a> {
     /// Sets what the spec of a chaos object or a Job says about one member.
     fn aim_fault(&self, fault: &mut Value, member: &Pod) {
         let (container, image) = member.server().unwrap_or_default();
-        let mut replace = |pointer: &str, value: Value| {
-            if let Some(field) = fault.pointer_mut(pointer) {
-                *field = value;
-            }
-        };
+        let mut replace = |pointer: &str, value: Value| replace(fault, pointer, value);
         replace("/selector/namespaces", json!([member.namespace.as_str()]));
         if let Some(host) = self.bucket_host() {
             replace("/externalTargets", json!([host]));
         }
-        if let Some(zone) = self.zone(member) {
-            replace("/selector/nodeSelectors", json!({ZONE: zone}));
+        for key in [ZONE, REGION_LABEL] {
+            replace(
+                &format!("/selector/nodeSelectors/{}", key.replace('/', "~1")),
+                json!(self.node_label(member, key)),
+            );
         }
         if !self.has_operator() {
             let labels =
                 SELECTING_LABELS.iter().filter_map(|key| Some((*key, member.labels.get(key)?)));
             replace("/selector/labelSelectors", labels.collect());
             if !image.contains("bitnami") {
-                replace("/volumePath", json!("/var/lib/mysql"));
-                replace("/path", json!("/var/lib/mysql/**/*"));
+                replace(
+                    "/template/spec/securityContext",
+                    json!({"runAsUser": 999, "runAsGroup": 999}),
+                );
             }
             replace("/containerNames", json!([container]));
-            replace(
-                "/appinfo/applabel",
-                json!(format!("statefulset.kubernetes.io/pod-name={}", member.name)),
-            );
         }
         if let Some(job) =
             fault.pointer_mut("/template/spec/containers/0").filter(|job| job["name"] == "client")

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use super::{ReplicaRole, Scheduler};
 use crate::fault::Action;
@@ -14,8 +15,12 @@ use crate::run::clients::ClientView;
 use crate::run::history::first_action;
 use crate::run::logins;
 use crate::run::observed::Observed;
+use crate::run::plan::InjectionEvidence;
 use crate::run::replication::FaultEffect;
 use crate::run::spec::status::CheckOutcome;
+
+/// Time for which a server that is being stopped may refuse new connections before the probes close theirs.
+const SHUTDOWN_PATIENCE: Duration = Duration::from_secs(1);
 
 const SLOWING_ACTIONS: [Action; 7] = [
     Action::NetworkDelay,
@@ -54,9 +59,15 @@ impl KnownLogins {
 }
 
 pub(super) fn safety_probes(loaded: &LoadedRun) -> SafetyProbes {
+    let plan = &loaded.run.plan;
     let settings = ClientSettings {
         load: loaded.stored.client_fields().load,
-        patience: loaded.run.plan.max_no_primary,
+        patience: if plan.evidence == InjectionEvidence::Pods {
+            SHUTDOWN_PATIENCE
+        } else {
+            plan.max_no_primary
+        },
+        max_data_loss: loaded.stored.client_fields().objectives.max_data_loss.map(|limit| limit.0),
     };
     let targets = loaded.run.status.pinned.iter().flatten().map(|pod| pod.name.clone());
     SafetyProbes::new(&loaded.spec.safety, settings)
@@ -104,8 +115,10 @@ impl Scheduler {
             max_lag: loaded.run.plan.max_lag,
         });
         let fields = loaded.stored.client_fields();
-        let effect =
-            fields.evidence_probe.map_or(view.effect, |name| declared_effect(&name, observed));
+        let effect = fields.evidence_probe.map_or(view.effect, |name| {
+            declared_effect(&name, observed)
+                .filter(|_| self.prober.shows_fault(&loaded.run.uid, &name))
+        });
         let view = ClientView { objectives: fields.objectives, effect, ..view };
         let inventory = self.views.view((self.now)()).inventory;
         match logins::wrong_database(&loaded.spec, &loaded.run.namespace, &inventory) {

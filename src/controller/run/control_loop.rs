@@ -111,6 +111,7 @@ impl Scheduler {
             self.unacked_writes.forget(&uid);
             self.recovery_samples.forget(&uid);
             self.logins.forget(&uid);
+            self.regions.forget(&uid);
             self.prober.stop_run(&uid);
         }
     }

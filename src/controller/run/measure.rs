@@ -53,6 +53,11 @@ impl Scheduler {
             let served_again = client.and_then(|client| client.served_again_seconds);
             metrics.role_change_seconds =
                 metrics.role_change_seconds.map(|reported| served_again.unwrap_or(reported));
+            if clients.objectives.max_data_loss.is_some()
+                && step.status.reason.as_deref() != Some("DataInconsistency")
+            {
+                metrics.data_inconsistent = metrics.data_inconsistent.map(|_| false);
+            }
             if matches!(clients.rows, RowComparison::Different(_)) {
                 metrics.data_inconsistent = Some(true);
             }

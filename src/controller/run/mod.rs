@@ -16,6 +16,7 @@ mod history;
 mod reconcile;
 mod recovery;
 mod replication;
+mod region;
 mod clients;
 mod sweep;
 
@@ -112,6 +113,7 @@ pub struct Scheduler {
     caches: Arc<RunCaches>,
     recovery_samples: recovery::RecoverySamples,
     logins: clients::KnownLogins,
+    regions: region::RegionGauges,
     /// Started on first use, because it needs a runtime.
     exemption_usage: OnceLock<ExemptionUsage>,
 }
@@ -148,6 +150,7 @@ impl Scheduler {
             last_failure: RunErrors::default(),
             unacked_writes: UnackedWrites::default(),
             logins: clients::KnownLogins::default(),
+            regions: region::RegionGauges::default(),
             events: OnceEmitter::new(client.clone(), Arc::clone(&now)),
             caches: Arc::new(RunCaches::new(&client)),
             client: DynamicClient::new(client),

@@ -30,7 +30,7 @@ use crate::run::observed::{
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::spec::probe::{BreakerSpec, ProbeSpec};
 use crate::run::spec::status::{RunPhase, UndoAction};
-use crate::run::{target, tool};
+use crate::run::{region, target, tool};
 
 /// Kinds that a run may create, directly or indirectly, in addition to the objects of chaos tools.
 pub(super) const CREATED_KINDS: [(&str, &str, &str); 3] =
@@ -91,10 +91,37 @@ impl Scheduler {
             last_failure: self.last_failure.get(&loaded.run.uid),
             chosen,
         };
-        if let (Some(id), ReplicaRole::Leader) = (id, role) {
-            self.add_replication(loaded, inventory.group(id), &mut observed);
-        }
+        Box::pin(self.complete_subject(loaded, id, inventory, role, &mut observed)).await;
         observed
+    }
+
+    /// Adds what the pods of the target do not show.
+    async fn complete_subject(
+        &self,
+        loaded: &LoadedRun,
+        id: Option<GroupId>,
+        inventory: &Inventory,
+        role: ReplicaRole,
+        into: &mut Observed,
+    ) {
+        if loaded.run.status.phase >= RunPhase::Active {
+            run_target::add_job_result(
+                &self.client,
+                &loaded.spec,
+                &loaded.run.namespace,
+                &mut into.subject,
+            )
+            .await;
+        }
+        let Some(group) = id.map(|id| inventory.group(id)) else { return };
+        if region::replica_cluster(&loaded.spec).is_some() {
+            self.add_replica_cluster(loaded, group, inventory, role, into).await;
+        } else if role == ReplicaRole::Leader {
+            self.add_replication(loaded, group, into);
+        }
+        if role == ReplicaRole::Leader {
+            self.regions.update(loaded, into, group, inventory);
+        }
     }
 
     /// Observes the backup. One whose request was permanently rejected counts as failed.

@@ -4,6 +4,7 @@
 //! and aborts it once `confirm` has checked the cache against the API server.
 
 mod stops;
+mod repair;
 mod resume;
 mod breaches;
 mod confirm;

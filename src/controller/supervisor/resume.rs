@@ -47,6 +47,9 @@ impl Supervisor {
             return Err("the request has expired".to_owned());
         }
         let scope = ActiveStop::read(request);
+        if let Some((namespace, name)) = scope.pod() {
+            return Box::pin(self.delete_advised_pod(namespace, name, listing)).await;
+        }
         let existing = ExistingChaos::find(listing.objects.iter(), inventory);
         let chaos = existing.iter().find(|chaos| scope.names(chaos.reference()) == Some(true));
         let chaos = chaos.ok_or("the server has not found it")?;

@@ -66,6 +66,7 @@ impl Action {
 
 fn stop_args(run: Option<String>, reason: String, live: LiveClusterArgs) -> StopArgs {
     StopArgs {
+        delete_pod: None,
         all: run.is_none(),
         database: None,
         run,

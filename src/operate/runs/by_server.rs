@@ -1,18 +1,23 @@
 //! Has the server stop or restart one chaos object for a user who may not patch it. The request is an
 //! EmergencyStop whose scope is that object.
 
+use std::io::Write;
 use std::time::Duration;
 
+use anyhow::Context as _;
 use jiff::Timestamp;
 use tokio::time::{Instant, sleep};
 
 use super::progress::POLL_INTERVAL;
 use super::stop_all::SERVER_TIMEOUT;
-use crate::k8s::dynamic::{ApiError, DynamicClient};
+use crate::inputs::lookup::NamespacedName;
+use crate::k8s::dynamic::{ApiError, DynamicClient, named_ref};
 use crate::k8s::object_stop::{STOP, request, stop_name};
 use crate::k8s::stored_runs::{self, EMERGENCY_STOP, firebreak_ref};
 use crate::object::{Object, ObjectRef};
 use crate::run::spec::stop::EmergencyStopStatus;
+use crate::terminal::Outcome;
+use crate::terminal::sanitize::print_diagnostic;
 
 /// Time for which the server is awaited to restart an object. It lists all chaos first.
 const RESUME_TIMEOUT: Duration = SERVER_TIMEOUT.saturating_mul(3);
@@ -36,6 +41,24 @@ pub(super) async fn release(client: &DynamicClient, object: &ObjectRef) -> Optio
     let name = stop_name(STOP, object);
     let stop = client.get(&firebreak_ref(EMERGENCY_STOP, "", &name)).await.ok()??;
     client.delete(stop.reference(), stop.uid()?, None).await.ok().map(|()| name)
+}
+
+/// Has the server delete a pod in which a fault outlasts its stop.
+pub(super) async fn delete_pod(
+    client: kube::Client,
+    pod: &NamespacedName,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let reference = named_ref("", "v1", "Pod", &pod.namespace, &pod.name);
+    let result = resume(&DynamicClient::new(client), &reference).await.context("failed to create the EmergencyStop that asks the server; the role firebreak-on-call may do that")?;
+    match &result {
+        Ok(()) => writeln!(
+            out,
+            "the server has deleted pod {pod}; `firebreak databases` shows when it is back"
+        )?,
+        Err(cause) => print_diagnostic(&format!("pod {pod} was not deleted: {cause}")),
+    }
+    Ok(Outcome::from_counts(usize::from(result.is_err()), 0))
 }
 
 /// Has the server restart an object. Returns `None` if it cannot be asked, and otherwise why the object

@@ -1,9 +1,9 @@
 //! Waits for a run and prints its events as they happen. On a terminal, also shows the current
 //! progress.
 //!
-//! Waiting is read-only: the run continues if the user stops waiting.
+//! The run continues if the user stops waiting, unless they take up the offer to abort it.
 
-use std::io::Write;
+use std::io::{IsTerminal as _, Write};
 use std::time::{Duration, Instant};
 
 use anyhow::bail;
@@ -39,6 +39,9 @@ const EXIT_INTERRUPTED: u8 = 130;
 const MEMBERS_CHECK: &str = "NotReady";
 /// Status reason of a completed dry run.
 const DRY_RUN_REASON: &str = "DryRun";
+
+/// Time in which a second Ctrl-C aborts the run.
+const ABORT_OFFER: Duration = Duration::from_secs(5);
 
 /// Follows a run until it finishes.
 pub struct RunFollower {
@@ -105,8 +108,31 @@ impl RunFollower {
             }
             Ok(()) = tokio::signal::ctrl_c() => ("is no longer being followed".to_owned(), EXIT_INTERRUPTED),
         };
-        warn_run_continues(&self.name, &state);
+        if code == EXIT_INTERRUPTED && self.is_abort_wanted().await {
+            super::patch_run(
+                &self.runs.clone().into_client(),
+                &self.name,
+                serde_json::json!({"spec": {"abort": true}}),
+            )
+            .await?;
+            writeln!(out, "{} is stopping", self.name)?;
+        } else {
+            warn_run_continues(&self.name, &state);
+        }
         Ok(Outcome::Ended(code))
+    }
+
+    /// Offers a user at a terminal to abort the run.
+    async fn is_abort_wanted(&self) -> bool {
+        if !std::io::stdin().is_terminal() {
+            return false;
+        }
+        print_diagnostic(&format!(
+            "to abort {} and end its fault, press Ctrl-C again within {}",
+            self.name,
+            format_duration(ABORT_OFFER)
+        ));
+        matches!(tokio::time::timeout(ABORT_OFFER, tokio::signal::ctrl_c()).await, Ok(Ok(())))
     }
 
     async fn follow(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {

@@ -94,6 +94,9 @@ pub struct StopArgs {
     /// Like --all, for the chaos that can hit this database or workload: NAME or NAMESPACE/NAME
     #[arg(long, value_name = "NAME", conflicts_with = "run")]
     database: Option<String>,
+    /// Have the server delete the pod that a stop or `status` names, if you may not: NAME or NAMESPACE/NAME
+    #[arg(long, value_name = "POD", conflicts_with_all = ["run", "all", "database"])]
+    delete_pod: Option<String>,
     /// Maximum time to wait for chaos objects to stop. With 0s, asks for them to stop and does not wait
     #[arg(long, value_name = "DURATION", default_value = "2m", value_parser = parse_own_duration)]
     timeout: Duration,
@@ -218,6 +221,10 @@ impl StopArgs {
 
     async fn stop(&self, client: Client, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let namespace = self.namespace.as_deref();
+        if let Some(pod) = &self.delete_pod {
+            let pod = NamespacedName::parse(pod, namespace, &client)?;
+            return Box::pin(by_server::delete_pod(client, &pod, out)).await;
+        }
         let scope = match (&self.run, &self.database) {
             (Some(target), _) => return Box::pin(self.stop_one(client, target, out)).await,
             (None, Some(name)) => Scope::Database(NamespacedName::parse(name, namespace, &client)?),

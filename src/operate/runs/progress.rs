@@ -20,7 +20,7 @@ use crate::run::target::stop_covers;
 use crate::supervise::attempt::Attempt;
 use crate::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::supervise::hold::SyncNotes;
-use crate::supervise::replacement::Overdue;
+use crate::supervise::replacement::{Overdue, delete_by_server_command};
 use crate::supervise::runs;
 use crate::supervise::sidecars::{FailedPods, is_stuck_pod};
 use crate::supervise::stop::StopCause;
@@ -77,6 +77,8 @@ pub(super) struct Progress {
     /// The chaos objects as they were last listed.
     listed: Vec<Object>,
     syncs: SyncNotes,
+    /// Commands that have the server delete the advised pods.
+    deletions_by_server: Vec<String>,
     /// Whether the webhook is known not to respond.
     pub(super) is_unguarded: bool,
 }
@@ -155,7 +157,12 @@ impl Progress {
         } else {
             Inventory::default()
         };
-        overdue.advise(&mut self.objects, &inventory);
+        self.deletions_by_server = overdue
+            .advise(&mut self.objects, &inventory)
+            .into_iter()
+            .map(|id| inventory.pod(id))
+            .map(|pod| delete_by_server_command(&pod.namespace, &pod.name))
+            .collect();
     }
 
     /// Adds what the server reports about the objects that the caller cannot see. Returns whether the
@@ -195,7 +202,12 @@ impl Progress {
         flags: &ClusterFlags,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        for command in self.objects.iter_mut().filter_map(|object| object.command.as_mut()) {
+        for command in self
+            .objects
+            .iter_mut()
+            .filter_map(|object| object.command.as_mut())
+            .chain(&mut self.deletions_by_server)
+        {
             *command = flags.add_to(command);
         }
         write!(out, "{}", sanitize_text(&self.render()))?;
@@ -212,6 +224,11 @@ impl Progress {
         if !self.objects.is_empty() {
             lines.push(render_objects(&self.objects).trim_end().to_owned());
         }
+        lines.extend(
+            self.deletions_by_server
+                .iter()
+                .map(|command| format!("on-call can have the server delete the pod: {command}")),
+        );
         lines.extend(self.unlisted.iter().map(|it| format!("not verified: {it}")));
         lines.extend(self.syncs.lines(!self.is_unguarded));
         let remaining = self.remaining();

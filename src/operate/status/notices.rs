@@ -17,7 +17,7 @@ use crate::policy::spec::added::Override;
 use crate::run::spec::stop::StoppedObject;
 use crate::server::webhook_configurations::{RESTORE_COMMAND, are_lifted};
 use crate::supervise::existing::ExistingChaos;
-use crate::supervise::replacement::{WHO_DELETES, delete_command};
+use crate::supervise::replacement::{delete_by_server_command, delete_command};
 use crate::supervise::sidecars::{FailedPods, KNOWN_VICTIMS, entry_without_record};
 use crate::terminal::style::Paint;
 
@@ -28,6 +28,9 @@ pub(super) struct Notices {
     overrides: Option<Vec<Override>>,
     /// Pods that stay down although their fault has ended.
     left_down: Vec<StoppedObject>,
+    /// For each of them, the command that has the server delete it.
+    #[serde(skip)]
+    deletions_by_server: Vec<String>,
     webhooks_lifted: bool,
 }
 
@@ -55,13 +58,20 @@ impl Notices {
         left_down.retain(|pod| is_shown(&pod.namespace));
         left_down.sort_by_key(StoppedObject::reference);
         left_down.dedup();
-        Self { overrides, left_down, webhooks_lifted: Box::pin(are_lifted(&client.client())).await }
+        Self {
+            overrides,
+            left_down,
+            deletions_by_server: Vec::new(),
+            webhooks_lifted: Box::pin(are_lifted(&client.client())).await,
+        }
     }
 
     /// Gives each pod the command that repairs it.
     pub(super) fn add_commands(&mut self, flags: &ClusterFlags) {
         for pod in &mut self.left_down {
             pod.command = Some(flags.add_to(&delete_command(&pod.namespace, &pod.name, true)));
+            self.deletions_by_server
+                .push(flags.add_to(&delete_by_server_command(&pod.namespace, &pod.name)));
         }
     }
 
@@ -79,14 +89,21 @@ impl Notices {
             let _ = writeln!(text, "{}", Paint::failure(&format!("OVERRIDE {own}")));
             let _ = writeln!(text, "  to end it: {}", own.end_command());
         }
-        for StoppedObject { namespace, name, message, command, .. } in &self.left_down {
+        for (index, StoppedObject { namespace, name, message, command, .. }) in
+            self.left_down.iter().enumerate()
+        {
             let _ = writeln!(
                 text,
                 "{}",
                 Paint::failure(&format!("DOWN {namespace}/{name}: {message}"))
             );
-            let _ = writeln!(text, "  deleting it repairs that; {WHO_DELETES}");
-            let _ = writeln!(text, "  {}", command.as_deref().unwrap_or_default());
+            let _ = writeln!(
+                text,
+                "  deleting it repairs that; run the first command, or the second if you may not delete pods:"
+            );
+            for command in command.iter().chain(self.deletions_by_server.get(index)) {
+                let _ = writeln!(text, "  {command}");
+            }
         }
         text
     }

@@ -1,47 +1,68 @@
 //! The limits on the backups that a database must have.
 
-use super::database::{DatabaseContext, check_each_database};
+use jiff::Timestamp;
+
 use crate::assessment::Assessment;
+use crate::inventory::{Group, Inventory};
 use crate::policy::context::LimitContext;
 use crate::policy::spec::limits::{BackupRule, OnUnknown};
-use crate::policy::{BackupProblem, Enforcement, ReasonCode, Violation};
+use crate::policy::{BackupProblem, Enforcement, Policy, ReasonCode, Violation};
 
 pub(super) fn backup(context: &LimitContext<'_>) -> Vec<Violation> {
-    let checks: [fn(DatabaseContext<'_>) -> Option<Violation>; 3] = [
-        |db| violation(db, BackupRule::check_age),
-        |db| violation(db, BackupRule::check_point_in_time),
-        |db| {
-            violation(db, |rule, database| {
-                rule.check_restore_test(database, db.context.case.inventory)
-            })
-        },
-    ];
-    let checks = checks.into_iter();
-    checks.flat_map(|it| check_each_database(context, it)).collect()
+    let case = context.case;
+    context
+        .reached
+        .iter()
+        .flat_map(|reached| {
+            let violations =
+                context.policy.backup_violations(reached.group, case.inventory, case.now);
+            violations
+                .into_iter()
+                .map(|violation| Violation { group: Some(reached.impact.group), ..violation })
+        })
+        .collect()
 }
 
-fn violation<'a>(
-    db: DatabaseContext<'a>,
-    check: impl Fn(BackupRule, Assessment<'a>) -> Option<BackupProblem>,
-) -> Option<Violation> {
-    let case = db.context.case;
-    let rule = db.limits.backup?;
-    let problem = check(rule, Assessment::of_data(case.inventory, db.reached.group, case.now)?)?;
-    let violation = db.violation(problem.reason, problem.limit);
+impl Policy {
+    /// Compares the assessment of a database with the limits on its backups.
+    pub(crate) fn backup_violations(
+        &self,
+        group: &Group,
+        inventory: &Inventory,
+        now: Timestamp,
+    ) -> Vec<Violation> {
+        let rule = self.limits.database.as_ref().and_then(|limits| limits.backup);
+        let Some((rule, database)) = rule.zip(Assessment::of_data(inventory, group, now)) else {
+            return Vec::new();
+        };
+        let problems = [
+            rule.check_age(database),
+            rule.check_point_in_time(database),
+            rule.check_restore_test(database, inventory),
+        ];
+        problems
+            .into_iter()
+            .flatten()
+            .filter_map(|problem| violation(self, rule, problem))
+            .collect()
+    }
+}
+
+fn violation(policy: &Policy, rule: BackupRule, problem: BackupProblem) -> Option<Violation> {
     let enforcement = match (problem.reason, rule.on_unknown) {
         (ReasonCode::BackupUnknown, OnUnknown::Allow) => return None,
-        (ReasonCode::BackupUnknown, OnUnknown::Warn) => {
-            violation.enforcement.min(Enforcement::Warn)
-        }
-        _ => violation.enforcement,
+        (ReasonCode::BackupUnknown, OnUnknown::Warn) => policy.enforcement.min(Enforcement::Warn),
+        _ => policy.enforcement,
     };
     Some(Violation {
+        policy: policy.name.clone(),
+        limit: problem.limit.to_owned(),
         measured: problem.measured,
         permitted: problem.permitted,
         message: problem.message,
         remedy: problem.remedy.to_owned(),
         enforcement,
-        ..violation
+        ..Violation::new(problem.reason)
     })
 }
 

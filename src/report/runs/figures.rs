@@ -186,6 +186,18 @@ fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
         downtime.at_most(seconds(objectives.max_downtime)),
         latency.at_most(seconds(objectives.max_latency)),
     ];
+    if let Some(limit) = seconds(objectives.max_data_loss) {
+        let span = Unit::Seconds.figure(
+            "dataLossSpan",
+            "Span of lost writes",
+            clients.writes.map(|writes| writes.lost_seconds),
+        );
+        figures = figures
+            .into_iter()
+            .map(|figure| if figure.key == "dataLoss" { figure.at_most(None) } else { figure })
+            .collect();
+        figures.push(span.at_most(Some(limit)));
+    }
     for figure in &mut figures {
         if let Some(limited) = limited.iter().find(|limited| limited.key == figure.key) {
             figure.clone_from(limited);

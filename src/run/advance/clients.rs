@@ -35,6 +35,8 @@ pub(super) fn weigh_effect(transition: &mut Transition<'_>) -> bool {
     let status = &transition.run.status;
     let manifest = status.chaos_object.as_ref().map(|object| &object.object);
     let partition = manifest.and_then(Partition::of);
+    let may_show_in_pods = matches!(partition, Some(Partition::Ingress | Partition::Egress))
+        || manifest.is_some_and(|manifest| manifest["kind"] == "Job");
     let is_verified = status.injection.as_ref().is_some_and(|injection| injection.verified);
     match (transition.clients.effect.clone(), partition) {
         (Some(FaultEffect::Seen(evidence)), _) => verify(transition, evidence),
@@ -45,8 +47,8 @@ pub(super) fn weigh_effect(transition: &mut Transition<'_>) -> bool {
         (Some(FaultEffect::Absent(flow)), Some(Partition::Tool)) => {
             transition.next.injection = Some(InjectionStatus { verified: false, evidence: flow });
         }
-        (None, Some(Partition::Ingress | Partition::Egress)) if !is_verified => {
-            // A member that loses its peers may say so by its readiness.
+        (None, _) if may_show_in_pods && !is_verified => {
+            // A member that loses its peers, or that a Job takes down, may say so by its readiness.
             let hit = hit_targets(transition);
             if !hit.is_empty() {
                 verify(transition, format!("observed on {}", hit.join(", ")));

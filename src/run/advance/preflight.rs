@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::replication;
 use super::transition::Transition;
-use crate::assessment::age_of;
+use crate::assessment::is_recent;
 use crate::calendar::{format_duration, format_measured};
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::narrative::{Reported, preflight_summary};
@@ -107,8 +107,7 @@ fn finish_preflight(transition: &mut Transition<'_>) {
     let plan = transition.plan;
     let fresh = match &transition.observed.backup {
         BackupState::At { finished, .. } => {
-            let age = age_of(*finished, transition.now);
-            let is_fresh = |max: Duration| age.is_some_and(|age| age <= max);
+            let is_fresh = |max| is_recent(*finished, max, transition.now) == Some(true);
             plan.max_age.is_some_and(is_fresh).then_some(*finished)
         }
         BackupState::Running
@@ -246,11 +245,9 @@ fn lag_check(subject: &RunSubject, plan: &Plan) -> Check {
 
 fn backup_check(transition: &Transition<'_>, max: Duration) -> Check {
     let (result, detail) = match &transition.observed.backup {
-        BackupState::At { finished, .. } => match age_of(*finished, transition.now) {
-            Some(age) if age <= max => {
-                (CheckOutcome::Good, format!("the latest backup finished at {finished}"))
-            }
-            Some(_) => (
+        BackupState::At { finished, .. } => match is_recent(*finished, max, transition.now) {
+            Some(true) => (CheckOutcome::Good, format!("the latest backup finished at {finished}")),
+            Some(false) => (
                 CheckOutcome::Bad,
                 format!(
                     "the latest backup finished at {finished}, which exceeds the maximum age of {}",

@@ -23,6 +23,12 @@ const NO_DATA_LOSS: [&str; 5] = ["none", "zero", "no loss", "no data loss", "not
 const WRITE_ENDPOINTS: [(&str, &str, &str); 2] =
     [("PerconaXtraDBCluster", "MySQL", "firebreak"), ("Cluster", "PostgreSQL", "app")];
 
+/// Kind of a database, its API version, the condition that says that it is ready, and the port of its proxy.
+const READINESS: [(&str, &str, &str, u16); 2] = [
+    ("PerconaXtraDBCluster", "pxc.percona.com/v1", "ready", 3306),
+    ("Cluster", "postgresql.cnpg.io/v1", "Ready", 5432),
+];
+
 /// Name of the Secret with the probes' credentials, the same as in the experiment library.
 pub const PROBE_SECRET: &str = "firebreak-probe";
 
@@ -100,6 +106,43 @@ impl Scenario {
             experiment["spec"]["safety"] = json!({"probes": rows});
         }
         experiment
+    }
+
+    /// Replaces Litmus in an experiment with the native fault that the scenario describes, if there is one. Litmus
+    /// would drain every pod of the node, the protected ones too.
+    pub(crate) fn use_native_fault(&self, experiment: &mut Value) {
+        let duration = format!("{}s", self.number("total_chaos_duration").unwrap_or(1));
+        if self.text("chaos_type") == Some("node-drain") {
+            let drain = json!({"drain": {"count": 1, "duration": duration, "evict": true}});
+            experiment["spec"]["native"] = drain;
+            experiment["spec"].as_object_mut().and_then(|spec| spec.remove("template"));
+        }
+    }
+
+    /// Adds the probe for an `expected_recovery` that the readiness of a targeted workload does not show.
+    pub(crate) fn add_recovery_probe(
+        &self,
+        experiment: &mut Value,
+        database_kind: &str,
+        database: &str,
+    ) {
+        let Some(workload) = experiment["spec"]["workload"]["name"].as_str() else { return };
+        let namespace = experiment["metadata"]["namespace"].as_str().unwrap_or_default();
+        let Some((kind, api_version, condition, port)) =
+            READINESS.iter().find(|(kind, ..)| database_kind.split('.').next() == Some(*kind))
+        else {
+            return;
+        };
+        let probe = match self.text("expected_recovery") {
+            Some("cluster_ready") => {
+                json!({"name": "cluster-ready", "condition": {"apiVersion": api_version, "kind": kind, "name": database, "type": condition}})
+            }
+            Some("service_endpoints") if workload.starts_with(database) => {
+                json!({"name": "service-endpoints", "tcp": {"host": format!("{workload}.{namespace}.svc"), "port": port}})
+            }
+            _ => return,
+        };
+        experiment["spec"]["recovery"]["probes"] = json!([probe]);
     }
 
     /// Returns the items of a field: the elements of a list, or the comma-separated parts of a

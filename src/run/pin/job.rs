@@ -22,18 +22,35 @@ pub(super) fn experiment(job: &Object) -> Result<Experiment, Unreadable> {
     if ![metadata, &metadata["labels"]].iter().all(|map| map.is_null() || map.is_object()) {
         return Err(pod.get("metadata").unreadable("a map, with a map of labels"));
     }
+    if job.annotation(run_job::TAKES_DOWN_ANNOTATION).is_some_and(|scope| !["Pod", "Node"].contains(&scope)) {
+        return Err(job.root().get("metadata").get("annotations").get(run_job::TAKES_DOWN_ANNOTATION).unreadable("Pod or Node"));
+    }
     let any_pod = PodQuery { namespaces: Namespaces::All, ..PodQuery::default() };
     Ok(Experiment { dormant: false, ..run_job::experiment(job, any_pod) })
 }
 
 /// Makes a valid Job start at once, names its target, and labels its pods so that the run waits until they are gone.
 pub(super) fn prepare(job: &mut Value, victims: &[Victim<'_>], run: RunRef<'_>) {
-    if let Some(Victim { namespace, name, .. }) = victims.first() {
+    if let Some(Victim { namespace, name, node }) = victims.first() {
+        let names: Vec<&str> = victims.iter().map(|victim| victim.name).collect();
+        fill_in(&mut job["spec"], name, node);
         job["metadata"]["annotations"][run_job::TARGET_ANNOTATION] =
-            json!(format!("{namespace}/{name}"));
+            json!(format!("{namespace}/{}", names.join(",")));
     }
     job["spec"]["suspend"] = json!(false);
     let labels = &mut job["spec"]["template"]["metadata"]["labels"];
     labels[RUN_LABEL] = json!(run.name);
     labels[RUN_UID_LABEL] = json!(run.uid);
+}
+
+/// Replaces the placeholders for the target in every string.
+fn fill_in(value: &mut Value, pod: &str, node: &str) {
+    match value {
+        Value::String(text) => {
+            *text = text.replace("$(FIREBREAK_POD)", pod).replace("$(FIREBREAK_NODE)", node)
+        }
+        Value::Array(entries) => entries.iter_mut().for_each(|entry| fill_in(entry, pod, node)),
+        Value::Object(fields) => fields.values_mut().for_each(|field| fill_in(field, pod, node)),
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
 }

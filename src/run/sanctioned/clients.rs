@@ -1,13 +1,16 @@
 //! Static validation of objectives, load and evidence.
 
-use crate::object::{Object, Unreadable};
+use crate::object::{Field, Object, Unreadable};
 use crate::policy::spec::crds::spec_schema;
 use crate::policy::{read_added, schema_errors};
+use crate::run::region;
 use crate::run::spec::clients::{
     EVIDENCE_PROBE, EvidenceProbe, LOAD, LoadSpec, OBJECTIVES, ObjectivesSpec,
 };
 use crate::run::spec::probe::{ProbeSpec, SqlProbeMode};
 use crate::run::spec::sanctioned::SanctionedExperimentSpec;
+
+const WRITE_PROBE: &str = "an sql probe with mode WriteThenRead in spec.safety.probes";
 
 /// Returns the errors in the fields that the struct of the spec lacks.
 pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<Unreadable> {
@@ -29,7 +32,7 @@ pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<
         ),
         (
             objectives_field.clone(),
-            objectives == ObjectivesSpec::default() || probes.iter().any(is_client),
+            objectives == ObjectivesSpec::default() || probes.iter().any(ProbeSpec::is_client),
             "an http, tcp or sql probe in spec.safety.probes, which measures them",
         ),
         (
@@ -42,6 +45,32 @@ pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<
             objectives.min_availability.is_none_or(|percent| percent <= 0.0 || percent > 1.0),
             "a percentage such as 99.9, and not a fraction",
         ),
+        (
+            objectives_field.get("maxDataLoss"),
+            objectives.max_data_loss.is_none() || probes.iter().any(writes),
+            WRITE_PROBE,
+        ),
+        (
+            object.spec().get("safety").get("probes"),
+            region::replica_cluster(spec).is_none() || probes.iter().any(writes),
+            WRITE_PROBE,
+        ),
+    ];
+    let broken = rules
+        .into_iter()
+        .chain(load_rules(load, &load_field, probes))
+        .filter(|(_, holds, _)| !holds);
+    errors.extend(broken.map(|(field, _, expected)| field.unreadable(expected)));
+    errors
+}
+
+/// Returns each field of `load`, whether it is valid, and what it should be.
+fn load_rules<'o>(
+    load: Option<LoadSpec>,
+    load_field: &Field<'o>,
+    probes: &[ProbeSpec],
+) -> [(Field<'o>, bool, &'static str); 3] {
+    [
         (
             load_field.clone(),
             load.is_none() || probes.iter().any(writes),
@@ -57,10 +86,7 @@ pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<
             load.is_none_or(|load| (1..=100).contains(&load.writes_per_second)),
             "1 to 100",
         ),
-    ];
-    let broken = rules.into_iter().filter(|(_, holds, _)| !holds);
-    errors.extend(broken.map(|(field, _, expected)| field.unreadable(expected)));
-    errors
+    ]
 }
 
 fn has_unknown_field(object: &Object) -> bool {
@@ -69,10 +95,6 @@ fn has_unknown_field(object: &Object) -> bool {
         return false;
     };
     fields.keys().any(|name| schema["properties"].get(name).is_none())
-}
-
-fn is_client(probe: &ProbeSpec) -> bool {
-    probe.http.is_some() || probe.tcp.is_some() || probe.sql.is_some()
 }
 
 fn writes(probe: &ProbeSpec) -> bool {

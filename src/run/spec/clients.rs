@@ -26,6 +26,8 @@ pub(crate) struct ObjectivesSpec {
     pub(crate) min_availability: Option<f64>,
     /// Maximum 99th percentile of latency.
     pub(crate) max_latency: Option<DurationString>,
+    /// Maximum time from the first lost write to the last: the RPO. By default, any lost write fails the run.
+    pub(crate) max_data_loss: Option<DurationString>,
 }
 
 /// Additional writes of each `WriteThenRead` probe in `safety.probes`, from pre-flight until the run
@@ -136,4 +138,11 @@ pub(super) fn add_to_experiment(schema: &mut Schema) {
 
 pub(super) fn add_to_status(schema: &mut Schema) {
     add::<ClientsStatus>(schema, CLIENTS);
+}
+
+impl super::probe::ProbeSpec {
+    /// Whether it sends requests as a client does, and so measures the objectives.
+    pub(crate) fn is_client(&self) -> bool {
+        self.http.is_some() || self.tcp.is_some() || self.sql.is_some()
+    }
 }

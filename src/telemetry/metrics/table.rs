@@ -416,6 +416,12 @@ families! {
     BackupProblem => "firebreak_database_backup_problem", MetricKind::ByLeader,
         ["namespace", "database", "problem", "accepted"],
         "1 for each problem that firebreak backups reports: Missing, Unusable, Stale, Archive, Unscheduled, DrillFailed, Stuck or Unknown. A database without a backup has New instead of Missing for its first 26 hours.";
+    RegionIsolated => "firebreak_region_isolated", MetricKind::ByLeader, ["namespace", "database", "region"],
+        "1 while a region drill has all members of a database in this region down.";
+    RegionPromoted => "firebreak_region_promoted", MetricKind::ByLeader, ["namespace", "database", "region"],
+        "1 while the primary has moved to this region during a region drill.";
+    RegionRedirected => "firebreak_region_redirected", MetricKind::ByLeader, ["namespace", "database", "source_region", "target_region"],
+        "1 while the probes of a region drill are served after the primary has moved.";
     WebhookConfiguration => "firebreak_webhook_configuration", MetricKind::ByLeader, ["kind", "name", "state"],
         "1 for each webhook configuration, with its state: Present, Lifted, Unknown, or else Missing if firebreak or a policy needs it, and Off if it is optional.";
 }

@@ -10,12 +10,11 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::of_kind;
 use crate::harness::TestCluster;
 use crate::support::runs::{RUN_TIMEOUT, recovery, text};
 
-/// Number of faults in the library.
-const SCENARIOS: usize = 69;
+/// Number of faults in the library that need no replica cluster.
+const SCENARIOS: usize = 70;
 /// Number of dry runs that run sequentially in one lane. Running all at once causes timeouts on a
 /// small host.
 const DRY_RUNS_PER_LANE: usize = 3;
@@ -57,15 +56,15 @@ type Entry<'e> = (&'e Value, bool);
 pub(super) fn assert_declared_outcomes(cluster: &TestCluster, experiments: &[Value]) {
     let all_full = std::env::var("FIREBREAK_LIBRARY").is_ok_and(|it| it == "whole");
     let mut mechanisms = BTreeSet::new();
-    let jobs = of_kind("Job");
-    let library = experiments.iter().chain(&jobs);
-    let library = library.filter(|it| !expected_verdict(it).is_empty());
+    let library = experiments.iter().filter(|it| !expected_verdict(it).is_empty());
     // The drills have been admitted, but there is no backup to restore.
     let library = library.filter(|it| it.pointer("/spec/native/restore").is_none());
+    let library = library
+        .filter(|file| file["metadata"]["annotations"]["firebreak.dev/needs"] != "ReplicaCluster");
     let (full_runs, dry_runs): (Vec<&Value>, Vec<&Value>) = library.partition(|it| {
         let is_first =
             !expected_verdict(it).starts_with("Deny") && mechanisms.insert(mechanism(it));
-        all_full || is_first || it["kind"] == "Job"
+        all_full || is_first
     });
     assert_eq!(full_runs.len() + dry_runs.len(), SCENARIOS);
     let dry_runs: Vec<Entry> = dry_runs.into_iter().map(|it| (it, true)).collect();
@@ -132,10 +131,7 @@ fn expected_verdict(experiment: &Value) -> &str {
 fn check_outcome(cluster: &TestCluster, (experiment, dry_run): Entry<'_>) -> Option<String> {
     let name = text(experiment, "/metadata/name");
     let expects = expected_verdict(experiment);
-    let outcome = match text(experiment, "/kind") {
-        "Job" => run_job(cluster, experiment),
-        _ => run_experiment(cluster, experiment, dry_run),
-    };
+    let outcome = run_experiment(cluster, experiment, dry_run);
     let denied = expects.starts_with("Deny");
     let fault = experiment["spec"]["template"].to_string();
     // Simulated pods show only the faults that take them down.
@@ -145,8 +141,6 @@ fn check_outcome(cluster: &TestCluster, (experiment, dry_run): Entry<'_>) -> Opt
             .any(|sign| fault.contains(sign));
     let expected_prefix = if denied {
         "Denied"
-    } else if fault.contains("disk-fill") {
-        "Skipped (FaultCannotWork)"
     } else if is_unseen && !dry_run {
         "Inconclusive (InjectionUnconfirmed): injection not verified"
     } else {
@@ -180,29 +174,6 @@ fn run_experiment(cluster: &TestCluster, experiment: &Value, dry_run: bool) -> S
         _ => outcome,
     };
     format!("{outcome} ({reason}): {message}")
-}
-
-/// Creates a Job, which its file declares as suspended, resumes it, and returns its outcome.
-fn run_job(cluster: &TestCluster, job: &Value) -> String {
-    if let Err(error) = cluster.create(job, "jobs") {
-        return format!("Denied: {error}");
-    }
-    let metadata = &job["metadata"];
-    let namespace = text(metadata, "/namespace");
-    let name = text(metadata, "/name");
-    let path = format!("/apis/batch/v1/namespaces/{namespace}/jobs/{name}");
-    let resumed = cluster.request("PATCH", &path, Some(&json!({"spec": {"suspend": false}})));
-    if let Err(error) = resumed {
-        return format!("Denied: {error}");
-    }
-    let done = poll_until(cluster, &path, |it| it["status"]["succeeded"] == 1);
-    let deletion = json!({"propagationPolicy": "Background"});
-    let deleted = cluster.request("DELETE", &path, Some(&deletion));
-    if done["status"]["succeeded"] == 1 && deleted.is_ok() {
-        "Passed".to_owned()
-    } else {
-        format!("{} {deleted:?}", done["status"])
-    }
 }
 
 /// Polls the object at `path` until `is_done` or a timeout, and returns its last state.

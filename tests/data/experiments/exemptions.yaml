@@ -87,7 +87,7 @@ spec:
   permits: [ActionDenied]
   objects:
     namespaces: [percona, databases, default]
-    names: ["p20-non-writer-disk-fill*", "c16-standby-disk-errors*", "c17-standby-disk-fill*", "m10-secondary-disk-fill*"]
+    names: ["c15-*", "c25-*", "m09-*", "p20-non-writer-disk-fill*", "c16-standby-disk-errors*", "c17-standby-disk-fill*", "m10-secondary-disk-fill*"]
   from: 2026-11-21T00:00:00Z
   until: 2026-12-19T00:00:00Z
 ---
@@ -99,7 +99,7 @@ spec:
   approvedBy: dba-lead
   policies: [experiments, experiments-cnpg]
   permits: [ActionDenied, EffectDenied, DurationMissing, Blackout]
-  objects: {kinds: [Job], namespaces: [databases], names: [c14-standby-volume-loss]}
+  objects: {kinds: [Job], namespaces: [databases], names: ["c14-*"]}
   from: 2026-11-21T00:00:00Z
   until: 2026-12-19T00:00:00Z
 ---
@@ -110,9 +110,9 @@ spec:
   reason: delete or change a database Secret to test that it is recreated or picked up
   approvedBy: security-lead
   policies: [experiments, experiments-cnpg]
-  permits: [ActionDenied, EffectDenied, PrimaryAtRisk, QuorumLost, MinHealthyBreached]
+  permits: [ActionDenied, DurationExceeded, PrimaryAtRisk, QuorumLost, MinHealthyBreached]
   primary: Allowed
-  objects: {kinds: [Job], namespaces: [databases], names: ["c20-*", "c21-*", "c29-server-certificate-deleted*", "c30-application-secret-rotated*"]}
+  objects: {namespaces: [databases], names: ["c31-*", "c32-*", "c20-*", "c21-*", "c29-server-certificate-deleted*", "c30-application-secret-rotated*"]}
   from: 2026-11-21T00:00:00Z
   until: 2026-12-19T00:00:00Z
 ---

@@ -2,4 +2,4 @@
 
 import pytest
 
-pytest.register_assert_rewrite("conformance.checks", "conformance.library", "conformance.scenarios")
+pytest.register_assert_rewrite("conformance.checks", "conformance.drills.library.stack", "conformance.scenarios")

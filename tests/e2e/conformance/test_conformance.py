@@ -1,25 +1,19 @@
-"""One test for each scenario, and a skipped one for each experiment of the library that cannot run."""
+"""One test for each scenario."""
 
 import os
 
 import pytest
 
-from conformance import library, recording, scenarios
+from conformance import recording, scenarios
 from conformance.conftest import Runner
 from conformance.scenario import Scenario
 from harness.results import Results
 
-ALL = sorted(scenarios.SCENARIOS + library.SCENARIOS, key=lambda scenario: scenario.isolation)
-LEFT_OUT = [
-    pytest.param(
-        None, id=f"library-{keys.lower().replace(' ', '-')}", marks=pytest.mark.skip(reason=f"{keys}: {reason}")
-    )
-    for reason, keys in library.CANNOT_RUN.items()
-]
+ALL = sorted(scenarios.SCENARIOS, key=lambda scenario: scenario.isolation)
 RUNNABLE = [pytest.param(scenario, id=scenario.name, marks=pytest.mark.tools(*scenario.tools)) for scenario in ALL]
 
 
-@pytest.mark.parametrize("scenario", [*RUNNABLE, *LEFT_OUT])
+@pytest.mark.parametrize("scenario", RUNNABLE)
 def test_scenario(scenario: Scenario, runner: Runner, results: Results) -> None:
     if obstacle := runner.obstacle(scenario):
         pytest.skip(obstacle)

@@ -2,20 +2,18 @@
 
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from copy import deepcopy
 
 import pytest
 
-from conformance import library
 from conformance.cluster import CHAOS_MESH, CHART_SETTINGS, CLOUDNATIVE_PG, CONTROLLERS, Cluster
 from conformance.estate import CLUSTERS, NAMESPACE, QUICK, Estate
-from conformance.sandbox import LABEL
+from conformance.sandbox import LABEL, documents
 from conformance.scenario import default_policies
 from harness import client, enforcer
 from harness.node import Object
 from harness.results import Results
 from harness.runs import outcome
-from harness.system import E2E, until
+from harness.system import E2E, REPOSITORY, until
 
 pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, CHAOS_MESH)
 
@@ -211,7 +209,7 @@ def test_frozen_replication_loses_writes(estate: Estate, results: Results) -> No
 def test_chaos_mesh_kill_fails_max_no_primary_and_closes_despite_its_finalizer(
     estate: Estate, results: Results
 ) -> None:
-    [spec] = (deepcopy(it["spec"]) for it in library.CLOUDNATIVE_PG if it["metadata"]["name"].startswith("c02"))
+    spec = documents(REPOSITORY / "manifests/experiments/c02-primary-pod-kill.yaml")[0]["spec"]
     del spec["backup"]
     spec["safety"]["maxNoPrimary"] = "2s"
     refusal = f"--filename={E2E}/conformance/kept-finalizer.yaml"

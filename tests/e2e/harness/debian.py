@@ -11,6 +11,7 @@ PACKAGES = {
     "postgres": "patroni pgbackrest postgresql-15 python3-psycopg2",
     "mariadb": "galera-4 iproute2 lsof mariadb-server procps python3-pymysql rsync",
     "redis": "curl redis-sentinel redis-server",
+    "proxy": "haproxy",
     "registry": "docker-registry",
     "kills": "curl etcd-server nats-server patroni postgresql-15 python3-psycopg2 python3-pymongo python3-pymysql",
 }

@@ -6,8 +6,8 @@ import platform
 import shutil
 from pathlib import Path
 
-from harness import debian, programs
-from harness.system import cached, run
+from harness import conda, debian, programs
+from harness.system import E2E, cached, run
 
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}
 
@@ -28,11 +28,12 @@ def busybox(directory: Path) -> Path:
 
 
 def kubectl(directory: Path) -> Path:
-    """Returns the archive of BusyBox with kubectl, under the name that the library's Jobs use."""
+    """Returns the archive of BusyBox with kubectl, under the names that the library's Jobs use."""
     files = directory / "files"
     commands = files / "usr/bin"
     commands.mkdir(parents=True)
     (files / "tmp").mkdir()
+    (files / "tmp").chmod(0o1777)
     (files / "bin").symlink_to("usr/bin")
     shutil.copy(programs.go_binaries() / "kubectl", commands)
     # kubectl needs no library, but it may be position-independent.
@@ -40,8 +41,43 @@ def kubectl(directory: Path) -> Path:
         (files / loader.parent.name).mkdir(exist_ok=True)
         shutil.copy(loader, files / loader.parent.name)
     run(shutil.copy(debian.root("node") / "bin/busybox", commands), "--install", commands)
-    _write(directory, files, ["docker.io/alpine/kubectl:1.34.1"])
+    _write(directory, files, ["docker.io/alpine/kubectl:1.34.1", "docker.io/library/busybox:1.37"])
     return directory / "image.tar"
+
+
+def official_postgres() -> Path:
+    """Returns Debian's PostgreSQL under the name, and with the variables, of the official image."""
+    script = (E2E / "pods/postgres-entrypoint").read_text()
+    files = debian.root("postgres")
+    names = ["docker.io/library/postgres:16.4"]
+    key = f"image-official-{files.parent.name}-{_digest(script)}"
+    return cached(key, lambda out: _write(out, files, names, "bash", "-c", script)) / "image.tar"
+
+
+def mysql() -> Path:
+    """Returns MySQL and the AWS CLI from conda-forge, under the names that the library uses."""
+    script = (E2E / "pods/mysql-entrypoint").read_text()
+
+    def build(directory: Path) -> None:
+        files = directory / "files"
+        run("cp", "--archive", "--link", debian.root("proxy"), files)
+        for package in ("mysql-server=8.4.2", "mysql-client=8.4.2", "awscli=2"):
+            run("cp", "--archive", "--link", conda.environment(package), files / "opt" / package.split("=")[0])
+        (files / "usr/bin/mysqld").symlink_to("/opt/mysql-server/bin/mysqld")
+        for program in ("mysql", "mysqladmin", "mysqldump"):
+            (files / "usr/bin" / program).symlink_to(f"/opt/mysql-client/bin/{program}")
+        aws = files / "usr/bin/aws"
+        aws.write_text('#!/bin/sh\nAWS_EC2_METADATA_DISABLED=true exec /opt/awscli/bin/python -m awscli "$@"\n')
+        aws.chmod(0o755)
+        names = ["docker.io/bitnamilegacy/mysql:8.4.5", "docker.io/amazon/aws-cli:2.27.0", "haproxy:e2e"]
+        _write(directory, files, names, "bash", "-c", script)
+        shutil.rmtree(files)
+
+    return cached(f"image-mysql-{_digest(script)}", build) / "image.tar"
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()[:12]
 
 
 def _write(directory: Path, files: Path, names: list[str], *entrypoint: str) -> None:

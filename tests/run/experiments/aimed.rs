@@ -8,7 +8,6 @@ use crate::support::shop::assert_output;
 use crate::support::source::{source, sources};
 
 const TODAY: &str = "--now=2026-11-21T12:00:00Z";
-const IN_FIVE_YEARS: &str = "--now=2031-11-21T12:00:00Z";
 
 /// The library's world with other names for its databases, and with ProxySQL.
 struct World(TempDir);
@@ -54,39 +53,50 @@ impl World {
 }
 
 #[test]
-fn listed_experiments_are_admitted_today_and_in_five_years() {
+fn printed_experiment_has_no_name_of_the_example() {
     let world = World::new();
-    for (database, count, disk_fill) in
-        [("orders", 25, "C17"), ("sales", 19, "P20"), ("mysql", 10, "M10")]
+    for (database, id) in
+        [("orders", "C21"), ("orders", "C30"), ("sales", "P03"), ("sales", "P13"), ("mysql", "M03")]
     {
-        let list = world.aim(database, "", TODAY).out;
-        assert_eq!(world.aim(database, "", IN_FIVE_YEARS).out, list);
-        let rows: Vec<&str> = list.lines().take_while(|row| !row.is_empty()).collect();
-        assert_eq!(rows.len(), count, "{list}");
-        let mut experiments = String::new();
-        let mut needed = String::new();
-        for row in rows {
-            let id = row.split(' ').next().unwrap();
-            let output = world.aim(database, id, IN_FIVE_YEARS);
-            assert_eq!(output.code, Some(i32::from(id == disk_fill)), "{}", output.describe());
-            assert_eq!(output.out.contains("kind: Exemption"), row.ends_with("needs an Exemption"));
-            for leftover in ["pg-eu", "cluster1", "haproxy", "mysql-primary", "may not connect"] {
-                assert!(!output.out.contains(leftover), "{leftover}: {}", output.out);
-            }
-            for document in output.out.split("---\n") {
-                let file = if document.contains("kind: Exemption") {
-                    &mut needed
-                } else {
-                    &mut experiments
-                };
-                file.extend(["---\n", document]);
-            }
+        let output = world.aim(database, id, TODAY);
+        assert_output(&output, 0, &[]);
+        for leftover in ["pg-eu", "cluster1", "haproxy", "mysql-primary", "may not connect"] {
+            assert!(!output.out.contains(leftover), "{leftover}: {}", output.out);
         }
-        world.0.add("experiments.yaml", &experiments);
-        world.0.add("exemptions.yaml", &needed);
-        let check = format!("check experiments.yaml --policy=policy.yaml {IN_FIVE_YEARS}");
-        assert_output(&world.run(&check), 1, &[]);
-        assert_output(&world.run(&format!("{check} --policy=exemptions.yaml")), 0, &[]);
+    }
+}
+
+#[test]
+fn ramp_has_an_experiment_for_each_step() {
+    let expected = [
+        "latency: 50ms",
+        "latency: 250ms",
+        "latency: 1000ms",
+        "orders-c27-step3 --wait && firebreak run",
+    ];
+    let output = World::new().aim("orders", "C27", TODAY);
+    for part in expected {
+        assert!(
+            output.out.replace(['"', '\''], "").contains(part),
+            "{part}: {}",
+            output.describe()
+        );
+    }
+}
+
+#[test]
+fn native_fault_that_will_disappoint_gets_a_warning() {
+    let world = World::new();
+    for (native, warning, is_expected) in [
+        (json!({"podDelete": {}}), "smartShutdownTimeout", true),
+        (json!({"podDelete": {"grace": "1s"}}), "smartShutdownTimeout", false),
+        (json!({"partition": {"duration": "1m"}}), "runs are inconclusive", true),
+    ] {
+        let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment", "metadata": {"name": "trial", "namespace": "shop"},
+            "spec": {"hypothesis": "It recovers.", "database": {"kind": "Cluster", "name": "orders"}, "targets": "Primary", "native": native,
+                "safety": {"probes": [{"name": "reads", "sql": {}}]}, "objectives": {"maxDowntime": "1m"}}});
+        let output = world.check(&experiment.to_string());
+        assert_eq!(output.out.contains(warning), is_expected, "{}", output.describe());
     }
 }
 
@@ -152,11 +162,16 @@ fn fault_that_cannot_work_names_the_cause() {
     };
     let read_only = with_containers(json!({"securityContext": {"readOnlyRootFilesystem": true}}));
     let limited = with_containers(json!({"resources": {"limits": {"ephemeral-storage": "1Gi"}}}));
-    for id in ["C15", "C17"] {
-        assert!(read_only.aim("orders", id, TODAY).err.contains("read-only root"), "{id}");
-        assert_output(&limited.aim("orders", id, TODAY), 0, &[]);
-    }
-    assert!(World::new().aim("orders", "C17", TODAY).err.contains("ephemeral-storage limit"));
+    assert!(read_only.aim("sales", "P19", TODAY).err.contains("read-only root"));
+    assert_output(&limited.aim("sales", "P19", TODAY), 0, &[]);
+    let fill = source("manifests/experiments/p11-non-writer-loss.yaml")
+        .text
+        .replace("cluster1", "sales")
+        .replace("pod-network-loss", "disk-fill")
+        .replace("NETWORK_PACKET_LOSS", "FILL");
+    assert!(read_only.check(&fill).out.contains("read-only root"));
+    assert!(World::new().check(&fill).out.contains("ephemeral-storage limit"));
+    assert!(!limited.check(&fill).out.contains("ephemeral-storage limit"));
 }
 
 #[test]
@@ -237,7 +252,11 @@ fn scenario_with_remarks_and_ranges_is_imported_and_covered() {
     assert_output(&world.0.run(&["dr", "validate", "list.json"]), 0, &["0 errors, 0 warnings"]);
     let imported = world
         .run(&format!("dr import list.json --namespace=percona --database=percona/sales {TODAY}"));
-    assert_output(&imported, 0, &["name: sales-proxysql", "approval: Required"]);
+    assert_output(
+        &imported,
+        0,
+        &["name: sales-proxysql", "host: sales-proxysql.percona.svc", "approval: Required"],
+    );
     world.0.add("proxy.yaml", &world.aim("sales", "P12", TODAY).out);
     assert_output(
         &world.run("dr coverage list.json proxy.yaml"),

@@ -9,7 +9,7 @@ use super::library::{COMPONENTS, Entry};
 const INTRO: &str = "\
 # The library of experiments
 
-`manifests/experiments` has 69 faults for three databases and six [restore drills](#restore-drills), one per file. Each fault states the hypothesis,
+`manifests/experiments` has 71 faults for three databases and six [restore drills](#restore-drills), one per file. Each fault states the hypothesis,
 the target, the conditions that must hold meanwhile, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
 
 ## Aim one at your database
@@ -25,7 +25,8 @@ The file has your database's names and proxy, a write probe with a [downtime obj
 denies the risk that the experiment is about, such as hitting the primary, the file ends with an Exemption for one day. Any other denial is an error.
 Take the steps at the top of the file, and [apply and run it](sanctioned-experiments.md#check-and-apply-it).
 
-Copy the files that target an application, an operator or a backup Job, and set their names. Six files declare in
+For a fault of your application, add `--application http://NAME.NAMESPACE.svc/PATH`, with an endpoint that fails while it cannot reach the database.
+`manifests/examples` has five whole stacks to try this on, and [region drills](region-drills.md) have a guide. Six files declare in
 `firebreak.dev/scenario` which [disaster-recovery scenario](runs.md#disaster-recovery-scenarios) they exercise, for `firebreak dr coverage`.
 
 ## Verdicts
@@ -39,23 +40,22 @@ and every database has a backup from the previous night.
   The run needs a backup and an approval.
 - **Deny**: denied for the listed reasons, and no Exemption admits it. These files demonstrate the denial.
 
-Faults named `…Chaos` need Chaos Mesh, and firebreak injects those marked `native` itself. A run whose fault is `Job` starts one. Files marked `(Job)` are
-plain Jobs rather than runs, so no probe measures them. A comment in each explains what it does and does not do.
+Faults named `…Chaos` need Chaos Mesh, and firebreak injects those marked `native` itself. A run whose fault is `Job` starts one.
+The last column says whether the [conformance tests](dev/conformance.md#the-library) run a file. Galera behind HAProxy stands in for XtraDB.
 ";
 
 const COLUMNS: &str = "\
-| id | fault | target | verdict |
-|---|---|---|---|";
+| id | fault | target | verdict | on real databases |
+|---|---|---|---|---|";
 
 const DRILLS: &str = "
 ## Restore drills
 
 [Drills](restore-drills.md) are not chaos, so policies do not apply to them. Their queries read `orders.created_at`; replace it with a table that is
-written often. R01 to R03 restore through the operator, and the others with a Job whose comment says what it needs. The tests check these files
-and give each a dry run. They do not run them with the operators or images that they name.
+written often. R01 to R03 restore through the operator, and the others with a Job whose comment says what it needs.
 
-| id | database | hypothesis |
-|---|---|---|
+| id | database | hypothesis | on real databases |
+|---|---|---|---|
 ";
 
 const COVERAGE: &str = "
@@ -90,7 +90,13 @@ pub(super) fn render(entries: &[Entry]) -> String {
         let database = entry.object.value()["spec"]["database"]["name"].as_str();
         let database = database.unwrap();
         let hypothesis = entry.hypothesis();
-        writeln!(markdown, "| {} | `{database}` | {hypothesis} |", link(entry)).unwrap();
+        writeln!(
+            markdown,
+            "| {} | `{database}` | {hypothesis} | {} |",
+            link(entry),
+            conformance(entry)
+        )
+        .unwrap();
     }
     markdown += COVERAGE;
     for component in COMPONENTS {
@@ -100,6 +106,14 @@ pub(super) fn render(entries: &[Entry]) -> String {
     markdown
 }
 
+/// Says whether the conformance tests run a file.
+fn conformance(entry: &Entry) -> String {
+    let text = crate::support::source::source("tests/data/experiments/not-run.yaml").text;
+    let mut rows = text.lines().filter_map(|line| line.split_once(": "));
+    rows.find(|(_, ids)| ids.contains(entry.id()))
+        .map_or("ran".to_owned(), |(reason, _)| format!("never run: {reason}"))
+}
+
 fn link(entry: &Entry) -> String {
     format!("[{}](../manifests/experiments/{})", entry.id(), entry.file)
 }
@@ -107,11 +121,12 @@ fn link(entry: &Entry) -> String {
 fn write_row(markdown: &mut String, entry: &Entry) {
     writeln!(
         markdown,
-        "| {} | {} | {} | {} |",
+        "| {} | {} | {} | {} | {} |",
         link(entry),
         fault(entry.object.value()),
         target(entry),
         verdict(entry),
+        conformance(entry),
     )
     .unwrap();
 }
@@ -125,22 +140,17 @@ fn fault(object: &Value) -> String {
         let names: Vec<&str> = native.keys().map(String::as_str).collect();
         return format!("{} (native)", names.join(", "));
     }
-    match (object["kind"].as_str(), template["kind"].as_str()) {
-        (Some("Job"), _) => {
-            let name = object["metadata"]["name"].as_str().unwrap();
-            let (_, suffix) = name.split_once('-').unwrap();
-            format!("{} (Job)", suffix.replace('-', " "))
-        }
-        (_, Some("ChaosEngine")) => {
+    match template["kind"].as_str() {
+        Some("ChaosEngine") => {
             let name = &template["spec"]["experiments"][0]["name"];
             format!("{} (Litmus)", name.as_str().unwrap())
         }
-        (_, Some(kind)) => {
+        Some(kind) => {
             let action = template["spec"]["action"].as_str();
             let action = action.map_or(String::new(), |action| format!(" {action}"));
             format!("{kind}{action}")
         }
-        (_, None) => panic!("experiment has neither a template nor a native fault"),
+        None => panic!("experiment has neither a template nor a native fault"),
     }
 }
 

@@ -3,6 +3,7 @@
 //! expects. `docs/experiments.md` is generated from the files (`UPDATE=1` rewrites it).
 
 mod aimed;
+mod examples_of_stacks;
 mod library;
 mod markdown;
 
@@ -28,7 +29,7 @@ use crate::support::source::root;
 use library::{COMPONENTS, Entry, entries, faults, objects};
 
 /// Number of scenarios for each ID prefix.
-const SCENARIOS: [(char, usize); 5] = [('P', 22), ('C', 30), ('M', 12), ('X', 5), ('R', 6)];
+const SCENARIOS: [(char, usize); 5] = [('P', 22), ('C', 32), ('M', 12), ('X', 5), ('R', 6)];
 
 /// Directory of the cluster fixtures.
 const FIXTURES: &str = "tests/data/experiments";

@@ -157,8 +157,18 @@ impl FakeWatchApi {
     /// Also serves on a TCP socket. Returns a kubeconfig whose context `here` points to it, and
     /// whose context `away` is unreachable.
     pub(crate) async fn listen(&self) -> String {
-        let routes = Router::new().fallback(handle_tcp).with_state(self.clone());
-        let server = api_server::serve(routes).await;
+        self.listen_with(Router::new().fallback(handle_tcp)).await
+    }
+
+    /// Like [`Self::listen`], but accepts every write without storing it, so that a server becomes the leader.
+    pub(crate) async fn listen_for_server(&self) -> String {
+        let echo = async |body: Bytes| body;
+        self.listen_with(Router::new().fallback(axum::routing::get(handle_tcp).fallback(echo)))
+            .await
+    }
+
+    async fn listen_with(&self, routes: Router<Self>) -> String {
+        let server = api_server::serve(routes.with_state(self.clone())).await;
         let cluster =
             |name: &str, server: &str| json!({"name": name, "cluster": {"server": server}});
         let context =

@@ -45,7 +45,7 @@ apiVersion: v1
 kind: Node
 metadata:
   name: pg-1c
-  labels: {kubernetes.io/hostname: pg-1c, kubernetes.io/os: linux, pool: pg, topology.kubernetes.io/region: us-east-1, topology.kubernetes.io/zone: us-east-1c}
+  labels: {kubernetes.io/hostname: pg-1c, kubernetes.io/os: linux, pool: pg, topology.kubernetes.io/region: us-east-2, topology.kubernetes.io/zone: us-east-1c}
 spec: {providerID: 'aws:///us-east-1c/i-pg-1c'}
 status:
   conditions:
@@ -55,7 +55,7 @@ apiVersion: v1
 kind: Node
 metadata:
   name: pg-1d
-  labels: {kubernetes.io/hostname: pg-1d, kubernetes.io/os: linux, pool: pg, topology.kubernetes.io/region: us-east-1, topology.kubernetes.io/zone: us-east-1d}
+  labels: {kubernetes.io/hostname: pg-1d, kubernetes.io/os: linux, pool: pg, topology.kubernetes.io/region: us-west-2, topology.kubernetes.io/zone: us-east-1d}
 spec: {providerID: 'aws:///us-east-1d/i-pg-1d'}
 status:
   conditions:

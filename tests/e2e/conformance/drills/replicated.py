@@ -1,5 +1,7 @@
 """A CloudNativePG Cluster with three members and a backup."""
 
+from datetime import UTC, datetime
+
 import yaml
 
 from conformance.cluster import Cluster
@@ -21,7 +23,9 @@ class Replicated(Namespace):
         manifest["spec"] |= {"instances": 3, "postgresql": {"synchronous": {"method": "any", "number": 1}}} | fields
         until("the operator's webhook", lambda: self.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(manifest)))
         until("three members", self.is_whole, timeout=900, interval=3)
-        spec = {"cluster": {"name": "source"}, "schedule": "0 0 2 * * *", "immediate": True, "target": "primary"}
+        # Policies deny chaos around a scheduled backup.
+        hour = (datetime.now(UTC).hour + 12) % 24
+        spec = {"cluster": {"name": "source"}, "schedule": f"0 0 {hour} * * *", "immediate": True, "target": "primary"}
         schedule = manifest | {"kind": "ScheduledBackup", "spec": spec}
         self.kubectl("apply", "--filename=-", stdin=yaml.safe_dump(schedule))
         until("a backup", lambda: "completed" in self.kubectl("get", "backups.postgresql.cnpg.io"), interval=3)

@@ -66,9 +66,10 @@ def guarded(cluster: Cluster, **fields: object) -> Iterator[Database]:
         pytest.skip(f"not installed: {', '.join(sorted(missing))}")
     database = Database(cluster)
     try:
+        database.kubectl("delete", f"--filename={REPOSITORY}/manifests/probes.yaml")
         database.create(**fields)
         database.sql(f"CREATE TABLE marks AS SELECT generate_series(1, {ROWS})")
-        with cluster.fully_guarded():
+        with cluster.fully_guarded(f"runs.enabledIn={{{database.name}}}"):
             yield database
     finally:
         database.delete()
@@ -103,10 +104,10 @@ class TestOnCall:
                 first = database.as_on_call(stop)
                 assert first.returncode == 1
                 assert "a user with the role edit" in first.stdout
-                [command] = set(re.findall(r"kubectl delete pod.*", first.stdout))
+                [command] = set(re.findall(r"firebreak stop --delete-pod.*", first.stdout))
                 assert standby not in database.streaming()
-                database.kubectl("create", "rolebinding", "editor", "--clusterrole=edit", "--user=editor")
-                run(*database.cluster.enter, "sh", "-ec", f"{command} --as=editor", timeout=400)
+                assert database.as_on_call(command.replace(standby, database.primary())).returncode == 1
+                assert database.as_on_call(command).returncode == 0
                 database.settle()
             until("the stop to be complete", lambda: database.as_on_call(stop).returncode == 0)
         finally:

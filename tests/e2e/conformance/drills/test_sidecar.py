@@ -76,6 +76,7 @@ def test_advice_of_a_stop_restores_the_standby(is_deleted: bool, with_storage: C
         repeated = cluster.firebreak(*stop)
         assert repeated.returncode == 1, repeated.stdout + repeated.stderr
         assert not is_replicating(namespace)
+        assert f"DOWN {namespace.name}/{STANDBY}" in cluster.firebreak("status").stdout
         command = advised_command(repeated.stdout, namespace)
         run(*cluster.enter, "sh", "-ec", command, timeout=90)
         until("the standby to replicate again", lambda: is_replicating(namespace))

@@ -1,0 +1,41 @@
+//! Warns of native faults that will fail or prove nothing, for a cause that is known beforehand.
+
+use std::time::Duration;
+
+use super::spec::clients::ClientFields;
+use super::spec::sanctioned::{SanctionedExperimentSpec, TargetRole};
+use super::target;
+use crate::calendar::format_duration;
+use crate::inventory::Inventory;
+use crate::object::Object;
+
+/// CloudNativePG's default for `smartShutdownTimeout`, in seconds.
+const SMART_SHUTDOWN: u64 = 180;
+
+pub(crate) fn warning(
+    experiment: &Object,
+    spec: &SanctionedExperimentSpec,
+    inventory: &Inventory,
+) -> Option<String> {
+    let native = spec.native.as_ref()?;
+    let id = target::find(spec, &experiment.reference().namespace, inventory).ok()?;
+    let group = inventory.group(id);
+    if native.partition.is_some() && group.database.is_some() && group.size > 1 {
+        return Some("runs are inconclusive if the network plugin leaves established connections alone, as many do; a partition by Chaos Mesh also cuts replication".to_owned());
+    }
+    let deletion = native.pod_delete.as_ref().filter(|_| spec.targets == TargetRole::Primary)?;
+    let cluster = inventory
+        .definition(id)?
+        .resource
+        .as_ref()
+        .filter(|resource| resource.is("postgresql.cnpg.io", "Cluster"))?;
+    let timeout = Duration::from_secs(
+        cluster.value()["spec"]["smartShutdownTimeout"].as_u64().unwrap_or(SMART_SHUTDOWN),
+    );
+    let refusal = deletion.grace.map_or(timeout, |grace| grace.0.min(timeout));
+    let objective = ClientFields::of(&experiment.value()["spec"]).objectives.max_downtime?.0;
+    (refusal >= objective).then(|| format!(
+        "runs will miss the objective of {} if a client holds a connection, because {group} then refuses new ones for {}; lower its smartShutdownTimeout",
+        format_duration(objective), format_duration(refusal)
+    ))
+}

@@ -1,0 +1,91 @@
+"""Three workers in three regions, every guard on, and the databases, which start when a test needs them."""
+
+from collections.abc import Iterator
+from typing import TypeVar
+
+import pytest
+import yaml
+
+from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, PERCONA, Cluster
+from conformance.conftest import path_from
+from conformance.drills.library.databases import REGION, CloudNativePG, Galera, MySQL, Plain, WithReplicaCluster
+from conformance.drills.library.stack import SIZED, Stack
+from harness import images, workers
+from harness.node import Node
+
+S = TypeVar("S", bound=Stack)
+ZONES = ["a", "b", "c"]
+SIZED_VOLUMES = 24
+
+
+class Stacks:
+    def __init__(self, cluster: Cluster) -> None:
+        self.all = [kind(cluster) for kind in (CloudNativePG, WithReplicaCluster, MySQL, Galera, Plain)]
+        self.deployed: list[Stack] = []
+        for stack in self.all:
+            stack.prepare()
+
+    def get(self, kind: type[S]) -> S:
+        stack = next(stack for stack in self.all if type(stack) is kind)
+        assert isinstance(stack, kind)
+        if kind is Galera and PERCONA in stack.cluster.versions():
+            pytest.skip(f"Galera's CRDs would replace those of {PERCONA}; select other tools with TOOL")
+        if stack not in self.deployed:
+            self.deployed.append(stack)
+            stack.deploy()
+        return stack
+
+
+def add_sized_volumes(node: Node) -> None:
+    spec = {"storageClassName": SIZED, "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}
+    volumes = []
+    for index in range(SIZED_VOLUMES):
+        path = f"/shared/{SIZED}-{index}"
+        node.run("mount", "--mkdir", "--types=tmpfs", "--options=size=1G,mode=777", "tmpfs", path)
+        head = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": f"{SIZED}-{index}"}}
+        volumes.append(head | {"spec": spec | {"hostPath": {"path": path}}})
+    node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volumes))
+
+
+def add_chaos_daemon(node: Node, worker: str) -> None:
+    """Each worker has a containerd with a socket of its own, so it needs its own copy of the DaemonSet."""
+    daemons = node.get("daemonset/chaos-daemon", f"--namespace={CHAOS_MESH}")
+    daemons["metadata"] = {
+        "name": f"chaos-daemon-{worker}",
+        "namespace": CHAOS_MESH,
+        "labels": daemons["metadata"]["labels"],
+    }
+    pod = daemons["spec"]["template"]["spec"]
+    pod |= {"nodeSelector": {"kubernetes.io/hostname": worker}, "tolerations": [{"operator": "Exists"}]}
+    next(volume for volume in pod["volumes"] if volume["name"] == "socket-path")["hostPath"]["path"] = f"/run/{worker}"
+    node.kubectl("create", "--filename=-", stdin=yaml.safe_dump(daemons))
+
+
+@pytest.fixture(scope="package")
+def stacks(with_storage: Cluster, node: Node) -> Iterator[Stacks]:
+    if missing := {CHAOS_MESH, CLOUDNATIVE_PG} - set(with_storage.versions()):
+        pytest.skip(f"not installed: {', '.join(sorted(missing))}")
+    tools = path_from("CONFORMANCE_TOOLS")
+    assert tools
+    kubectl = images.kubectl(node.state / "kubectl-image")
+    for archive in (kubectl, images.mysql(), images.official_postgres(), images.database("redis")):
+        node.load(archive)
+    add_sized_volumes(node)
+    of_tools = [archive for tool in (CLOUDNATIVE_PG, CHAOS_MESH) for archive in (tools / tool).glob("*.tar")]
+    with workers.joined(node, ZONES, [kubectl, images.database("mariadb"), *of_tools]) as names:
+        for worker, zone in zip(names, ZONES, strict=True):
+            node.kubectl("label", "node", worker, f"{REGION}={zone}")
+            add_chaos_daemon(node, worker)
+        stacks = Stacks(with_storage)
+        namespaces = ",".join([CLOUDNATIVE_PG, *(stack.name for stack in stacks.all)])
+        try:
+            # The draft policies protect databases only if there is one.
+            stacks.get(CloudNativePG)
+            with with_storage.fully_guarded(f"runs.enabledIn={{{namespaces}}}", "runs.probeExec=true"):
+                yield stacks
+        finally:
+            for stack in stacks.all:
+                stack.delete()
+            node.kubectl(
+                "delete", "daemonsets", *(f"chaos-daemon-{name}" for name in names), f"--namespace={CHAOS_MESH}"
+            )

@@ -1,0 +1,75 @@
+//! The directories of `manifests/examples`: their READMEs, and the whole library aimed at their stacks.
+
+use std::collections::BTreeSet;
+
+use super::library::entries;
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::shop::assert_output;
+use crate::support::source::{root, source, sources};
+
+const TIMES: [&str; 2] = ["--now=2026-11-21T10:00:00Z", "--now=2031-11-21T10:00:00Z"];
+
+fn run(command: &str) -> CommandOutput {
+    let arguments: Vec<&str> = command.split_whitespace().collect();
+    firebreak_command(&arguments).current_dir(root()).output().unwrap().into()
+}
+
+#[test]
+fn commands_of_each_readme_succeed() {
+    let pages =
+        sources("manifests/examples").into_iter().filter(|file| file.path.ends_with("README.md"));
+    let mut count = 0;
+    for page in pages {
+        let blocks = page.text.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next());
+        for command in
+            blocks.flat_map(str::lines).filter_map(|line| line.strip_prefix("firebreak "))
+        {
+            assert_output(&run(command), 0, &[]);
+            count += 1;
+        }
+    }
+    assert!(count >= 10, "{count}");
+}
+
+#[test]
+fn every_file_is_aimed_at_its_example_and_admitted_today_and_in_five_years() {
+    let mut aimed = BTreeSet::new();
+    let table = source("tests/data/experiments/examples.tsv").text;
+    for row in table.lines().filter(|row| !row.starts_with('#')) {
+        let [name, target, more, ids] = row.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{row}")
+        };
+        let example = format!("manifests/examples/{name}");
+        aimed.extend(ids.split(' '));
+        for now in TIMES {
+            let flags =
+                format!("--world={example}/stack.yaml --policy={example}/policy.yaml {more} {now}");
+            let mut documents = BTreeSet::new();
+            for id in ids.split(' ') {
+                let output = run(&format!("init experiment {target} --library={id} {flags}"));
+                assert_output(&output, 0, &[]);
+                assert!(!output.out.contains("may not connect"), "{}", output.out);
+                documents
+                    .extend(output.out.split("---\n").map(|document| format!("---\n{document}")));
+            }
+            let (exemptions, others): (Vec<_>, Vec<_>) =
+                documents.into_iter().partition(|document| document.contains("kind: Exemption"));
+            let policies = source(&format!("{example}/policy.yaml")).text + &exemptions.concat();
+            let directory =
+                TempDir::with(&[("aimed.yaml", &others.concat()), ("policy.yaml", &policies)]);
+            let path = directory.path().display();
+            let checked = run(&format!(
+                "check {path}/aimed.yaml --world={example}/stack.yaml --policy={path}/policy.yaml {more} {now}"
+            ));
+            assert_output(&checked, 0, &[]);
+            assert!(!checked.out.contains("cannot run"), "{}", checked.out);
+        }
+    }
+    let all = entries();
+    let admissible: BTreeSet<&str> = all
+        .iter()
+        .filter(|entry| entry.expects.verdict != "Deny")
+        .map(super::library::Entry::id)
+        .collect();
+    assert_eq!(aimed, admissible);
+}
