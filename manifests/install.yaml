@@ -2197,7 +2197,8 @@ spec:
                       resume:
                         description: |-
                           If true, this stops nothing. It asks the server to restart the object once, if firebreak has paused
-                          it. `firebreak resume` creates such a request and deletes it again.
+                          it. `firebreak resume` creates such a request and deletes it again. So does `firebreak stop --delete-pod`,
+                          for a pod in which a fault outlasts its stop.
                         type: boolean
                     required:
                     - kind
@@ -3109,6 +3110,11 @@ spec:
                       Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
                       probes in `safety.probes` measure it. A run that misses an objective fails.
                     properties:
+                      maxDataLoss:
+                        description: "Maximum time from the first lost write to the last: the RPO. By default, any lost write fails the run."
+                        maxLength: 32
+                        pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                        type: string
                       maxDowntime:
                         description: Maximum total downtime.
                         maxLength: 32
@@ -7398,6 +7404,11 @@ spec:
                   Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
                   probes in `safety.probes` measure it. A run that misses an objective fails.
                 properties:
+                  maxDataLoss:
+                    description: "Maximum time from the first lost write to the last: the RPO. By default, any lost write fails the run."
+                    maxLength: 32
+                    pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
+                    type: string
                   maxDowntime:
                     description: Maximum total downtime.
                     maxLength: 32

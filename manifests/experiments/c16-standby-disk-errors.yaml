@@ -33,6 +33,7 @@ spec:
           containers:
             - name: drill
               image: docker.io/library/busybox:1.37
+              terminationMessagePolicy: FallbackToLogsOnError
               command: [/bin/sh, -ec]
               args:
                 - |

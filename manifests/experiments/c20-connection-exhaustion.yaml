@@ -26,6 +26,7 @@ spec:
           containers:
             - name: client
               image: ghcr.io/cloudnative-pg/postgresql:17.6
+              terminationMessagePolicy: FallbackToLogsOnError
               command: [/bin/sh, -c]
               args:
                 - |

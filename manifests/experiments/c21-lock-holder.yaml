@@ -26,6 +26,7 @@ spec:
           containers:
             - name: client
               image: ghcr.io/cloudnative-pg/postgresql:17.6
+              terminationMessagePolicy: FallbackToLogsOnError
               command: [/bin/sh, -c]
               args:
                 - psql --host=pg-eu-rw --set=ON_ERROR_STOP=1 --command='begin' --command='lock table firebreak_probe' --command="\! sleep $DURATION" --command='commit'

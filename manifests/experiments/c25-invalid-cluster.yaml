@@ -27,6 +27,7 @@ spec:
           containers:
             - name: drill
               image: docker.io/alpine/kubectl:1.34.1
+              terminationMessagePolicy: FallbackToLogsOnError
               command: [/bin/sh, -ec]
               args:
                 - |

@@ -33,11 +33,12 @@ spec:
           containers:
             - name: drill
               image: docker.io/alpine/kubectl:1.34.1
+              terminationMessagePolicy: FallbackToLogsOnError
               command: [/bin/sh, -ec]
               args:
                 - |
                   field() { kubectl get "clusters.postgresql.cnpg.io/$1" --output "jsonpath={$2}"; }
-                  change() { kubectl patch "clusters.postgresql.cnpg.io/$1" --type merge --patch "$2"; }
+                  change() { await kubectl patch "clusters.postgresql.cnpg.io/$1" --type merge --patch "$2"; }
                   sql() { kubectl exec "$(field "$1" .status.currentPrimary)" --container postgres -- psql -Atc "$2"; }
                   await() { until "$@"; do sleep 1; done; }
                   is_stopped() { ! sql "$1" 'SELECT 1' && kubectl exec "$(field "$1" .status.currentPrimary)" --container postgres -- sh -c '! test -e "$PGDATA/postmaster.pid"'; }
@@ -47,7 +48,7 @@ spec:
                   fence() { change "$1" '{"metadata": {"annotations": {"cnpg.io/fencedInstances": "[\"*\"]"}}}'; }
                   unfence() { change "$1" '{"metadata": {"annotations": {"cnpg.io/fencedInstances": null}}}'; }
                   name_primary() { change "$1" "{\"spec\": {\"replica\": {\"primary\": \"$2\", \"promotionToken\": \"${3:-}\"}}}"; }
-                  redirect() { kubectl patch service "$SERVICE" --patch "{\"spec\": {\"selector\": {\"cnpg.io/cluster\": \"$1\"}}}"; }
+                  redirect() { await kubectl patch service "$SERVICE" --patch "{\"spec\": {\"selector\": {\"cnpg.io/cluster\": \"$1\"}}}"; }
                   # The operator removes the fence itself, once it has made the old primary a replica.
                   hand_over() { name_primary "$REPLICA" "$REPLICA"; redirect "$REPLICA"; name_primary "$PRIMARY" "$REPLICA"; }
                   hand_back() { name_primary "$REPLICA" "$PRIMARY"; await has_token "$REPLICA"; name_primary "$PRIMARY" "$PRIMARY" "$token"; redirect "$PRIMARY"; }
@@ -70,8 +71,8 @@ spec:
                   sleep "$DURATION" &
                   wait
                   hand_over
-                  position=$(sql "$REPLICA" 'SELECT pg_current_wal_flush_lsn()')
-                  timeline=$(sql "$REPLICA" 'SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)')
+                  position=$(await sql "$REPLICA" 'SELECT pg_current_wal_flush_lsn()')
+                  timeline=$(await sql "$REPLICA" 'SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)')
                   await has_replayed "$PRIMARY" "$position" "$timeline"
 
                   trap hand_back EXIT

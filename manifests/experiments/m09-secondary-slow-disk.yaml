@@ -31,6 +31,7 @@ spec:
           containers:
             - name: drill
               image: docker.io/library/busybox:1.37
+              terminationMessagePolicy: FallbackToLogsOnError
               command: [/bin/sh, -ec]
               args:
                 - |

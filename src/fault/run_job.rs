@@ -8,6 +8,9 @@ use super::{
 };
 use crate::object::Object;
 
+/// Label with the UID of the run that an object belongs to.
+pub(crate) const RUN_UID_LABEL: &str = "firebreak.dev/run-uid";
+
 /// Annotation with the pods that a run has chosen, as `NAMESPACE/NAME`, with further names after commas.
 pub(crate) const TARGET_ANNOTATION: &str = "firebreak.dev/target";
 
@@ -24,7 +27,11 @@ pub(crate) fn experiment(job: &Object, pods: PodQuery) -> Experiment {
     let is_outage = job.annotation(REPLICA_CLUSTER_ANNOTATION).is_some();
     let fault = Fault {
         action: Action::ArbitraryCode,
-        effect: if is_outage || job.annotation(TAKES_DOWN_ANNOTATION).is_some() { Effect::Down } else { Effect::Degraded },
+        effect: if is_outage || job.annotation(TAKES_DOWN_ANNOTATION).is_some() {
+            Effect::Down
+        } else {
+            Effect::Degraded
+        },
         aim: FaultTarget::Pods(Target {
             selection: Selection { queries: vec![pods], list: Listing::WithRepeats },
             mode: if is_outage { Mode::All } else { Mode::One },
@@ -68,7 +75,12 @@ pub(super) fn with_target(read: Option<Experiment>, object: &Object) -> Option<E
         && let Some(fault) = declared.faults.first_mut()
     {
         let hosting = Some(Selection { queries: vec![pod], list: Listing::WithRepeats });
-        fault.aim = FaultTarget::Nodes(NodeTarget { nodes: None, hosting, mode: Mode::All, field: String::new() });
+        fault.aim = FaultTarget::Nodes(NodeTarget {
+            nodes: None,
+            hosting,
+            mode: Mode::All,
+            field: String::new(),
+        });
     }
     Some(match read {
         Some(read) => {

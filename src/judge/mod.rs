@@ -126,7 +126,7 @@ fn inventory_without_duplicates<'i>(
 const JOB_NAME_LABEL: &str = "batch.kubernetes.io/job-name";
 
 /// For a request that is not declared as chaos, such as a pod deletion, returns the inventory
-/// without the Job or Pod that sent it, unless that is declared as chaos. The sender was already
+/// without the Job or Pod that sent it, unless that is chaos of no run. The sender was already
 /// judged with all of its actions, including this one.
 fn inventory_without_sender<'i>(
     context: JudgeContext<'i>,
@@ -145,7 +145,8 @@ fn inventory_without_sender<'i>(
             _ => return false,
         };
         let same_namespace = pod.namespace == workload.namespace;
-        same_namespace && workload.name == sender_name && !active.experiment.declared
+        let is_of_run = pod.labels.get(fault::run_job::RUN_UID_LABEL).is_some();
+        same_namespace && workload.name == sender_name && (!active.experiment.declared || is_of_run)
     })
 }
 

@@ -127,6 +127,11 @@ impl ProbeKind {
         matches!(self, Self::Http(..) | Self::Tcp(_) | Self::Sql(_))
     }
 
+    /// Whether it fails in a way that one slow attempt does not explain.
+    pub(super) fn shows_fault(&self, results: &super::window::ResultWindow) -> bool {
+        if let Self::Exec(exec) = self { exec.has_failed() } else { results.fails_repeatedly() }
+    }
+
     pub(super) fn has_open_session(&self) -> bool {
         self.sql().is_some_and(SqlProbe::has_open_session)
     }

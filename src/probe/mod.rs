@@ -17,6 +17,7 @@
 
 mod latency;
 mod rule;
+mod backoff;
 mod window;
 mod writes;
 mod throughput;

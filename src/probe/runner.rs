@@ -10,12 +10,13 @@ use tokio::sync::{Notify, oneshot};
 use tokio::time::{Instant, sleep_until, timeout};
 
 use super::attempts::AttemptLog;
+use super::backoff::next_delay;
 use super::clients::{ClientSettings, Clients, Seen};
 use super::kind::{ProbeContext, ProbeKind};
 use super::latency::LatencyHistogram;
 use super::member_rows;
 use super::outage::Outage;
-use super::rule::{MAX_BACKOFF, ProbeRule};
+use super::rule::ProbeRule;
 use super::sql::SqlProbe;
 use super::starvation::Starvation;
 use super::throughput::{Throughput, ThroughputMeter};
@@ -152,10 +153,7 @@ impl ProbeRunner {
     }
 
     pub(super) fn shows_fault(&self) -> bool {
-        if let ProbeKind::Exec(exec) = &self.worker.kind {
-            return exec.has_failed();
-        }
-        self.worker.state().unbroken.fails_repeatedly()
+        self.worker.kind.shows_fault(&self.worker.state().unbroken)
     }
 
     pub(super) fn is_safety(&self) -> bool {
@@ -428,33 +426,5 @@ impl Worker {
 
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-/// Number of consecutive attempts that may hang before the probe backs off.
-const HUNG_ATTEMPTS_BEFORE_BACKOFF: u32 = 10;
-
-/// Returns the delay between the starts of two attempts. It backs off exponentially while a server
-/// accepts sessions but does not respond, because each attempt may use up one of its few
-/// connections. The first attempts keep the interval, so that a stall during a failover is measured
-/// precisely.
-fn next_delay(interval: Duration, hung_attempts: u32) -> Duration {
-    let hung_attempts = hung_attempts.saturating_sub(HUNG_ATTEMPTS_BEFORE_BACKOFF);
-    let backoff = interval.saturating_mul(1_u32.checked_shl(hung_attempts).unwrap_or(u32::MAX));
-    backoff.min(MAX_BACKOFF.max(interval))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn unresponsive_server_is_probed_with_backoff() {
-        let seconds = Duration::from_secs;
-        assert_eq!(next_delay(seconds(5), 10), seconds(5));
-        assert_eq!(next_delay(seconds(5), 11), seconds(10));
-        assert_eq!(next_delay(seconds(5), 13), MAX_BACKOFF);
-        assert_eq!(next_delay(seconds(5), 4_000_000_000), MAX_BACKOFF);
-        assert_eq!(next_delay(seconds(60), 12), seconds(60));
     }
 }

@@ -65,9 +65,12 @@ fn block(value: &Value, indent: &str) -> String {
     };
     let lines: Vec<String> = match value {
         Value::String(text) => return scalar(text),
-        Value::Array(items) if !items.is_empty() => {
-            items.iter().map(|item| format!("- {}", script(item, &deeper).unwrap_or_else(|| block(item, &deeper)))).collect()
-        }
+        Value::Array(items) if !items.is_empty() => items
+            .iter()
+            .map(|item| {
+                format!("- {}", script(item, &deeper).unwrap_or_else(|| block(item, &deeper)))
+            })
+            .collect(),
         Value::Object(fields) if !fields.is_empty() => fields.iter().map(field).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::Array(_) | Value::Object(_) => {
             return value.to_string();
@@ -79,9 +82,15 @@ fn block(value: &Value, indent: &str) -> String {
 /// Formats a text of several lines as a literal block, unless it has anything that needs escaping.
 fn script(value: &Value, indent: &str) -> Option<String> {
     let text = value.as_str()?.strip_suffix('\n')?;
-    let is_plain = |line: &str| line.chars().all(|letter| letter == ' ' || letter.is_ascii_graphic()) && escape_ci_commands(line) == line;
-    let lines = text.split('\n').map(|line| if line.is_empty() { "\n".to_owned() } else { format!("\n{indent}{line}") });
-    (text.contains('\n') && text.trim() == text && text.split('\n').all(is_plain)).then(|| format!("|{}", lines.collect::<String>()))
+    let is_plain = |line: &str| {
+        line.chars().all(|letter| letter == ' ' || letter.is_ascii_graphic())
+            && escape_ci_commands(line) == line
+    };
+    let lines = text
+        .split('\n')
+        .map(|line| if line.is_empty() { "\n".to_owned() } else { format!("\n{indent}{line}") });
+    (text.contains('\n') && text.trim() == text && text.split('\n').all(is_plain))
+        .then(|| format!("|{}", lines.collect::<String>()))
 }
 
 /// Returns a comment line with this text.

@@ -18,7 +18,7 @@ spec:
   limits:
     maxConcurrent: 1
     maxDuration: 10m
-    intensity: {latency: 1100ms, lossPercent: 50}
+    intensity: {latency: 1s, lossPercent: 50}
 ---
 # Two of the three instances stay up. Only a sanctioned run may hit the primary.
 apiVersion: firebreak.dev/v1alpha1

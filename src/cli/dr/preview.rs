@@ -24,7 +24,7 @@ pub fn denial_reasons(
     cluster_policies: &ClusterPolicies,
     now: Timestamp,
 ) -> Result<Vec<String>, String> {
-    if sanctioned.template.is_none() {
+    if sanctioned.spec.restore().is_some() {
         return Err("the experiment has no chaos object".to_owned());
     }
     let ClusterPolicies { inventory, policies, .. } = cluster_policies;

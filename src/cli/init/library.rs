@@ -108,7 +108,7 @@ impl Library<'_> {
                 let (_, title) =
                     text(&file["metadata"]["name"]).split_once('-').unwrap_or_default();
                 let tool = file["spec"]["template"]["kind"].as_str().unwrap_or("native");
-                writeln!(out, "{}  {title:<28}{tool:<14}{state}", id_of(file))?;
+                writeln!(out, "{}  {title:<30}{tool:<14}{state}", id_of(file))?;
             }
             writeln!(out, "\nTo print one, add its ID after --library.")?;
             return Ok(Outcome::Fine);
@@ -227,6 +227,12 @@ impl Draft {
         let probes =
             || self.experiment.value()["spec"]["safety"]["probes"].as_array().into_iter().flatten();
         let mut steps = self.warnings.clone();
+        if self.experiment.value()["spec"]["template"]["apiVersion"] == "chaos-mesh.org/v1alpha1" {
+            steps.push(
+                "check that `firebreak doctor` finds Chaos Mesh, which injects this fault"
+                    .to_owned(),
+            );
+        }
         if probes().any(|probe| probe["exec"].is_object()) {
             steps.push("set the chart value runs.probeExec=true, because a probe runs a command in the target".to_owned());
         }

@@ -16,6 +16,7 @@ use crate::run::history::first_action;
 use crate::run::logins;
 use crate::run::observed::Observed;
 use crate::run::plan::InjectionEvidence;
+use crate::run::region;
 use crate::run::replication::FaultEffect;
 use crate::run::spec::status::CheckOutcome;
 
@@ -62,7 +63,7 @@ pub(super) fn safety_probes(loaded: &LoadedRun) -> SafetyProbes {
     let plan = &loaded.run.plan;
     let settings = ClientSettings {
         load: loaded.stored.client_fields().load,
-        patience: if plan.evidence == InjectionEvidence::Pods {
+        patience: if plan.evidence == InjectionEvidence::Pods || region::is_drill(&loaded.spec) {
             SHUTDOWN_PATIENCE
         } else {
             plan.max_no_primary

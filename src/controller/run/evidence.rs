@@ -21,6 +21,8 @@ use crate::run::spec::status::RunPhase;
 /// Long enough for one lost SYN to be sent again.
 pub(super) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
+const MAX_CAUSE_CHARS: usize = 200;
+
 const REPLICATION_NOT_SEEN: &str = "new connections fail, but a NetworkPolicy may leave replication connected, and no sql probe has seen it stop";
 
 async fn accepts(address: SocketAddr) -> bool {
@@ -56,6 +58,12 @@ pub(super) async fn with_confirmation(
     mut object: Observation<Option<ChaosObjectState>>,
     role: ReplicaRole,
 ) -> Observation<Option<ChaosObjectState>> {
+    if let Observation::Seen(Some(ChaosObjectState { state: ToolState::Failed(message), .. })) =
+        &mut object
+        && let Some(cause) = Box::pin(job_failure(client, loaded)).await
+    {
+        *message = format!("{message}: {cause}");
+    }
     if role == ReplicaRole::Leader
         && loaded.run.status.phase == RunPhase::Injecting
         && let Observation::Seen(Some(object)) = &mut object
@@ -68,6 +76,19 @@ pub(super) async fn with_confirmation(
         };
     }
     object
+}
+
+/// Returns the last line of the termination message of the run's Job, whose pod goes with the run.
+async fn job_failure(client: &DynamicClient, loaded: &LoadedRun) -> Option<String> {
+    let job = loaded.run.status.chaos_object.as_ref().filter(|object| object.kind == "Job")?;
+    let label = format!("{RUN_UID_LABEL}={}", loaded.run.uid);
+    let pods = client
+        .list(&kind_ref("", "v1", "Pod", &job.namespace), &label, Consistency::Latest)
+        .await
+        .ok()?;
+    let state = &pods.first()?.value()["status"]["containerStatuses"][0]["state"]["terminated"];
+    let line = state["message"].as_str().or(state["reason"].as_str())?.trim().lines().last()?;
+    Some(line.chars().take(MAX_CAUSE_CHARS).collect())
 }
 
 async fn confirm(

@@ -142,6 +142,10 @@ impl Scenario {
             }
             _ => return,
         };
+        if !workload.starts_with(database) {
+            // An operator has one pod.
+            experiment["spec"]["safety"]["minHealthy"] = json!(0);
+        }
         experiment["spec"]["recovery"]["probes"] = json!([probe]);
     }
 

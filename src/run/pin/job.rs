@@ -22,8 +22,16 @@ pub(super) fn experiment(job: &Object) -> Result<Experiment, Unreadable> {
     if ![metadata, &metadata["labels"]].iter().all(|map| map.is_null() || map.is_object()) {
         return Err(pod.get("metadata").unreadable("a map, with a map of labels"));
     }
-    if job.annotation(run_job::TAKES_DOWN_ANNOTATION).is_some_and(|scope| !["Pod", "Node"].contains(&scope)) {
-        return Err(job.root().get("metadata").get("annotations").get(run_job::TAKES_DOWN_ANNOTATION).unreadable("Pod or Node"));
+    if job
+        .annotation(run_job::TAKES_DOWN_ANNOTATION)
+        .is_some_and(|scope| !["Pod", "Node"].contains(&scope))
+    {
+        return Err(job
+            .root()
+            .get("metadata")
+            .get("annotations")
+            .get(run_job::TAKES_DOWN_ANNOTATION)
+            .unreadable("Pod or Node"));
     }
     let any_pod = PodQuery { namespaces: Namespaces::All, ..PodQuery::default() };
     Ok(Experiment { dormant: false, ..run_job::experiment(job, any_pod) })

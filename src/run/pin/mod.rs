@@ -24,7 +24,7 @@ pub const RUN_LABEL: &str = "firebreak.dev/run";
 /// Annotation with the run's namespace, set on objects created for it in other namespaces.
 pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 /// Label with the run's UID.
-pub const RUN_UID_LABEL: &str = "firebreak.dev/run-uid";
+pub const RUN_UID_LABEL: &str = crate::fault::run_job::RUN_UID_LABEL;
 /// Annotation with the run's fence.
 pub const FENCE_ANNOTATION: &str = crate::policy::runs::FENCE_ANNOTATION;
 /// Label set on every object that firebreak creates.

@@ -525,7 +525,7 @@ spec:
                   probes in `safety.probes` measure it. A run that misses an objective fails.
                 properties:
                   maxDataLoss:
-                    description: Maximum total downtime.
+                    description: "Maximum time from the first lost write to the last: the RPO. By default, any lost write fails the run."
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string

@@ -22,6 +22,7 @@ class Stacks:
     def __init__(self, cluster: Cluster) -> None:
         self.all = [kind(cluster) for kind in (CloudNativePG, WithReplicaCluster, MySQL, Galera, Plain)]
         self.deployed: list[Stack] = []
+        self.active: Stack | None = None
         for stack in self.all:
             stack.prepare()
 
@@ -33,6 +34,12 @@ class Stacks:
         if stack not in self.deployed:
             self.deployed.append(stack)
             stack.deploy()
+        # On two cores, the clients of the other databases would starve the probes.
+        if stack is not self.active:
+            if self.active:
+                self.active.stop_client()
+            self.active = stack
+            stack.start_client()
         return stack
 
 

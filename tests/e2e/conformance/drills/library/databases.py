@@ -25,6 +25,8 @@ def on_workers(labels: Object) -> Object:
 class CloudNativePG(Replicated, Stack):
     """Three members, each in a zone and a region of its own."""
 
+    client_target = ("postgres", "source-rw")
+
     def deploy(self) -> None:
         self.create_with_login(
             affinity=on_workers({}) | {"podAntiAffinityType": "required"},
@@ -32,7 +34,6 @@ class CloudNativePG(Replicated, Stack):
             storage={"size": "1Gi", "storageClass": SIZED},
         )
         self.apply_template("application", host="source-rw", port=5432)
-        self.start_client("postgres", "source-rw")
 
     def create_with_login(self, **fields: object) -> None:
         self.kubectl(
@@ -55,6 +56,8 @@ class CloudNativePG(Replicated, Stack):
 class WithReplicaCluster(CloudNativePG):
     """The Cluster `source` in one region, `copy` in another, and the Service `orders` of the application."""
 
+    client_target = ("postgres", "orders")
+
     def deploy(self) -> None:
         self.add_service("orders", 5432, {"cnpg.io/cluster": "source", "cnpg.io/instanceRole": "primary"})
         self.create_with_login(postgresql={}, **self._topology("copy", "a"))
@@ -63,7 +66,6 @@ class WithReplicaCluster(CloudNativePG):
         self.apply_objects(
             {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "metadata": {"name": "copy"}, "spec": spec}
         )
-        self.start_client("postgres", "orders")
 
     @staticmethod
     def _topology(source: str, region: str) -> Object:
@@ -88,6 +90,7 @@ class WithReplicaCluster(CloudNativePG):
 
 class MySQL(Stack):
     database = "mysql"
+    client_target = ("mariadb", "mysql-primary")
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster, "StatefulSet", "statefulsets")
@@ -104,7 +107,6 @@ class MySQL(Stack):
         self.query(f"CREATE TABLE client_writes (id int PRIMARY KEY); {ORDERS}")
         self.kubectl("create", "job", "first", "--from=cronjob/mysql-backup")
         self.kubectl("wait", "--for=condition=Complete", "job/first", "--timeout=3m")
-        self.start_client("mariadb", "mysql-primary")
         self.create_probe_user("M02")
 
     def query(self, statement: str) -> list[str]:
@@ -115,6 +117,7 @@ class MySQL(Stack):
 
 class Galera(Stack):
     database = "sales"
+    client_target = ("mariadb", "sales-haproxy")
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster, "PerconaXtraDBCluster", "perconaxtradbclusters")
@@ -127,7 +130,6 @@ class Galera(Stack):
             self.add_service(f"member-{index}", 3306, {"statefulset.kubernetes.io/pod-name": f"sales-pxc-{index}"})
         self.apply_template("galera", completed=f"{datetime.now(UTC) + timedelta(seconds=30):%Y-%m-%dT%H:%M:%SZ}")
         self.settle()
-        self.start_client("mariadb", "sales-haproxy")
         self.create_probe_user("P01")
 
     def _define(self, kind: str) -> None:

@@ -26,7 +26,7 @@ def experiment_in(objects: list[Object]) -> Object:
 
 
 def shorten(spec: Object, duration: int) -> None:
-    """Changes only durations, and the size of memory stress."""
+    """Changes only durations and sizes."""
     native = spec.get("native", {})
     if "restore" in native:
         return
@@ -38,6 +38,9 @@ def shorten(spec: Object, duration: int) -> None:
     if memory := fault.get("stressors", {}).get("memory"):
         memory["size"] = "1%"
     for container in fault.get("template", {}).get("spec", {}).get("containers", []):
+        if "volumeMounts" in container:
+            # The volumes here are in memory, so what a Job writes counts against its limit.
+            container["resources"]["limits"]["memory"] = "2Gi"
         for variable in container.get("env", []):
             if variable["name"] == "DURATION":
                 variable["value"] = str(duration)
@@ -45,6 +48,8 @@ def shorten(spec: Object, duration: int) -> None:
 
 class Stack(Namespace, ABC):
     database = "source"
+    # The engine and the host of the independent client, if there is one.
+    client_target: tuple[str, str] | None = None
 
     def prepare(self) -> None:
         # The chart grants these permissions.
@@ -53,7 +58,7 @@ class Stack(Namespace, ABC):
 
     @abstractmethod
     def deploy(self) -> None:
-        """Starts the database and its clients."""
+        """Starts the database."""
 
     @abstractmethod
     def query(self, statement: str) -> list[str]:
@@ -77,13 +82,20 @@ class Stack(Namespace, ABC):
         spec = {"selector": selector, "ports": [{"port": port}]}
         self.apply_objects({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec})
 
-    def start_client(self, engine: str, host: str) -> None:
+    def start_client(self) -> None:
         """Starts the client, which connects for each write."""
+        if not self.client_target:
+            return
+        engine, host = self.client_target
+        self.query("DELETE FROM client_writes")
         [pod] = documents(E2E / "manifests/pg-client.yaml")
         command = ["python3", "/pods/writer.py", engine, host, "0", "new"]
         pod["spec"]["containers"][0] |= {"image": f"{engine}:e2e", "command": command, "resources": {}}
         self.apply_objects(pod | {"metadata": {"name": "client"}})
         until("the client to write", lambda: any(write.acknowledged for write in self.writes()), interval=2)
+
+    def stop_client(self) -> None:
+        self.kubectl("delete", "pod/client", "--ignore-not-found")
 
     def create_probe_user(self, key: str) -> None:
         """Takes the two steps that the command prints."""
