@@ -73,7 +73,7 @@ test-long: ## run all parts of the long tier, even after one has failed
 	echo "The long tier has run: $(LONG_PARTS). Failed:$${failed:- none}."; [ -z "$$failed" ]
 
 test-long-cases: ## run the integration tests with their full number of random cases
-	@tests/runner integration
+	@FIREBREAK_TIER=long tests/runner integration
 
 test-long-cluster: ## run the cluster tests that `make test-full` leaves out
 	@FIREBREAK_TIER=long tests/runner cluster

@@ -2197,7 +2197,7 @@ spec:
                       resume:
                         description: |-
                           If true, this stops nothing. It asks the server to restart the object once, if firebreak has paused
-                          it. `firebreak resume` creates such a request and deletes it again. So does `firebreak stop --delete-pod`,
+                          it. `firebreak resume` creates such a request and deletes it again. So does `firebreak stop --delete-pod POD`,
                           for a pod in which a fault outlasts its stop.
                         type: boolean
                     required:

@@ -62,6 +62,15 @@ spec:
           expr: |
             min by (scenario, check_type) (label_replace(label_replace(
               firebreak_probe_success, "scenario", "$1", "experiment", "(.*)"), "check_type", "$1", "probe", "(.*)"))
+        - record: chaos_region_isolation_status
+          expr: |
+            max by (region, status) (label_replace(firebreak_region_isolated, "status", "isolated", "region", ".*"))
+        - record: chaos_database_promotion_status
+          expr: |
+            max by (region, service) (label_replace(firebreak_region_promoted, "service", "$1", "database", ".*/(.*)"))
+        - record: chaos_traffic_redirection_status
+          expr: |
+            max by (source_region, target_region) (firebreak_region_redirected)
         # Keeps the `le` label, so that histogram_quantile(0.99, cnpg_chaos_recovery_time_seconds) works unchanged.
         - record: cnpg_chaos_recovery_time_seconds
           expr: |

@@ -86,7 +86,14 @@ impl AuditContext<'_> {
         if is_database(object) {
             return (self.judge_database(object).into(), BTreeSet::new());
         }
-        let inventory = &self.inventory.without_stops();
+        let inventory = self.inventory.without_stops();
+        let open_runs =
+            object.value()["status"]["active"].as_array().filter(|_| object.is(GROUP, KIND));
+        let inventory = &inventory.without_matching(|active| {
+            let fault = &active.experiment.object;
+            fault.namespace == object.reference().namespace
+                && open_runs.is_some_and(|runs| runs.iter().any(|run| *run == fault.name))
+        });
         let policies = self.policies;
         let request = Request::create(without_status(object.clone()), user.clone());
         let context = Context { account: self.account, ..Context::preview(inventory, policies) };

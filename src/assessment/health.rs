@@ -162,6 +162,14 @@ impl<'a> Health<'a> {
         ))
     }
 
+    /// Says so if it is a replica cluster, whose leader is no primary.
+    pub(crate) fn replica_remark(self) -> Option<String> {
+        let source = self.database.replication.topology.as_ref()?.source_name()?;
+        Some(format!(
+            "it is a replica cluster of {source}, and takes no writes; the data of its source is not counted"
+        ))
+    }
+
     fn names(self, members: &[PodId]) -> Option<String> {
         let names = members.iter().map(|member| self.inventory.pod(*member).name.to_string());
         names.reduce(|all, name| format!("{all} and {name}"))

@@ -211,6 +211,7 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         fixes.push(LIMIT_DATABASES.to_owned());
     }
     finding.details.extend(database.warning.clone());
+    finding.details.extend(health.and_then(Health::replica_remark));
     if let Some(doubt) = &database.doubt {
         finding.details.push(format!("its state may be read incorrectly: {doubt}"));
         let has_operator = families().any(|it| group.api_group == it.group);
@@ -238,13 +239,15 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
     finding
 }
 
-/// Reports backups that were set up and do not work. To have none may be a choice.
+/// Reports backups that were set up and do not work. To have none may be a choice, so that is only a note.
 fn broken_backups(database: Assessment<'_>) -> Option<Finding> {
-    let mut problems = database.problems(Thresholds::DEFAULT).into_iter();
+    let problems = database.problems(Thresholds::DEFAULT).into_iter();
     let worst = problems
-        .find(|problem| ![ProblemKind::Missing, ProblemKind::Unknown].contains(&problem.kind()))?;
+        .filter(|problem| !problem.is_unknown())
+        .min_by_key(|problem| problem.kind() == ProblemKind::Missing)?;
+    let status = if worst.kind() == ProblemKind::Missing { Status::Note } else { Status::Warning };
     let Group { namespace, name, .. } = database.group;
-    let finding = Check::Databases.finding(Status::Warning, database.describe(&worst));
+    let finding = Check::Databases.finding(status, database.describe(&worst));
     Some(finding.fix(format!("see `firebreak risks {namespace}/{name}`")))
 }
 

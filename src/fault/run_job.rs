@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
-    NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
+    NodeQuery, NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
 };
 use crate::object::Object;
 
@@ -17,7 +17,7 @@ pub(crate) const TARGET_ANNOTATION: &str = "firebreak.dev/target";
 /// Annotation of a Job that takes all members of a database down, with the replica cluster that it promotes.
 pub(crate) const REPLICA_CLUSTER_ANNOTATION: &str = "firebreak.dev/replica-cluster";
 
-/// Annotation with which a Job declares that it takes down the `Pod` that a run has chosen, or its `Node`.
+/// Annotation with which a Job declares that it takes down the `Pod` that a run has chosen, or the `Node` in its `nodeName`.
 pub(crate) const TAKES_DOWN_ANNOTATION: &str = "firebreak.dev/takes-down";
 
 /// Describes a Job as a fault of one of these pods, which lasts until the Job's deadline at most.
@@ -70,14 +70,16 @@ pub(super) fn with_target(read: Option<Experiment>, object: &Object) -> Option<E
         names: Some(names.split(',').map(str::to_owned).collect()),
         ..PodQuery::default()
     };
-    let mut declared = experiment(object, pod.clone());
+    let mut declared = experiment(object, pod);
     if object.annotation(TAKES_DOWN_ANNOTATION) == Some("Node")
         && let Some(fault) = declared.faults.first_mut()
     {
-        let hosting = Some(Selection { queries: vec![pod], list: Listing::WithRepeats });
+        let name = object.value()["spec"]["template"]["spec"]["nodeName"].as_str();
+        let nodes =
+            name.map(|name| NodeQuery { names: vec![name.to_owned()], ..NodeQuery::default() });
         fault.aim = FaultTarget::Nodes(NodeTarget {
-            nodes: None,
-            hosting,
+            nodes,
+            hosting: None,
             mode: Mode::All,
             field: String::new(),
         });

@@ -24,6 +24,9 @@ const PACE: Duration = Duration::from_millis(250);
 /// The same before injection, when only the held connection is used.
 const IDLE_PACE: Duration = Duration::from_secs(1);
 
+/// Time for which a connection is held before injection.
+const IDLE_LIFETIME: Duration = Duration::from_secs(5);
+
 /// What an experiment asks of its clients.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct ClientSettings {
@@ -126,7 +129,9 @@ impl Clients {
 
     async fn hold(&self, probe: &SqlProbe) {
         let mut session = None;
+        let mut opened = Instant::now();
         loop {
+            self.renew_before_fault(&mut session, &mut opened).await;
             let started = Instant::now();
             let is_faulted = *self.is_faulted.borrow();
             let on_send = |now| self.seen().held_connection.send(now);
@@ -145,11 +150,22 @@ impl Clients {
     async fn add_load(&self, probe: &SqlProbe, offset: Duration, pace: Duration) {
         sleep(offset).await;
         let mut session = None;
+        let mut opened = Instant::now();
         loop {
+            self.renew_before_fault(&mut session, &mut opened).await;
             let started = Instant::now();
             let is_served = self.send_on(&mut session, probe, |_| {}).await;
             // A server that is starting should not meet a storm of logins.
             sleep_until(started + if is_served { pace } else { pace.max(IDLE_PACE) }).await;
+        }
+    }
+
+    /// Before the fault, no client notices a server that waits for its connections to close. So none is held for long.
+    async fn renew_before_fault(&self, held: &mut Option<Session>, opened: &mut Instant) {
+        let is_due = !*self.is_faulted.borrow() && opened.elapsed() >= IDLE_LIFETIME;
+        if let Some(session) = held.take_if(|_| is_due) {
+            session.close().await;
+            *opened = Instant::now();
         }
     }
 

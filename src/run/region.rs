@@ -39,7 +39,7 @@ pub(crate) fn join(own: RunSubject, replica: RunSubject) -> RunSubject {
 
 /// Leaves one member as the primary. Each cluster labels one, so only the servers can show a split brain.
 pub(crate) fn keep_one_primary(joined: &mut RunSubject) {
-    let primary = match joined.replication.as_ref().filter(|health| !health.sampling) {
+    let primary = match &joined.replication {
         Some(health) => health.writers.first(),
         None => joined
             .members

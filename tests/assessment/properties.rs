@@ -336,12 +336,11 @@ fn assert_live_consumers_agree(world: &World, database: &Value) {
     let of_backups: Vec<_> =
         findings.iter().filter(|(_, fix)| fix.contains("firebreak risks")).collect();
     let has_problem = |unit: &&Value| !items(&unit["backupProblems"]).is_empty();
-    assert!(
-        of_backups.len() <= of_resource.iter().copied().filter(has_problem).count(),
+    assert_eq!(
+        of_backups.len(),
+        of_resource.iter().copied().filter(has_problem).count(),
         "{report}"
     );
-    let has_broken_backups = live["lastBackup"].is_string() && has_problem(&&live["assessment"]);
-    assert!(!has_broken_backups || !of_backups.is_empty(), "{report}");
 }
 
 /// Checks one database of a world, and returns its assessment.

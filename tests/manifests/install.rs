@@ -86,7 +86,12 @@ fn every_manifest_is_installed_or_listed_as_optional() {
     let optional =
         ["deletions.yaml", "install.yaml", "kustomization.yaml", "probes.yaml", "runs.yaml"];
     for file in sources("manifests") {
-        let separate = ["manifests/chart/", "manifests/experiments/", "manifests/monitoring/"];
+        let separate = [
+            "manifests/chart/",
+            "manifests/examples/",
+            "manifests/experiments/",
+            "manifests/monitoring/",
+        ];
         let separate = separate.iter().any(|dir| file.path.starts_with(dir));
         let is_optional = optional.iter().any(|name| file.path.ends_with(name));
         assert!(separate || is_optional || listed.contains(&file.path), "{}", file.path);

@@ -71,7 +71,7 @@ pub(super) fn draft(
     let fetch = fetch_container(download, &image);
     let password = format!("valueFrom: {{secretKeyRef: {{name: {name}, key: {key}}}}}");
     let fields = format!(
-        r#"      sql: {{{login}, database: restored, credentialsSecret: {name}, passwordKey: {key}}}
+        r"      sql: {{{login}, database: restored, credentialsSecret: {name}, passwordKey: {key}}}
       # The pod of this Job is the scratch instance. Mount only backups, and read-only.
       job:
         template:
@@ -93,7 +93,7 @@ pub(super) fn draft(
                   - {{name: {client_password_variable}, {password}}}
                 volumeMounts: [{{name: dump, mountPath: /dump}}]
             volumes: [{{name: dump, emptyDir: {{}}}}]
-"#
+"
     );
     Some((tables, fields))
 }

@@ -115,7 +115,7 @@ impl Library<'_> {
         }
         let file = fitting
             .find(|file| id_of(file).eq_ignore_ascii_case(id) || file["metadata"]["name"] == id)
-            .with_context(|| format!("the library has no experiment {id:?} for {group}; --library without an ID lists them"))?;
+            .with_context(|| format!("the library has no experiment {id:?} for {group}; --library without an ID lists them, except those that only demonstrate a denial"))?;
         match self.drafts(file, &all, &retarget) {
             Ok(drafts) => write(&drafts, out).map(|()| Outcome::Fine),
             Err(cause) => {
@@ -251,7 +251,7 @@ impl Draft {
             ));
         }
         if self.exemption.is_some() {
-            steps.push("review the Exemption at the end, which lasts for a day, and have it applied by a user who may create Exemptions; `firebreak check` counts it from then on".to_owned());
+            steps.push("review the Exemption, which lasts for a day, and have it applied by a user who may create Exemptions; `firebreak check` counts it from then on".to_owned());
         }
         steps
     }
@@ -271,9 +271,10 @@ fn write(drafts: &[Draft], out: &mut dyn Write) -> anyhow::Result<()> {
         start += &comment("Each run then waits for `firebreak approve NAMESPACE/RUN`.");
     }
     let objects = first.account.iter().chain(drafts.iter().map(|draft| &draft.experiment));
-    let documents: Vec<String> = objects
-        .map(|object| document(object.value()))
-        .chain(drafts.iter().filter_map(|draft| draft.exemption.clone()))
+    let documents: Vec<String> = drafts
+        .iter()
+        .filter_map(|draft| draft.exemption.clone())
+        .chain(objects.map(|object| document(object.value())))
         .collect();
     write_with_steps(out, &(start + &documents.join("---\n")), first.steps())
 }

@@ -74,6 +74,10 @@ impl<'a> Related<'a> {
         let pod = self.inventory.pod(*pods.first().with_context(|| {
             format!("{url} is no Service with pods; write it as http://NAME.NAMESPACE.svc/PATH")
         })?);
+        anyhow::ensure!(
+            self.inventory.group(pod.group).database.is_none(),
+            "{url} leads to a database; give --application the Service of its client"
+        );
         let hosts: Vec<String> = self
             .services()
             .map(|service| format!("{service}.{namespace}.svc.cluster.local"))

@@ -141,7 +141,7 @@ impl Scheduler {
             name: "ReplicationUnsettled".to_owned(),
             result: CheckOutcome::Waiting,
             seen: format!(
-                "the probe has not logged in to {}; its login must work on both clusters",
+                "waiting for the probe to log in to {}; it uses one login for both clusters",
                 member.name
             ),
         }));

@@ -55,6 +55,11 @@ struct Candidate<'a> {
 }
 
 impl Topology {
+    /// Returns the name that a replica cluster has for its source.
+    pub(crate) fn source_name(&self) -> Option<&str> {
+        Some(&self.source.as_ref()?.name)
+    }
+
     pub(super) fn of<'e>(evidence: &Evidence<'e>) -> Option<Self> {
         let resource = evidence.resource?;
         let key = |archive: Archive<'e>| {

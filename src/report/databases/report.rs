@@ -171,6 +171,7 @@ fn unknown(database: &Database, assessment: Assessment<'_>, needs_backup: bool) 
             .push("the leader is unknown, so every member is protected as the leader".to_owned());
     }
     unknown.extend(assessment.health().unverified_standbys());
+    unknown.extend(assessment.health().replica_remark());
     if needs_backup && let Err(NoBackup::Unknown(reason)) = assessment.latest() {
         unknown.push(format!("the last backup is unknown: {reason}"));
     }

@@ -203,7 +203,7 @@ fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
             figure.clone_from(limited);
         } else if figure.key == "dataLoss" && writes.is_some() {
             figure.text.clone_from(&writes);
-            figure.target = Some("0 writes".to_owned());
+            figure.target = objectives.max_data_loss.is_none().then(|| "0 writes".to_owned());
         }
     }
     let percent = clients.availability_percent;

@@ -2,6 +2,7 @@
 //! used before, during and after the fault.
 
 use super::transition::Transition;
+use crate::fault::run_job::REPLICA_CLUSTER_ANNOTATION;
 use crate::run::observed::{Member, RunSubject};
 use crate::run::spec::status::{MemberStatus, PinnedPod};
 
@@ -79,6 +80,15 @@ pub(super) fn promoted_target(transition: &Transition<'_>, subject: &RunSubject)
         let is_probable = subject.probable_primary.as_ref() == Some(&it.name);
         is_probable.then(|| format!("{} may have become the primary", it.name))
     })
+}
+
+/// Says so if a region drill ends with its replica cluster as the primary.
+pub(super) fn failover_left_in_place(transition: &Transition<'_>) -> Option<String> {
+    let job = &transition.run.status.chaos_object.as_ref()?.object;
+    let replica = job["metadata"]["annotations"][REPLICA_CLUSTER_ANNOTATION].as_str()?;
+    let primary = transition.subject()?.members.iter().find(|member| member.primary)?;
+    targets(transition).all(|target| target.name != primary.name)
+        .then(|| format!("{replica} is STILL THE PRIMARY; to switch back, see docs/region-drills.md#after-an-abort"))
 }
 
 /// Whether all pinned pods are gone, by UID. False if the status no longer lists them.

@@ -264,6 +264,7 @@ fn summary(transition: &Transition<'_>, recovered: bool) -> String {
         format!("did not recover in time: {missing}")
     }];
     parts.extend(transition.clients.remarks());
+    parts.extend(super::members::failover_left_in_place(transition));
     parts.join("; ")
 }
 

@@ -55,7 +55,7 @@ pub(super) fn prepare(job: &mut Value, victims: &[Victim<'_>], run: RunRef<'_>) 
 fn fill_in(value: &mut Value, pod: &str, node: &str) {
     match value {
         Value::String(text) => {
-            *text = text.replace("$(FIREBREAK_POD)", pod).replace("$(FIREBREAK_NODE)", node)
+            *text = text.replace("$(FIREBREAK_POD)", pod).replace("$(FIREBREAK_NODE)", node);
         }
         Value::Array(entries) => entries.iter_mut().for_each(|entry| fill_in(entry, pod, node)),
         Value::Object(fields) => fields.values_mut().for_each(|field| fill_in(field, pod, node)),

@@ -66,7 +66,7 @@ pub(crate) struct ObjectScope {
     /// Name of the object.
     pub(crate) name: String,
     /// If true, this stops nothing. It asks the server to restart the object once, if firebreak has paused
-    /// it. `firebreak resume` creates such a request and deletes it again. So does `firebreak stop --delete-pod`,
+    /// it. `firebreak resume` creates such a request and deletes it again. So does `firebreak stop --delete-pod POD`,
     /// for a pod in which a fault outlasts its stop.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) resume: bool,

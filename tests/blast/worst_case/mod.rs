@@ -105,7 +105,8 @@ fn check_random(cases: u64, draws: RangeInclusive<usize>, effort: Option<usize>)
 
 /// Returns the number of random cases to generate.
 pub(crate) fn cases() -> u64 {
-    env_number("FIREBREAK_CASES").unwrap_or(100_000)
+    let is_long = std::env::var("FIREBREAK_TIER").is_ok_and(|tier| tier == "long");
+    env_number("FIREBREAK_CASES").unwrap_or(if is_long { 100_000 } else { 2_000 })
 }
 
 #[test]

@@ -108,6 +108,7 @@ fn unintended_denial_gets_no_exemption() {
     for (database, id, code, cause) in [
         ("orders", "C02", 1, "MinHealthyBreached"),
         ("orders", "P01", 2, "has no experiment"),
+        ("orders --application=http://orders-rw.shop.svc", "C13", 1, "leads to a database"),
         ("minio", "C01", 2, "leave out --library"),
     ] {
         let output = world.aim(database, id, TODAY);

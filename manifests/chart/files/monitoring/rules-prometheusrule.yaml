@@ -211,6 +211,7 @@ spec:
         - alert: FirebreakRpoBreach
           expr: |
             sum by (namespace, experiment, database) (increase(firebreak_data_loss_bytes_total[1h])) > 0
+            unless on (namespace, experiment, database) increase(firebreak_data_inconsistencies_total[1h]) == 0
           labels:
             severity: critical
           annotations:

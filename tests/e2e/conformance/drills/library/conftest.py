@@ -8,7 +8,15 @@ import yaml
 
 from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, PERCONA, Cluster
 from conformance.conftest import path_from
-from conformance.drills.library.databases import REGION, CloudNativePG, Galera, MySQL, Plain, WithReplicaCluster
+from conformance.drills.library.databases import (
+    REGION,
+    CloudNativePG,
+    Galera,
+    MySQL,
+    Plain,
+    WithReplicaCluster,
+    on_workers,
+)
 from conformance.drills.library.stack import SIZED, Stack
 from harness import images, workers
 from harness.node import Node
@@ -54,17 +62,16 @@ def add_sized_volumes(node: Node) -> None:
     node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volumes))
 
 
-def add_chaos_daemon(node: Node, worker: str) -> None:
-    """Each worker has a containerd with a socket of its own, so it needs its own copy of the DaemonSet."""
+def add_chaos_daemons(node: Node) -> None:
+    """Copies the DaemonSet for the workers, each of which has the socket of its containerd in its own directory."""
     daemons = node.get("daemonset/chaos-daemon", f"--namespace={CHAOS_MESH}")
-    daemons["metadata"] = {
-        "name": f"chaos-daemon-{worker}",
-        "namespace": CHAOS_MESH,
-        "labels": daemons["metadata"]["labels"],
-    }
+    daemons["metadata"] = {"name": "chaos-daemon-workers", "namespace": CHAOS_MESH}
     pod = daemons["spec"]["template"]["spec"]
-    pod |= {"nodeSelector": {"kubernetes.io/hostname": worker}, "tolerations": [{"operator": "Exists"}]}
-    next(volume for volume in pod["volumes"] if volume["name"] == "socket-path")["hostPath"]["path"] = f"/run/{worker}"
+    pod |= on_workers({})
+    [container] = pod["containers"]
+    container["env"].append({"name": "NODE", "valueFrom": {"fieldRef": {"fieldPath": "spec.nodeName"}}})
+    next(volume for volume in pod["volumes"] if volume["name"] == "socket-path")["hostPath"]["path"] = "/run"
+    next(mount for mount in container["volumeMounts"] if mount["name"] == "socket-path")["subPathExpr"] = "$(NODE)"
     node.kubectl("create", "--filename=-", stdin=yaml.safe_dump(daemons))
 
 
@@ -82,7 +89,7 @@ def stacks(with_storage: Cluster, node: Node) -> Iterator[Stacks]:
     with workers.joined(node, ZONES, [kubectl, images.database("mariadb"), *of_tools]) as names:
         for worker, zone in zip(names, ZONES, strict=True):
             node.kubectl("label", "node", worker, f"{REGION}={zone}")
-            add_chaos_daemon(node, worker)
+        add_chaos_daemons(node)
         stacks = Stacks(with_storage)
         namespaces = ",".join([CLOUDNATIVE_PG, *(stack.name for stack in stacks.all)])
         try:
@@ -93,6 +100,4 @@ def stacks(with_storage: Cluster, node: Node) -> Iterator[Stacks]:
         finally:
             for stack in stacks.all:
                 stack.delete()
-            node.kubectl(
-                "delete", "daemonsets", *(f"chaos-daemon-{name}" for name in names), f"--namespace={CHAOS_MESH}"
-            )
+            node.kubectl("delete", "daemonsets", "chaos-daemon-workers", f"--namespace={CHAOS_MESH}")

@@ -33,7 +33,7 @@ STACKS: dict[str, type[Stack]] = {"M": MySQL, "R04": MySQL, "P": Galera, "R05": 
 SIGNS = {
     "C06 C07 M07 P17": "busybox ps | grep -q [s]tress-ng",
     "C08 M08 P18": "busybox ps | grep -q [m]emStress",
-    "C15 M09": "busybox ps | grep -q '[0-9] dd if='",
+    "C15 M09": "stat -Lc %s /proc/[0-9]*/fd/3 | grep -qx 67108864",
     "C16": "df /shared/sized-* | grep -q 100%",
     "C17 M10 P20": "df /shared/sized-* | grep -q 9.%",
     "C21": "busybox ps | grep -q '[I]NSERT waiting'",

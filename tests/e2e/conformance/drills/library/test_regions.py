@@ -10,12 +10,11 @@ from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, S3
 from conformance.drills.library.conftest import Stacks
 from conformance.drills.library.databases import CloudNativePG, WithReplicaCluster
 from conformance.drills.library.stack import experiment_in
-from conformance.drills.replicated import CLUSTERS
 from harness import client
 from harness.node import Node, Object
 from harness.results import Results
 from harness.runs import outcome
-from harness.system import CommandError, until
+from harness.system import REPOSITORY, CommandError, run, until
 
 pytestmark = [pytest.mark.tools(CHAOS_MESH, CLOUDNATIVE_PG, S3), pytest.mark.unit("regions")]
 
@@ -71,6 +70,7 @@ def test_abort_after_the_promotion_leaves_one_primary(stacks: Stacks, results: R
 
     status = database.run(objects, abort, duration=600)
     assert outcome(status) == "Aborted (UserAbort)", status["message"]
+    assert "copy is STILL THE PRIMARY" in status["message"]
     assert watch.writers[1:] == ["pod/copy-1"]
     assert database.query_on(database.primary(), "SELECT status FROM pg_stat_wal_receiver") == ["streaming"]
     assert database.lost_writes() == []
@@ -80,10 +80,9 @@ def test_abort_after_the_promotion_leaves_one_primary(stacks: Stacks, results: R
 
 def switch_back(database: WithReplicaCluster) -> None:
     """Takes the steps of the guide."""
-    database.patch(f"{CLUSTERS}/copy", {"spec": {"replica": {"primary": "source"}}})
-    token = until("the token", lambda: database.get(CLUSTERS, "copy")["status"].get("demotionToken"))
-    database.patch(f"{CLUSTERS}/source", {"spec": {"replica": {"primary": "source", "promotionToken": token}}})
-    database.patch("service/orders", {"spec": {"selector": {"cnpg.io/cluster": "source"}}})
+    [script] = re.findall(r"```bash\n(.*?)```", (REPOSITORY / "docs/region-drills.md").read_text(), re.S)
+    names = {"orders-eu": "copy", "orders-global": "orders", "orders": "source", "shop": database.name}
+    run(*database.cluster.enter, "sh", "-ec", re.sub("|".join(names), lambda name: names[name[0]], script))
     until("the promotion", lambda: database.query("SELECT pg_is_in_recovery()") == ["f"], interval=2)
 
 
