@@ -24,7 +24,7 @@ use crate::run::spec::suite::{ExperimentSuiteStatus, ProofState};
 use crate::run::suite::experiments::{SAMPLE_NAME, SAMPLE_NAMESPACE};
 use crate::run::suite::progress::{Cause, Observed, Planner, RunGate};
 use crate::run::suite::{Suite, join_errors};
-use crate::run::{logins, target};
+use crate::run::{forecast, logins, target};
 
 /// Maximum number of databases that are judged during admission, which has a deadline.
 const MAX_DATABASES_ON_APPLY: usize = 16;
@@ -107,6 +107,14 @@ impl StepJudge<'_> {
                     verdict.warnings.push(warning);
                 }
             }
+            let forecast = crate::policy::read(&experiment)
+                .ok()
+                .and_then(|spec| forecast::warning(&experiment, &spec, self.context.inventory));
+            verdict.warnings.extend(
+                forecast.map(|warning| {
+                    truncate_warning(format!("{name} on {}: {warning}", group.name))
+                }),
+            );
             let judged = self.violations(&experiment);
             if let Some((reason, message)) = first_obstacle(&judged) {
                 is_blocked = true;

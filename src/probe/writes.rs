@@ -159,7 +159,6 @@ impl WriteLog {
             span => format!(", written over {}", format_measured(span)),
         };
         let objective = match self.max_data_loss {
-            None => String::new(),
             Some(limit) if self.lost_span() > limit => {
                 format!(", which exceeds the objective of {}", format_duration(limit))
             }
@@ -167,7 +166,7 @@ impl WriteLog {
                 ", and the loss may reach back further than the probe's rows".to_owned()
             }
             Some(_) if anomalies.duplicated == 0 => return None,
-            Some(_) => String::new(),
+            Some(_) | None => String::new(),
         };
         let messages = [
             (

@@ -7,6 +7,7 @@ use crate::k8s::stored_runs::StoredRun;
 use crate::policy::spec::values::DurationString;
 use crate::report::templates::duration;
 use crate::run::spec::clients::ConnectionStatus;
+use crate::run::spec::clients::WritesStatus;
 use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
 use crate::run::spec::restore::RestoreSpec;
 use crate::run::spec::status::ExperimentRunStatus;
@@ -165,14 +166,14 @@ fn fault_figures(status: &ExperimentRunStatus) -> Vec<Figure> {
     ]
 }
 
-/// Adds the objectives of a run, and what its clients saw. Runs of earlier releases have neither.
-fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
-    let Some(clients) = &run.clients else {
-        return figures;
+/// Describes the lost writes. With an RPO, in seconds, their span has the limit, and not their number.
+fn add_data_loss(figures: &mut Vec<Figure>, writes: Option<WritesStatus>, rpo: Option<f64>) {
+    let Some((writes, figure)) =
+        writes.zip(figures.iter_mut().find(|figure| figure.key == "dataLoss"))
+    else {
+        return;
     };
-    let objectives = run.client_fields().objectives;
-    let seconds = |limit: Option<DurationString>| Some(limit?.0.as_secs_f64());
-    let writes = clients.writes.map(|writes| match writes.lost {
+    figure.text = Some(match writes.lost {
         0 => format!("0 of {} writes", writes.acknowledged),
         lost => format!(
             "{lost} of {} writes, over {}",
@@ -180,30 +181,34 @@ fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
             duration(writes.lost_seconds)
         ),
     });
+    figure.target = Some("0 writes".to_owned());
+    if rpo.is_some() {
+        *figure = figure.clone().at_most(None);
+        figures.push(
+            Unit::Seconds
+                .figure("dataLossSpan", "Span of lost writes", Some(writes.lost_seconds))
+                .at_most(rpo),
+        );
+    }
+}
+
+/// Adds the objectives of a run, and what its clients saw. Runs of earlier releases have neither.
+fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
+    let Some(clients) = &run.clients else {
+        return figures;
+    };
+    let objectives = run.client_fields().objectives;
+    let seconds = |limit: Option<DurationString>| Some(limit?.0.as_secs_f64());
     let downtime = Unit::Seconds.figure("downtime", "Downtime", Some(clients.downtime_seconds));
     let latency = Unit::Seconds.figure("latencyP99", LATENCY_P99, clients.latency_p99_seconds);
     let limited = [
         downtime.at_most(seconds(objectives.max_downtime)),
         latency.at_most(seconds(objectives.max_latency)),
     ];
-    if let Some(limit) = seconds(objectives.max_data_loss) {
-        let span = Unit::Seconds.figure(
-            "dataLossSpan",
-            "Span of lost writes",
-            clients.writes.map(|writes| writes.lost_seconds),
-        );
-        figures = figures
-            .into_iter()
-            .map(|figure| if figure.key == "dataLoss" { figure.at_most(None) } else { figure })
-            .collect();
-        figures.push(span.at_most(Some(limit)));
-    }
+    add_data_loss(&mut figures, clients.writes, seconds(objectives.max_data_loss));
     for figure in &mut figures {
         if let Some(limited) = limited.iter().find(|limited| limited.key == figure.key) {
             figure.clone_from(limited);
-        } else if figure.key == "dataLoss" && writes.is_some() {
-            figure.text.clone_from(&writes);
-            figure.target = objectives.max_data_loss.is_none().then(|| "0 writes".to_owned());
         }
     }
     let percent = clients.availability_percent;

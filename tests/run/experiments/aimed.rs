@@ -87,6 +87,13 @@ fn ramp_has_an_experiment_for_each_step() {
 #[test]
 fn native_fault_that_will_disappoint_gets_a_warning() {
     let world = World::new();
+    let suite = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentSuite", "metadata": {"name": "all"},
+        "spec": {"every": "30d", "selector": {"namespaces": ["shop"]}, "steps": [{"name": "primary-shutdown"}, {"name": "partition"}]}});
+    assert_output(
+        &world.check(&suite.to_string()),
+        1,
+        &["smartShutdownTimeout", "runs are inconclusive"],
+    );
     for (native, warning, is_expected) in [
         (json!({"podDelete": {}}), "smartShutdownTimeout", true),
         (json!({"podDelete": {"grace": "1s"}}), "smartShutdownTimeout", false),

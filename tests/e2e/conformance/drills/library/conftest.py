@@ -11,6 +11,7 @@ from conformance.conftest import path_from
 from conformance.drills.library.databases import (
     REGION,
     CloudNativePG,
+    Expendable,
     Galera,
     MySQL,
     Plain,
@@ -28,7 +29,7 @@ SIZED_VOLUMES = 24
 
 class Stacks:
     def __init__(self, cluster: Cluster) -> None:
-        self.all = [kind(cluster) for kind in (CloudNativePG, WithReplicaCluster, MySQL, Galera, Plain)]
+        self.all = [kind(cluster) for kind in (CloudNativePG, WithReplicaCluster, Expendable, MySQL, Galera, Plain)]
         self.deployed: list[Stack] = []
         self.active: Stack | None = None
         for stack in self.all:

@@ -88,6 +88,10 @@ class WithReplicaCluster(CloudNativePG):
         return self.query_on("service/orders", statement)
 
 
+class Expendable(WithReplicaCluster):
+    """A second pair, for a test that leaves two primaries."""
+
+
 class MySQL(Stack):
     database = "mysql"
     client_target = ("mariadb", "mysql-primary")

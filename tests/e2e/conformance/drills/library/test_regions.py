@@ -8,7 +8,7 @@ import pytest
 
 from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, S3
 from conformance.drills.library.conftest import Stacks
-from conformance.drills.library.databases import CloudNativePG, WithReplicaCluster
+from conformance.drills.library.databases import CloudNativePG, Expendable, WithReplicaCluster
 from conformance.drills.library.stack import experiment_in
 from harness import client
 from harness.node import Node, Object
@@ -120,3 +120,20 @@ def test_stalled_replica_misses_the_rpo(stacks: Stacks, node: Node, results: Res
     witnessed = lost[-1].time - lost[0].time
     results.add("Region drill, stalled replica", status["message"], f"lost the writes of {witnessed:.1f} s")
     assert client.is_close(status["clients"]["writes"]["lostSeconds"], witnessed)
+
+
+def test_promotion_without_a_fence_is_a_split_brain(stacks: Stacks, results: Results) -> None:
+    database = stacks.get(Expendable)
+    objects = database.draft("C32")
+    spec = experiment_in(objects)["spec"]
+    spec["recovery"]["deadline"] = "10s"
+    promote = """kubectl patch cluster copy --type merge --patch '{"spec": {"replica": {"primary": "copy"}}}'"""
+    [container] = spec["template"]["spec"]["template"]["spec"]["containers"]
+    container["args"] = [f"trap 'exit 1' TERM; {promote}; touch /tmp/injected; sleep 120 & wait"]
+    status = database.run(objects)
+    database.cluster.kubectl("delete", "emergencystops", "--all")
+    assert status["metrics"]["splitBrainEvents"] > 0, status["message"]
+    assert status["outcome"] == "Failed"
+    watch = Watch(database)
+    until("two primaries", lambda: sum(map(watch.is_writable, watch.pods)) == 2, timeout=30)
+    results.add("Region drill without a fence", outcome(status), "two servers accept writes")
