@@ -94,7 +94,7 @@ def test_stalled_replica_misses_the_rpo(stacks: Stacks, node: Node, results: Res
     # The old primary has rows that the new one lacks, so it never follows.
     spec["recovery"]["deadline"] = "20s"
     address = database.get("pod/copy-1")["status"]["podIP"]
-    rule = ["PREROUTING", "--table=raw", f"--source={address}", "--protocol=tcp", "--dport=5432", "--jump=DROP"]
+    rule = ["FORWARD", "--source", address, "--protocol", "tcp", "--dport", "5432", "--jump", "DROP"]
     has_stalled = False
 
     def stall(run: Object) -> None:
