@@ -101,7 +101,7 @@ fn sync_with_pruning(fixture: &Fixture<'_>) {
     let now = jiff::Timestamp::now();
     let in_git = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption", "metadata": {"name": "in-git"},
         "spec": {"policies": ["keep"], "permits": ["MaxPodsExceeded"], "objects": {"names": ["other"], "namespaces": [NAMESPACE]},
-            "reason": "a test", "from": now, "until": now + jiff::SignedDuration::from_hours(1)}});
+            "reason": "a test", "approvedBy": "ann", "from": now, "until": now + jiff::SignedDuration::from_hours(1)}});
     let sync = [
         "apply",
         "--filename=-",
