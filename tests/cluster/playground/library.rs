@@ -136,9 +136,7 @@ fn check_outcome(cluster: &TestCluster, (experiment, dry_run): Entry<'_>) -> Opt
     let fault = experiment["spec"]["template"].to_string();
     // Simulated pods show only the faults that take them down.
     let is_unseen = experiment["spec"]["template"]["kind"].is_string()
-        && !["PodChaos", "pod-delete", "node-", "readinessProbe"]
-            .iter()
-            .any(|sign| fault.contains(sign));
+        && !["PodChaos", "pod-delete", "node-"].iter().any(|sign| fault.contains(sign));
     let expected_prefix = if denied {
         "Denied"
     } else if is_unseen && !dry_run {
