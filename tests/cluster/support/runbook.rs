@@ -15,7 +15,7 @@ const EXPECTED_ERRORS: [(&str, &str); 4] = [
 ];
 
 /// Runs each command under `Diagnosis` in every runbook page, and asserts that it succeeds.
-/// Placeholders are replaced by the namespace, experiment and name of a run.
+/// Placeholders are replaced by the namespace, experiment and name of a run, and by the example database.
 pub(crate) fn assert_diagnosis_commands(
     cluster: &TestCluster,
     namespace: &str,
@@ -32,6 +32,7 @@ pub(crate) fn assert_diagnosis_commands(
                 .expect("the page should be UTF-8");
         for command in commands(&page, "Diagnosis") {
             let command = command
+                .replace("NAMESPACE/NAME", "percona/cluster1")
                 .replace("NAMESPACE", namespace)
                 .replace("EXPERIMENT", experiment)
                 .replace("RUN", run);
