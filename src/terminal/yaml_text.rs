@@ -79,7 +79,7 @@ fn block(value: &Value, indent: &str) -> String {
     lines.join(&format!("\n{indent}"))
 }
 
-/// Formats a text of several lines as a literal block, unless it has anything that needs escaping.
+/// Formats a multi-line string as a literal block, unless it has anything that needs escaping.
 fn script(value: &Value, indent: &str) -> Option<String> {
     let text = value.as_str()?.strip_suffix('\n')?;
     let is_plain = |line: &str| {
