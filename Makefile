@@ -178,9 +178,8 @@ fuzz: ## fuzz each parser for SECONDS (60); TARGET selects one (needs a C++ comp
 bench: ## benchmark readers, verdicts and rules
 	cargo bench --locked --bench judge --bench readers --bench rules
 
-bench-check: ## compare the CPU time of check with conftest's on 10,000 objects (needs conftest)
-	cargo build --locked --release
-	tests/benches/conftest/run "$${CARGO_TARGET_DIR:-target}/release/firebreak"
+bench-check: binary ## compare the CPU time of check with conftest's on 10,000 objects (needs conftest)
+	tests/benches/conftest/run "$(OUT)/firebreak"
 
 bench-overlays: ## time check on 200 kustomize overlays, with one CPU and with two (needs kustomize or kubectl)
 	cargo build --locked --release
@@ -204,8 +203,11 @@ bench-deletions: ## measure the guard on deletions: its memory, its verdicts and
 bench-drain: ## time the drain of a node with 100 pods, with firebreak and without
 	cargo test --locked --release --test cluster -- node-drain
 
-bench-opa: ## compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa)
-	cargo test --locked --release --test cluster -- opa
+bench-churn: binary ## measure a replica while 200 pods change each second, at 10,000 and 100,000 pods (needs Linux and openssl)
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" tests/e2e/python bench_churn.py
+
+bench-opa: binary ## compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa and wrk)
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster -- opa
 
 bench-console: ## measure the console's pages and verdicts with 10,000 pods, 500 databases and 5,000 runs
 	cargo build --locked --release

@@ -65,6 +65,8 @@ impl Deployer {
         if object.controller().is_some() {
             return None;
         }
+        // Most objects that are judged have no marks at all.
+        object.at(&["metadata", "labels"]).or(object.at(&["metadata", "annotations"]))?;
         let flux = |group: &str, kind: &'static str| {
             let label = |key: &str| object.label(&format!("{group}.toolkit.fluxcd.io/{key}"));
             let name = format!("{}/{}", label("namespace")?, label("name")?);

@@ -4,7 +4,7 @@ use crate::backup::{self, Defaults};
 use crate::inventory::{Inventory, Profile};
 use crate::judge::{Verdict, compilation_verdict};
 use crate::object::{Object, ObjectRef, Unreadable};
-use crate::policy::spec::crds::schemas;
+use crate::policy::spec::crds::own_kinds;
 use crate::policy::spec::{GROUP, POLICY, VERSION};
 use crate::policy::{PolicyError, did_you_mean, nearest, profile_errors, schema_errors};
 use crate::request::Request;
@@ -27,7 +27,7 @@ pub(crate) fn has_wrong_group(object: &Object) -> bool {
     let ObjectRef { group, kind, .. } = object.reference();
     // Other tools have kinds such as Exemption too.
     let is_meant = || kind == POLICY || group.is_empty() || nearest(group, [GROUP]).is_some();
-    group != GROUP && is_meant() && schemas().iter().any(|(own, _)| own == kind)
+    group != GROUP && own_kinds().contains(&kind.as_str()) && is_meant()
 }
 
 /// Returns the error for an object of firebreak that has no CRD, because of its kind or its group.
@@ -37,9 +37,8 @@ pub(crate) fn unknown_kind(object: &Object) -> Option<Unreadable> {
         return Some(Unreadable::new("apiVersion", found, format!("{GROUP}/{VERSION}")));
     }
     let kind = object.reference().kind.as_str();
-    let mut kinds: Vec<&str> = schemas().iter().map(|(kind, _)| kind.as_str()).collect();
+    let kinds = own_kinds();
     (!kinds.contains(&kind)).then(|| {
-        kinds.sort_unstable();
         let hint = did_you_mean(nearest(kind, kinds.iter().copied()));
         Unreadable::new("kind", "unknown kind", format!("one of {}{hint}", kinds.join(", ")))
     })

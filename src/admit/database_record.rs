@@ -45,11 +45,14 @@ pub(crate) enum Primary {
 }
 
 impl<'v> Recordable<'v> {
-    /// Returns all of them by their UIDs.
-    pub(crate) fn all(view: &'v View) -> BTreeMap<&'v str, Self> {
+    /// Returns those that may have changed, by their UIDs.
+    pub(crate) fn changed(
+        view: &'v View,
+        since: &crate::inventory::Revision,
+    ) -> BTreeMap<&'v str, Self> {
         let inventory = &*view.inventory;
         let mut all = BTreeMap::new();
-        for (id, group) in inventory.groups().filter(|(_, group)| !group.is_scratch) {
+        for (id, group) in inventory.changed_groups(since).filter(|(_, group)| !group.is_scratch) {
             let Some((identity, data)) = group.identity().zip(inventory.data(id)) else { continue };
             let own = all.entry(identity.uid.as_str()).or_insert(Self {
                 inventory,

@@ -85,7 +85,9 @@ pub(super) fn backup(
         left_out,
         secrets: secrets.into_iter().collect(),
         method: operator.map_or("", |operator| operator.data.restored_with).to_owned(),
-        settings: if manifests.is_empty() && definition.resource.is_some() {
+        settings: if (manifests.is_empty() || loss.group.kind == "PostgresCluster")
+            && definition.resource.is_some()
+        {
             settings.to_string()
         } else {
             String::new()

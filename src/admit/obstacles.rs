@@ -256,7 +256,7 @@ fn refused_eviction(
 ) -> Option<Obstacle> {
     let evicts = native.drain.as_ref().is_some_and(|it| it.evict)
         || native.pod_delete.as_ref().is_some_and(|it| it.how == PodRemoval::Evict);
-    let budgets = inventory.budgets().get(inventory.budgets_in(&group.namespace))?;
+    let budgets = inventory.budgets_of(&group.namespace);
     let budget = budgets.iter().find(|it| {
         let allows_none = it.min_healthy >= count(it.pods.len());
         let names = it.pods.iter().map(|id| &*inventory.pod(*id).name);

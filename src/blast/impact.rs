@@ -171,7 +171,7 @@ impl<'a> FaultSet<'a> {
     /// reaches it. Whether a partition takes its pods down depends on their databases and
     /// workloads.
     pub(super) fn budget(&self, index: usize) -> Option<BudgetImpact> {
-        let budget = self.inventory.budgets().get(index)?;
+        let budget = self.inventory.budget(index)?;
         let related = self.with_group_members(&budget.pods);
         let (faults, _) = self.effects(&budget.pods);
         let effect = |fault: &usize| self.own.get(*fault)?.effect_on(&related);

@@ -12,7 +12,7 @@ use super::verdicts::CheckOutput;
 use crate::admit::audit::{AuditContext, is_database, select_chaos};
 use crate::admit::{Context, admit};
 use crate::assessment::{Assessment, Thresholds};
-use crate::inputs::cluster::{read_world, split_with_profiles};
+use crate::inputs::cluster::{read_worlds, split_with_profiles};
 use crate::inputs::databases::BackupContextSource;
 use crate::inputs::live::{
     LiveClusterArgs, LiveClusterState, experiments_list_failure, list_failures,
@@ -75,13 +75,11 @@ impl AuditArgs {
         let mut objects = RepositoryObjects::default();
         let mut judged = Vec::new();
         if self.paths.is_empty() {
-            let (loaded, existing) = self.read_cluster(overrides.read_options())?;
-            let cluster = ClusterInputs {
-                identity: ClusterIdentity::default(),
-                loaded,
-                policy_files: PolicyFiles::default(),
-            };
-            judged.push(args.judge(cluster, overrides, Some(existing), rejudge)?);
+            for (identity, (loaded, existing)) in self.read_clusters(overrides.read_options())? {
+                let cluster =
+                    ClusterInputs { identity, loaded, policy_files: PolicyFiles::default() };
+                judged.push(args.judge(cluster, overrides.clone(), Some(existing), rejudge)?);
+            }
         } else {
             objects = args.inputs.read_repository(&args.repository, &self.paths)?;
             for cluster in args.inputs.load_clusters(
@@ -101,7 +99,10 @@ impl AuditArgs {
         args.write(output, out)
     }
 
-    fn read_cluster(&self, options: ReadOptions<'_>) -> anyhow::Result<AuditInput> {
+    fn read_clusters(
+        &self,
+        options: ReadOptions<'_>,
+    ) -> anyhow::Result<Vec<(ClusterIdentity, AuditInput)>> {
         let inputs = &self.verdict_args.inputs;
         let now = inputs.now;
         if inputs.meant.is_live()? {
@@ -110,21 +111,29 @@ impl AuditArgs {
                     "note: an audit covers all namespaces; the namespace applies only to manifests",
                 );
             }
-            return load_live(&inputs.meant.live, options, now);
+            return Ok(vec![(
+                ClusterIdentity::default(),
+                load_live(&inputs.meant.live, options, now)?,
+            )]);
         }
         if inputs.meant.world.is_empty() {
             bail!("nothing to audit: specify PATHS, --world or --context");
         }
-        let (loaded, others) = load_recorded(
+        let worlds = read_worlds(
             &ManifestReader::with_namespace(&inputs.default_namespace()?),
             &inputs.meant.world,
-            options.profiles,
-            now,
         )?;
-        if others.is_empty() {
-            inputs.meant.require_workloads(&loaded.inventory)?;
+        let clusters: Vec<_> = worlds
+            .into_iter()
+            .map(|(identity, world)| (identity, load_recorded(world, options.profiles, now)))
+            .collect();
+        if clusters.iter().all(|(_, (_, others))| others.is_empty()) {
+            let results = clusters
+                .iter()
+                .map(|(_, (loaded, _))| inputs.meant.require_workloads(&loaded.inventory));
+            results.reduce(Result::or).transpose()?;
         }
-        Ok((loaded, others))
+        Ok(clusters)
     }
 }
 
@@ -196,12 +205,10 @@ fn live_subject(object: Object) -> InputRequest {
 
 /// Loads the existing objects of a recorded cluster.
 fn load_recorded(
-    reader: &ManifestReader<'_>,
-    paths: &[String],
+    mut world: crate::inputs::manifest::ManifestSet,
     profiles: &[Object],
     now: Option<Timestamp>,
-) -> anyhow::Result<AuditInput> {
-    let mut world = read_world(reader, paths)?;
+) -> AuditInput {
     let mut related = ManifestLookup::default();
     for manifest in &world.manifests {
         related.put(&manifest.object);
@@ -224,7 +231,7 @@ fn load_recorded(
         skipped: world.skipped.iter().map(SourceLocation::from).collect(),
         failures: Vec::new(),
     };
-    Ok((loaded, others.into_iter().map(manifest_subject).collect()))
+    (loaded, others.into_iter().map(manifest_subject).collect())
 }
 
 fn manifest_subject(manifest: Manifest) -> InputRequest {

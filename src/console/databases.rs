@@ -198,9 +198,15 @@ impl<'s> Row<'s> {
         let mut rules = snapshot.view.policies.deletion_rules(self.group, inventory);
         let backup = Assessment::of_data(inventory, self.group, snapshot.now)
             .and_then(|own| own.best_against(Loss::Namespace));
+        let sent = snapshot.data_guard.as_ref().and_then(|check| check.resources.as_deref());
+        let guarded = rules.any(|(policy, rule)| {
+            policy.enforcement == Enforcement::Deny
+                && (rule.even_if_data_stays || !data.has_only_retained_volumes())
+        });
         Some(json!({
-            "guarded": rules.any(|(policy, _)| policy.enforcement == Enforcement::Deny),
-            "openOwner": crate::deletion::unguarded_owners(data).next().map(|owner| owner.kind.as_str()),
+            "guarded": guarded,
+            "webhook": snapshot.data_guard.as_ref().map(|check| check.state),
+            "openOwner": crate::deletion::unguarded_owners(data, sent).next().map(|owner| owner.kind.as_str()),
             "volumes": data.has_lasting_volumes(),
             "backup": backup.is_some_and(|(_, survival)| survival.outlives(Loss::Namespace) == Some(true)),
         }))

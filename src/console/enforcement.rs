@@ -1,13 +1,14 @@
 //! Decides from evidence whether firebreak denies chaos in a cluster.
 
-use kube::Client;
+use k8s_openapi::api::admissionregistration::v1::ValidatingWebhookConfiguration;
 use kube::api::GetParams;
 use kube::core::Request;
+use kube::{Api, Client};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::admit::view::View;
-use crate::inputs::webhook_state::WebhookState;
+use crate::inputs::webhook_state::{WebhookState, deleted_resources};
 use crate::k8s::dynamic::{DynamicClient, with_timeout};
 use crate::manifests::{NAME, NAMESPACE};
 use crate::policy::Enforcement;
@@ -31,6 +32,35 @@ impl WebhookCheck {
             WebhookState::NotResponding | WebhookState::NotVerified => is_configured(client).await,
         };
         Self { state, configured }
+    }
+}
+
+/// The results of the requests that check the guard on data.
+#[derive(Clone)]
+pub(super) struct DataGuardCheck {
+    pub(super) state: WebhookState,
+    /// The resources whose deletions it gets, if its configuration can be read.
+    pub(super) resources: Option<Vec<(String, String)>>,
+}
+
+impl DataGuardCheck {
+    pub(super) async fn run(client: &Client) -> Self {
+        let api = Api::<ValidatingWebhookConfiguration>::all(client.clone());
+        let configuration =
+            with_timeout(api.get_opt(crate::manifests::data_guard::NAME)).await.ok();
+        let resources: Option<Vec<_>> = configuration.map(|found| {
+            found
+                .iter()
+                .flat_map(|own| own.webhooks.iter().flatten())
+                .flat_map(deleted_resources)
+                .collect()
+        });
+        let state = if resources.as_ref().is_some_and(Vec::is_empty) {
+            WebhookState::NotResponding
+        } else {
+            WebhookState::of_data_guard(&DynamicClient::new(client.clone())).await
+        };
+        Self { state, resources }
     }
 }
 

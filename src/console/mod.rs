@@ -34,9 +34,8 @@ use jiff::Timestamp;
 use tokio::runtime::Runtime;
 use tokio::sync::watch;
 
-use crate::inputs::cluster::{ClusterArgs, read_world};
+use crate::inputs::cluster::ClusterArgs;
 use crate::inputs::fleet::{Fleet, FleetCommand};
-use crate::inputs::manifest::ManifestReader;
 use crate::inputs::project::{HasInputs, Inputs};
 use crate::listener::{ConnectionLimits, Listener, ListenerPhase};
 use crate::terminal::Outcome;
@@ -68,7 +67,7 @@ impl UiArgs {
                 self.namespace.is_none(),
                 "--namespace requires a live cluster, expected --context"
             );
-            let manifests = read_world(&ManifestReader::default(), world)?;
+            let manifests = self.cluster.read_world()?;
             let source = Source::world(manifests, world.join(", "), self.now)?;
             return serve(async || Ok(source), self.port, out);
         }
@@ -116,7 +115,30 @@ impl HasInputs for UiArgs {
 }
 
 impl FleetCommand for UiArgs {
+    const READS_REPOSITORIES: bool = true;
+
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        if fleet.is_repository() {
+            ensure!(
+                self.namespace.is_none(),
+                "--namespace requires a live cluster, expected --context"
+            );
+            let worlds = fleet.read(self, |args| args.cluster.read_world()).results.into_iter();
+            let clusters = worlds
+                .map(|(name, world)| Source::world(world, name, self.now).map(Cluster::single));
+            let no_access =
+                |name: &String| (name.clone(), Err("a repository has no live chaos".to_owned()));
+            let without_access = Fleet {
+                clusters: fleet.clusters.iter().map(|(name, _)| no_access(name)).collect(),
+                ..fleet.clone()
+            };
+            return serve_clusters(
+                async || clusters.collect(),
+                Some(without_access),
+                self.port,
+                out,
+            );
+        }
         let clusters = async || Ok(Cluster::connect_all(fleet, self.namespace.as_deref()));
         serve_clusters(clusters, Some(fleet.clone()), self.port, out)
     }

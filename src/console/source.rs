@@ -10,7 +10,7 @@ use serde_json::Value;
 use tokio::sync::watch::{Receiver, channel};
 
 use super::creators::{Creators, spec_manager};
-use super::enforcement::{self, WebhookCheck};
+use super::enforcement::{self, DataGuardCheck, WebhookCheck};
 use super::permissions::Permissions;
 use super::problem::{Problem, ProblemKind};
 use crate::admit::view::View;
@@ -26,7 +26,7 @@ use crate::inventory::Origin;
 use crate::k8s::dynamic::DynamicClient;
 use crate::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND};
 use crate::k8s::view::ViewSource as _;
-use crate::k8s::watch::{Mirror, Watch, WatchSettings, namespaced_client};
+use crate::k8s::watch::{Mirror, Watch, namespaced_client};
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
 use crate::policy::spec::{GROUP, POLICY};
@@ -107,7 +107,7 @@ enum Data {
         /// Apart from the others, because only the coverage grid needs its CRD and permission.
         suites: Arc<Mirror>,
         /// `None` until the first check has ended.
-        webhook: Receiver<Option<WebhookCheck>>,
+        webhook: Receiver<Option<(WebhookCheck, DataGuardCheck)>>,
         creators: Creators,
         permissions: Arc<Permissions>,
     },
@@ -128,6 +128,8 @@ pub(super) struct Snapshot {
     /// Objects that include all chaos objects, policies and Exemptions.
     pub(super) objects: Arc<Vec<Arc<Object>>>,
     pub(super) records: Records,
+    /// `None` for a world, and until the first check has ended.
+    pub(super) data_guard: Option<DataGuardCheck>,
     pub(super) stops: Vec<EmergencyStop>,
     /// Reasons for which the data is incomplete, at most one of each kind.
     pub(super) problems: Vec<Problem>,
@@ -148,7 +150,7 @@ impl Source {
         if let Some(team) = &team {
             client = namespaced_client(client, &team.namespace);
         }
-        let (watch, running) = Watch::new(client.clone(), WatchSettings::default());
+        let (watch, running) = Watch::for_previews(client.clone());
         tokio::spawn(running);
         let mut mirrors = Vec::from(MIRRORED.map(|(kind, plural)| {
             let mirror = Mirror::new(client.clone(), kind, plural);
@@ -172,7 +174,9 @@ impl Source {
         let creators = Creators::new(DynamicClient::new(client.clone()), ledgers);
         let (sender, webhook) = channel(None);
         tokio::spawn(async move {
-            while sender.send(Some(Box::pin(WebhookCheck::run(&client)).await)).is_ok() {
+            let check =
+                || async { tokio::join!(WebhookCheck::run(&client), DataGuardCheck::run(&client)) };
+            while sender.send(Some(Box::pin(check()).await)).is_ok() {
                 tokio::time::sleep(PING_INTERVAL).await;
             }
         });
@@ -236,7 +240,9 @@ impl Source {
     pub(super) fn enforcement(&self, snapshot: &Snapshot) -> Value {
         let is_current = !snapshot.problems.iter().any(Problem::is_outage);
         let webhook = match &self.data {
-            Data::Live { webhook, .. } if is_current => *webhook.borrow(),
+            Data::Live { webhook, .. } if is_current => {
+                webhook.borrow().as_ref().map(|(check, _)| *check)
+            }
             Data::Live { .. } | Data::World { .. } => None,
         };
         let view = &snapshot.view;
@@ -329,7 +335,12 @@ impl Source {
             problems.retain(|it| it.0 != ProblemKind::Loading);
         }
         let problems = problems.into_iter().map(|(kind, message)| Problem { kind, message });
+        let data_guard = match &self.data {
+            Data::Live { webhook, .. } => webhook.borrow().as_ref().map(|(_, check)| check.clone()),
+            Data::World { .. } => None,
+        };
         Snapshot {
+            data_guard,
             now,
             view,
             objects,

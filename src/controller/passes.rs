@@ -28,6 +28,11 @@ impl Pace {
     }
 }
 
+/// Returns the pause after finding that there is nothing to do. A busy cluster changes many times a second.
+pub(super) fn idle_pause(cost: Duration) -> Duration {
+    cost.saturating_mul(500).min(Duration::from_millis(250))
+}
+
 pub(super) struct Passes {
     pace: Pace,
     triggers: Vec<Changes>,
@@ -59,7 +64,12 @@ impl Passes {
         let pass = Box::pin(pass);
         async move {
             sleep_until(self.not_before).await;
-            while !self.queue.start(self.pace.name, inputs()) {
+            loop {
+                let started = Instant::now();
+                if self.queue.start(self.pace.name, inputs()) {
+                    break;
+                }
+                sleep_until(started + idle_pause(started.elapsed())).await;
                 self.queue.next_event(&mut self.triggers).await;
             }
             self.finish(pass).await;

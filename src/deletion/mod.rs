@@ -261,13 +261,29 @@ fn is_owner_kind(object: &ObjectRef) -> bool {
     object.group.contains('.') && owner_kinds().contains_key(&(&object.group, &object.kind))
 }
 
-/// Returns the owners of a database whose deletion the shipped webhooks do not get.
-pub(crate) fn unguarded_owners(data: &DatabaseData) -> impl Iterator<Item = &Owner> {
-    data.owners.iter().filter(|owner| {
+/// Returns the owners of a database whose deletion does not reach the webhook. `sent` has the API group and name of each
+/// resource that does. Without it, the webhooks are taken to be as shipped.
+pub(crate) fn unguarded_owners<'d>(
+    data: &'d DatabaseData,
+    sent: Option<&[(String, String)]>,
+) -> impl Iterator<Item = &'d Owner> {
+    let is_sent = move |owner: &Owner| {
+        let Some(sent) = sent else { return owner_kinds().contains_key(&owner.resource()) };
+        let names = ["*".to_owned(), owner_plural(owner), owner.kind.to_lowercase()];
+        sent.iter().any(|(group, name)| owner.api_group == *group && names.contains(name))
+    };
+    data.owners.iter().filter(move |owner| {
         owner.api_group.contains('.')
             && DatabaseOperator::of(&owner.api_group).is_none()
-            && !owner_kinds().contains_key(&owner.resource())
+            && !is_sent(owner)
     })
+}
+
+pub(crate) fn owner_plural(owner: &Owner) -> String {
+    owner_kinds()
+        .get(&owner.resource())
+        .cloned()
+        .unwrap_or_else(|| crate::inventory::usual_plural(&owner.kind))
 }
 
 fn is_housekeeper(user: &User) -> bool {

@@ -4,13 +4,11 @@ use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status};
 use super::webhook::{GET_CONFIGURATIONS, REINSTALL, fix_guard};
 use crate::deletion::confirmation::{CONFIRM, Confirmation};
-use crate::inventory::{
-    ClaimState, DatabaseData, Group, GroupId, Inventory, Keeping, Owner, owner_kinds, usual_plural,
-};
+use crate::deletion::{owner_plural, unguarded_owners};
+use crate::inventory::{ClaimState, DatabaseData, Group, GroupId, Inventory, Keeping, Owner};
 use crate::k8s::watch::policies;
 use crate::manifests::data_guard::{NAME, validating_configuration};
 use crate::manifests::webhooks::MatchConditionSupport;
-use crate::operators::DatabaseOperator;
 use crate::policy::{Enforcement, PolicySet};
 use crate::terminal::columns::short_list;
 
@@ -109,22 +107,11 @@ fn open_owner(
     policies: &PolicySet,
     inventory: &Inventory,
 ) -> Option<Finding> {
-    let plural = |owner: &Owner| {
-        owner_kinds().get(&owner.resource()).cloned().unwrap_or_else(|| usual_plural(&owner.kind))
-    };
-    let is_open = |owner: &&Owner| {
-        let mut sent = webhooks
-            .iter()
-            .filter(|webhook| webhook.name.starts_with("delete."))
-            .flat_map(|webhook| &webhook.resources);
-        let names = ["*".to_owned(), plural(owner), owner.kind.to_lowercase()];
-        owner.api_group.contains('.')
-            && DatabaseOperator::of(&owner.api_group).is_none()
-            && !sent.any(|(group, name)| owner.api_group == *group && names.contains(name))
-    };
+    let sent: Vec<_> =
+        webhooks.iter().flat_map(|webhook| webhook.deleted_resources.clone()).collect();
     let open: Vec<(&Group, &Owner)> = databases(inventory)
         .filter(|(_, group, _)| policies.deletion_rules(group, inventory).next().is_some())
-        .filter_map(|(_, group, data)| Some((group, data.owners.iter().find(is_open)?)))
+        .filter_map(|(_, group, data)| Some((group, unguarded_owners(data, Some(&sent)).next()?)))
         .collect();
     let (_, first) = open.first()?;
     let names =
@@ -138,7 +125,7 @@ fn open_owner(
     Some(finding.fix(format!(
         "add `{{apiGroups: [{}], resources: [{}], verbs: [list, watch]}}` to the chart value rbac.watch, or that resource to the rules of {NAME}",
         first.api_group,
-        plural(first)
+        owner_plural(first)
     )))
 }
 
@@ -227,7 +214,7 @@ fn coverage(policies: &PolicySet, inventory: &Inventory) -> Finding {
         .filter(|(_, group)| {
             policies.deletion_rules(group, inventory).all(|(_, rule)| !rule.even_if_data_stays)
         })
-        .filter(|(id, _)| inventory.data(*id).is_some_and(has_only_retained_volumes))
+        .filter(|(id, _)| inventory.data(*id).is_some_and(DatabaseData::has_only_retained_volumes))
         .map(|(_, group)| group.to_string())
         .collect();
     match (unguarded.first(), retained.first()) {
@@ -242,10 +229,6 @@ fn coverage(policies: &PolicySet, inventory: &Inventory) -> Finding {
             .finding(Status::Note, format!("{summary}; {first} is among the others"))
             .fix("if that is not intended, check the `protects` and the `enforcement` of the policies with spec.deletions"),
     }
-}
-
-fn has_only_retained_volumes(data: &DatabaseData) -> bool {
-    !data.volumes.is_empty() && data.volumes.iter().all(|volume| volume.retained_as.is_some())
 }
 
 #[cfg(test)]

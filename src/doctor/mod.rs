@@ -13,6 +13,7 @@ mod webhook;
 mod coverage;
 mod data_guard;
 mod maintenance;
+mod memory;
 mod backups;
 mod controllers;
 mod permissions;
@@ -74,6 +75,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
     findings.extend(controllers::check(observed, &inventory));
     if observed.is_installed() {
         findings.extend(permissions::check(observed, &inventory));
+        findings.extend(memory::check(observed));
         findings.push(confinement::check(observed));
         findings.push(webhook::check_deletions(observed));
         let policies = crate::k8s::watch::policies(&observed.cluster);

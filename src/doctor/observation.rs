@@ -20,6 +20,8 @@ pub(super) struct Observation {
     pub(super) namespace: String,
     pub(super) served: Vec<ServedKind>,
     pub(super) cluster: ClusterCache,
+    /// firebreak's own Deployment. The check of the cluster reports if that kind cannot be listed.
+    pub(super) deployment: Option<Object>,
     /// Webhooks of the ValidatingWebhookConfiguration `firebreak`; empty if it does not exist.
     pub(super) webhooks: Result<Vec<Webhook>, String>,
     /// Webhooks of the ValidatingWebhookConfiguration `firebreak-deletions`.
@@ -51,8 +53,8 @@ pub(super) struct Observation {
 /// One webhook of a configuration.
 #[derive(Debug, Clone)]
 pub(super) struct Webhook {
-    /// The API group and name of each resource that it gets.
-    pub(super) resources: Vec<(String, String)>,
+    /// The API group and name of each resource whose deletions it judges.
+    pub(super) deleted_resources: Vec<(String, String)>,
     pub(super) name: String,
     pub(super) fails_closed: bool,
     pub(super) is_lifted: bool,
@@ -111,7 +113,7 @@ mod tests {
                 ServedKind::named(GROUP, "v1alpha1", "BlastRadiusPolicy", "blastradiuspolicies"),
             ];
             let webhooks = ENTRIES.iter().map(|it| Webhook {
-                resources: Vec::new(),
+                deleted_resources: Vec::new(),
                 name: format!("{}.firebreak.dev", it.name),
                 fails_closed: it.closed,
                 is_lifted: false,
@@ -121,6 +123,7 @@ mod tests {
             let granted = needed(&served, &[]).into_iter();
             let granted = granted.map(|it| (it.clone(), it.purpose != Purpose::Runs));
             Self {
+                deployment: None,
                 now: "2026-01-01T00:00:00Z".parse().unwrap(),
                 namespace: "firebreak".to_owned(),
                 served,

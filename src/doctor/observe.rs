@@ -23,7 +23,7 @@ use super::{confinement, rollback, stops};
 use crate::admit::ping;
 use crate::fault::Accounts;
 use crate::inputs::live::LiveClusterArgs;
-use crate::inputs::webhook_state::{DRY_RUN_NAME, policy_ping, stop_ping};
+use crate::inputs::webhook_state::{DRY_RUN_NAME, deleted_resources, policy_ping, stop_ping};
 use crate::inventory::ClusterCache;
 use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::k8s::watch::ListedKind;
@@ -64,7 +64,12 @@ pub(super) fn observe(
         let experiments = dynamic.list(&kind, "", Consistency::Cached).await;
         let needed = access::needed(&served, experiments.as_deref().unwrap_or_default());
         let account = Box::pin(impersonate(live, &namespace)).await;
+        let deployment = crate::object::ObjectRef {
+            name: NAME.to_owned(),
+            ..kind_ref("apps", "v1", "Deployment", &namespace)
+        };
         Observation {
+            deployment: Box::pin(dynamic.list_one(&deployment)).await.ok().flatten(),
             now: Timestamp::now(),
             deletion_webhooks: read_webhooks(&client, "firebreak-deletions").await,
             data_webhooks: read_webhooks(&client, crate::manifests::data_guard::NAME).await,
@@ -116,18 +121,12 @@ async fn read_webhooks(client: &Client, name: &str) -> Result<Vec<Webhook>, Stri
 }
 
 fn summarize(webhook: ValidatingWebhook) -> Webhook {
+    let deleted_resources = deleted_resources(&webhook);
     let bundle = webhook.client_config.ca_bundle.unwrap_or_default();
     let certificates = parse_certificates(&bundle.0).unwrap_or_default();
     let certificates = certificates.iter().filter_map(|it| CertInfo::from_der(it).ok());
-    let mut resources = Vec::new();
-    for rule in webhook.rules.iter().flatten() {
-        for group in rule.api_groups.iter().flatten() {
-            resources
-                .extend(rule.resources.iter().flatten().map(|name| (group.clone(), name.clone())));
-        }
-    }
     Webhook {
-        resources,
+        deleted_resources,
         is_lifted: webhook
             .match_conditions
             .iter()

@@ -28,6 +28,7 @@ pub(super) enum Check {
     Stops,
     Runs,
     Probes,
+    Memory,
     Confinement,
     Deletions,
     Data,

@@ -8,6 +8,7 @@ use super::live::{LiveClusterArgs, LiveClusterState};
 use super::manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure};
 use super::policies::{ReadOptions, WorldPolicies, is_policy_kind};
 use super::policy_files::{PolicyFiles, valid_profiles};
+use super::repository::clusters::ClusterIdentity;
 use super::{files, team};
 use crate::inventory::{ClusterCache, Inventory, Origin, PROFILE, RESTORE_TEST};
 use crate::k8s::stored_runs::StoredRun;
@@ -100,9 +101,17 @@ impl ClusterArgs {
             PolicyFiles::collect(manifests, None, with_policies)?;
             return Ok(split_with_profiles(manifests, Origin::Manifests, profiles));
         }
-        let mut world = read_world(&ManifestReader::default(), &self.world)?;
+        let mut world = self.read_world()?;
         PolicyFiles::collect(&world, None, with_policies)?;
         Ok(split_with_profiles(&mut world, Origin::Recorded, profiles))
+    }
+
+    /// Reads the world, or the cluster of it that this command was given.
+    pub(crate) fn read_world(&self) -> anyhow::Result<ManifestSet> {
+        match &self.live.deployed {
+            Some(world) => Ok(ManifestSet::clone(world)),
+            None => read_world(&ManifestReader::default(), &self.world),
+        }
     }
 
     /// Applies [`LiveClusterArgs::for_team`], unless a world is selected.
@@ -186,7 +195,7 @@ impl ClusterArgs {
         let is_empty = inventory.groups().len() == 0
             && inventory.empty_workloads().is_empty()
             && inventory.declared().is_empty();
-        if is_empty && !self.world.is_empty() {
+        if is_empty && !self.world.is_empty() && !self.live.has_siblings {
             bail!(
                 "{} has no pod, workload or database, expected a snapshot or a repository with some",
                 self.world.join(", ")
@@ -213,22 +222,42 @@ pub(crate) fn split_with_profiles(
     (inventory_with_profiles(source, origin, profiles), world_policies)
 }
 
-/// Reads all manifests of a world, which is a snapshot or a repository.
+/// Reads a snapshot, or each cluster that a repository deploys.
+pub(crate) fn read_worlds(
+    reader: &ManifestReader<'_>,
+    paths: &[String],
+) -> anyhow::Result<Vec<(ClusterIdentity, ManifestSet)>> {
+    let objects = super::repository::world::read(reader, paths)?;
+    let mut worlds = Vec::new();
+    for cluster in objects.clusters {
+        let world = ManifestSet { manifests: cluster.manifests, ..objects.set.clone() };
+        valid_profiles(&world)?;
+        worlds.push((cluster.identity, world));
+    }
+    Ok(worlds)
+}
+
+/// Reads all manifests of a world, which is a snapshot or a repository. If that deploys several clusters, each namespace
+/// is taken whole from the last one that has it.
 ///
 /// # Errors
 /// Fails if any of them cannot be read.
 pub fn read_world(reader: &ManifestReader<'_>, paths: &[String]) -> anyhow::Result<ManifestSet> {
-    let world = super::repository::world::read(reader, paths)?;
-    let names: BTreeSet<&str> =
-        world.clusters.iter().map(|cluster| cluster.identity.label()).collect();
-    if names.len() > 1 {
+    let mut others = read_worlds(reader, paths)?;
+    let (identity, mut world) = others.pop().unwrap_or_default();
+    if others.iter().any(|(other, _)| other.name != identity.name) {
         print_diagnostic(&format!(
-            "warning: the world has several clusters ({}), and an object that they share is shown as in the last; name the directory of one",
-            crate::terminal::columns::short_list(names)
+            "warning: the world has several clusters, and a namespace that they share is read from {}; for another, name its directory",
+            identity.label()
         ));
     }
-    let world = world.into_set();
-    valid_profiles(&world)?;
+    let namespace = |manifest: &Manifest| manifest.object.reference().namespace.clone();
+    for (_, other) in others.into_iter().rev() {
+        let taken: BTreeSet<String> = world.manifests.iter().map(namespace).collect();
+        world.manifests.extend(
+            other.manifests.into_iter().filter(|manifest| !taken.contains(&namespace(manifest))),
+        );
+    }
     Ok(world)
 }
 

@@ -55,6 +55,12 @@ pub struct LiveClusterArgs {
     /// Whether the command itself reports the kinds that it may not list.
     #[arg(skip)]
     pub(super) reports_gaps: bool,
+    /// The objects of a repository's cluster, which stand in for a live one.
+    #[arg(skip)]
+    pub(crate) deployed: Option<std::sync::Arc<super::manifest::ManifestSet>>,
+    /// Whether that repository has other clusters with workloads, so that this one may be empty.
+    #[arg(skip)]
+    pub(super) has_siblings: bool,
 }
 
 /// State read from a live cluster.

@@ -67,7 +67,7 @@ pub struct SkippedDocument {
 }
 
 /// Result of reading a set of path arguments.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct ManifestSet {
     /// The objects, ordered by argument, then by path, then by position in the file.
     pub manifests: Vec<Manifest>,

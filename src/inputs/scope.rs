@@ -1,5 +1,7 @@
 //! Determines which kinds are cluster-scoped without API discovery.
 
+use std::sync::LazyLock;
+
 use crate::k8s::resources::{Scope, resources};
 use crate::object::ObjectRef;
 use crate::operators::DatabaseOperator;
@@ -27,11 +29,16 @@ const OTHER_CLUSTER_SCOPED: [(&str, &[&str]); 7] = [
 /// Whether objects of this kind are cluster-scoped.
 #[must_use]
 pub fn is_cluster_scoped(reference: &ObjectRef) -> bool {
+    static WEBHOOK_KINDS: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+        resources()
+            .filter(|resource| resource.scope == Scope::Cluster)
+            .map(|resource| (resource.group, resource.kind))
+            .collect()
+    });
     let group = reference.group.as_str();
     let kind = reference.kind.as_str();
-    let mut webhook_kinds = resources().filter(|it| it.scope == Scope::Cluster);
     let mut others = OTHER_CLUSTER_SCOPED.iter();
-    webhook_kinds.any(|it| (it.group, it.kind) == (group, kind))
+    WEBHOOK_KINDS.contains(&(group, kind))
         || others.any(|(other_group, kinds)| *other_group == group && kinds.contains(&kind))
         || DatabaseOperator::of(group)
             .is_some_and(|operator| operator.cluster_scoped.contains(&kind))

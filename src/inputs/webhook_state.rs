@@ -1,6 +1,7 @@
 //! Finds out whether the validating webhook responds. Policies and EmergencyStops deny nothing
 //! otherwise: updates fail open, and the webhook configuration may be gone.
 
+use k8s_openapi::api::admissionregistration::v1::ValidatingWebhook;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -88,8 +89,16 @@ impl WebhookState {
     /// Sends dry runs until one is denied, and also returns the message of that denial. On-call users may
     /// create stops, but the webhook configuration of an earlier release passes on only the policy.
     pub(crate) async fn ping(client: &DynamicClient) -> (Self, String) {
+        Self::send(client, vec![stop_ping("true"), policy_ping()]).await
+    }
+
+    pub(crate) async fn of_data_guard(client: &DynamicClient) -> Self {
+        Self::send(client, vec![stop_ping(ping::OF_DATA_GUARD)]).await.0
+    }
+
+    async fn send(client: &DynamicClient, pings: Vec<Value>) -> (Self, String) {
         let mut state = Self::NotVerified;
-        for object in [stop_ping("true"), policy_ping()] {
+        for object in pings {
             let Ok(object) = Object::new(object) else {
                 continue;
             };
@@ -118,6 +127,18 @@ impl WebhookState {
             ),
         }
     }
+}
+
+/// Returns the API group and name of each resource whose deletions a webhook of the guard on data gets.
+pub(crate) fn deleted_resources(webhook: &ValidatingWebhook) -> Vec<(String, String)> {
+    let mut resources = Vec::new();
+    for rule in webhook.rules.iter().flatten().filter(|_| webhook.name.starts_with("delete.")) {
+        for group in rule.api_groups.iter().flatten() {
+            resources
+                .extend(rule.resources.iter().flatten().map(|name| (group.clone(), name.clone())));
+        }
+    }
+    resources
 }
 
 /// Returns a policy for a dry run. It is also invalid, so that a release that ignores the annotation

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
 
-use super::{GroupId, Inventory, Pod, PodId, SharedStr};
+use super::section::section_number;
+use super::{GroupId, Inventory, PodId};
 use crate::fault::{self, Action, Experiment, FaultTarget, Namespaces, Selection, Spillover};
 use crate::object::{Object, ObjectRef};
 
@@ -134,18 +135,13 @@ impl ActiveExperiment {
     }
 
     /// Returns the namespaces that its effects are confined to, or `None` if unknown.
-    /// `host_network_namespaces` are those that contain a pod with `hostNetwork`.
-    fn affected_namespaces<'a>(
-        &'a self,
-        pods: &'a [Pod],
-        host_network_namespaces: &BTreeSet<SharedStr>,
-    ) -> Option<BTreeSet<&'a str>> {
-        let namespaces = self.target_namespaces(pods)?;
+    fn affected_namespaces<'a>(&'a self, inventory: &'a Inventory) -> Option<BTreeSet<&'a str>> {
+        let namespaces = self.target_namespaces(inventory)?;
         let spreads = match self.experiment.spillover() {
             Spillover::Nobody => self.experiment.stresses_memory(),
-            Spillover::SharedNetwork => {
-                namespaces.iter().any(|namespace| host_network_namespaces.contains(*namespace))
-            }
+            Spillover::SharedNetwork => namespaces.iter().any(|namespace| {
+                inventory.contents_in(namespace).host_network_namespaces.contains(*namespace)
+            }),
             Spillover::Node => true,
         };
         (!spreads).then_some(namespaces)
@@ -153,9 +149,11 @@ impl ActiveExperiment {
 
     /// Returns the namespaces of the pods that it targets, or `None` if its spec does not bound
     /// them.
-    fn target_namespaces<'a>(&'a self, pods: &'a [Pod]) -> Option<BTreeSet<&'a str>> {
+    fn target_namespaces<'a>(&'a self, inventory: &'a Inventory) -> Option<BTreeSet<&'a str>> {
         if let Some(records) = &self.records {
-            let hit = records.iter().filter_map(|id| pods.get(id.0 as usize));
+            let hit = records.iter().filter_map(|id| {
+                inventory.sections.all.get(section_number(id.0))?.pods.get(id.position())
+            });
             return Some(hit.map(|pod| pod.namespace.as_str()).collect());
         }
         let mut namespaces = BTreeSet::new();
@@ -203,15 +201,11 @@ pub(super) struct ActiveIndex {
 }
 
 impl ActiveIndex {
-    pub(super) fn new(
-        all: Vec<ActiveExperiment>,
-        pods: &[Pod],
-        host_network_namespaces: &BTreeSet<SharedStr>,
-    ) -> Self {
+    pub(super) fn new(all: Vec<ActiveExperiment>, inventory: &Inventory) -> Self {
         let mut by_namespace = HashMap::<String, Vec<usize>>::new();
         let mut anywhere = Vec::new();
         for (index, active) in all.iter().enumerate() {
-            let Some(namespaces) = active.affected_namespaces(pods, host_network_namespaces) else {
+            let Some(namespaces) = active.affected_namespaces(inventory) else {
                 anywhere.push(index);
                 continue;
             };

@@ -10,6 +10,7 @@ use super::world::World;
 use super::{GroupId, Inventory, Owner, PodId, SelectionTime, Writer, to_u32, workload};
 use crate::object::Object;
 use crate::selector::LabelSelector;
+use std::ops::Range;
 
 /// A PodDisruptionBudget.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -52,11 +53,55 @@ pub(crate) struct PdbSpec {
 }
 
 impl Inventory {
+    /// Returns the PodDisruptionBudgets, sorted by namespace and name.
+    #[must_use]
+    pub fn budgets(&self) -> &[DisruptionBudget] {
+        self.join(&self.joined.budgets, |contents| &contents.budgets)
+    }
+
+    /// Returns the index range of a namespace in [`Inventory::budgets`].
+    #[must_use]
+    pub fn budgets_in(&self, namespace: &str) -> Range<usize> {
+        let first = self.budget_starts()[self.sections.number_of(namespace)];
+        let range = range_of(&self.contents_in(namespace).budgets, namespace);
+        first + range.start..first + range.end
+    }
+
+    pub(crate) fn budgets_of(&self, namespace: &str) -> &[DisruptionBudget] {
+        let budgets = &self.contents_in(namespace).budgets;
+        &budgets[range_of(budgets, namespace)]
+    }
+
+    /// Returns one of [`Inventory::budgets`] without putting that list together.
+    pub(crate) fn budget(&self, index: usize) -> Option<&DisruptionBudget> {
+        let starts = self.budget_starts();
+        let number = starts.partition_point(|start| *start <= index) - 1;
+        self.sections.all[number].contents.budgets.get(index - starts[number])
+    }
+
+    fn budget_starts(&self) -> &[usize] {
+        self.joined.budget_starts.get_or_init(|| {
+            let mut starts = Vec::new();
+            let mut total = 0;
+            for contents in self.contents() {
+                starts.push(total);
+                total += contents.budgets.len();
+            }
+            starts
+        })
+    }
+
     pub(crate) fn budget_spec(&self, budget: &DisruptionBudget) -> Option<&PdbSpec> {
         let key = (&budget.namespace, &budget.name);
-        let index = self.budgets().binary_search_by_key(&key, |own| (&own.namespace, &own.name));
-        self.resources.budget_specs.get(index.ok()?)
+        let contents = self.contents_in(&budget.namespace);
+        let index = contents.budgets.binary_search_by_key(&key, |own| (&own.namespace, &own.name));
+        contents.budget_specs.get(index.ok()?)
     }
+}
+
+fn range_of(budgets: &[DisruptionBudget], namespace: &str) -> Range<usize> {
+    let start = budgets.partition_point(|budget| budget.namespace.as_str() < namespace);
+    start..budgets.partition_point(|budget| budget.namespace.as_str() <= namespace)
 }
 
 /// Value of `minAvailable` or `maxUnavailable`.
@@ -122,7 +167,7 @@ pub(super) fn budgets(
     world: &World<'_>,
     inventory: &Inventory,
 ) -> (Vec<DisruptionBudget>, Vec<PdbSpec>) {
-    let by_namespace = world.store.budgets.iter();
+    let by_namespace = world.scope.namespaces(&world.store.budgets);
     let specs = by_namespace.flat_map(|(namespace, names)| {
         let named = names.iter();
         named.map(move |(name, spec)| (namespace.as_str(), name.as_str(), spec))

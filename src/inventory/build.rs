@@ -7,8 +7,10 @@ use super::index::PodIndex;
 use super::intern::SharedStr;
 use super::jobs::{chaos_cron_jobs, jobs};
 use super::pod::PodFacts;
+use super::section::{Contents, Section};
 use super::select::label_selection;
 use super::service::{Service, ServiceFacts};
+use super::store::Store;
 use super::world::{World, namespace};
 use super::{
     Group, GroupId, Inventory, Namespace, Node, NodeId, Origin, Pod, PodId, Resources,
@@ -36,85 +38,106 @@ pub(super) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -
 }
 
 fn as_written(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventory {
-    let (mut pods, nodes) = pods_and_nodes(world);
+    let pods = pods(world);
+    let mut resources = resources(world);
+    if resources.nodes.is_empty() {
+        resources.nodes = infer_nodes(&pods).into_iter().map(Arc::new).collect();
+    }
+    resources.assumed = pods.iter().any(|pod| pod.assumed);
+    let mut inventory = Inventory { resources: Arc::new(resources), ..Inventory::default() };
+    put_section(world, pods, &mut inventory);
+    put_namespaces(world.store, &mut inventory);
+    finish(world.store, referenced, &mut inventory);
+    inventory.foreign_claims = super::foreign::ForeignClaims::of(world);
+    inventory
+}
+
+/// Reads what the sections are built against.
+pub(super) fn resources(world: &World<'_>) -> Resources {
+    let store = world.store;
+    Resources {
+        nodes: store.nodes.values().cloned().map(Arc::new).collect(),
+        offers: Arc::new(store.scheduling.nodes.clone()),
+        volumes: Arc::new(super::scheduling::Volumes::of(&store.scheduling)),
+        storage: Arc::new(super::storage::StorageObjects::of(store)),
+        planned_backups: super::planned_backups::PlannedBackups::of(world),
+        profiles: store.profiles.values().flatten().cloned().collect(),
+        invalid_profiles: store
+            .profiles
+            .values()
+            .filter_map(|profile| profile.clone().err())
+            .collect(),
+        unlistable: world.unlistable.clone(),
+        from_manifests: world.origin == Origin::Manifests,
+        ..Resources::default()
+    }
+}
+
+/// Sets what is cheap enough to read after every change.
+pub(super) fn finish(store: &Store, referenced: Arc<ReferencedObjects>, inventory: &mut Inventory) {
+    let resources = Arc::make_mut(&mut inventory.resources);
+    resources.referenced_objects = referenced;
+    resources.other_policy_api = store
+        .full_kinds()
+        .find_map(|(group, kind, _)| super::traffic::other_policy_api(group, kind));
+    let stops = store.all(kinds::EMERGENCY_STOP.group, kinds::EMERGENCY_STOP.name);
+    inventory.stops = Arc::new(stops.map(|stop| super::ActiveStop::read(stop)).collect());
+}
+
+/// Builds the section that is in scope from its pods, in place of the previous one.
+pub(super) fn put_section(world: &World<'_>, mut pods: Vec<Pod>, inventory: &mut Inventory) {
+    let first_id = world.scope.first_id();
+    assign_nodes(&mut pods, inventory);
     let groups = groups(world, &mut pods);
-    let profiles = world.store.profiles.values();
     let owners = super::owners::OwnerFacts::of(world, &pods, &groups);
-    let resources = Resources {
-        namespaces: namespaces(world, &pods),
-        index: PodIndex::new(&pods),
-        from_manifests: world.origin == super::Origin::Manifests,
-        assumed: pods.iter().any(|pod| pod.assumed),
+    let contents = Contents {
+        index: PodIndex::new(first_id, &pods),
         empty: empty::workloads(world, &pods, &groups),
         paused: empty::databases(world, &groups),
         definitions: super::definition::definitions(world, &pods, &groups, &owners),
         owners,
-        other_policy_api: world
-            .store
-            .full_objects()
-            .map(|object| object.reference())
-            .find_map(|object| super::traffic::other_policy_api(&object.group, &object.kind)),
-        scheduling: super::scheduling::Scheduling::of(&world.store.scheduling),
-        nodes,
         groups,
         network_policies: network_policies(world),
         scalable: scaled::scalable(world),
         jobs: jobs(world),
         chaos_cron_jobs: chaos_cron_jobs(world),
         host_network_namespaces: host_network_namespaces(&pods),
-        referenced_objects: referenced,
-        invalid_profiles: profiles.filter_map(|it| it.clone().err()).collect(),
-        unlistable: world.unlistable.clone(),
-        ..Resources::default()
+        ..Contents::default()
     };
-    let stops = world.all(kinds::EMERGENCY_STOP).map(super::ActiveStop::read);
-    let mut inventory = Inventory {
-        pods: Arc::new(pods),
-        resources: Arc::new(resources),
-        stops: Arc::new(stops.collect()),
-        foreign_claims: super::foreign::ForeignClaims::of(world),
-        ..Inventory::default()
-    };
-    let services = services(world, &inventory);
-    let (budgets, budget_specs) = budget::budgets(world, &inventory);
-    let data = super::database_data::DataIndex::of(world, &inventory);
-    let dependencies = super::dependencies::Dependencies::of(world, &inventory);
-    let resources = Arc::make_mut(&mut inventory.resources);
-    resources.dependencies = dependencies;
-    resources.planned_backups = super::planned_backups::PlannedBackups::of(world);
-    resources.data = data;
-    resources.services = services;
-    resources.budgets = budgets;
-    resources.budget_specs = budget_specs;
-    inventory
+    let section = Section { first_id, pods: Arc::new(pods), contents: Arc::new(contents) };
+    list_on_nodes(&section, inventory);
+    inventory.sections_mut()[world.scope.number] = section;
+
+    let services = services(world, inventory);
+    let (budgets, budget_specs) = budget::budgets(world, inventory);
+    let data = super::database_data::DataIndex::of(world, inventory);
+    let contents = inventory.contents_of_mut(GroupId(first_id));
+    contents.data = data;
+    contents.services = services;
+    contents.budgets = budgets;
+    contents.budget_specs = budget_specs;
 }
 
-/// Builds the groups that [`inventory`] would, with the same IDs.
-pub(super) fn groups_only(world: &World<'_>) -> Vec<Group> {
-    groups(world, &mut pods_and_nodes(world).0)
-}
-
-fn pods_and_nodes(world: &World<'_>) -> (Vec<Pod>, Vec<Node>) {
-    let mut nodes: Vec<Node> = world.store.nodes.values().cloned().collect();
-    let mut pods = pods(world, &nodes);
-    if nodes.is_empty() {
-        nodes = infer_nodes(&pods);
-    }
-    assign_nodes(&mut pods, &mut nodes);
-    (pods, nodes)
+/// Builds the groups of an inventory again, with the same IDs.
+pub(super) fn groups_only(world: &World<'_>, inventory: &Inventory) -> Vec<Group> {
+    let mut pods = pods(world);
+    assign_nodes(&mut pods, inventory);
+    groups(world, &mut pods)
 }
 
 /// Returns the pods, sorted by namespace and name. A recorded pod overrides an assumed pod with the
 /// same name.
-fn pods(world: &World<'_>, nodes: &[Node]) -> Vec<Pod> {
+pub(super) fn pods(world: &World<'_>) -> Vec<Pod> {
     let recorded = |facts: &Arc<PodFacts>| Pod::from_facts(facts, workload::owner(world, facts));
     let mut pods: Vec<Pod> = world.pods().map(recorded).collect();
     if world.origin == Origin::Manifests {
-        let assumed = expand::pods(world, nodes, &pods);
+        let nodes: Vec<Node> = world.store.nodes.values().cloned().collect();
+        let assumed = expand::pods(world, &nodes, &pods);
         pods.extend(assumed);
         pods.sort_by(|a, b| (&a.namespace, &a.name).cmp(&(&b.namespace, &b.name)));
         pods.dedup_by(|b, a| (&a.namespace, &a.name) == (&b.namespace, &b.name));
     }
+    pods.shrink_to_fit();
     pods
 }
 
@@ -127,20 +150,39 @@ fn infer_nodes(pods: &[Pod]) -> Vec<Node> {
     names.into_iter().map(Node::inferred).collect()
 }
 
-/// Assigns pods to their nodes. An assumed pod that could run anywhere is assigned to every node.
-fn assign_nodes(pods: &mut [Pod], nodes: &mut [Node]) {
-    let known = nodes.first().is_some_and(|node| node.known);
-    for (id, pod) in (0..).zip(pods) {
-        let found = nodes.binary_search_by(|node| node.name.cmp(&pod.node_name));
-        if pod.assumed && pod.node_name.is_empty() {
-            for node in nodes.iter_mut() {
-                node.pods.push(PodId(id));
-            }
-        } else if let Ok(at) = found {
-            pod.node = u32::try_from(at).ok().map(NodeId);
-            nodes[at].pods.push(PodId(id));
-        } else if known && !pod.node_name.is_empty() {
+fn runs_anywhere(pod: &Pod) -> bool {
+    pod.assumed && pod.node_name.is_empty()
+}
+
+fn assign_nodes(pods: &mut [Pod], inventory: &Inventory) {
+    for pod in pods.iter_mut().filter(|pod| !runs_anywhere(pod)) {
+        pod.node = inventory.find_node(&pod.node_name);
+        if pod.node.is_none() && !pod.node_name.is_empty() && inventory.lacks_node(&pod.node_name) {
             pod.mark_down();
+        }
+    }
+}
+
+/// Lists the pods of a section on their nodes, in place of those of its previous version. An assumed pod that could
+/// run anywhere is listed on every node.
+fn list_on_nodes(section: &Section, inventory: &mut Inventory) {
+    let previous = Arc::clone(&inventory.section_of(section.first_id).pods);
+    let nodes = &mut Arc::make_mut(&mut inventory.resources).nodes;
+    let node_of = |pods: &[Pod], id: PodId| pods.get(id.position())?.node;
+    for id in (section.first_id..).map(PodId).take(previous.len().max(section.pods.len())) {
+        let old = node_of(&previous, id);
+        let new = node_of(&section.pods, id);
+        if let Some(NodeId(node)) = old.filter(|_| old != new) {
+            Arc::make_mut(&mut nodes[node as usize]).pods.retain(|listed| *listed != id);
+        }
+        let hosts = match new {
+            Some(NodeId(node)) if old != new => node as usize..node as usize + 1,
+            None if section.pods.get(id.position()).is_some_and(runs_anywhere) => 0..nodes.len(),
+            Some(_) | None => 0..0,
+        };
+        for node in &mut nodes[hosts] {
+            let pods = &mut Arc::make_mut(node).pods;
+            pods.insert(pods.partition_point(|listed| *listed < id), id);
         }
     }
 }
@@ -162,17 +204,17 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
         .collect();
     let mut claimed = vec![false; pods.len()];
     for id in groups.iter().flat_map(|(_, all)| all) {
-        claimed[id.0 as usize] = true;
+        claimed[id.position()] = true;
     }
     groups.extend(workload::groups(world, pods, &claimed));
     groups.sort_by(|(a, _), (b, _)| sort_key(a).cmp(&sort_key(b)));
-    for (id, (group, all)) in (0..).zip(&groups) {
+    for (id, (group, all)) in world.ids().zip(&groups) {
         let stuck = group.database.iter().flat_map(|database| &database.replication.stuck);
         for pod in group.profile().into_iter().flat_map(|facts| &facts.down).chain(stuck) {
-            pods[pod.0 as usize].mark_down();
+            pods[pod.position()].mark_down();
         }
         for pod in all {
-            let pod = &mut pods[pod.0 as usize];
+            let pod = &mut pods[pod.position()];
             pod.group = GroupId(id);
             // A member stays Ready for a while after its node is lost.
             let node = || world.store.nodes.get(pod.node_name.as_str());
@@ -189,15 +231,13 @@ fn sort_key(group: &Group) -> [&str; 5] {
     [namespace, kind, name, api_group, unit]
 }
 
-fn namespaces(world: &World<'_>, pods: &[Pod]) -> BTreeMap<SharedStr, Arc<Namespace>> {
-    let mut namespaces = world.store.namespaces.clone();
-    for pod in pods {
-        if !namespaces.contains_key(&pod.namespace) {
-            let implied = Arc::new(Namespace::inferred(&pod.namespace));
-            namespaces.insert(pod.namespace.clone(), implied);
-        }
+/// Sets the namespaces that exist or have pods.
+pub(super) fn put_namespaces(store: &Store, inventory: &mut Inventory) {
+    let mut namespaces = store.namespaces.clone();
+    for name in inventory.contents().flat_map(|contents| contents.index.namespaces()) {
+        namespaces.entry(name.clone()).or_insert_with(|| Arc::new(Namespace::inferred(name)));
     }
-    namespaces
+    Arc::make_mut(&mut inventory.resources).namespaces = Arc::new(namespaces);
 }
 
 fn host_network_namespaces(pods: &[Pod]) -> BTreeSet<SharedStr> {
@@ -209,7 +249,7 @@ fn host_network_namespaces(pods: &[Pod]) -> BTreeSet<SharedStr> {
 /// blocks traffic.
 fn network_policies(world: &World<'_>) -> BTreeMap<String, Vec<NetworkPolicy>> {
     let mut found = BTreeMap::<String, Vec<NetworkPolicy>>::new();
-    for object in world.all(kinds::NETWORK_POLICY) {
+    for object in world.in_scope(kinds::NETWORK_POLICY) {
         if let Ok(policy) = NetworkPolicy::read(object) {
             let namespace_name = namespace(object).to_owned();
             found.entry(namespace_name).or_default().push(policy);
@@ -219,21 +259,20 @@ fn network_policies(world: &World<'_>) -> BTreeMap<String, Vec<NetworkPolicy>> {
 }
 
 fn services(world: &World<'_>, inventory: &Inventory) -> Vec<Service> {
-    let databases = databases(inventory);
+    let databases = databases(inventory.section_of(world.scope.first_id()));
     let service = |address: &ServiceFacts| Service {
         facts: address.clone(),
         pods: service_backends(address, inventory, &databases),
     };
-    let by_namespace = world.store.services.values();
-    by_namespace.flat_map(BTreeMap::values).map(service).collect()
+    world.scope.entries(Some(&world.store.services)).map(service).collect()
 }
 
 /// Databases by namespace and name.
 type Databases<'i> = BTreeMap<&'i str, BTreeMap<&'i str, Vec<&'i Group>>>;
 
-fn databases(inventory: &Inventory) -> Databases<'_> {
+fn databases(section: &Section) -> Databases<'_> {
     let mut found = Databases::new();
-    for (_, group) in inventory.groups() {
+    for (_, group) in section.groups() {
         if group.database.is_some() {
             let by_db_name = found.entry(group.namespace.as_str()).or_default();
             by_db_name.entry(group.name.as_str()).or_default().push(group);
@@ -283,7 +322,7 @@ fn selectorless_backends(
     let by_label = address.labels.iter();
     let by_label = by_label.filter_map(|(_, value)| by_db_name.get(value));
     let named = by_name.into_iter().chain(by_label).flatten().copied();
-    let index = &inventory.resources.index;
+    let index = &inventory.contents_in(&address.namespace).index;
     let span = index.span(&address.namespace);
     let with_label_value = index.with_label_value(name, &span).flatten();
     let with_label_value = with_label_value.map(|pod| inventory.group(inventory.pod(*pod).group));
@@ -309,7 +348,8 @@ fn routed_members<'g>(address: &ServiceFacts, group: &'g Group) -> &'g [PodId] {
 
 impl Inventory {
     pub(crate) fn id_of(&self, group: &Group) -> Option<GroupId> {
-        let found = self.resources.groups.binary_search_by_key(&sort_key(group), sort_key);
-        found.ok().map(|index| GroupId(super::to_u32(index)))
+        let section = self.section_in(&group.namespace);
+        let found = section.contents.groups.binary_search_by_key(&sort_key(group), sort_key);
+        found.ok().map(|index| GroupId(section.first_id + super::to_u32(index)))
     }
 }

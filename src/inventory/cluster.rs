@@ -18,9 +18,9 @@ use crate::object::{Object, ObjectRef};
 /// stored with the fields that their readers use.
 #[derive(Debug, Clone, Default)]
 pub struct ClusterCache {
-    store: Box<Store>,
+    pub(super) store: Box<Store>,
     referenced: Arc<ReferencedObjects>,
-    unlistable: UnlistableKinds,
+    pub(super) unlistable: UnlistableKinds,
     /// Trimmed source objects, if recording is enabled.
     trimmed_objects: Option<TrimmedObjects>,
 }
@@ -130,6 +130,18 @@ impl ClusterCache {
         if self.count("", "Pod") == 0 { self.inventory_from_manifests() } else { self.inventory() }
     }
 
+    /// Whether the object is cached in full.
+    pub(crate) fn has_full_object(&self, object: &ObjectRef) -> bool {
+        let find = || {
+            let namespaces =
+                self.store.objects.get(object.group.as_str())?.get(object.kind.as_str())?;
+            namespaces
+                .get(crate::object::namespace_or_default(&object.namespace))?
+                .get(object.name.as_str())
+        };
+        find().is_some()
+    }
+
     /// Returns the Namespaces by name.
     pub(crate) fn namespaces(&self) -> impl Iterator<Item = (&str, &Arc<Namespace>)> {
         self.store.namespaces.iter().map(|(name, namespace)| (name.as_str(), namespace))
@@ -148,16 +160,22 @@ impl ClusterCache {
     }
 
     fn build_inventory(&self, origin: Origin) -> Inventory {
-        let rbac_error = self.unlistable.rbac();
-        let referenced = match &rbac_error {
+        let world = World::new(&self.store, origin, &self.unlistable);
+        let inventory = build::inventory(&world, self.referenced_objects());
+        self.complete(inventory, &self.full_objects().collect::<Vec<_>>())
+    }
+
+    pub(super) fn referenced_objects(&self) -> Arc<ReferencedObjects> {
+        match self.unlistable.rbac() {
             None => Arc::clone(&self.referenced),
             Some(_) => Arc::new(self.referenced.without_rbac()),
-        };
-        let world = World::new(&self.store, origin, &self.unlistable);
-        let inventory = build::inventory(&world, referenced);
-        let full: Vec<&Object> = self.store.full_objects().map(Arc::as_ref).collect();
-        let mut live = find_live_among(&full, &inventory);
-        if let Some(reason) = rbac_error {
+        }
+    }
+
+    /// Adds the live chaos among these objects, and the effects of kinds that cannot be listed.
+    pub(super) fn complete(&self, inventory: Inventory, objects: &[&Object]) -> Inventory {
+        let mut live = find_live_among(objects, &inventory);
+        if let Some(reason) = self.unlistable.rbac() {
             live.mark_rbac_unknown(&reason);
         }
         let unbounded = self.unlistable.unbounded();

@@ -1,7 +1,6 @@
 //! The volumes in which each database keeps its data, and the objects whose deletion takes them along.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use jiff::Timestamp;
 
@@ -54,6 +53,11 @@ impl DatabaseData {
         self.owners.iter().any(|owner| owner.kind == "CephCluster")
     }
 
+    /// Whether its owner has chosen that every volume outlives its claim.
+    pub(crate) fn has_only_retained_volumes(&self) -> bool {
+        !self.volumes.is_empty() && self.volumes.iter().all(|volume| volume.retained_as.is_some())
+    }
+
     /// Whether every volume would outlive its claim.
     pub(crate) fn has_lasting_volumes(&self) -> bool {
         !self.volumes.is_empty()
@@ -76,6 +80,7 @@ impl DataIndex {
     pub(super) fn of(world: &World<'_>, inventory: &Inventory) -> Self {
         let mut index = Self::default();
         let databases: Vec<(GroupId, &Group)> = inventory
+            .section_of(world.scope.first_id())
             .groups()
             .filter(|(_, group)| group.database.as_ref().is_some_and(|found| found.holds_data()))
             .collect();
@@ -390,24 +395,20 @@ impl<'a> NamespaceData<'a> {
 impl Inventory {
     /// Returns where a database keeps its data, unless it has none of its own.
     pub(crate) fn data(&self, id: GroupId) -> Option<&DatabaseData> {
-        self.resources.data.databases.get(&id)
+        self.contents_of(id).data.databases.get(&id)
     }
 
     /// Returns the names of the Services that route only to these members.
-    pub(crate) fn services_of(&self, namespace: &str, members: &[PodId]) -> Vec<&str> {
-        let own = self
-            .resources
-            .services
-            .iter()
-            .filter(|service| service.facts.namespace == namespace && !service.pods.is_empty());
-        own.filter(|service| service.pods.iter().all(|pod| members.contains(pod)))
-            .map(|service| service.facts.name.as_str())
+    pub(crate) fn services_of<'i>(&'i self, namespace: &'i str, members: &[PodId]) -> Vec<&'i str> {
+        self.services_in(namespace)
+            .filter(|(_, pods)| !pods.is_empty() && pods.iter().all(|pod| members.contains(pod)))
+            .map(|(name, _)| name)
             .collect()
     }
 
     /// Returns the database that has its data or its backups in a claim.
     pub(crate) fn database_with_claim(&self, namespace: &str, claim: &str) -> Option<GroupId> {
-        self.resources.data.claims.get(namespace)?.get(claim).copied()
+        self.contents_in(namespace).data.claims.get(namespace)?.get(claim).copied()
     }
 
     /// Returns a copy in which the claims of a database are in other states.
@@ -421,7 +422,7 @@ impl Inventory {
             volume.state = state_of(volume);
         }
         let mut inventory = self.clone();
-        Arc::make_mut(&mut inventory.resources).data.databases.insert(id, data);
+        inventory.contents_of_mut(id).data.databases.insert(id, data);
         inventory
     }
 }

@@ -36,7 +36,8 @@ pub(super) fn definitions(
     groups: &[Group],
     facts: &OwnerFacts,
 ) -> BTreeMap<GroupId, Definition> {
-    (0..)
+    world
+        .ids()
         .map(GroupId)
         .zip(groups)
         .filter(|(id, group)| {
@@ -68,7 +69,7 @@ impl Definition {
         let accepted_risks = group
             .members
             .iter()
-            .filter_map(|member| pods.get(member.0 as usize))
+            .filter_map(|member| pods.get(member.position()))
             .flat_map(|pod| owners(world, pod))
             .chain([&own])
             .filter_map(|owner| world.workload(&group.namespace, owner))
@@ -77,7 +78,7 @@ impl Definition {
                 Some((key.strip_prefix(ACCEPT_RISK)?.to_owned(), value.to_owned()))
             })
             .collect();
-        let first = group.members.first().and_then(|member| pods.get(member.0 as usize));
+        let first = group.members.first().and_then(|member| pods.get(member.position()));
         let workload =
             first.and_then(|pod| world.workload(&group.namespace, pod.owner.as_deref()?));
         let template = workload.and_then(|workload| workload.template.as_deref());
@@ -129,6 +130,6 @@ fn backup_objects(world: &World<'_>, group: &Group, resource: &Object) -> Vec<Ar
 
 impl Inventory {
     pub(crate) fn definition(&self, id: GroupId) -> Option<&Definition> {
-        self.resources.definitions.get(&id)
+        self.contents_of(id).definitions.get(&id)
     }
 }

@@ -79,7 +79,9 @@ impl Inventory {
     /// Takes over the departed databases of the `previous` inventory, and adds those that have left since.
     pub(super) fn remember_departed(&mut self, previous: &Self, store: &Store) {
         let mut all = Departures::clone(&previous.departed);
-        for (id, group) in previous.groups().filter(|(_, group)| !group.is_scratch) {
+        for (id, group) in
+            previous.changed_groups(&self.revision()).filter(|(_, group)| !group.is_scratch)
+        {
             // An operator may delete the claims after its resource, and must not be held up.
             let has_left = |data: &&DatabaseData| {
                 data.has_resource
@@ -155,9 +157,9 @@ impl Inventory {
         let objects: Vec<Object> =
             objects.into_iter().filter_map(|object| Object::new(object).ok()).collect();
         let mut inventory = Self::from_objects(&objects, Origin::Recorded);
-        let resources = Arc::make_mut(&mut inventory.resources);
-        for (id, data) in &mut resources.data.databases {
-            let group = &mut resources.groups[id.0 as usize];
+        let contents = inventory.contents_mut().next()?;
+        for (id, data) in &mut contents.data.databases {
+            let group = &mut contents.groups[id.position()];
             if let Some(departed) = databases.clone().find(|own| own.resource.name == group.name) {
                 group.api_group = departed.resource.api_group.clone();
                 group.kind = departed.resource.kind.clone();

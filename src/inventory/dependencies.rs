@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::kinds::{MARIADB, POSTGRESQL};
 use super::lenient::text;
-use super::storage::Storage;
-use super::world::World;
+use super::section::Section;
+use super::storage::{Storage, serves_volumes};
 use super::{Group, GroupId, Inventory, NodeId, PodId, SelectionTime};
 use crate::fault::{Listing, PodQuery, Selection};
-use crate::operators::DatabaseOperator;
+use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
 use crate::selector::{LabelSelector, Operator, Requirement};
 
 const NAME: &str = "app.kubernetes.io/name";
@@ -107,9 +107,9 @@ impl Part {
 }
 
 impl Dependencies {
-    pub(super) fn of(world: &World<'_>, inventory: &Inventory) -> Self {
+    fn of(inventory: &Inventory) -> Self {
         let mut found = Self::default();
-        let mut storage = Storage::new(world, inventory);
+        let mut storage = Storage::new(inventory);
         let mut operators = BTreeMap::new();
         for (id, group) in inventory.groups().filter(|(_, group)| group.database.is_some()) {
             let has_proxies = found.add_proxies(id, inventory);
@@ -213,17 +213,49 @@ fn one_of(key: &str, values: &[&str]) -> Requirement {
 }
 
 impl Inventory {
+    fn linked(&self) -> &Dependencies {
+        self.dependencies.get_or_init(|| Dependencies::of(self))
+    }
+
+    /// Returns the groups of a section that are proxies, or may be operators or storage systems.
+    fn supporting_groups(&self, section: &Section) -> BTreeSet<GroupId> {
+        let profiles = self.resources.profiles.iter().chain(super::shipped_profiles());
+        let operators: Vec<&LabelSelector> =
+            profiles.filter_map(|profile| profile.failover_by.as_ref()).collect();
+        let shared = section.pods.iter().filter(|pod| {
+            let name = pod.label(NAME);
+            serves_volumes(pod, self)
+                || operators.iter().any(|labels| labels.matches(&pod.labels))
+                || DATABASE_OPERATORS.iter().any(|operator| operator.app_names.contains(&name))
+        });
+        let proxies = section.groups().flat_map(|(id, _)| self.proxies_of(id));
+        proxies.map(|id| self.pod(id)).chain(shared).map(|pod| pod.group).collect()
+    }
+
     pub(crate) fn dependencies(&self) -> &[Dependency] {
-        &self.resources.dependencies.all
+        &self.linked().all
     }
 
     pub(crate) fn reliances(&self, database: GroupId) -> &[Reliance] {
-        self.resources.dependencies.of_database.get(&database).map_or(&[], Vec::as_slice)
+        self.linked().of_database.get(&database).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the indexes of the dependencies that the pods of a workload are a part of.
     pub(crate) fn dependencies_in(&self, workload: GroupId) -> impl Iterator<Item = usize> {
-        self.resources.dependencies.of_workload.get(&workload).into_iter().flatten().copied()
+        let section = self.section_of(workload.0);
+        // Linking costs as much as there are databases, and a watched cluster would repeat it after every change.
+        let is_possible = self.sections.all.len() == 1
+            || section
+                .contents
+                .supporting
+                .get_or_init(|| self.supporting_groups(section))
+                .contains(&workload);
+        is_possible
+            .then(|| self.linked().of_workload.get(&workload))
+            .flatten()
+            .into_iter()
+            .flatten()
+            .copied()
     }
 
     /// Returns the pods of a database's proxies and poolers.

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::active::{ActiveIndex, History};
+use super::section::section_number;
 use super::{ActiveExperiment, Inventory, LiveChaos, Pod, PodId, TrimmedObjects};
 use crate::fault::NetworkPolicy;
 use crate::object::{Object, namespace_or_default};
@@ -36,6 +37,9 @@ impl Inventory {
     /// `is_source`, the inventory was built from that input, whose policies are not in force yet.
     #[must_use]
     pub(crate) fn with_input(mut self, input: &[&Object], is_source: bool) -> Self {
+        if is_source {
+            self.contents_mut().for_each(|contents| contents.network_policies.clear());
+        }
         let resources = Arc::make_mut(&mut self.resources);
         let rbac = input.iter().filter(|it| it.reference().group == "rbac.authorization.k8s.io");
         resources.referenced_objects = Arc::new(resources.referenced_objects.with(rbac.copied()));
@@ -44,9 +48,6 @@ impl Inventory {
             .map(|object| object.reference())
             .find_map(|object| super::traffic::other_policy_api(&object.group, &object.kind));
         resources.other_policy_api = resources.other_policy_api.or(other_api);
-        if is_source {
-            resources.network_policies.clear();
-        }
         let policies = input.iter().filter(|it| it.is("networking.k8s.io", "NetworkPolicy"));
         for policy in policies.filter_map(|it| NetworkPolicy::read(it).ok()) {
             let namespace = namespace_or_default(&policy.namespace).to_owned();
@@ -64,8 +65,7 @@ impl Inventory {
     /// Replaces the active experiments.
     #[must_use]
     pub fn with_active(mut self, active: Vec<ActiveExperiment>) -> Self {
-        let host_network_namespaces = &self.resources.host_network_namespaces;
-        self.active = Arc::new(ActiveIndex::new(active, &self.pods, host_network_namespaces));
+        self.active = Arc::new(ActiveIndex::new(active, &self));
         self
     }
 
@@ -139,7 +139,7 @@ impl Inventory {
         if database.is_none_or(|database| database.replication.current_timeline.is_none()) {
             return;
         }
-        let group = Arc::make_mut(&mut self.resources).groups.get_mut(id.0 as usize);
+        let group = self.contents_of_mut(id).groups.get_mut(id.position());
         if let Some(database) = group.and_then(|group| group.database.as_mut()) {
             database.replication.current_timeline = None;
         }
@@ -149,7 +149,6 @@ impl Inventory {
     /// standby. Budgets that select by role follow.
     pub(crate) fn after_switchovers(&self, pairs: &[(PodId, PodId)]) -> Self {
         let mut inventory = self.clone();
-        let resources = Arc::make_mut(&mut inventory.resources);
         let other: BTreeMap<PodId, PodId> =
             pairs.iter().flat_map(|&(from, to)| [(from, to), (to, from)]).collect();
         let swap = |pods: &mut Vec<PodId>| {
@@ -158,13 +157,17 @@ impl Inventory {
             }
             pods.sort_unstable();
         };
-        for database in resources.groups.iter_mut().filter_map(|group| group.database.as_mut()) {
+        for database in inventory
+            .contents_mut()
+            .flat_map(|contents| &mut contents.groups)
+            .filter_map(|group| group.database.as_mut())
+        {
             swap(&mut database.standbys);
             if let super::Writer::Known(primaries) = &mut database.writer {
                 swap(primaries);
             }
         }
-        for budget in &mut resources.budgets {
+        for budget in inventory.contents_mut().flat_map(|contents| &mut contents.budgets) {
             swap(&mut budget.pods);
         }
         inventory
@@ -173,7 +176,7 @@ impl Inventory {
     /// Returns the inventory as it will be once live chaos and the operators' work have ended.
     pub(crate) fn at_rest(&self) -> Self {
         let mut inventory = self.without_matching(|_| true).into_owned();
-        let groups = Arc::make_mut(&mut inventory.resources).groups.iter_mut();
+        let groups = inventory.contents_mut().flat_map(|contents| &mut contents.groups);
         for database in groups.filter_map(|group| group.database.as_deref_mut()) {
             database.backup_facts.running.clear();
             if database.operation.take().is_some() {
@@ -190,12 +193,11 @@ impl Inventory {
     }
 
     fn set_health(&mut self, pods: &[PodId], healthy: impl Fn(&Pod) -> bool) {
-        if pods.is_empty() {
-            return;
-        }
-        let all = Arc::make_mut(&mut self.pods);
         for id in pods {
-            if let Some(pod) = all.get_mut(id.0 as usize) {
+            let section = self.sections_mut().get_mut(section_number(id.0));
+            if let Some(pod) =
+                section.and_then(|section| Arc::make_mut(&mut section.pods).get_mut(id.position()))
+            {
                 pod.healthy = healthy(pod);
             }
         }

@@ -84,7 +84,7 @@ impl From<&Group> for Owner {
 /// Returns the databases without members: paused, or scaled to zero. Their future pod labels are
 /// known only if there is a pod template; operators do not declare them in advance.
 pub(super) fn databases(world: &World<'_>, groups: &[Group]) -> Vec<(GroupId, EmptyWorkload)> {
-    let all = (0..).map(GroupId).zip(groups);
+    let all = world.ids().map(GroupId).zip(groups);
     let empty = all.filter(|(_, it)| it.database.is_some() && it.members.is_empty());
     let described = |group: &Group| {
         let workload = world.workload(&group.namespace, &Owner::from(group));
@@ -97,7 +97,7 @@ pub(super) fn databases(world: &World<'_>, groups: &[Group]) -> Vec<(GroupId, Em
 pub(super) fn workloads(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Vec<EmptyWorkload> {
     let databases = groups.iter().filter(|it| it.database.is_some());
     let members = databases.flat_map(|it| &it.members);
-    let members = members.filter_map(|id| pods.get(id.0 as usize));
+    let members = members.filter_map(|id| pods.get(id.position()));
     let owners = members.filter_map(|pod| Some((&pod.namespace, pod.owner.as_deref()?)));
     let owners: BTreeSet<(&SharedStr, &Owner)> = owners.collect();
     let has_pods = |empty: &EmptyWorkload| {
@@ -123,13 +123,20 @@ impl Inventory {
     /// Returns the workloads without pods. Databases without pods are in [`Inventory::groups`].
     #[must_use]
     pub fn empty_workloads(&self) -> &[EmptyWorkload] {
-        &self.resources.empty
+        self.joined.empty.get_or_init(|| {
+            let mut all: Vec<EmptyWorkload> =
+                self.contents().flat_map(|contents| &contents.empty).cloned().collect();
+            all.sort_by_key(|workload| {
+                KINDS.iter().position(|kind| workload.group.kind == kind.name())
+            });
+            all
+        })
     }
 
     /// Returns the databases without members, as they will be when they resume.
     #[must_use]
     pub fn paused_databases(&self) -> &[(GroupId, EmptyWorkload)] {
-        &self.resources.paused
+        self.join(&self.joined.paused, |contents| &contents.paused)
     }
 
     /// Whether a selection could match future pods of a database or workload that has none now.

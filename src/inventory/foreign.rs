@@ -73,11 +73,11 @@ impl Inventory {
         let rebuild = || {
             let mut world = World::new(&foreign.store, foreign.origin, &self.resources.unlistable);
             world.rejected_claims.clone_from(&rejected);
-            build::groups_only(&world)
+            build::groups_only(&world, self)
         };
         let (cached_for, cached) = foreign.rebuilt.get_or_init(|| (rejected.clone(), rebuild()));
         let mut inventory = Self { foreign_claims: None, ..self.clone() };
-        Arc::make_mut(&mut inventory.resources).groups =
+        inventory.contents_of_mut(super::GroupId(0)).groups =
             if *cached_for == rejected { cached.clone() } else { rebuild() };
         Cow::Owned(inventory)
     }

@@ -304,12 +304,12 @@ impl Inventory {
     /// itself if it is not a unit.
     pub fn units(&self, id: super::GroupId) -> impl Iterator<Item = super::GroupId> {
         let group = self.group(id);
-        let index = id.0 as usize;
+        let index = id.position();
         let same_resource =
             |other: &&Group| !group.unit.is_empty() && other.resource() == group.resource();
-        let (before, rest) = self.resources.groups.split_at(index);
+        let (before, rest) = self.contents_of(id).groups.split_at(index);
         let before = before.iter().rev().take_while(same_resource).count();
         let after = rest.iter().skip(1).take_while(same_resource).count();
-        (super::to_u32(index - before)..=super::to_u32(index + after)).map(super::GroupId)
+        (id.0 - super::to_u32(before)..=id.0 + super::to_u32(after)).map(super::GroupId)
     }
 }

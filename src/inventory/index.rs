@@ -23,9 +23,9 @@ pub(super) struct PodIndex {
 
 impl PodIndex {
     /// Indexes pods that are sorted by namespace and name.
-    pub(super) fn new(pods: &[Pod]) -> Self {
+    pub(super) fn new(first_id: u32, pods: &[Pod]) -> Self {
         let mut index = Self::default();
-        for (id, pod) in (0..).zip(pods) {
+        for (id, pod) in (first_id..).zip(pods) {
             match index.spans.get_mut(&pod.namespace) {
                 Some(span) => span.end = id + 1,
                 None => drop(index.spans.insert(pod.namespace.clone(), id..id + 1)),
@@ -36,6 +36,11 @@ impl PodIndex {
             }
         }
         index
+    }
+
+    /// Returns the namespaces that have pods.
+    pub(super) fn namespaces(&self) -> impl ExactSizeIterator<Item = &SharedStr> {
+        self.spans.keys()
     }
 
     /// Returns the ID range of a namespace's pods.

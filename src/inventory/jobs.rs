@@ -18,7 +18,7 @@ pub(super) fn jobs(world: &World<'_>) -> BTreeMap<SharedStr, BTreeSet<SharedStr>
 }
 
 pub(super) fn chaos_cron_jobs(world: &World<'_>) -> BTreeSet<(String, String)> {
-    let labelled = world.all(kinds::CRON_JOB).filter(|it| is_labelled_as_chaos(it));
+    let labelled = world.in_scope(kinds::CRON_JOB).filter(|it| is_labelled_as_chaos(it));
     let key = |it: &Object| (namespace(it).to_owned(), it.reference().name.clone());
     labelled.map(key).collect()
 }
@@ -27,13 +27,13 @@ impl Inventory {
     /// Whether a Job with this name exists.
     #[must_use]
     pub fn has_job(&self, namespace: &str, name: &str) -> bool {
-        let jobs = self.resources.jobs.get(namespace);
+        let jobs = self.contents_in(namespace).jobs.get(namespace);
         jobs.is_some_and(|jobs| jobs.contains(name))
     }
 
     /// Returns true if a CronJob of this name is labelled as chaos.
     pub(crate) fn is_chaos_cron_job(&self, namespace: &str, name: &str) -> bool {
-        let mut labelled = self.resources.chaos_cron_jobs.iter();
+        let mut labelled = self.contents_in(namespace).chaos_cron_jobs.iter();
         labelled.any(|it| it.0 == namespace && it.1 == name)
     }
 }

@@ -137,6 +137,19 @@ pub fn find_live(objects: &[Object], inventory: &Inventory) -> LiveChaos {
     find_live_among(&objects, inventory)
 }
 
+/// Whether an object can matter to [`find_live`], whatever else is in the cluster.
+pub(super) fn may_count(object: &Object) -> bool {
+    let reference = object.reference();
+    if fault::is_workload(object) {
+        fault::runs_once(object) || fault::may_be_live(object)
+    } else if object.is("networking.k8s.io", "NetworkPolicy") {
+        let read = fault::read(object, fault::ReferencedObjects::NONE);
+        !read.is_ok_and(|experiment| experiment.is_none_or(|own| !own.declared))
+    } else {
+        fault::is_tool_object(object) || fault::has_reader(&reference.group, &reference.kind)
+    }
+}
+
 /// Finds the live experiments among borrowed objects.
 pub(super) fn find_live_among(objects: &[&Object], inventory: &Inventory) -> LiveChaos {
     let mut live = LiveChaos::default();
@@ -284,8 +297,7 @@ fn database_namespaces<'i>(
         }
         FaultTarget::Isolation(isolation) => {
             let policy = &isolation.policy;
-            let in_namespace =
-                inventory.resources.index.span(namespace_or_default(&policy.namespace));
+            let in_namespace = inventory.span(namespace_or_default(&policy.namespace));
             let selects = |pod: &PodId| policy.pods.matches(&inventory.pod(*pod).labels);
             in_namespace.map(PodId).filter(selects).collect()
         }

@@ -1,20 +1,114 @@
 //! Lookups by name, and indexes of the objects that refer to a database, so that no database scans them all.
 
-use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher, Hash};
 use std::sync::Arc;
 
+use super::database::VolumeCopies;
 use super::kinds::Kind;
+use super::mounted_claims::MountedClaims;
+use super::store::Store;
 use super::world::{World, namespace};
-use super::{Inventory, NodeId, to_u32};
+use super::{Inventory, NodeId, SharedStr, to_u32};
 use crate::object::Object;
 
-/// The objects under each key, sorted by namespace and name.
-type Index = BTreeMap<String, Vec<Arc<Object>>>;
+/// Something that a section has read outside its own namespaces, as a hash. A collision only causes a needless build.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Input(u64);
 
-/// The indexes that were needed so far, by kind and name.
+impl Input {
+    fn of(name: impl Hash) -> Self {
+        Self(BuildHasherDefault::<DefaultHasher>::new().hash_one(name))
+    }
+
+    pub(super) fn kind(kind: (&str, &str)) -> Self {
+        Self::of(kind)
+    }
+
+    pub(super) fn namespace(kind: (&str, &str), namespace: &str) -> Self {
+        Self::of((kind, namespace))
+    }
+
+    fn key((kind, index): IndexName, key: &str) -> Self {
+        Self::of((kind.pair(), index, key))
+    }
+
+    pub(super) fn copies_in(velero_backup: &str) -> Self {
+        Self::of(velero_backup)
+    }
+
+    pub(super) fn claim_limit(filter: &str, limit: usize) -> Self {
+        Self::of((filter, limit))
+    }
+}
+
+/// What changes have made out of date.
 #[derive(Default)]
-pub(super) struct Indexes(RefCell<BTreeMap<(Kind, &'static str), Index>>);
+pub(super) struct Outdated {
+    pub(super) namespaces: BTreeSet<SharedStr>,
+    pub(super) inputs: BTreeSet<Input>,
+}
+
+type IndexName = (Kind, &'static str);
+
+/// Returns the keys of an object. It may read other objects of the same namespace.
+type KeysOf = Box<dyn Fn(&Object, &Store) -> Vec<String> + Send>;
+
+/// A key, and the address of an object that has it.
+type Entry = (SharedStr, usize);
+
+struct Index {
+    keys_of: KeysOf,
+    objects: BTreeMap<Entry, Arc<Object>>,
+    by_namespace: BTreeMap<SharedStr, BTreeSet<Entry>>,
+}
+
+impl Index {
+    /// Indexes a namespace, and returns the keys whose objects have changed.
+    fn update(&mut self, kind: Kind, namespace: &SharedStr, store: &Store) -> Vec<SharedStr> {
+        let old = self.by_namespace.remove(namespace).unwrap_or_default();
+        let mut new = BTreeSet::new();
+        for object in store.all_in(kind.pair(), namespace) {
+            for key in (self.keys_of)(object, store) {
+                let entry: Entry = (key.into(), Arc::as_ptr(object).addr());
+                self.objects.insert(entry.clone(), Arc::clone(object));
+                new.insert(entry);
+            }
+        }
+        for entry in old.difference(&new) {
+            self.objects.remove(entry);
+        }
+        let changed = old.symmetric_difference(&new).map(|(key, _)| key.clone()).collect();
+        if !new.is_empty() {
+            self.by_namespace.insert(namespace.clone(), new);
+        }
+        changed
+    }
+
+    fn get(&self, key: &str) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
+        let key = SharedStr::from(key);
+        self.objects.range((key.clone(), 0)..=(key, usize::MAX)).map(|(_, object)| object)
+    }
+}
+
+/// The indexes across namespaces that were needed so far.
+#[derive(Default)]
+pub(super) struct Indexes {
+    by_name: RefCell<BTreeMap<IndexName, Index>>,
+    pub(super) volume_copies: OnceCell<VolumeCopies>,
+    pub(super) mounted_claims: RefCell<Option<MountedClaims>>,
+}
+
+impl Indexes {
+    /// Indexes the full objects of a namespace again.
+    pub(super) fn update(&mut self, store: &Store, namespace: &SharedStr, outdated: &mut Outdated) {
+        for (name, index) in self.by_name.get_mut() {
+            let keys = index.update(name.0, namespace, store);
+            outdated.inputs.extend(keys.iter().map(|key| Input::key(*name, key)));
+        }
+    }
+}
 
 /// Returns the key of something in a namespace.
 pub(super) fn key_of(namespace: &str, name: &str) -> String {
@@ -23,34 +117,54 @@ pub(super) fn key_of(namespace: &str, name: &str) -> String {
 
 impl<'a> World<'a> {
     /// Returns the objects of a kind that have any of the `wanted` keys, sorted by namespace and name.
-    /// `keys_of` is called only the first time that the index of this name is used.
+    /// `keys_of` must be the same whenever the index of this name is used.
     pub(super) fn lookup(
         &self,
         kind: Kind,
         index: &'static str,
-        keys_of: impl Fn(&Object) -> Vec<String>,
+        keys_of: impl Fn(&Object) -> Vec<String> + Send + 'static,
         wanted: &[String],
     ) -> Vec<&'a Object> {
+        self.lookup_with_neighbours(kind, index, move |object, _| keys_of(object), wanted)
+    }
+
+    /// Like [`Self::lookup`], for keys that depend on other objects of the same namespace.
+    pub(super) fn lookup_with_neighbours(
+        &self,
+        kind: Kind,
+        index: &'static str,
+        keys_of: impl Fn(&Object, &Store) -> Vec<String> + Send + 'static,
+        wanted: &[String],
+    ) -> Vec<&'a Object> {
+        for key in wanted {
+            self.depends_on(Input::key((kind, index), key));
+        }
+        self.search((kind, index), Box::new(keys_of), wanted)
+    }
+
+    fn search(&self, name: IndexName, keys_of: KeysOf, wanted: &[String]) -> Vec<&'a Object> {
+        let (kind, _) = name;
         self.unlistable_lookups.record(kind);
-        let mut indexes = self.indexes.0.borrow_mut();
-        let index = indexes.entry((kind, index)).or_insert_with(|| {
-            let mut index = Index::new();
-            for object in self.store.all(kind.group, kind.name) {
-                for key in keys_of(object) {
-                    index.entry(key).or_default().push(Arc::clone(object));
-                }
+        let mut indexes = self.indexes.by_name.borrow_mut();
+        let index = indexes.entry(name).or_insert_with(|| {
+            let mut index =
+                Index { keys_of, objects: BTreeMap::new(), by_namespace: BTreeMap::new() };
+            for namespace in self.of_kind(kind).into_iter().flat_map(BTreeMap::keys) {
+                index.update(kind, namespace, self.store);
             }
             index
         });
         let mut names: Vec<(&str, &str)> = wanted
             .iter()
-            .filter_map(|key| index.get(key))
-            .flatten()
+            .flat_map(|key| index.get(key))
             .map(|object| (namespace(object), object.reference().name.as_str()))
             .collect();
         names.sort_unstable();
         names.dedup();
-        names.into_iter().filter_map(|(namespace, name)| self.find(kind, namespace, name)).collect()
+        names
+            .into_iter()
+            .filter_map(|(namespace, name)| self.store.find(kind, namespace, name))
+            .collect()
     }
 
     /// Returns the objects of a kind in a namespace that have this string at `pointer`.
@@ -61,10 +175,11 @@ impl<'a> World<'a> {
         pointer: &'static str,
         value: &str,
     ) -> Vec<&'a Object> {
-        let keys_of = |object: &Object| {
+        let keys_of = move |object: &Object, _: &Store| {
             vec![key_of(namespace(object), super::lenient::text(object.value(), pointer))]
         };
-        self.lookup(kind, pointer, keys_of, &[key_of(ns, value)])
+        self.reads(kind.pair(), ns);
+        self.search((kind, pointer), Box::new(keys_of), &[key_of(ns, value)])
     }
 }
 

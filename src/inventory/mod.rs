@@ -13,6 +13,7 @@ mod cluster;
 mod store;
 mod world;
 mod lookup;
+mod mounted_claims;
 mod expand;
 
 // Facts extracted from each kind.
@@ -61,7 +62,9 @@ mod stops;
 mod chaos_daemons;
 
 // Building and deriving inventories.
+mod section;
 mod build;
+mod updater;
 mod index;
 mod derived;
 mod foreign;
@@ -131,6 +134,7 @@ pub(crate) use restore_test::{
 };
 pub(crate) use scheduling::Amounts;
 pub(crate) use scheduling::{FIRST_POLICY, Keeping};
+pub(crate) use section::Revision;
 pub use select::{Candidates, SelectionTime};
 pub(crate) use spread::SpreadRule;
 pub(crate) use stops::{ActiveStop, STOPPED_BY_STOP, StopTarget};
@@ -140,18 +144,18 @@ pub use toleration::Toleration;
 pub use traffic::{Traffic, TrafficDirection};
 pub use trim::trim_for_recording;
 pub use trimmed_objects::{TrimmedObjectRef, TrimmedObjects};
+pub(crate) use updater::Updater;
 pub use watched::{WatchedKind, watched_group_kinds, watched_kinds};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use crate::fault::{NetworkPolicy, ReferencedObjects};
 use crate::object::{Object, ObjectRef};
 use active::{ActiveIndex, History};
-use index::{PodIndex, PodRange};
-use scaled::Scalable;
-use service::Service;
+use index::PodRange;
+use section::{Counted, Joined, Section, Sections};
 use store::Store;
 use unlistable::UnlistableKinds;
 use world::World;
@@ -186,12 +190,14 @@ pub enum Origin {
 }
 
 /// Snapshot of a cluster. IDs are assigned in order of namespace and name, so the same objects
-/// always get the same IDs.
+/// always get the same IDs. Only in the inventories of a watch are there gaps between them.
 ///
 /// Clones are copy-on-write.
 #[derive(Debug, Clone, Default)]
 pub struct Inventory {
-    pods: Arc<Vec<Pod>>,
+    sections: Arc<Sections>,
+    joined: Arc<Joined>,
+    dependencies: Arc<OnceLock<dependencies::Dependencies>>,
     resources: Arc<Resources>,
     active: Arc<ActiveIndex>,
     unreadable: Vec<String>,
@@ -205,39 +211,23 @@ pub struct Inventory {
     departed: Arc<departed::Departures>,
 }
 
-/// Cluster state other than pods.
+/// Cluster state that belongs to no section.
 #[derive(Debug, Clone, Default)]
 struct Resources {
-    nodes: Vec<Node>,
-    namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
-    groups: Vec<Group>,
-    empty: Vec<EmptyWorkload>,
-    paused: Vec<(GroupId, EmptyWorkload)>,
-    budgets: Vec<DisruptionBudget>,
-    /// The spec of each of the `budgets`.
-    budget_specs: Vec<PdbSpec>,
+    nodes: Vec<Arc<Node>>,
+    namespaces: Arc<BTreeMap<SharedStr, Arc<Namespace>>>,
     budgets_unavailable: Option<String>,
-    scheduling: scheduling::Scheduling,
-    services: Vec<Service>,
-    network_policies: BTreeMap<String, Vec<NetworkPolicy>>,
+    offers: Arc<BTreeMap<SharedStr, Arc<scheduling::NodeOffer>>>,
+    volumes: Arc<scheduling::Volumes>,
+    storage: Arc<storage::StorageObjects>,
     /// NetworkPolicies that are applied together with the object being judged, by namespace.
     pending_policies: BTreeMap<String, Vec<NetworkPolicy>>,
     other_policy_api: Option<&'static str>,
-    owners: owners::OwnerFacts,
-    definitions: BTreeMap<GroupId, Definition>,
-    data: database_data::DataIndex,
-    dependencies: dependencies::Dependencies,
     declared: declared::Declarations,
     planned_backups: planned_backups::PlannedBackups,
-    /// Namespace and name of the CronJobs that are labelled as chaos.
-    chaos_cron_jobs: BTreeSet<(String, String)>,
-    scalable: Vec<Scalable>,
-    /// Job names by namespace.
-    jobs: BTreeMap<SharedStr, BTreeSet<SharedStr>>,
-    /// Namespaces that contain a pod with `hostNetwork`.
-    host_network_namespaces: BTreeSet<SharedStr>,
     referenced_objects: Arc<ReferencedObjects>,
-    index: PodIndex,
+    /// The user's own DatabaseProfiles.
+    profiles: Vec<Arc<Profile>>,
     /// A message for each DatabaseProfile that is invalid.
     invalid_profiles: Vec<String>,
     unlistable: UnlistableKinds,
@@ -309,25 +299,33 @@ impl Inventory {
     /// Returns all pods, sorted by namespace and name.
     #[must_use]
     pub fn pods(&self) -> impl ExactSizeIterator<Item = (PodId, &Pod)> {
-        self.pods.iter().enumerate().map(|(index, pod)| (PodId(to_u32(index)), pod))
+        let sections = self.sections.all.iter();
+        Counted {
+            left: sections.clone().map(|section| section.pods.len()).sum(),
+            items: sections.flat_map(Section::pods),
+        }
     }
 
     /// Returns the pod with this ID.
     #[must_use]
     pub fn pod(&self, id: PodId) -> &Pod {
-        &self.pods[id.0 as usize]
+        &self.section_of(id.0).pods[id.position()]
     }
 
     /// Looks up a pod by namespace and name.
     #[must_use]
     pub fn find_pod(&self, namespace: &str, name: &str) -> Option<PodId> {
-        self.find_in(&self.resources.index.span(namespace), name)
+        self.find_in(&self.span(namespace), name)
     }
 
     /// Returns all nodes, sorted by name.
     #[must_use]
     pub fn nodes(&self) -> impl ExactSizeIterator<Item = (NodeId, &Node)> {
-        self.resources.nodes.iter().enumerate().map(|(index, node)| (NodeId(to_u32(index)), node))
+        self.resources
+            .nodes
+            .iter()
+            .enumerate()
+            .map(|(index, node)| (NodeId(to_u32(index)), &**node))
     }
 
     /// Returns the node with this ID.
@@ -364,17 +362,16 @@ impl Inventory {
     /// Returns all databases and workloads, sorted by namespace, kind and name.
     #[must_use]
     pub fn groups(&self) -> impl ExactSizeIterator<Item = (GroupId, &Group)> {
-        self.resources
-            .groups
-            .iter()
-            .enumerate()
-            .map(|(index, group)| (GroupId(to_u32(index)), group))
+        Counted {
+            left: self.contents().map(|contents| contents.groups.len()).sum(),
+            items: self.sections.all.iter().flat_map(Section::groups),
+        }
     }
 
     /// Returns the database or workload with this ID.
     #[must_use]
     pub fn group(&self, id: GroupId) -> &Group {
-        &self.resources.groups[id.0 as usize]
+        &self.contents_of(id).groups[id.position()]
     }
 
     /// Returns the display name of a database or workload, such as `StatefulSet payments/ledger`.
@@ -383,33 +380,19 @@ impl Inventory {
         self.group(id).to_string()
     }
 
-    /// Returns the PodDisruptionBudgets, sorted by namespace and name.
-    #[must_use]
-    pub fn budgets(&self) -> &[DisruptionBudget] {
-        &self.resources.budgets
-    }
-
-    /// Returns the index range of a namespace in [`Inventory::budgets`].
-    #[must_use]
-    pub fn budgets_in(&self, namespace: &str) -> Range<usize> {
-        let start = self.resources.budgets.partition_point(|it| it.namespace.as_str() < namespace);
-        let end = self.resources.budgets.partition_point(|it| it.namespace.as_str() <= namespace);
-        start..end
-    }
-
     /// Returns the databases and workloads of a namespace.
     pub fn groups_in(&self, namespace: &str) -> impl Iterator<Item = (GroupId, &Group)> {
-        let start = self.resources.groups.partition_point(|it| it.namespace.as_str() < namespace);
-        let ids = (to_u32(start)..).map(GroupId);
-        let in_namespace = self.resources.groups.iter().skip(start);
-        let in_namespace = in_namespace.take_while(move |it| it.namespace == namespace);
-        ids.zip(in_namespace)
+        let section = self.section_in(namespace);
+        let groups = &section.contents.groups;
+        let start = groups.partition_point(|group| group.namespace.as_str() < namespace);
+        let ids = (section.first_id + to_u32(start)..).map(GroupId);
+        ids.zip(groups[start..].iter().take_while(move |group| group.namespace == namespace))
     }
 
     /// Returns the NetworkPolicies of a namespace, sorted by name.
     #[must_use]
     pub fn network_policies_in(&self, namespace: &str) -> &[NetworkPolicy] {
-        let found = self.resources.network_policies.get(namespace);
+        let found = self.contents_in(namespace).network_policies.get(namespace);
         found.map_or(&[], Vec::as_slice)
     }
 
@@ -443,12 +426,7 @@ impl Inventory {
     }
 
     fn find_in(&self, span: &PodRange, name: &str) -> Option<PodId> {
-        select::find(&self.pods, span, name)
-    }
-
-    /// Returns the ID range of all pods.
-    fn pod_range(&self) -> PodRange {
-        0..to_u32(self.pods.len())
+        select::find(&self.section_of(span.start).pods, span, name)
     }
 }
 

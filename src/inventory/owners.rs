@@ -31,8 +31,8 @@ pub(super) struct OwnerFacts {
 impl OwnerFacts {
     pub(super) fn of(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Self {
         let mut facts = Self::default();
-        for (id, group) in (0..).map(GroupId).zip(groups) {
-            let mut members = group.members.iter().filter_map(|pod| pods.get(pod.0 as usize));
+        for (id, group) in world.ids().map(GroupId).zip(groups) {
+            let mut members = group.members.iter().filter_map(|pod| pods.get(pod.position()));
             if group.database.is_some() {
                 let has_templates = |pod: &Pod| {
                     let workload = world.workload(&pod.namespace, &pod.workload());
@@ -113,7 +113,7 @@ impl Inventory {
     /// Returns the API group and kind of the custom resources that own the members of a database,
     /// and of the main one that its profile reads.
     pub(crate) fn controlling_kinds(&self, id: GroupId) -> impl Iterator<Item = (&str, &str)> {
-        let owners = self.resources.owners.controllers.get(&id);
+        let owners = self.contents_of(id).owners.controllers.get(&id);
         let read =
             self.group(id).profile().into_iter().flat_map(|facts| facts.profile.kinds().take(1));
         owners
@@ -126,25 +126,25 @@ impl Inventory {
     /// Whether a custom resource owns the members of a database, so that its operator would undo a
     /// change to their workload.
     pub(crate) fn is_operated(&self, id: GroupId) -> bool {
-        self.resources.owners.controllers.get(&id).is_some_and(|kinds| !kinds.is_empty())
+        self.contents_of(id).owners.controllers.get(&id).is_some_and(|kinds| !kinds.is_empty())
     }
 
     pub(super) fn has_claim_templates(&self, id: GroupId) -> bool {
-        self.resources.owners.with_claim_templates.contains(&id)
+        self.contents_of(id).owners.with_claim_templates.contains(&id)
     }
 
     /// Returns the engine that a workload runs without a PVC, and so without being a database.
     pub(crate) fn engine_without_volume(&self, id: GroupId) -> Option<&'static str> {
-        self.resources.owners.without_volume.get(&id).copied()
+        self.contents_of(id).owners.without_volume.get(&id).copied()
     }
 
     /// Whether a group is a Deployment that keeps the data of a store which nothing recognizes.
     pub(crate) fn is_other_store(&self, id: GroupId) -> bool {
-        self.resources.owners.other_stores.contains(&id)
+        self.contents_of(id).owners.other_stores.contains(&id)
     }
 
     /// Whether a group is a StatefulSet with volumes that is not known to be a database or to be none.
     pub(crate) fn is_unrecognized(&self, id: GroupId) -> bool {
-        self.resources.owners.unrecognized.contains(&id)
+        self.contents_of(id).owners.unrecognized.contains(&id)
     }
 }

@@ -64,14 +64,14 @@ impl<'s> ScaleMatcher<'s> {
         kind: &str,
         scaling: &Scaling,
         namespaces: &Namespaces,
-        all: &'s [Scalable],
+        all: impl Iterator<Item = &'s Scalable>,
         later: bool,
     ) -> Self {
         let in_namespace = |it: &&Scalable| match namespaces {
             Namespaces::Named(names) => names.iter().any(|name| it.namespace == *name),
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { .. } => true,
         };
-        let of_kind = all.iter().filter(|it| it.kind.eq_ignore_ascii_case(kind));
+        let of_kind = all.filter(|it| it.kind.eq_ignore_ascii_case(kind));
         let known: Vec<&Scalable> = of_kind.filter(in_namespace).collect();
         let mut chosen = known.clone();
         chosen.retain(|it| scaling.labels.matches(&it.labels));

@@ -253,20 +253,29 @@ pub(super) struct StoredScheduling {
     pub(super) volumes: BTreeMap<SharedStr, Arc<Volume>>,
 }
 
-/// The nodes of an inventory by name, and its volumes by the namespace and name of their PVCs.
-#[derive(Debug, Clone, Default)]
-pub(super) struct Scheduling {
-    nodes: BTreeMap<SharedStr, Arc<NodeOffer>>,
-    volumes: BTreeMap<(SharedStr, SharedStr), Arc<Volume>>,
+/// The volumes of an inventory.
+#[derive(Debug, Default)]
+pub(super) struct Volumes {
+    /// By the namespace and name of their PVCs.
+    bound: BTreeMap<(SharedStr, SharedStr), Arc<Volume>>,
     released: Vec<ReleasedVolume>,
 }
 
-impl Scheduling {
+impl Volumes {
+    /// Returns the namespace of each claim that has another volume in `other`, or none.
+    pub(super) fn not_in<'v>(&'v self, other: &'v Self) -> impl Iterator<Item = &'v SharedStr> {
+        self.bound
+            .iter()
+            .filter(|(claim, volume)| {
+                other.bound.get(*claim).is_none_or(|same| !Arc::ptr_eq(same, volume))
+            })
+            .map(|((namespace, _), _)| namespace)
+    }
+
     pub(super) fn of(stored: &StoredScheduling) -> Self {
         let bound = |volume: &Arc<Volume>| Some((volume.claim.clone()?, Arc::clone(volume)));
         Self {
-            nodes: stored.nodes.clone(),
-            volumes: stored.volumes.values().filter_map(bound).collect(),
+            bound: stored.volumes.values().filter_map(bound).collect(),
             released: stored
                 .volumes
                 .values()
@@ -278,12 +287,12 @@ impl Scheduling {
 
 impl Inventory {
     pub(super) fn bound_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
-        let volumes = &self.resources.scheduling.volumes;
+        let volumes = &self.resources.volumes.bound;
         volumes.get(&(namespace.into(), claim.into())).map(Arc::as_ref)
     }
 
     pub(crate) fn released_volumes(&self) -> &[ReleasedVolume] {
-        &self.resources.scheduling.released
+        &self.resources.volumes.released
     }
 
     /// Returns the name of the volume of a claim, and whether firebreak keeps it.
@@ -321,7 +330,7 @@ impl Labelled for NodeLabels<'_> {
 
 impl Inventory {
     fn offer(&self, node: NodeId) -> Option<&NodeOffer> {
-        self.resources.scheduling.nodes.get(&self.node(node).name).map(Arc::as_ref)
+        self.resources.offers.get(&self.node(node).name).map(Arc::as_ref)
     }
 
     pub(crate) fn is_cordoned(&self, node: NodeId) -> bool {
@@ -381,7 +390,7 @@ impl Inventory {
     fn volumes_match(&self, node: &NodeLabels<'_>, pod: &Pod) -> Option<bool> {
         let mut result = Some(true);
         for claim in pod.claims.iter() {
-            match self.resources.scheduling.volumes.get(&(pod.namespace.clone(), claim.clone())) {
+            match self.resources.volumes.bound.get(&(pod.namespace.clone(), claim.clone())) {
                 Some(volume) if !volume.affinity.matches(node) => return Some(false),
                 Some(_) => {}
                 None => result = None,

@@ -6,6 +6,7 @@ use std::ops::Range;
 use super::index::{PodRange, within};
 use super::pod::is_dropped_annotation;
 use super::scaled::ScaleMatcher;
+use super::section::Section;
 use super::service::ResolvedAddresses;
 use super::{Inventory, Namespace, Node, NodeId, Pod, PodId};
 use crate::fault::{
@@ -171,7 +172,7 @@ impl<'s> PodSearch<'s> {
                 &owner.kind,
                 owner.scaled.as_ref()?,
                 &query.namespaces,
-                &inventory.resources.scalable,
+                inventory.contents().flat_map(|contents| &contents.scalable),
                 later,
             ))
         });
@@ -181,7 +182,7 @@ impl<'s> PodSearch<'s> {
             later,
             nodes: nodes.map(|nodes| inventory.matching_nodes(nodes)),
             addresses: addresses
-                .map(|addresses| ResolvedAddresses::new(addresses, &inventory.resources.services)),
+                .map(|addresses| ResolvedAddresses::new(addresses, &inventory.services())),
             scaled,
         })
     }
@@ -200,19 +201,20 @@ impl<'s> PodSearch<'s> {
     fn spans(&self) -> Vec<PodRange> {
         let inventory = self.inventory;
         let namespaces = &self.query.namespaces;
-        let index = &inventory.resources.index;
         let is_match = |name: &str| inventory.selects_namespace(namespaces, name);
         match namespaces {
             // Pod names are looked up in one namespace at a time.
-            Namespaces::All if self.query.names.is_none() => Vec::from([inventory.pod_range()]),
-            Namespaces::Named(names) => names.iter().map(|name| index.span(name)).collect(),
+            Namespaces::All if self.query.names.is_none() => {
+                inventory.sections.all.iter().map(Section::pod_range).collect()
+            }
+            Namespaces::Named(names) => names.iter().map(|name| inventory.span(name)).collect(),
             Namespaces::Annotated { of: Some(names), .. } => {
                 let matching = names.iter().filter(|name| is_match(name));
-                matching.map(|name| index.span(name)).collect()
+                matching.map(|name| inventory.span(name)).collect()
             }
             Namespaces::All | Namespaces::Labelled(_) | Namespaces::Annotated { of: None, .. } => {
                 let matching = inventory.resources.namespaces.keys().filter(|name| is_match(name));
-                matching.map(|name| index.span(name)).collect()
+                matching.map(|name| inventory.span(name)).collect()
             }
         }
     }
@@ -236,11 +238,15 @@ impl<'s> PodSearch<'s> {
     /// Returns index lists that together contain all matches in `span`, if they are shorter than
     /// `span`.
     fn shortest<'i>(&'i self, span: &'i PodRange) -> Option<Vec<&'i [PodId]>> {
-        let index = &self.inventory.resources.index;
+        let index = &self.inventory.section_of(span.start).contents.index;
         let one_of = |it: &&Requirement| it.operator == Operator::In;
         let labelled = self.query.labels.requirements.iter().filter(one_of);
         let labelled = labelled.map(|it| index.matching(it, span).collect());
-        let hosted = self.nodes.iter().map(|nodes| self.hosted(nodes, span));
+        let hosted = self
+            .nodes
+            .iter()
+            .filter(|nodes| nodes.len() < span.len())
+            .map(|nodes| self.hosted(nodes, span));
         let length = |lists: &Vec<&[PodId]>| lists.iter().map(|list| list.len()).sum::<usize>();
         let shortest = labelled.chain(hosted).min_by_key(length)?;
         (length(&shortest) < span.len()).then_some(shortest)
@@ -370,7 +376,7 @@ pub(super) fn label_selection(namespace: &str, labels: LabelSelector) -> Selecti
 
 /// Finds a pod by name among those of one namespace, which are sorted by name.
 pub(super) fn find(pods: &[Pod], span: &Range<u32>, name: &str) -> Option<PodId> {
-    let namespace = pods.get(span.start as usize..span.end as usize)?;
+    let namespace = pods.get(PodId(span.start).position()..PodId(span.end).position())?;
     let at = namespace.binary_search_by(|pod| pod.name.as_str().cmp(name));
     u32::try_from(at.ok()?).ok().map(|at| PodId(span.start + at))
 }

@@ -81,7 +81,10 @@ pub(super) struct ResolvedAddresses {
 
 impl ResolvedAddresses {
     /// Resolves IP addresses, CIDR blocks and Service names.
-    pub(super) fn new(addresses: &[String], services: &[Service]) -> Self {
+    pub(super) fn new<'s>(
+        addresses: &[String],
+        services: &(impl Iterator<Item = &'s Service> + Clone),
+    ) -> Self {
         let mut resolved = Self::default();
         let mut hosts: Vec<&str> = addresses.iter().map(|it| it.trim()).collect();
         let mut next = 0;
@@ -89,9 +92,9 @@ impl ResolvedAddresses {
             next += 1;
             if let Some(block) = IpBlock::read(host).or_else(|| IpBlock::from_pod_dns_name(host)) {
                 resolved.blocks.push(block);
-                resolved.pods.extend(backends_in_block(services, block));
+                resolved.pods.extend(backends_in_block(services.clone(), block));
             } else {
-                let matching = services_for_host(services, host);
+                let matching = services_for_host(services.clone(), host);
                 resolved.pods.extend(matching.iter().flat_map(|it| &it.pods));
                 let aliases = matching.iter().map(|it| it.facts.external_name.as_str());
                 let aliases = aliases.filter(|it| !it.is_empty() && !hosts.contains(it));
@@ -112,12 +115,16 @@ impl ResolvedAddresses {
 }
 
 impl Inventory {
+    pub(super) fn services(&self) -> impl Iterator<Item = &Service> + Clone {
+        self.contents().flat_map(|contents| &contents.services)
+    }
+
     /// Returns the name and the pods of each Service in a namespace.
     pub(crate) fn services_in<'i>(
         &'i self,
         namespace: &'i str,
     ) -> impl Iterator<Item = (&'i str, &'i [PodId])> {
-        let services = &self.resources.services;
+        let services = &self.contents_in(namespace).services;
         let start =
             services.partition_point(|service| service.facts.namespace.as_str() < namespace);
         services
@@ -130,10 +137,9 @@ impl Inventory {
     /// Returns the pods behind the host of a URL that a pod of `namespace` uses, or `None` if the
     /// host is outside the cluster. There are none if only its name shows that it is a Service.
     pub(crate) fn backends_of_url(&self, url: &str, namespace: &str) -> Option<Vec<PodId>> {
-        let services = &self.resources.services;
         let authority = url.rsplit("://").next()?.split('/').next()?.rsplit('@').next()?;
         if let Some(block) = IpBlock::read(authority) {
-            return Some(backends_in_block(services, block)).filter(|pods| !pods.is_empty());
+            return Some(backends_in_block(self.services(), block)).filter(|pods| !pods.is_empty());
         }
         let host = authority.split(':').next()?.to_ascii_lowercase();
         let (key, is_local) = match host.split_terminator('.').collect::<Vec<_>>()[..] {
@@ -144,6 +150,7 @@ impl Inventory {
             }
             _ => return None,
         };
+        let services = &self.contents_in(key.0).services;
         let found = services
             .binary_search_by_key(&key, |service| (&service.facts.namespace, &service.facts.name));
         match found.ok().and_then(|index| services.get(index)) {
@@ -160,29 +167,35 @@ impl Inventory {
     pub fn resolves_to_api_server(&self, addresses: &[String]) -> bool {
         let is_api_server =
             |it: &&Service| it.facts.name == "kubernetes" && it.facts.namespace == "default";
-        let mut services = self.resources.services.iter();
+        let mut services = self.services();
         services.find(is_api_server).is_some_and(|own| {
             // The Service has no known backends, so use a placeholder pod.
             let placeholder = Service { facts: own.facts.clone(), pods: vec![PodId(0)] };
-            let all = self.resources.services.iter();
+            let all = self.services();
             let aliases = all.filter(|it| !it.facts.external_name.is_empty()).cloned();
             let known: Vec<Service> = aliases.chain([placeholder]).collect();
-            !ResolvedAddresses::new(addresses, &known).pods.is_empty()
+            !ResolvedAddresses::new(addresses, &known.iter()).pods.is_empty()
         })
     }
 }
 
-fn backends_in_block(services: &[Service], block: IpBlock) -> Vec<PodId> {
+fn backends_in_block<'s>(
+    services: impl Iterator<Item = &'s Service>,
+    block: IpBlock,
+) -> Vec<PodId> {
     let in_block =
         |service: &&Service| service.facts.addresses.iter().any(|ip| block.contains(*ip));
-    let answering = services.iter().filter(in_block);
+    let answering = services.filter(in_block);
     answering.flat_map(|it| it.pods.iter().copied()).collect()
 }
 
 /// Returns the Services that a host name refers to, ignoring case: `service` or
 /// `service.namespace`, optionally followed by `svc` and the cluster domain, or preceded by a pod
 /// name. A name without a namespace is looked up in all namespaces.
-fn services_for_host<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service> {
+fn services_for_host<'s>(
+    services: impl Iterator<Item = &'s Service>,
+    host: &str,
+) -> Vec<&'s Service> {
     let host = host.rsplit_once(':').map_or(host, |(host, _)| host);
     let host = host.trim_end_matches('.').to_ascii_lowercase();
     let mut parts: Vec<&str> = host.split('.').collect();
@@ -199,7 +212,7 @@ fn services_for_host<'s>(services: &'s [Service], host: &str) -> Vec<&'s Service
         [_, name, namespace] => is(service, name, namespace),
         _ => false,
     };
-    services.iter().filter(matching).collect()
+    services.filter(matching).collect()
 }
 
 /// A CIDR block or a single IP address.
@@ -265,7 +278,7 @@ mod tests {
 
     fn reached(address: &str) -> Vec<u32> {
         let services = [service("db", "pg", 1), service("web", "pg", 2)];
-        let resolved = ResolvedAddresses::new(&[address.to_owned()], &services);
+        let resolved = ResolvedAddresses::new(&[address.to_owned()], &services.iter());
         let mut pods: Vec<u32> = resolved.pods.iter().map(|pod| pod.0).collect();
         pods.dedup();
         pods
@@ -291,7 +304,8 @@ mod tests {
     #[test]
     fn service_or_namespace_may_be_named_svc() {
         let services = [service("db", "svc-pg", 1), service("svc", "pg", 2)];
-        let reached = |address: &str| ResolvedAddresses::new(&[address.to_owned()], &services).pods;
+        let reached =
+            |address: &str| ResolvedAddresses::new(&[address.to_owned()], &services.iter()).pods;
         assert_eq!(reached("pg-0.svc-pg.db.svc"), [PodId(1)]);
         assert_eq!(reached("pg.svc.svc.cluster.local"), [PodId(2)]);
     }
@@ -312,7 +326,8 @@ mod tests {
             external_name("about", "round.web"),
             external_name("mail", "mail.example.com"),
         ];
-        let reached = |address: &str| ResolvedAddresses::new(&[address.to_owned()], &services).pods;
+        let reached =
+            |address: &str| ResolvedAddresses::new(&[address.to_owned()], &services.iter()).pods;
         assert_eq!(reached("shop.web"), [PodId(1)]);
         assert_eq!(reached("store.web"), [PodId(1)]);
         assert!(reached("round.web").is_empty());
@@ -334,7 +349,7 @@ mod tests {
             "status": {"podIP": "fd00::1", "podIPs": [{"ip": "fd00::1"}, {"ip": "10.0.0.1"}]}});
         let inventory = Inventory::from_objects(&[Object::new(pod).unwrap()], Origin::Recorded);
         let found = |address: &str| {
-            let resolved = ResolvedAddresses::new(&[address.to_owned()], &[]);
+            let resolved = ResolvedAddresses::new(&[address.to_owned()], &[].iter());
             inventory.pods().any(|(id, pod)| resolved.covers(id, pod))
         };
         for address in ["fd00::1", "10.0.0.1", "10.0.0.0/8"] {

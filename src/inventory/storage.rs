@@ -1,13 +1,15 @@
 //! Links the volumes of databases to the Rook Ceph or Longhorn that holds them.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde_json::Value;
 
 use super::dependencies::{Dependencies, Dependency, DependencyRole, Part};
-use super::kinds::{CEPH_CLUSTER, CEPH_POOL, LONGHORN_REPLICA};
+use super::kinds::{CEPH_CLUSTER, CEPH_POOL, Kind, LONGHORN_REPLICA};
 use super::lenient::{count, text};
-use super::world::{World, namespace};
+use super::store::Store;
+use super::world::namespace;
 use super::{GroupId, Inventory, NodeId, Pod, PodId, SharedStr};
 use crate::object::Object;
 use crate::selector::{LabelSelector, Requirement};
@@ -85,8 +87,46 @@ impl<'w> Pool<'w> {
     }
 }
 
+/// The labels of the pods in which Ceph and Longhorn keep their copies.
+const OSD: (&str, &str) = ("app", "rook-ceph-osd");
+const INSTANCE_MANAGER: (&str, &str) = ("longhorn.io/component", "instance-manager");
+
+/// Whether a pod may be a part of a storage system.
+pub(super) fn serves_volumes(pod: &Pod, inventory: &Inventory) -> bool {
+    [OSD, INSTANCE_MANAGER].iter().any(|(key, value)| pod.label(key) == *value)
+        || inventory
+            .group(pod.group)
+            .database
+            .as_ref()
+            .is_some_and(|own| own.engine == CEPH_MONITORS)
+}
+
+/// The objects that describe storage systems.
+#[derive(Debug, Default)]
+pub(super) struct StorageObjects(BTreeMap<Kind, Vec<Arc<Object>>>);
+
+impl StorageObjects {
+    pub(super) const KINDS: [Kind; 3] = [CEPH_CLUSTER, CEPH_POOL, LONGHORN_REPLICA];
+
+    pub(super) fn of(store: &Store) -> Self {
+        Self(
+            Self::KINDS
+                .map(|kind| (kind, store.all(kind.group, kind.name).cloned().collect()))
+                .into(),
+        )
+    }
+
+    fn all(&self, kind: Kind) -> impl Iterator<Item = &Object> {
+        self.0.get(&kind).into_iter().flatten().map(Arc::as_ref)
+    }
+
+    fn in_namespace(&self, kind: Kind, name: &str) -> impl Iterator<Item = &Object> {
+        self.all(kind).filter(move |object| namespace(object) == name)
+    }
+}
+
 pub(super) struct Storage<'a> {
-    world: &'a World<'a>,
+    objects: &'a StorageObjects,
     inventory: &'a Inventory,
     /// Longhorn's replicas by volume, once one is needed.
     replicas: Option<BTreeMap<&'a str, Vec<&'a Object>>>,
@@ -95,8 +135,13 @@ pub(super) struct Storage<'a> {
 }
 
 impl<'a> Storage<'a> {
-    pub(super) fn new(world: &'a World<'a>, inventory: &'a Inventory) -> Self {
-        Self { world, inventory, replicas: None, instance_managers: BTreeMap::new() }
+    pub(super) fn new(inventory: &'a Inventory) -> Self {
+        Self {
+            objects: &inventory.resources.storage,
+            inventory,
+            replicas: None,
+            instance_managers: BTreeMap::new(),
+        }
     }
 
     /// Adds the storage of a database. Ceph's own monitors stand for all of its pools.
@@ -131,7 +176,7 @@ impl<'a> Storage<'a> {
     fn add_pools(&self, id: GroupId, member: PodId, found: &mut Dependencies) {
         let namespace = &self.inventory.group(id).namespace;
         let mut pools: Vec<&str> =
-            self.world.in_namespace(CEPH_POOL, namespace).map(pool_name).collect();
+            self.objects.in_namespace(CEPH_POOL, namespace).map(pool_name).collect();
         pools.extend(pools.is_empty().then_some(""));
         for pool in pools {
             let key = format!("pool {namespace}/{pool}");
@@ -143,18 +188,17 @@ impl<'a> Storage<'a> {
     fn pool(&self, namespace: &str, name: &str) -> Option<Dependency> {
         let inventory = self.inventory;
         let object =
-            self.world.in_namespace(CEPH_POOL, namespace).find(|own| pool_name(own) == name);
+            self.objects.in_namespace(CEPH_POOL, namespace).find(|own| pool_name(own) == name);
         let pool = Pool::read(object.map_or(&Value::Null, |object| &object.value()["spec"]));
-        let cluster = self.world.in_namespace(CEPH_CLUSTER, namespace).next();
+        let cluster = self.objects.in_namespace(CEPH_CLUSTER, namespace).next();
         let health = cluster.map_or("", |cluster| text(cluster.value(), "/status/ceph/health"));
-        let labels =
-            LabelSelector { requirements: vec![Requirement::equals("app", "rook-ceph-osd")] };
+        let labels = LabelSelector { requirements: vec![Requirement::equals(OSD.0, OSD.1)] };
         let mut domains = BTreeMap::<&str, Part>::new();
         for id in inventory.pods_matching(namespace, &labels) {
             let osd = inventory.pod(id);
             let class = osd.labels.get("device-class").filter(|_| !pool.device_class.is_empty());
             // A healthy cluster has moved the data of an OSD that is down.
-            let is_out = !osd.healthy && health == "HEALTH_OK";
+            let is_out = !osd.serves() && health == "HEALTH_OK";
             if class.is_none_or(|class| class == pool.device_class) && !is_out {
                 domains.entry(pool.domain_of(osd, inventory)).or_default().pods.push(id);
             }
@@ -233,15 +277,15 @@ impl<'a> Storage<'a> {
     fn read_replicas(&mut self) {
         let inventory = self.inventory;
         let mut replicas = BTreeMap::<_, Vec<_>>::new();
-        for replica in self.world.all(LONGHORN_REPLICA) {
+        for replica in self.objects.all(LONGHORN_REPLICA) {
             replicas.entry(text(replica.value(), "/spec/volumeName")).or_default().push(replica);
         }
         self.replicas = Some(replicas);
-        let Some(first) = self.world.all(LONGHORN_REPLICA).next() else { return };
-        let manager = Requirement::equals("longhorn.io/component", "instance-manager");
+        let Some(first) = self.objects.all(LONGHORN_REPLICA).next() else { return };
+        let manager = Requirement::equals(INSTANCE_MANAGER.0, INSTANCE_MANAGER.1);
         let labels = LabelSelector { requirements: vec![manager] };
         for id in inventory.pods_matching(namespace(first), &labels) {
-            if let Some(node) = inventory.pod(id).node.filter(|_| inventory.pod(id).healthy) {
+            if let Some(node) = inventory.pod(id).node.filter(|_| inventory.pod(id).serves()) {
                 self.instance_managers.entry(node).or_default().push(id);
             }
         }

@@ -226,6 +226,34 @@ impl Store {
         by_namespace.flat_map(BTreeMap::values)
     }
 
+    pub(super) fn find(&self, kind: kinds::Kind, namespace: &str, name: &str) -> Option<&Object> {
+        of_kind(&self.objects, kind.group, kind.name)?.get(namespace)?.get(name).map(Arc::as_ref)
+    }
+
+    /// Returns the full objects of a kind in a namespace, sorted by name.
+    pub(super) fn all_in(
+        &self,
+        (group, kind): (&str, &str),
+        namespace: &str,
+    ) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
+        of_kind(&self.objects, group, kind)
+            .and_then(|all| all.get(namespace))
+            .into_iter()
+            .flat_map(BTreeMap::values)
+    }
+
+    /// Returns the API group and kind of the full objects, with each namespace that has any.
+    pub(super) fn full_kinds(
+        &self,
+    ) -> impl Iterator<Item = (&SharedStr, &SharedStr, &ByNamespace<Arc<Object>>)> {
+        self.objects
+            .iter()
+            .flat_map(|(group, kinds)| {
+                kinds.iter().map(move |(kind, namespaces)| (group, kind, namespaces))
+            })
+            .filter(|(.., namespaces)| !namespaces.is_empty())
+    }
+
     /// Returns all full objects, sorted by kind, namespace and name.
     pub(super) fn full_objects(&self) -> impl Iterator<Item = &Arc<Object>> {
         let kinds = self.objects.values().flat_map(BTreeMap::values);

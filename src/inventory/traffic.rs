@@ -147,8 +147,7 @@ impl<'i> Traffic<'i> {
             let mut selected =
                 names.filter(|name| self.namespace_matches(policy, namespaces.as_ref(), name));
             // Most pods satisfy the predicate, so the search ends early.
-            return selected
-                .any(|name| self.inventory.resources.index.span(name).map(PodId).any(&predicate));
+            return selected.any(|name| self.inventory.span(name).map(PodId).any(&predicate));
         }
         let namespaces = match namespaces {
             None => Namespaces::Named(vec![namespace_or_default(&policy.namespace).to_owned()]),

@@ -200,7 +200,7 @@ pub(super) fn groups(
     claimed: &[bool],
 ) -> Vec<(Group, Vec<PodId>)> {
     let mut workloads = BTreeMap::<(&SharedStr, Owner), Vec<PodId>>::new();
-    for ((id, pod), _) in (0..).zip(pods).zip(claimed).filter(|(_, claimed)| !**claimed) {
+    for ((id, pod), _) in world.ids().zip(pods).zip(claimed).filter(|(_, claimed)| !**claimed) {
         let owner = pod.workload();
         workloads.entry((&pod.namespace, owner)).or_default().push(PodId(id));
     }
@@ -209,7 +209,7 @@ pub(super) fn groups(
         workloads.map(|((ns, owner), all)| (group(world, pods, ns, owner, &all), all)).collect();
     // The finished pods of a database's workload are no second workload that has lost all its pods.
     for (group, all) in &mut groups {
-        let finished = all.first().and_then(|id| pods.get(id.0 as usize));
+        let finished = all.first().and_then(|id| pods.get(id.position()));
         if let (Some(finished), true) = (finished, group.members.is_empty() && group.size > 0) {
             let start = pods.partition_point(|pod| pod.namespace < finished.namespace);
             let mut neighbours = pods
@@ -226,7 +226,7 @@ pub(super) fn groups(
 }
 
 fn group(world: &World<'_>, pods: &[Pod], ns: &SharedStr, owner: Owner, all: &[PodId]) -> Group {
-    let is_unfinished = |id: &&PodId| pods.get(id.0 as usize).is_some_and(|pod| !pod.is_finished());
+    let is_unfinished = |id: &&PodId| pods.get(id.position()).is_some_and(|pod| !pod.is_finished());
     let members: Vec<PodId> = all.iter().filter(is_unfinished).copied().collect();
     let done = members.is_empty() && owner.kind == "Job";
     let size = size(world, ns, &owner, members.len());

@@ -1,15 +1,16 @@
 //! Lookup of the objects that an inventory is built from, by kind, namespace and name.
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::database::{ArchiveWriters, VolumeCopies};
+use super::database::VolumeCopies;
 use super::foreign::Claim;
-use super::kinds::Kind;
-use super::lookup::Indexes;
+use super::kinds::{Kind, POD};
+use super::lookup::{Indexes, Input};
 use super::pod::PodFacts;
 use super::profile::{Related, Resource, ResourceKind};
+use super::section::Scope;
 use super::store::{ByNamespace, Store};
 use super::unlistable::{UnlistableKinds, UnlistableLookups};
 use super::workload::Workload;
@@ -25,12 +26,12 @@ pub(super) struct World<'a> {
     pub(super) unlistable: &'a UnlistableKinds,
     /// Lookups of kinds that cannot be listed.
     pub(super) unlistable_lookups: UnlistableLookups<'a>,
-    volume_copies: OnceCell<VolumeCopies>,
-    archive_writers: OnceCell<ArchiveWriters>,
-    /// The number of claims in the namespaces that each filter of a Velero Backup selects.
-    pub(super) claim_counts: RefCell<BTreeMap<String, usize>>,
+    /// The namespaces that are being built.
+    pub(super) scope: Scope,
+    /// What has been read outside them. Code that reads another namespace from `store` must add to it.
+    pub(super) inputs: RefCell<BTreeSet<Input>>,
     pub(super) indexes: Indexes,
-    /// The claims across namespaces that were counted.
+    /// The claims across namespaces that were found.
     pub(super) claims: RefCell<BTreeSet<Claim>>,
     pub(super) rejected_claims: BTreeSet<Claim>,
 }
@@ -42,9 +43,8 @@ impl<'a> World<'a> {
             origin,
             unlistable,
             unlistable_lookups: UnlistableLookups::new(unlistable),
-            volume_copies: OnceCell::new(),
-            archive_writers: OnceCell::new(),
-            claim_counts: RefCell::default(),
+            scope: Scope::default(),
+            inputs: RefCell::default(),
             indexes: Indexes::default(),
             claims: RefCell::default(),
             rejected_claims: BTreeSet::new(),
@@ -52,19 +52,35 @@ impl<'a> World<'a> {
     }
 
     pub(super) fn volume_copies(&self) -> &VolumeCopies {
-        self.volume_copies.get_or_init(|| VolumeCopies::of(self.store))
+        self.indexes.volume_copies.get_or_init(|| VolumeCopies::of(self.store))
     }
 
-    pub(super) fn archive_writers(&self) -> &ArchiveWriters {
-        self.archive_writers.get_or_init(|| {
-            // One Cluster's ObjectStore says nothing about the backups of the Cluster that asks first.
-            let world = World::new(self.store, self.origin, self.unlistable);
-            ArchiveWriters::of(&world)
-        })
+    /// Returns the IDs for the pods or the groups in scope.
+    pub(super) fn ids(&self) -> std::ops::RangeFrom<u32> {
+        self.scope.first_id()..
+    }
+
+    pub(super) fn depends_on(&self, input: Input) {
+        if !self.scope.is_everything() {
+            self.inputs.borrow_mut().insert(input);
+        }
+    }
+
+    /// Notes that the objects of a kind in a namespace are read.
+    pub(super) fn reads(&self, kind: (&str, &str), namespace: &str) {
+        if !self.scope.contains(namespace) {
+            self.depends_on(Input::namespace(kind, namespace));
+        }
+    }
+
+    /// Returns the objects of a kind that are in scope, sorted by namespace and name.
+    pub(super) fn in_scope(&self, kind: Kind) -> impl Iterator<Item = &'a Object> + use<'a> {
+        self.scope.entries(self.of_kind(kind)).map(Arc::as_ref)
     }
 
     /// Returns all objects of a kind, sorted by namespace and name.
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &'a Object> + use<'a> {
+        self.depends_on(Input::kind(kind.pair()));
         self.unlistable_lookups.record(kind);
         self.store.all(kind.group, kind.name).map(Arc::as_ref)
     }
@@ -75,6 +91,7 @@ impl<'a> World<'a> {
         kind: Kind,
         ns: &str,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
+        self.reads(kind.pair(), ns);
         let ns = self.of_kind(kind).and_then(|by_namespace| by_namespace.get(ns));
         let objects = ns.into_iter().flat_map(BTreeMap::values);
         objects.map(Arc::as_ref)
@@ -87,11 +104,13 @@ impl<'a> World<'a> {
         kind: Kind,
         ns: &str,
     ) -> Option<&'a BTreeMap<SharedStr, Arc<Object>>> {
+        self.reads(kind.pair(), ns);
         self.store.objects.get(kind.group())?.get(kind.name())?.get(ns)
     }
 
     /// Looks up an object by kind, namespace and name.
     pub(super) fn find(&self, kind: Kind, ns: &str, name: &str) -> Option<&'a Object> {
+        self.reads(kind.pair(), ns);
         let found = self.of_kind(kind)?.get(ns)?.get(name);
         found.map(Arc::as_ref)
     }
@@ -130,26 +149,27 @@ impl<'a> World<'a> {
         Ok(kinds.and_then(|kinds| kinds.get(kind.as_str())))
     }
 
-    /// Returns all pods, sorted by namespace and name.
+    /// Returns the pods in scope, sorted by namespace and name.
     pub(super) fn pods(&self) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
-        self.store.pods.values().flat_map(BTreeMap::values)
+        self.scope.entries(Some(&self.store.pods))
     }
 
     /// Returns the pods of a namespace, sorted by name.
     pub(super) fn pods_in(&self, ns: &str) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
+        self.reads(POD.pair(), ns);
         let names = self.store.pods.get(ns);
         names.into_iter().flat_map(BTreeMap::values)
     }
 
     /// Looks up a pod by namespace and name.
     pub(super) fn pod(&self, ns: &str, name: &str) -> Option<&'a Arc<PodFacts>> {
+        self.reads(POD.pair(), ns);
         self.store.pods.get(ns)?.get(name)
     }
 
-    /// Returns all workloads of a kind, sorted by namespace and name.
+    /// Returns the workloads of a kind in scope, sorted by namespace and name.
     pub(super) fn workloads(&self, kind: Kind) -> impl Iterator<Item = &'a Workload> + use<'a> {
-        let by_namespace = self.workloads_of(kind.group, kind.name).into_iter();
-        by_namespace.flat_map(BTreeMap::values).flat_map(BTreeMap::values)
+        self.scope.entries(self.workloads_of(kind.group, kind.name))
     }
 
     /// Returns the workloads of a kind in one namespace, sorted by name.
@@ -158,12 +178,14 @@ impl<'a> World<'a> {
         kind: Kind,
         ns: &str,
     ) -> impl Iterator<Item = &'a Workload> + use<'a> {
+        self.reads(kind.pair(), ns);
         let names = self.workloads_of(kind.group, kind.name).and_then(|all| all.get(ns));
         names.into_iter().flat_map(BTreeMap::values)
     }
 
     /// Looks up the workload that an owner reference in this namespace points to.
     pub(super) fn workload(&self, ns: &str, owner: &Owner) -> Option<&'a Workload> {
+        self.reads(owner.resource(), ns);
         let by_namespace = self.workloads_of(&owner.api_group, &owner.kind)?;
         by_namespace.get(ns)?.get(owner.name.as_str())
     }
@@ -176,7 +198,7 @@ impl<'a> World<'a> {
         self.store.workloads.get(group)?.get(kind)
     }
 
-    fn of_kind(&self, kind: Kind) -> Option<&'a ByNamespace<Arc<Object>>> {
+    pub(super) fn of_kind(&self, kind: Kind) -> Option<&'a ByNamespace<Arc<Object>>> {
         self.unlistable_lookups.record(kind);
         self.store.objects.get(kind.group())?.get(kind.name())
     }

@@ -9,6 +9,9 @@ use crate::object::{Object, ObjectRef};
 use crate::run::history::HISTORY_PAGE;
 use crate::run::spec::database_record::DatabaseRecord;
 
+/// Start of the names of the claims and pods with which `undelete` reads a volume.
+pub(crate) const INSPECTION_PREFIX: &str = "firebreak-inspect-";
+
 pub(crate) const PREFIX: &str = "database-";
 pub(crate) const NAMESPACE_LABEL: &str = "firebreak.dev/database-namespace";
 

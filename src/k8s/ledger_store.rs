@@ -2,6 +2,7 @@
 //! `resourceVersion` precondition.
 
 use futures::future::BoxFuture;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ManagedFieldsEntry;
 use kube::api::{Api, DeleteParams, ListParams, PostParams, Preconditions};
 use kube::core::ObjectMeta;
 use kube::{Client, Error, ResourceExt as _};
@@ -148,6 +149,8 @@ impl LedgerStore for KubeLedgerStore {
             object.metadata.resource_version.clone_from(&versioned.version);
             let params = PostParams::default();
             let result = if versioned.version.is_some() {
+                // An empty entry ends the tracking of field managers, which an admission would wait for.
+                object.metadata.managed_fields = Some(vec![ManagedFieldsEntry::default()]);
                 let replaced = self.ledgers.replace(name, &params, &object).await;
                 replaced.map_err(|error| write_error(&error))
             } else {

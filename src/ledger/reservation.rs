@@ -104,10 +104,8 @@ pub fn ledgers_for_groups(
     });
     let namespaces = hit.iter().map(|id| inventory.group(*id).namespace.as_str());
     let namespaces: BTreeSet<&str> = namespaces.collect();
-    let budgets = namespaces
-        .into_iter()
-        .filter_map(|namespace| inventory.budgets().get(inventory.budgets_in(namespace)));
-    let shared = budgets.flatten().filter(|budget| {
+    let budgets = namespaces.into_iter().flat_map(|namespace| inventory.budgets_of(namespace));
+    let shared = budgets.filter(|budget| {
         let pods = budget.pods.iter();
         let groups: BTreeSet<GroupId> = pods.map(|pod| inventory.pod(*pod).group).collect();
         groups.len() > 1 && !groups.is_disjoint(hit) && groups.iter().any(is_protected)
@@ -138,7 +136,7 @@ pub fn pod_health(resource: &str, inventory: &Inventory) -> Option<(u32, u32)> {
         (narrow(healthy.count()), narrow(pods.len()))
     };
     if kind == PDB_KIND {
-        let budgets = inventory.budgets().get(inventory.budgets_in(namespace))?;
+        let budgets = inventory.budgets_of(namespace);
         let budget = budgets.iter().find(|it| it.name == name)?;
         return Some(count(&budget.pods));
     }

@@ -294,7 +294,7 @@ impl<'a> LimitContext<'a> {
     ) -> impl Iterator<Item = (&'a BudgetImpact, &'a DisruptionBudget)> + '_ {
         let budgets = self.case.blast.budgets.iter();
         let resolved = budgets.filter_map(|impact| {
-            let budget = self.inventory().budgets().get(impact.budget)?;
+            let budget = self.inventory().budget(impact.budget)?;
             Some((impact, budget))
         });
         resolved.filter(|(_, budget)| {

@@ -157,11 +157,13 @@ pub(crate) fn consent_remedy(target: &str, source: &str) -> String {
 pub(super) fn missing_consent(context: &LimitContext<'_>) -> Vec<Violation> {
     let case = context.case;
     let source = &case.experiment.object.namespace;
-    let is_synced = gitops::is_controller(&case.request.user.name)
-        || case.request.object.as_ref().and_then(Deployer::of).is_some();
+    let is_synced = || {
+        gitops::is_controller(&case.request.user.name)
+            || case.request.object.as_ref().and_then(Deployer::of).is_some()
+    };
     if !context.policy.teams.require_consent
         || !case.experiment.declared
-        || !is_synced
+        || !is_synced()
         || source.is_empty()
     {
         return Vec::new();

@@ -10,7 +10,31 @@ use crate::object::escape_to_one_line;
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::{escape_ci_commands, sanitize_text};
 
+/// Adds up numbers, and joins lists. Of any other value, the first stays.
+fn add_to(total: &mut Value, part: &Value) {
+    match (&mut *total, part) {
+        (Value::Null, _) => *total = part.clone(),
+        (Value::Number(sum), Value::Number(number)) => {
+            *total = sum.as_u64().zip(number.as_u64()).map(|(sum, number)| sum + number).into();
+        }
+        (Value::Array(all), Value::Array(entries)) => all.extend_from_slice(entries),
+        (Value::Object(_), Value::Object(fields)) => {
+            fields.iter().for_each(|(key, field)| add_to(&mut total[key], field));
+        }
+        _ => {}
+    }
+}
+
 impl Fleet {
+    /// Gives the report on a repository every field that the report on one cluster has.
+    pub(crate) fn with_totals(&self, mut report: Value) -> Value {
+        let clusters = report["clusters"].as_array().filter(|_| self.is_repository()).cloned();
+        for cluster in clusters.unwrap_or_default() {
+            add_to(&mut report, &cluster["report"]);
+        }
+        report
+    }
+
     /// Prints the text of each cluster as it arrives. The command runs to its end even if `out` fails.
     pub(crate) fn print_text<C: FleetCommand, T: Send + 'static>(
         &self,
@@ -99,7 +123,10 @@ impl Fleet {
             let outcome = run(command, &mut json)?;
             Ok((serde_json::from_slice::<Value>(&json)?, outcome))
         });
-        super::write(out, &responses.to_json(lists, |(report, _)| report.clone()))?;
+        super::write(
+            out,
+            &self.with_totals(responses.to_json(lists, |(report, _)| report.clone())),
+        )?;
         Ok(responses.outcome(|(_, outcome)| *outcome))
     }
 }
@@ -170,6 +197,8 @@ impl<T> Responses<T> {
 }
 
 impl FleetCommand for RisksArgs {
+    const READS_REPOSITORIES: bool = true;
+
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         anyhow::ensure!(self.wait.is_none(), "--wait takes one cluster, expected --context");
         let responses = fleet.read(self, Self::read);

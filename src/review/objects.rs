@@ -8,7 +8,7 @@ use clap::Args;
 use jiff::Timestamp;
 
 use crate::fault::{self, ReferencedObjects};
-use crate::inputs::cluster::{inventory, is_cluster_state, read_world};
+use crate::inputs::cluster::{inventory, is_cluster_state, read_world, read_worlds};
 use crate::inputs::live::{experiments_list_failure, list_failures};
 use crate::inputs::location::{InputFailure, SourceLocation};
 use crate::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
@@ -69,7 +69,7 @@ impl ReviewInputArgs {
     /// # Errors
     /// Fails if the cluster cannot be read or there is nothing to judge.
     pub fn read(&self) -> anyhow::Result<ReviewInputs> {
-        self.load(self.read_paths()?.into_set())
+        self.load(self.read_paths()?.into_set(), None)
     }
 
     fn read_paths(&self) -> anyhow::Result<RepositoryObjects> {
@@ -82,25 +82,43 @@ impl ReviewInputArgs {
         )
     }
 
-    /// Like [`Self::read`], for each cluster of a repository that is its own world.
+    /// Like [`Self::read`], for each cluster of a repository.
     pub(super) fn read_clusters(&self) -> anyhow::Result<Vec<ReviewInputs>> {
-        if !self.inputs.meant.is_absent()? {
+        if self.inputs.meant.is_live()? {
             return Ok(vec![self.read()?]);
+        }
+        if !self.inputs.meant.world.is_empty() {
+            let inputs = self.read_paths()?.into_set();
+            let worlds = read_worlds(
+                &ManifestReader::with_namespace(&self.inputs.default_namespace()?),
+                &self.inputs.meant.world,
+            )?;
+            return worlds
+                .into_iter()
+                .map(|(_, world)| self.load(inputs.clone(), Some(world)))
+                .collect();
         }
         let RepositoryObjects { clusters, mut set, .. } = self.read_paths()?;
         clusters
             .into_iter()
             .map(|cluster| {
-                self.load(ManifestSet { manifests: cluster.manifests, ..std::mem::take(&mut set) })
+                self.load(
+                    ManifestSet { manifests: cluster.manifests, ..std::mem::take(&mut set) },
+                    None,
+                )
             })
             .collect()
     }
 
-    fn load(&self, mut inputs: ManifestSet) -> anyhow::Result<ReviewInputs> {
+    fn load(
+        &self,
+        mut inputs: ManifestSet,
+        world: Option<ManifestSet>,
+    ) -> anyhow::Result<ReviewInputs> {
         let namespace = self.inputs.default_namespace()?;
         let reader = ManifestReader::with_namespace(&namespace);
         remove_firebreak_objects(&mut inputs);
-        let state = self.read_cluster(&reader, &inputs)?;
+        let state = self.read_cluster(&reader, &inputs, world)?;
         let mut failures: Vec<InputFailure> =
             inputs.failures.iter().map(InputFailure::from).collect();
         let mut not_judged = NotJudged::new();
@@ -134,6 +152,7 @@ impl ReviewInputArgs {
         &self,
         reader: &ManifestReader<'_>,
         inputs: &ManifestSet,
+        world: Option<ManifestSet>,
     ) -> anyhow::Result<ClusterState> {
         let cluster_args = &self.inputs.meant;
         if cluster_args.is_live()? {
@@ -149,7 +168,7 @@ impl ReviewInputArgs {
             return Ok(state);
         }
         if !cluster_args.world.is_empty() {
-            let mut world = read_world(reader, &cluster_args.world)?;
+            let mut world = world.map_or_else(|| read_world(reader, &cluster_args.world), Ok)?;
             remove_firebreak_objects(&mut world);
             let chaos = world.manifests.iter();
             let chaos = chaos.filter(|it| is_chaos(&it.object));

@@ -25,7 +25,8 @@ pub fn write_sanitized<T, E: From<io::Error>>(
 ) -> Result<T, E> {
     let mut text = Vec::new();
     let result = render(&mut text)?;
-    out.write_all(sanitize_text(&String::from_utf8_lossy(&text)).as_bytes())?;
+    let text = str::from_utf8(&text).map_or_else(|_| String::from_utf8_lossy(&text), Into::into);
+    out.write_all(sanitize_text(&text).as_bytes())?;
     Ok(result)
 }
 

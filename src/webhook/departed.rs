@@ -15,7 +15,7 @@ use crate::inventory::{CLAIM, Departed, Inventory, Owner};
 use crate::k8s::database_records::{claim_ref, in_namespace};
 use crate::k8s::dynamic::{Consistency, DynamicClient};
 use crate::object::Object;
-use crate::request::{Operation, Request};
+use crate::request::{Operation, Request, User};
 use crate::run::spec::database_record::DatabaseRecord;
 use crate::{deletion, gitops};
 
@@ -40,14 +40,27 @@ fn namespace_of<'r>(request: &'r Request, inventory: &Inventory) -> Option<&'r s
     }
 }
 
+/// Whether a user may be an operator. The ServiceAccount of a script or a pipeline has no pod that keeps running.
+fn is_controller(user: &User, inventory: &Inventory) -> bool {
+    user.as_service_account().is_some_and(|(namespace, name)| {
+        let mut pods = inventory
+            .groups_in(namespace)
+            .flat_map(|(_, group)| &group.members)
+            .map(|id| inventory.pod(*id));
+        crate::fault::has_operator_name(user)
+            || pods.any(|pod| pod.service_account == name && pod.restart_policy == "Always")
+    })
+}
+
 impl DataGuard {
-    /// Returns another view if a database that the cache lacks has left something that the request may delete.
-    pub(super) async fn with_departed(
+    /// Adds the databases that the cache lacks, if they have left something that the request may delete. Returns a warning
+    /// if that is unknown.
+    pub(super) async fn add_departed(
         &self,
         request: &Request,
-        view: &View,
+        view: &mut View,
         now: Timestamp,
-    ) -> Option<View> {
+    ) -> Option<String> {
         let inventory = &view.inventory;
         (view.policies.guards_deletions()
             && inventory.unavailable().is_none()
@@ -56,7 +69,7 @@ impl DataGuard {
         let namespace = namespace_of(request, inventory)?;
         let client = DynamicClient::new(self.client.clone());
         let may_be_operator = request.target.kind != "Namespace"
-            && request.user.as_service_account().is_some()
+            && is_controller(&request.user, inventory)
             && !gitops::is_controller(&request.user.name);
         let is_departed = |record: &DatabaseRecord| {
             let is_operated = record.api_version != "apps/v1" || record.operated_by.is_some();
@@ -72,16 +85,20 @@ impl DataGuard {
         let read = async {
             let mut records = in_namespace(&client, namespace, Consistency::Cached).await.ok()?;
             records.retain(is_departed);
-            records.first()?;
+            if records.is_empty() {
+                return Some(Vec::new());
+            }
             let claims =
                 client.list(&claim_ref(namespace, ""), "", Consistency::Latest).await.ok()?;
             Some(records.iter().map(|record| departed(record, &claims, inventory)).collect())
         };
-        let all = timeout(LIST_TIMEOUT, read).await.ok()??;
-        Some(View {
-            inventory: Arc::new(inventory.with_departed(namespace, all)),
-            policies: Arc::clone(&view.policies),
-        })
+        let Ok(Some(all)) = timeout(LIST_TIMEOUT, read).await else {
+            return Some("firebreak could not read its records, so it did not check whether a deleted database needs this".to_owned());
+        };
+        if !all.is_empty() {
+            view.inventory = Arc::new(inventory.with_departed(namespace, all));
+        }
+        None
     }
 }
 

@@ -149,16 +149,16 @@ impl ValidatingWebhook {
         if let Some(verdict) = self.denial_if_not_cached(request, lookups, &mut view, now).await {
             return (verdict, VerdictInputs { now, judged: Err("the cache lacked the pod") });
         }
-        if let Some(lookups) = lookups.filter(|_| request.object.is_none())
-            && let Some(wider) = Box::pin(lookups.data.with_departed(request, &view, now)).await
-        {
-            view = wider;
-        }
+        let warning = match lookups.filter(|_| request.object.is_none()) {
+            Some(lookups) => Box::pin(lookups.data.add_departed(request, &mut view, now)).await,
+            None => None,
+        };
         let started = Instant::now();
         let mut verdict = match lookups {
             Some(it) => it.controllers.judge(&mut view, request, now).await,
             None => view.admit(request, now),
         };
+        verdict.warnings.extend(warning);
         metrics().observe(Family::Decisions, &[], started.elapsed());
         if deletion::is_about_data(request, &verdict, &view.inventory, &view.policies) {
             if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny)

@@ -54,6 +54,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     expect(&flags, 0, &[("Deletions", "Ok")]);
 
     check_unconfined(cluster, &flags);
+    check_memory(cluster, &flags);
 
     let policy = ["blastradiuspolicy", "guarded"];
     let abort = json!({"spec": {"onBreach": "Abort"}}).to_string();
@@ -115,4 +116,19 @@ fn assert_nothing_was_stored(cluster: &TestCluster) {
     for it in writes {
         assert!(it.dry_run || it.resource.ends_with("reviews"), "{} {}", it.verb, it.resource);
     }
+}
+
+fn check_memory(cluster: &TestCluster, flags: &[&str]) {
+    let kubectl = |line: &str| {
+        let arguments: Vec<&str> = line.split(' ').chain(["--namespace=firebreak"]).collect();
+        cluster.kubectl(&arguments).succeeds();
+    };
+    kubectl("create deployment firebreak --image=firebreak --replicas=0");
+    kubectl("set resources deployment firebreak --limits=memory=32Mi");
+    let report = expect(flags, 0, &[("Memory", "Warning")]).to_string();
+    let advised =
+        report.split("resources.limits.memory=").nth(1).unwrap().split(',').next().unwrap();
+    kubectl(&format!("set resources deployment firebreak --limits=memory={advised}"));
+    assert!(!expect(flags, 0, &[]).to_string().contains("resources.limits.memory"));
+    kubectl("delete deployment firebreak");
 }

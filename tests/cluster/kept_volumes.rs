@@ -1,5 +1,7 @@
 //! Kept volumes, the records of databases and `undelete`, behind a real API server and its volume controller.
 
+use std::io::{Read as _, Write as _};
+use std::net::TcpStream;
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -7,6 +9,7 @@ use serde_json::{Value, json};
 
 use crate::deletions::Fixture;
 use crate::harness::audit::ACCOUNT;
+use crate::harness::process::Process;
 use crate::harness::{TestCluster, until, within};
 use crate::support::guarded::SYNC_TIMEOUT;
 use crate::support::sandbox::ensure;
@@ -68,6 +71,8 @@ pub(crate) fn database_comes_back_on_volumes_that_firebreak_can_only_retain(clus
         assert_eq!(reclaim_policy(cluster, "shop-orders-2"), "Delete", "a reset is not fought");
         wait_for_output(&fixture, &["backups", "--volumes"], "shop-orders-2 is no longer retained");
         check_guard_after_restart(&mut fixture);
+        check_left_by_an_operator(&fixture);
+        check_console(&mut fixture);
     });
 }
 
@@ -118,13 +123,24 @@ fn check_undelete(fixture: &Fixture<'_>) {
     });
     // Its retained volumes are no permission.
     fixture.confirm_and_finish("votes", "delete namespace/votes", "namespace/votes");
-    wait_for_output(fixture, &["backups", "--volumes"], "To free a released volume");
+    wait_for_output(fixture, &["backups", "--volumes"], "votes/etcd is deleted and not back");
     wait_for_output(
         fixture,
         &["backups", "--deleted", "votes/etcd"],
         "firebreak undelete votes/etcd",
     );
     let plan = fixture.command(&["undelete", "votes/etcd", "--dry-run"]);
+    assert!(fixture.command(&["undelete", "votes/etcd"]).contains("Go on? [y/N]"));
+    assert!(
+        fixture
+            .command(&["undelete", "votes/etcd", "--from=backup", "--yes"])
+            .contains("No backup of it")
+    );
+    assert!(
+        fixture
+            .command(&["undelete", "votes/etcd", "--primary=etcd-1", "--yes"])
+            .contains("leave it out")
+    );
     assert_ne!(fixture.send("ann", "votes", "get namespace/votes").code, Some(0), "{plan}");
     // A user creates it first to put a Secret there.
     fixture.cluster.ensure_namespace("votes");
@@ -159,6 +175,81 @@ fn check_guard_after_restart(fixture: &mut Fixture<'_>) {
     fixture.guarded.guards.all[0].restart();
     fixture.guarded.wait_synced();
     fixture.expect("ann", "votes", "delete pvc/data-etcd-0", false);
+}
+
+fn check_left_by_an_operator(fixture: &Fixture<'_>) {
+    let orphaned =
+        fixture.send("ann", "shop", "delete cluster.postgresql.cnpg.io/orders --cascade=orphan");
+    assert_eq!(orphaned.code, Some(0), "{}", orphaned.describe());
+    fixture.finish(
+        "system:serviceaccount:kube-system:generic-garbage-collector",
+        "shop",
+        "delete pods --all",
+        "pods",
+    );
+    for (name, is_admitted) in [("pipeline", false), ("cnpg-manager", true)] {
+        let account = format!("system:serviceaccount:tools:{name}");
+        fixture.cluster.grant_cluster_admin(&account);
+        fixture.expect(&account, "shop", "delete pvc/orders-1", is_admitted);
+    }
+    let plan = fixture.command(&["undelete", "shop/orders", "--from=backup", "--yes"]);
+    assert!(plan.contains("may be a credential") && plan.contains("Nothing was changed"), "{plan}");
+}
+
+fn check_console(fixture: &mut Fixture<'_>) {
+    fixture.add_etcd("polls");
+    let access = format!("--kubeconfig={}", fixture.cluster.kubeconfig().display());
+    let console = Process::start(
+        "console",
+        fixture.cluster.dir(),
+        &crate::harness::firebreak(),
+        ["ui", &access],
+    );
+    let shows = |expected: &str| {
+        within(SYNC_TIMEOUT, expected, || {
+            let log = console.log();
+            let (host, token) = log
+                .lines()
+                .find_map(|line| line.strip_prefix("Open http://")?.split_once('/'))
+                .ok_or(&log)?;
+            let mut stream = TcpStream::connect(host).unwrap();
+            write!(
+                stream,
+                "GET /{token}databases HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
+            )
+            .unwrap();
+            let mut page = String::new();
+            stream.read_to_string(&mut page).unwrap();
+            ensure(page.contains(expected), page)
+        });
+    };
+    shows("Guarded");
+    shows("Comes back from its volumes");
+    shows("firebreak undelete shop/orders");
+    fixture.guarded.guards.all[0].take_down();
+    shows("Open: the webhook is off or down");
+}
+
+pub(crate) fn claims_deleted_at_the_same_moment_leave_a_quorum(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
+        let fixture =
+            Fixture::with_replicas(cluster, 2, crate::harness::webhook::with_max_timeouts);
+        fixture.add_etcd("votes");
+        fixture.require(&json!({"require": "Confirmation"}));
+        for _ in 0..10 {
+            fixture.expect("ann", "votes", "delete statefulset/etcd", false);
+            fixture.expect("ann", "votes", "delete pvc/data-etcd-2", true);
+        }
+        let results = std::thread::scope(|scope| {
+            let paths = [0, 1, 2].map(|ordinal| {
+                format!("/api/v1/namespaces/votes/persistentvolumeclaims/data-etcd-{ordinal}")
+            });
+            paths
+                .map(|path| scope.spawn(move || cluster.request("DELETE", &path, None)))
+                .map(|request| request.join().unwrap())
+        });
+        assert_eq!(results.iter().flatten().count(), 1, "{results:?}");
+    });
 }
 
 /// Measures what the records of 5,000 databases add to a replica whose cache has all of them already.

@@ -141,7 +141,8 @@ const TESTS: &[Test] = tests! {
     overrides: on_call_gets_past_a_denial_and_an_administrator_past_an_outage;
     deletions: every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
         claim_stays_guarded_after_its_workload_is_gone;
-    kept_volumes: database_comes_back_on_volumes_that_firebreak_can_only_retain;
+    kept_volumes: database_comes_back_on_volumes_that_firebreak_can_only_retain,
+        claims_deleted_at_the_same_moment_leave_a_quorum;
     proxy: notifications_go_through_https_proxy;
     confinement: stolen_token_cannot_write, sync_cannot_undo_a_stop_while_firebreak_is_down;
     roles: each_role_can_do_its_job_and_nothing_else, team_sees_only_its_namespaces;

@@ -1,15 +1,14 @@
-//! Benchmark beside OPA: `make bench-opa`. It needs `opa` on `PATH`, or its path in `OPA`.
+//! Benchmark beside OPA: `make bench-opa`. It needs `wrk`, and `opa` on `PATH` or its path in `OPA`.
 //!
 //! Sends the same dry runs over TLS to a real replica, and to OPA with the same pods as data. The
 //! batches alternate, so that a ratio compares measurements taken close together.
 
 use std::net::TcpListener;
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::process::Command;
 
 use firebreak::cli::demo::client::Client;
-use futures::future::join_all;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::harness::access::write_file;
 use crate::harness::ca::TestCa;
@@ -21,8 +20,16 @@ use crate::startup::create_pods;
 
 const NAMESPACE: &str = "team-3";
 const CONNECTIONS: usize = 16;
-const REQUESTS_PER_CONNECTION: usize = 125;
 const BATCHES: usize = 15;
+
+/// Makes `wrk` post its body, and fail unless every review is allowed.
+const SCRIPT: &str = r#"
+wrk.method = "POST"
+wrk.headers["Content-Type"] = "application/json"
+function response(status, headers, body)
+  if not body:find('"allowed":true', 1, true) then io.stderr:write(body) os.exit(1) end
+end
+"#;
 
 /// The rules of `tests/benches/opa.rego`.
 const POLICY: &str = "
@@ -48,26 +55,26 @@ pub(crate) fn run(cluster: &TestCluster) {
     let replica = &replicas.all[0];
     let own_url = format!("https://{}/validate", replica.listen);
     let servers = [(&replica.process, own_url), (&opa, opa_url)];
-    let clients = [(); CONNECTIONS].map(|()| Client::new(&ca.pem()).expect("the CA is valid"));
+    let client = Client::new(&ca.pem()).expect("the CA is valid");
+    let body = String::from_utf8(review("1", "5m")).expect("JSON is UTF-8");
+    let script =
+        write_file(cluster.dir(), "review.lua", format!("wrk.body = [==[{body}]==]{SCRIPT}"));
     for (_, url) in &servers {
-        until("the server gives the right verdicts", || check_verdicts(cluster, &clients[0], url));
-        cluster.block_on(send_batch(&clients, url));
+        until("the server gives the right verdicts", || check_verdicts(cluster, &client, url));
+        send_batch(&script, url);
     }
 
-    let cpu_time = |process: &Process| process.cpu_time().expect("/proc has CPU times");
-    let cpu_before = servers.each_ref().map(|(process, _)| cpu_time(process));
-    let mut rates = [(); BATCHES]
-        .map(|()| servers.each_ref().map(|(_, url)| cluster.block_on(send_batch(&clients, url))));
+    let mut rates =
+        [(); BATCHES].map(|()| servers.each_ref().map(|(_, url)| send_batch(&script, url)));
     rates.sort_by(|a, b| (a[0] / a[1]).total_cmp(&(b[0] / b[1])));
-    let requests = u32::try_from(BATCHES * CONNECTIONS * REQUESTS_PER_CONNECTION).expect("it fits");
     println!("{pods} pods, {CONNECTIONS} connections");
-    println!("server | reviews per second | CPU time per review | resident memory");
+    println!("server | reviews per second | resident memory | of that, pages of the binary");
     for (index, name) in ["firebreak", "OPA"].into_iter().enumerate() {
-        let process = servers[index].0;
         let rate = rates[BATCHES / 2][index];
-        let cpu: Duration = cpu_time(process).saturating_sub(cpu_before[index]) / requests;
-        let megabytes = process.memory().expect("/proc has memory") * 1024 / 1_000_000;
-        println!("{name} | {rate:.0} | {cpu:.0?} | {megabytes} MB");
+        let [resident, mapped] = ["VmRSS:", "RssFile:"].map(|field| {
+            servers[index].0.status_kib(field).expect("/proc has memory") * 1024 / 1_000_000
+        });
+        println!("{name} | {rate:.0} | {resident} MB | {mapped} MB");
     }
     let [low, median, high] = [0, BATCHES / 2, BATCHES - 1].map(|at| rates[at][0] / rates[at][1]);
     println!("throughput compared with OPA: {median:.1} ({low:.1} to {high:.1})");
@@ -122,19 +129,18 @@ fn check_verdicts(cluster: &TestCluster, client: &Client, url: &str) -> Result<(
     Ok(())
 }
 
-/// Sends one batch, and returns the reviews per second.
-async fn send_batch(clients: &[Client], url: &str) -> f64 {
-    let body = &review("1", "5m");
-    let started = Instant::now();
-    join_all(clients.iter().map(async |client| {
-        for _ in 0..REQUESTS_PER_CONNECTION {
-            let response: Value = client.post(url, body.clone()).await.expect("it answers");
-            assert_eq!(response["response"]["allowed"], true, "{response}");
-        }
-    }))
-    .await;
-    let requests = u32::try_from(clients.len() * REQUESTS_PER_CONNECTION).expect("it fits");
-    f64::from(requests) / started.elapsed().as_secs_f64()
+/// Sends reviews for a second, and returns their rate.
+fn send_batch(script: &Path, url: &str) -> f64 {
+    let output = Command::new("wrk")
+        .args(["--threads=1", "--duration=1s", &format!("--connections={CONNECTIONS}"), "--script"])
+        .arg(script)
+        .arg(url)
+        .output()
+        .expect("wrk is installed");
+    let text = String::from_utf8_lossy(&output.stdout);
+    let rate =
+        text.lines().find_map(|line| line.strip_prefix("Requests/sec:")?.trim().parse().ok());
+    rate.unwrap_or_else(|| panic!("{output:?}"))
 }
 
 /// Returns the AdmissionReview for a dry run of a PodChaos that fails `count` of five pods.

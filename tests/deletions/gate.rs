@@ -128,11 +128,6 @@ fn major_version_fails_until_it_is_confirmed() {
         &check(repository.write(DATABASE_FILE, &version("17.1.0"))),
         "MajorVersionChanged",
     );
-    assert_output(
-        &check(repository.write(DATABASE_FILE, &version("latest"))),
-        0,
-        &["MajorVersionChanged"],
-    );
     let confirmed = annotated(version("17.1.0"), &json!({"firebreak.dev/confirm-version": "17"}));
     assert_output(&check(repository.write(DATABASE_FILE, &confirmed)), 0, &["0 denied"]);
 }
@@ -221,15 +216,16 @@ fn unreadable_manifest_is_no_removal() {
     assert_output(&check(&repository), 2, &["0 denied", "correct it first"]);
 }
 
+fn server(path: &str, sub_path: &str) -> Value {
+    let container = json!({"name": "main", "image": "postgres:16", "ports": [{"containerPort": 5432}],
+            "volumeMounts": [{"name": "data", "mountPath": path, "subPath": sub_path}]});
+    let spec = json!({"selector": {"matchLabels": {"app": "orders"}}, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
+            "template": {"metadata": {"labels": {"app": "orders"}}, "spec": {"containers": [container]}}});
+    object("apps/v1", "StatefulSet", "orders", &json!({"spec": spec}))
+}
+
 #[test]
 fn moved_data_directory_fails() {
-    let server = |path: &str, sub_path: &str| {
-        let container = json!({"name": "main", "image": "postgres:16", "ports": [{"containerPort": 5432}],
-            "volumeMounts": [{"name": "data", "mountPath": path, "subPath": sub_path}]});
-        let spec = json!({"selector": {"matchLabels": {"app": "orders"}}, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
-            "template": {"metadata": {"labels": {"app": "orders"}}, "spec": {"containers": [container]}}});
-        object("apps/v1", "StatefulSet", "orders", &json!({"spec": spec}))
-    };
     let repository = repository(&server("/var/lib/postgresql/data", ""));
     for moved in [server("/data", ""), server("/var/lib/postgresql/data", "pg")] {
         assert_fails_for(&check(repository.write(DATABASE_FILE, &moved)), "DatabaseRemoved");
@@ -262,4 +258,102 @@ fn path_of_another_repository_is_not_deployed_from_this_one() {
             &["since HEAD"],
         );
     }
+}
+
+#[test]
+fn version_that_follows_every_release_fails() {
+    let image = |tag: &str| json!({"values": {"image": {"tag": tag}}});
+    let chart = |version: &str| json!({"chart": {"spec": {"version": version}}});
+    for (before, after, code) in [
+        (image("16.4.0"), image("latest"), 1),
+        (image("latest"), image("16.4.0"), 0),
+        (chart("15.5.38"), chart(">=15.5.38"), 1),
+        (chart("15.5.38"), chart(">=15.5.38 <16"), 0),
+    ] {
+        let repository = repository(&release(&before));
+        assert_output(
+            &check(repository.write(DATABASE_FILE, &release(&after))),
+            code,
+            &["MajorVersionChanged"],
+        );
+    }
+}
+
+#[test]
+fn dump_that_can_no_longer_work_fails() {
+    let service =
+        |name| object("v1", "Service", name, &json!({"spec": {"selector": {"app": "orders"}}}));
+    let dump = |then: &str, volume: Value| {
+        let script = format!("pg_dump -h orders > /backup/all.sql{then}");
+        let pod = json!({"containers": [{"name": "dump", "image": "postgres:16", "command": ["sh", "-c", script]}], "volumes": [volume]});
+        object(
+            "batch/v1",
+            "CronJob",
+            "dump",
+            &json!({"spec": {"schedule": "0 3 * * *", "jobTemplate": {"spec": {"template": {"spec": pod}}}}}),
+        )
+    };
+    let repository = repository(&server("/var/lib/postgresql/data", ""));
+    repository
+        .write("apps/service.yaml", &service("orders"))
+        .write("apps/dump.yaml", &dump("", json!({"nfs": {"server": "nas"}})))
+        .commit();
+    assert_output(
+        &risks(repository.write("apps/service.yaml", &service("sales"))),
+        1,
+        &["no Service has that name"],
+    );
+    repository.write("apps/service.yaml", &service("orders"));
+    let confirmed = json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "shop/orders"}}});
+    for (then, code) in [("", 1), (" && /send", 0)] {
+        let job = merged(dump(then, json!({"emptyDir": {}})), &confirmed);
+        assert_output(&risks(repository.write("apps/dump.yaml", &job)), code, &["since HEAD"]);
+    }
+}
+
+#[test]
+fn members_are_refused_only_beyond_their_limits() {
+    let sized =
+        |name: &str, size: u32| merged(database(name), &json!({"spec": {"instances": size}}));
+    let repository = repository(&sized("orders", 1001));
+    let check = || repository.0.run(&["check", "."]);
+    assert_output(&check(), 2, &["the limit for one database is 1000"]);
+    repository.write(DATABASE_FILE, &sized("orders", 1000));
+    for index in 1..100 {
+        repository.write(&format!("apps/{index}.yaml"), &sized(&format!("orders{index}"), 1000));
+    }
+    assert_output(&check(), 0, &["0 denied"]);
+    repository.write("apps/last.yaml", &sized("last", 1));
+    assert_output(&check(), 2, &["100001 members, and the limit for one cluster is 100000"]);
+}
+
+#[test]
+#[ignore = "needs kubectl"]
+fn world_that_is_a_repository_keeps_its_clusters_apart() {
+    let repository = repository(&with_store());
+    let world =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/repositories/overlay-borrows-a-backup");
+    let report = |command: &str| -> Value {
+        let output = repository.0.run(&[command, "--world", world, "--format=json"]);
+        serde_json::from_str(&output.out).unwrap_or_else(|_| panic!("{}", output.describe()))
+    };
+    assert_eq!(report("databases")["databases"].as_array().unwrap().len(), 2);
+    let backups = report("backups");
+    assert_eq!(backups["summary"]["databases"], 2, "{backups}");
+    for database in backups["databases"].as_array().unwrap() {
+        assert_eq!(
+            database.to_string().contains("* * *"),
+            database["cluster"] == "staging",
+            "{database}"
+        );
+    }
+    let risks = report("risks");
+    let without_backup: Vec<&Value> = risks["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|finding| finding["reason"] == "BackupStale")
+        .map(|finding| &finding["cluster"])
+        .collect();
+    assert_eq!(without_backup, ["prod"], "{risks}");
 }

@@ -41,6 +41,8 @@ const CRD_TYPES: &[&str] =
     &["src/policy/spec/", "src/backup/spec.rs", "src/ledger/spec.rs", "src/run/spec/"];
 /// Paths that may use Kubernetes types: the CRD types and the API client code.
 const KUBE_USERS: &[&str] = &[
+    "src/console/enforcement.rs",
+    "src/inputs/webhook_state.rs",
     "src/policy/spec/",
     "src/backup/spec.rs",
     "src/run/spec/",

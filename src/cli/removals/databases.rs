@@ -65,6 +65,19 @@ fn major(text: &str) -> Option<u32> {
     version.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
 }
 
+/// Counts the tags and version ranges that follow every new release.
+fn count_floating(value: &Value) -> usize {
+    match value {
+        Value::String(text) => {
+            let is_open_range = text == "*" || text.starts_with('>') && !text.contains('<');
+            usize::from(is_open_range || text.rsplit(':').next() == Some("latest"))
+        }
+        Value::Array(entries) => entries.iter().map(count_floating).sum(),
+        Value::Object(fields) => fields.values().map(count_floating).sum(),
+        Value::Null | Value::Bool(_) | Value::Number(_) => 0,
+    }
+}
+
 fn written_major(spec: &Value) -> Option<u32> {
     let containers = spec["template"]["spec"]["containers"].as_array().into_iter().flatten();
     let images = containers
@@ -279,7 +292,13 @@ impl<'d> Databases<'d> {
                     "the commit may move {what} to another major version: only one side of it names one, which is {known}"
                 ),
                 remedy: "pin the major version that is running".to_owned(),
-                enforcement: Enforcement::Warn,
+                enforcement: if to.is_none()
+                    && count_floating(&new.value()["spec"]) > count_floating(&old.value()["spec"])
+                {
+                    self.enforcement
+                } else {
+                    Enforcement::Warn
+                },
                 ..Violation::new(ReasonCode::MajorVersionChanged)
             });
         };

@@ -17,11 +17,12 @@ use super::passes::{Pace, Passes};
 use super::queue::{Requeue, hash_of};
 use crate::admit::database_record::{Primary, Recordable};
 use crate::assessment::age_of;
-use crate::inventory::{Inventory, UNDELETED_FROM};
+use crate::inventory::{Inventory, Revision, SharedStr, UNDELETED_FROM};
 use crate::k8s::Clock;
 use crate::k8s::database_records::{self as records, NAMESPACE_LABEL, VERSION_LABEL};
 use crate::k8s::dynamic::{ApiError, DynamicClient, plural_of, with_timeout};
 use crate::k8s::view::ViewSource;
+use crate::policy::PolicySet;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::run::spec::database_record::DatabaseRecord;
 
@@ -48,10 +49,15 @@ pub(crate) struct Keeper {
 struct Known {
     existing: BTreeMap<String, Existing>,
     gone: BTreeMap<String, Gone>,
+    /// The inventory that the records are up to date with.
+    revision: Revision,
+    /// When all databases were last looked at, and under which policies.
+    last_survey: Option<(Instant, Arc<PolicySet>)>,
 }
 
 #[derive(Default)]
 struct Existing {
+    namespace: SharedStr,
     version: u64,
     /// The last primary that was seen, unless a change since may have been missed.
     primary: Option<Primary>,
@@ -116,8 +122,20 @@ impl Gone {
 }
 
 impl Known {
+    /// Makes the next pass look at all databases if the policies have changed, or time may have changed a record.
+    fn survey_if_due(&mut self, policies: &Arc<PolicySet>) {
+        let is_recent = self.last_survey.as_ref().is_some_and(|(time, earlier)| {
+            time.elapsed() < RETRY_DELAY && Arc::ptr_eq(earlier, policies)
+        });
+        if !is_recent {
+            self.revision = Revision::default();
+            self.last_survey = Some((Instant::now(), Arc::clone(policies)));
+        }
+    }
+
     fn distrust_roles(&mut self) {
         self.existing.values_mut().for_each(|own| own.primary = None);
+        self.revision = Revision::default();
     }
 
     /// Follows the primaries, and returns the databases whose records are out of date, each with its version.
@@ -135,6 +153,7 @@ impl Known {
                 self.existing.insert((*uid).to_owned(), Existing::default());
             }
             let Some(known) = self.existing.get_mut(*uid) else { continue };
+            known.namespace = database.group.namespace.clone();
             let version = hash_of(database.version(now));
             let primary = database.primary();
             if version == known.version && known.retry.is_none() {
@@ -211,7 +230,8 @@ impl Keeper {
             Some(known) => known,
             None => self.load().await?,
         };
-        let databases = Recordable::all(&view);
+        known.survey_if_due(&view.policies);
+        let databases = Recordable::changed(&view, &known.revision);
         let due = known.observe(&databases, now);
         self.close_records(&mut known, &databases, &view.inventory).await?;
         // The next pass also notices a cache that has gone stale, which no change announces.
@@ -240,6 +260,8 @@ impl Keeper {
         }
         if started.elapsed() > MAX_GAP {
             known.distrust_roles();
+        } else if !delay.is_zero() {
+            known.revision = view.inventory.revision();
         }
         Ok((Some(known), Requeue::After(delay)))
     }
@@ -254,9 +276,12 @@ impl Keeper {
         let now = (self.now)();
         let missing: Vec<String> = known
             .existing
-            .keys()
-            .filter(|uid| !databases.contains_key(uid.as_str()))
-            .cloned()
+            .iter()
+            .filter(|(uid, own)| {
+                inventory.has_changed(&own.namespace, &known.revision)
+                    && !databases.contains_key(uid.as_str())
+            })
+            .map(|(uid, _)| uid.clone())
             .collect();
         for uid in missing {
             let primary = known.existing.remove(&uid).and_then(|own| own.primary);

@@ -9,7 +9,7 @@ use tokio::time::{Instant, sleep};
 use super::Supervisor;
 use crate::admit::view::View;
 use crate::controller::audit::Findings;
-use crate::controller::passes::{Pace, Passes};
+use crate::controller::passes::{Pace, Passes, idle_pause};
 use crate::controller::queue::Requeue;
 use crate::k8s::chaos;
 use crate::k8s::stored_runs::resource_version;
@@ -84,7 +84,10 @@ impl Supervisor {
             let cached = view.clone();
             let now = (self.now)();
             let pass = tokio::task::spawn_blocking(move || examine(&cached, &objects, now)).await;
-            let pause = started.elapsed().saturating_mul(PAUSE_FACTOR);
+            let mut pause = started.elapsed().saturating_mul(PAUSE_FACTOR);
+            if view.inventory.active().is_empty() {
+                pause = pause.max(idle_pause(started.elapsed()));
+            }
             Box::pin(self.act(pass.unwrap_or_default(), &view, memory)).await;
             sleep(pause.min(LIVE_INTERVAL)).await;
         }

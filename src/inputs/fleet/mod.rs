@@ -8,9 +8,13 @@ use std::time::Duration;
 
 use anyhow::ensure;
 
+use super::cluster::{ClusterArgs, inventory, read_worlds};
 use super::live::LiveClusterArgs;
+use super::manifest::ManifestReader;
 use super::project::{HasInputs, Project, ProjectArgs};
+use super::repository::world::is_repository;
 use crate::calendar::parse_own_duration;
+use crate::inventory::Origin;
 use crate::terminal::Outcome;
 use crate::terminal::sanitize::print_diagnostic;
 pub(crate) use calls::no_response;
@@ -18,6 +22,9 @@ pub(crate) use responses::Responses;
 
 /// A command that also works on a fleet.
 pub(crate) trait FleetCommand: HasInputs + Clone + Send + 'static {
+    /// Whether the clusters of a repository in `--world` are a fleet for it.
+    const READS_REPOSITORIES: bool = false;
+
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome>;
 }
 
@@ -95,6 +102,11 @@ impl<T: clap::Args + FleetCommand> InFleet<T> {
             &project.contexts
         } else {
             project.fill(args.inputs())?;
+            if let Some(cluster) = args.inputs().cluster.filter(|_| T::READS_REPOSITORIES)
+                && let Some(fleet) = Fleet::of_repository(cluster)?
+            {
+                return args.run_fleet(&fleet, out);
+            }
             return single(&args, out);
         };
         let fleet = Fleet { clusters: live.for_contexts(names)?, timeout: self.cluster_timeout };
@@ -106,6 +118,37 @@ impl<T: clap::Args + FleetCommand> InFleet<T> {
 }
 
 impl Fleet {
+    /// Returns the clusters of a world that is a repository, if it deploys several. A single one is left in `cluster`.
+    fn of_repository(cluster: &mut ClusterArgs) -> anyhow::Result<Option<Self>> {
+        if cluster.is_live()? || !cluster.world.iter().any(|path| is_repository(path)) {
+            return Ok(None);
+        }
+        let mut worlds = read_worlds(&ManifestReader::default(), &cluster.world)?;
+        if worlds.len() < 2 {
+            cluster.live.deployed = worlds.pop().map(|(_, world)| world.into());
+            return Ok(None);
+        }
+        let has_workloads = worlds.iter().any(|(_, world)| {
+            cluster.require_workloads(&inventory(world, Origin::Manifests)).is_ok()
+        });
+        let mut clusters: Vec<(String, _)> = Vec::new();
+        for (identity, world) in worlds {
+            let mut name = identity.label().to_owned();
+            if clusters.iter().any(|(other, _)| *other == name) {
+                name = format!("{name} ({})", clusters.len() + 1);
+            }
+            let mut access = LiveClusterArgs::default();
+            access.deployed = Some(world.into());
+            access.has_siblings = has_workloads;
+            clusters.push((name, Ok(access)));
+        }
+        Ok(Some(Self { clusters, timeout: Duration::from_hours(1) }))
+    }
+
+    pub(crate) fn is_repository(&self) -> bool {
+        self.clusters.iter().flat_map(|(_, access)| access).any(|access| access.deployed.is_some())
+    }
+
     pub(crate) fn with_timeout(&self, timeout: Duration) -> Self {
         Self { timeout, ..self.clone() }
     }

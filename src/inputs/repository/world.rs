@@ -11,6 +11,13 @@ use crate::inputs::manifest::{Manifest, ManifestReader};
 use crate::object::ObjectRef;
 use crate::terminal::sanitize::print_diagnostic;
 
+pub(crate) fn is_repository(path: &str) -> bool {
+    let path = Path::new(path);
+    path.is_dir()
+        && (path.join(".git").exists()
+            || find_manifests(path).files.iter().any(|file| is_entry_point(file)))
+}
+
 /// Reads the paths, and returns a world for each cluster that a repository among them deploys. Any unreadable part of a
 /// snapshot is an error, because it may hide a database. What cannot be rendered of a repository is a warning.
 pub(crate) fn read(
@@ -18,14 +25,8 @@ pub(crate) fn read(
     paths: &[String],
 ) -> anyhow::Result<RepositoryObjects> {
     let reader = reader.without_size_limit();
-    let is_repository = |argument: &String| {
-        let path = Path::new(argument);
-        path.is_dir()
-            && (path.join(".git").exists()
-                || find_manifests(path).files.iter().any(|file| is_entry_point(file)))
-    };
     let (repositories, others): (Vec<String>, Vec<String>) =
-        paths.iter().cloned().partition(is_repository);
+        paths.iter().cloned().partition(|path| is_repository(path));
     let mut world = RepositoryArgs::default().read(&reader, &repositories, &[])?;
     for failure in std::mem::take(&mut world.set.failures) {
         print_diagnostic(&format!("warning: not part of the world: {failure}"));

@@ -124,36 +124,23 @@ type FindStore<'f, 'w> = &'f dyn Fn(&str, &str) -> Option<&'w Object>;
 /// The namespace in which the endpoint resolves, if that matters; the endpoint, path and server name.
 type ArchiveKey = [String; 4];
 
-/// The Clusters that write to each archive. One whose archiving fails writes nothing, as when the
+/// Returns another Cluster that writes to an archive of this one. One whose archiving fails writes nothing, as when the
 /// operator has found the archive in use.
-#[derive(Default)]
-pub(in crate::inventory) struct ArchiveWriters(BTreeMap<ArchiveKey, Vec<ObjectRef>>);
-
-impl ArchiveWriters {
-    pub(in crate::inventory) fn of(world: &World<'_>) -> Self {
-        let mut writers = Self::default();
-        for cluster in world.all(CNPG) {
-            if condition(cluster.value(), ARCHIVING) != Some("True") {
-                continue;
-            }
-            let find_store =
-                |namespace: &str, name: &str| world.find(OBJECT_STORE, namespace, name);
-            for key in Archive::keys(cluster, &find_store) {
-                writers.0.entry(key).or_default().push(cluster.reference().clone());
-            }
+pub(super) fn other_writer<'w>(cluster: &'w Object, world: &World<'w>) -> Option<&'w ObjectRef> {
+    let texts = |keys: Vec<ArchiveKey>| keys.iter().map(|key| key.join("\n")).collect();
+    let written_by = move |other: &Object, store: &crate::inventory::store::Store| {
+        if condition(other.value(), ARCHIVING) != Some("True") {
+            return Vec::new();
         }
-        writers
-    }
-
-    /// Returns another Cluster that writes to an archive of this one.
-    pub(super) fn other<'w>(&self, cluster: &'w Object, world: &World<'w>) -> Option<&ObjectRef> {
-        let find_store = |namespace: &str, name: &str| world.find(OBJECT_STORE, namespace, name);
-        Archive::keys(cluster, &find_store)
-            .iter()
-            .filter_map(|key| self.0.get(key))
-            .flatten()
-            .find(|other| *other != cluster.reference())
-    }
+        texts(Archive::keys(other, &|namespace, name| store.find(OBJECT_STORE, namespace, name)))
+    };
+    let own =
+        texts(Archive::keys(cluster, &|namespace, name| world.find(OBJECT_STORE, namespace, name)));
+    world
+        .lookup_with_neighbours(CNPG, "archives", written_by, &own)
+        .into_iter()
+        .map(Object::reference)
+        .find(|other| *other != cluster.reference())
 }
 
 fn location(settings: &Value) -> Option<[&str; 2]> {

@@ -234,7 +234,7 @@ fn add_lack_of_archive(
         |point: &RestorePoint| point.log_use == LogUse::Required && point.lack.is_none();
     let cluster = evidence.resource.filter(|_| has_wal(evidence) && !facts.points.is_empty());
     let other =
-        cluster.and_then(|cluster| evidence.world.archive_writers().other(cluster, evidence.world));
+        cluster.and_then(|cluster| super::cnpg_archive::other_writer(cluster, evidence.world));
     let newest =
         facts.points.iter().filter(|point| needs_archive(point)).map(|point| point.time).max();
     let lack = if let Some(other) = other {

@@ -5,7 +5,7 @@ use super::pod_set::{COMPONENT_LABELS, INSTANCE_LABELS, NAME_LABELS};
 use super::workload_role::backs_up;
 use crate::inventory::claims::mounted_claims;
 use crate::inventory::foreign::{self, Claim};
-use crate::inventory::kinds::{CRON_JOB, JOB, Kind};
+use crate::inventory::kinds::{CLAIM, CRON_JOB, JOB, Kind};
 use crate::inventory::lenient::{is_true, list, text, timestamp};
 use crate::inventory::lookup::key_of;
 use crate::inventory::world::{World, namespace};
@@ -77,18 +77,25 @@ impl<'c> BackupCronJobs<'c> {
         self.0.iter().filter_map(of_cron_job).collect()
     }
 
-    pub(super) fn schedules(&self) -> impl Iterator<Item = BackupSchedule> {
-        self.0.iter().map(|cron_job| {
+    pub(super) fn schedules(
+        &self,
+        member: Option<&Pod>,
+        world: &World<'_>,
+    ) -> impl Iterator<Item = BackupSchedule> {
+        self.0.iter().map(move |cron_job| {
             let spec = &cron_job.value()["spec"];
             let schedule = BackupSchedule::new(text(spec, "/schedule"), text(spec, "/timeZone"))
-                .paused_if(is_true(spec, "/suspend"));
+                .paused_if(is_true(spec, "/suspend"))
+                .with_mismatch(super::dumps::defect(cron_job, member, world));
             BackupSchedule { cron_job: Some(cron_job.reference().name.clone()), ..schedule }
         })
     }
 
     /// Adds the last successful run of each CronJob that has one.
     pub(super) fn add_successes(&self, world: &World<'_>, facts: &mut BackupFacts) {
-        for cron_job in &self.0 {
+        for cron_job in
+            self.0.iter().filter(|cron_job| super::dumps::defect(cron_job, None, world).is_none())
+        {
             let time = |pointer| timestamp(cron_job.value(), pointer);
             let finished_at = time("/status/lastSuccessfulTime");
             let run = CompletedOperation { description: kind_and_name(cron_job), finished_at };
@@ -97,6 +104,7 @@ impl<'c> BackupCronJobs<'c> {
                 continue;
             };
             point.store_used_since = time("/metadata/creationTimestamp").unwrap_or(point.time);
+            world.reads(CLAIM.pair(), namespace(cron_job));
             // A namespace without any claim may be one whose claims were not read.
             let claims = world.store.claims.get(namespace(cron_job)).filter(|all| !all.is_empty());
             let gone = claims.and_then(|claims| {
@@ -152,7 +160,7 @@ impl NamedDatabase<'_> {
         annotation: &'static str,
         world: &World<'w>,
     ) -> Vec<&'w Object> {
-        let listed_by = |object: &Object| {
+        let listed_by = move |object: &Object| {
             let names = object.annotation(annotation).unwrap_or_default().split([',', ' ']);
             names.filter(|name| !name.is_empty()).map(str::to_owned).collect()
         };
@@ -171,11 +179,9 @@ impl NamedDatabase<'_> {
             return true;
         }
         let claim = Claim { target: self.namespace.to_owned(), source: source.to_owned() };
-        if world.rejected_claims.contains(&claim) {
-            return false;
-        }
+        let is_trusted = !world.rejected_claims.contains(&claim);
         world.claims.borrow_mut().insert(claim);
-        true
+        is_trusted
     }
 }
 
@@ -188,8 +194,7 @@ fn label<'o>(cron_job: &'o Object, key: &str) -> Option<&'o str> {
 
 /// Returns an unfinished Job from `kubectl create job --from`, which its CronJob owns but does not list as active.
 fn manual_run(cron_job: &Object, world: &World<'_>) -> Option<RunningBackup> {
-    let jobs = world.store.workloads.get(JOB.group())?.get(JOB.name())?.get(namespace(cron_job))?;
-    let job = jobs.values().find(|job| {
+    let job = world.workloads_in(JOB, namespace(cron_job)).find(|job| {
         let is_own = job.controller.iter().any(|owner| {
             owner.kind == CRON_JOB.name() && owner.name == cron_job.reference().name.as_str()
         });

@@ -55,7 +55,7 @@ impl<'e> Evidence<'e> {
     /// Returns the members with their IDs.
     pub(super) fn members(&self) -> impl Iterator<Item = (PodId, &'e Pod)> {
         let pods = self.pods;
-        let pod = move |id: &PodId| Some((*id, pods.get(id.0 as usize)?));
+        let pod = move |id: &PodId| Some((*id, pods.get(id.position())?));
         self.members.iter().filter_map(pod)
     }
 

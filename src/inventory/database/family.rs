@@ -57,7 +57,7 @@ impl Family {
                 found.insert((namespace(object), name, unit), Vec::new());
             }
         }
-        for (id, pod) in (0..).zip(pods) {
+        for (id, pod) in world.ids().zip(pods) {
             if let Some((ns, name)) = self.database_of(world, pod) {
                 let unit = self.units.as_ref().map(|units| (units.unit_of)(pod));
                 let key = (ns, name, unit.unwrap_or_default());
@@ -70,7 +70,7 @@ impl Family {
 
     /// Returns the family's resources, excluding those controlled by another database resource.
     pub(super) fn resources<'w>(&self, world: &World<'w>) -> impl Iterator<Item = &'w Object> {
-        world.all(self.resource).filter(|it| !is_child(it))
+        world.in_scope(self.resource).filter(|it| !is_child(it))
     }
 
     /// Returns the pods that the operator would create. If a database has recorded members, none
@@ -146,7 +146,7 @@ impl Family {
             add_to_operators(&evidence, &mut database);
         }
         self.supported.check(&evidence, &mut database);
-        let is_healthy = |id: PodId| pods.get(id.0 as usize).is_some_and(|pod| pod.healthy);
+        let is_healthy = |id: PodId| pods.get(id.position()).is_some_and(|pod| pod.healthy);
         reset_stale_primary(&mut database, is_healthy);
         Group {
             kind: self.resource.name().into(),

@@ -84,7 +84,6 @@ use super::lenient::count;
 use super::world::World;
 use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32, workload};
 use crate::object::Object;
-pub(super) use cnpg_archive::ArchiveWriters;
 pub(crate) use cnpg_archive::{changes_archive, other_archive_writer, starts_archiving};
 pub(super) use container_summary::ContainerSummary;
 pub(super) use cron_job::BACKS_UP;
@@ -146,7 +145,7 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
     let mut groups: Vec<Group> = families.flat_map(|it| it.groups(world, pods)).collect();
     let mut claimed = vec![false; pods.len()];
     for id in groups.iter().flat_map(|group| &group.members) {
-        claimed[id.0 as usize] = true;
+        claimed[id.position()] = true;
     }
     for (claimed, pod) in claimed.iter_mut().zip(pods) {
         *claimed |= innodb_cluster::is_read_replica(pod);
@@ -188,7 +187,7 @@ fn reset_stale_primary(database: &mut Database, is_healthy: impl Fn(PodId) -> bo
 /// Returns the total desired pod count of the workloads that own `members`.
 fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
     let mut owners = BTreeMap::<(&str, Option<&Owner>), usize>::new();
-    for pod in members.iter().filter_map(|id| pods.get(id.0 as usize)) {
+    for pod in members.iter().filter_map(|id| pods.get(id.position())) {
         *owners.entry((&pod.namespace, pod.owner.as_deref())).or_default() += 1;
     }
     let sizes = owners.into_iter().map(|((ns, owner), present)| {

@@ -51,7 +51,7 @@ pub(super) fn pod_sets<'s>(
         }
     }
     let mut claimed_workloads = Vec::new();
-    for ((id, pod), claimed) in (0..).zip(pods).zip(claimed) {
+    for ((id, pod), claimed) in world.ids().zip(pods).zip(claimed) {
         let owner = pod.workload();
         let key = (pod.namespace.as_str(), owner);
         if *claimed {
@@ -80,12 +80,9 @@ pub(super) fn idle_sets<'s>(
     let of_operators =
         [("apps.k8s.appscode.com", "PetSet"), ("workloads.kubeblocks.io", "InstanceSet")];
     for (group, kind) in [STATEFUL_SET.pair(), DEPLOYMENT.pair()].into_iter().chain(of_operators) {
-        let namespaces = world
-            .workloads_of(group, kind)
-            .into_iter()
-            .flat_map(std::collections::BTreeMap::values);
-        for workload in namespaces
-            .flat_map(std::collections::BTreeMap::values)
+        for workload in world
+            .scope
+            .entries(world.workloads_of(group, kind))
             .filter(|workload| workload.controller.is_some())
         {
             let template = workload.template.as_ref();

@@ -1,7 +1,5 @@
 //! Velero backups and restores, which cover entire namespaces.
 
-use std::collections::BTreeSet;
-
 use serde_json::Value;
 
 use super::backup::{CompletedOperation, kind_and_name};
@@ -11,6 +9,8 @@ use super::velero_filters::{
 use super::volumes::DataVolumes;
 use crate::inventory::kinds::{VELERO_BACKUP, VELERO_RESTORE};
 use crate::inventory::lenient::{count, is_true, string_map, text, timestamp};
+use crate::inventory::lookup::Input;
+use crate::inventory::store::Store;
 use crate::inventory::world::{World, namespace};
 use crate::inventory::{BackupFacts, BackupSource, Lack, Pod, RunningBackup};
 use crate::object::Object;
@@ -56,12 +56,8 @@ impl<'v> VeleroOperations<'v> {
         let ns = volumes.namespace.as_str();
         let wanted = [ns, ANY_NAMESPACE].map(str::to_owned);
         let named_by = |backup: &Object| named_namespaces(backup.value());
-        let restores = world.lookup(
-            VELERO_RESTORE,
-            "namespaces",
-            |restore| touched_by(restore, world),
-            &wanted,
-        );
+        let restores =
+            world.lookup_with_neighbours(VELERO_RESTORE, "namespaces", touched_by, &wanted);
         let backups: Vec<&Object> = world
             .lookup(VELERO_BACKUP, "namespaces", named_by, &wanted)
             .into_iter()
@@ -179,9 +175,11 @@ fn backup_of<'v>(restore: &Object, world: &World<'v>) -> Option<&'v Object> {
 }
 
 /// Returns the namespaces that a restore may read from or write to.
-fn touched_by(restore: &Object, world: &World<'_>) -> Vec<String> {
+fn touched_by(restore: &Object, store: &Store) -> Vec<String> {
     let mut namespaces = named_namespaces(restore.value());
-    if let Some(backup) = backup_of(restore, world).filter(|_| namespaces == [ANY_NAMESPACE]) {
+    let backup =
+        store.find(VELERO_BACKUP, namespace(restore), text(restore.value(), "/spec/backupName"));
+    if let Some(backup) = backup.filter(|_| namespaces == [ANY_NAMESPACE]) {
         namespaces = named_namespaces(backup.value());
     }
     let targets = string_map(restore.value(), "/spec/namespaceMapping").into_values();
@@ -243,20 +241,9 @@ fn in_progress(object: &Object) -> Option<RunningBackup> {
 /// Compares the number of a backup's snapshots and copies with that of the claims that the pods of its
 /// namespaces mount.
 fn snapshot_coverage(backup: &Object, world: &World<'_>) -> Coverage {
-    let spec = &backup.value()["spec"];
-    let count_claims = || {
-        let included =
-            world.store.pods.iter().filter(|(name, _)| includes_namespace(backup.value(), name));
-        included
-            .map(|(_, pods)| {
-                pods.values().flat_map(|pod| pod.claims.iter()).collect::<BTreeSet<_>>().len()
-            })
-            .sum()
-    };
-    let filter = format!("{} {}", spec["includedNamespaces"], spec["excludedNamespaces"]);
-    let claims = *world.claim_counts.borrow_mut().entry(filter).or_insert_with(count_claims);
+    world.depends_on(Input::copies_in(&backup.reference().name));
     let copies = world.volume_copies().count_in(&backup.reference().name);
-    if snapshots(backup.value(), true) + copies >= claims {
+    if world.mounts_at_most(backup.value(), snapshots(backup.value(), true) + copies) {
         Coverage::Snapshots
     } else {
         Coverage::SomeSnapshots

@@ -15,6 +15,7 @@ use crate::inventory::kinds::{
     VOLUME_SNAPSHOT,
 };
 use crate::inventory::lenient::{text, timestamp};
+use crate::inventory::lookup::{Input, Outdated};
 use crate::inventory::store::Store;
 use crate::inventory::world::{World, namespace};
 use crate::inventory::{BackupFacts, BackupSource, Pod};
@@ -85,7 +86,7 @@ const POD_VOLUME_BACKUP: CopyKind = CopyKind {
 };
 
 /// The complete copies of one PersistentVolumeClaim.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, PartialEq)]
 struct ClaimCopies {
     /// Time of the newest one in a repository of VolSync or K8up.
     in_repository: Option<Timestamp>,
@@ -116,6 +117,17 @@ impl VolumeCopies {
             }
         }
         copies
+    }
+
+    pub(in crate::inventory) fn reads(kind: (&str, &str)) -> bool {
+        COPY_KINDS.iter().any(|source| kind == source.kind)
+    }
+
+    /// Indexes the copies again, and notes what has changed.
+    pub(in crate::inventory) fn update(&mut self, store: &Store, outdated: &mut Outdated) {
+        let old = std::mem::replace(self, Self::of(store));
+        outdated.namespaces.extend(differing_keys(&old.claims, &self.claims).map(Into::into));
+        outdated.inputs.extend(differing_keys(&old.counts, &self.counts).map(Input::copies_in));
     }
 
     fn add(&mut self, source: &CopyKind, object: &Object) {
@@ -165,6 +177,13 @@ impl VolumeCopies {
     fn get(&self, namespace: &str, claim: &str) -> Option<&ClaimCopies> {
         self.claims.get(namespace)?.get(claim)
     }
+}
+
+fn differing_keys<'m, T: PartialEq>(
+    old: &'m BTreeMap<String, T>,
+    new: &'m BTreeMap<String, T>,
+) -> impl Iterator<Item = &'m str> {
+    old.keys().chain(new.keys()).map(String::as_str).filter(|key| old.get(*key) != new.get(*key))
 }
 
 /// The PersistentVolumeClaims of a database's members.

@@ -17,7 +17,7 @@ use super::list_watch::{Change, empty_cluster};
 use super::served::ServedKind;
 use crate::admit::view::View;
 use crate::fault::Accounts;
-use crate::inventory::{ClusterCache, PROFILE, RESTORE_TEST};
+use crate::inventory::{ClusterCache, PROFILE, RESTORE_TEST, Updater};
 use crate::k8s::backup_cache::BackupCache;
 use crate::object::{Object, ObjectRef};
 use crate::policy::PolicySet;
@@ -25,9 +25,8 @@ use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
 
 /// Maximum number of changes received at once.
 const MAX_BATCH: usize = 256;
-/// After building a view, pause for this multiple of the build time. This limits building to a
-/// tenth of a core.
-const PAUSE_FACTOR: u32 = 9;
+/// Pause between two builds that no verdict minds, and in which changes can gather.
+const SHORT_PAUSE: Duration = Duration::from_millis(25);
 /// Maximum pause between two builds.
 const MAX_PAUSE: Duration = Duration::from_secs(2);
 /// Interval of the cache writer's heartbeat.
@@ -36,6 +35,8 @@ const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(5);
 /// Owns the cluster state and the compiled policies.
 pub(super) struct CacheWriter {
     cluster: ClusterCache,
+    /// `None` if each inventory is built whole.
+    updater: Option<Updater>,
     policies: Arc<PolicySet>,
     /// Whether there are changes that the published view lacks.
     dirty: bool,
@@ -53,6 +54,9 @@ struct DirtyParts {
     policies: bool,
     /// Objects that backups depend on.
     backups: bool,
+    full_objects: bool,
+    /// API group and kind of the objects to count.
+    counts: BTreeSet<(String, String)>,
 }
 
 /// Shared state and settings of the cache writer.
@@ -72,15 +76,18 @@ pub(super) struct WriterContext {
     pub(super) accounts: Accounts,
     /// Whether to retain trimmed objects for recordings.
     pub(super) recording_enabled: bool,
+    /// Whether the inventories are also judged by policies other than the cluster's. Only a whole build can be isolated again.
+    pub(super) previews_policies: bool,
 }
 
 impl CacheWriter {
     pub(super) fn new(changes: mpsc::Receiver<Change>, context: WriterContext) -> Self {
         Self {
             cluster: empty_cluster(context.recording_enabled),
+            updater: (!context.previews_policies).then(Updater::default),
             policies: Arc::default(),
             dirty: true,
-            dirty_parts: DirtyParts { policies: true, backups: true },
+            dirty_parts: DirtyParts { policies: true, backups: true, ..DirtyParts::default() },
             ready: false,
             watched: BTreeSet::new(),
             changes,
@@ -99,8 +106,7 @@ impl CacheWriter {
             if wanted && now >= due {
                 self.dirty = false;
                 self.publish().await?;
-                let pause = now.elapsed().saturating_mul(PAUSE_FACTOR).min(MAX_PAUSE);
-                due = Instant::now() + pause;
+                due = Instant::now() + pause_after(now.elapsed());
                 continue;
             }
             let wake = now + HEARTBEAT_INTERVAL;
@@ -137,7 +143,25 @@ impl CacheWriter {
             Change::Gone(_) => drop(self.watched.remove(&kind())),
             Change::Put(..) | Change::Removed(..) | Change::Listed(..) => {}
         }
+        self.dirty_parts.counts.insert(kind());
+        let object = match &change {
+            Change::Put(_, object) => Some(object.reference().clone()),
+            Change::Removed(_, reference) => Some(reference.clone()),
+            Change::Listed(..) | Change::Unlistable(..) | Change::Appeared(_) | Change::Gone(_) => {
+                None
+            }
+        };
+        match (&mut self.updater, &object) {
+            (Some(updater), Some(object)) => updater.note(object),
+            (Some(updater), None) => updater.start_over(),
+            (None, _) => {}
+        }
+        let is_full = |cluster: &ClusterCache| {
+            object.as_ref().is_none_or(|object| cluster.has_full_object(object))
+        };
+        let was_full = is_full(&self.cluster);
         self.update_cluster(change);
+        self.dirty_parts.full_objects |= was_full || is_full(&self.cluster);
         if decides_kinds {
             self.update_wanted_kinds();
         }
@@ -216,21 +240,28 @@ impl CacheWriter {
     async fn publish(&mut self) -> anyhow::Result<()> {
         let cluster = std::mem::take(&mut self.cluster);
         let dirty_parts = std::mem::take(&mut self.dirty_parts);
+        let mut updater = self.updater.take();
         let previous = Arc::clone(&self.policies);
         let last = Arc::clone(&self.context.view.load().inventory);
         let task = tokio::task::spawn_blocking(move || {
             let policies = dirty_parts.policies.then(|| policies(&cluster));
             let in_force = policies.as_ref().unwrap_or(&previous);
-            let mut inventory = in_force.isolate(&cluster.inventory()).into_owned();
+            let mut inventory = match &mut updater {
+                Some(updater) => updater.inventory(&cluster, |claim, inventory| {
+                    in_force.excludes(&claim.target, &claim.source, inventory)
+                }),
+                None => in_force.isolate(&cluster.inventory()).into_owned(),
+            };
             if in_force.guards_deletions() {
                 cluster.remember_departed(&mut inventory, &last);
             }
             let backups = dirty_parts.backups.then(|| BackupCache::from_cluster(&cluster));
-            (cluster, inventory, policies, backups)
+            (cluster, updater, inventory, policies, backups)
         });
-        let (cluster, inventory, policies, backups) =
+        let (cluster, updater, inventory, policies, backups) =
             task.await.context("failed to build the inventory")?;
         self.cluster = cluster;
+        self.updater = updater;
         if let Some(backups) = backups {
             backups.log_new_problems(&self.context.backups.load());
             self.context.backups.store(Arc::new(backups));
@@ -240,11 +271,15 @@ impl CacheWriter {
             let accounts = self.context.accounts.clone();
             self.policies = Arc::new(policies.with_accounts(accounts));
         }
-        self.context.full_objects.store(Arc::new(self.cluster.full_objects_shared()));
+        if dirty_parts.full_objects {
+            self.context.full_objects.store(Arc::new(self.cluster.full_objects_shared()));
+        }
         for health in self.context.health_registry.all().iter() {
             let ServedKind { group, kind, .. } = &health.served;
-            let count = self.cluster.count(group, kind);
-            health.objects.store(count, Ordering::Relaxed);
+            if dirty_parts.counts.iter().any(|changed| (&changed.0, &changed.1) == (group, kind)) {
+                let count = self.cluster.count(group, kind);
+                health.objects.store(count, Ordering::Relaxed);
+            }
         }
         self.context.view.store(Arc::new(View {
             inventory: Arc::new(inventory),
@@ -253,6 +288,11 @@ impl CacheWriter {
         self.context.published.send_replace(());
         Ok(())
     }
+}
+
+/// Returns the pause that limits quick builds to a twentieth of a core, and slow ones to a quarter.
+fn pause_after(build: Duration) -> Duration {
+    build.saturating_mul(19).min(SHORT_PAUSE).max(build.saturating_mul(3)).min(MAX_PAUSE)
 }
 
 fn not_listed_yet(health: &WatchHealth) -> String {

@@ -99,6 +99,21 @@ impl Watch {
         client: Client,
         settings: WatchSettings,
     ) -> (Arc<Self>, impl Future<Output = anyhow::Error> + Send + use<>) {
+        Self::start(client, settings, false)
+    }
+
+    /// Like [`Self::new`], for inventories that are also judged by policies other than the cluster's.
+    pub(crate) fn for_previews(
+        client: Client,
+    ) -> (Arc<Self>, impl Future<Output = anyhow::Error> + Send + use<>) {
+        Self::start(client, WatchSettings::default(), true)
+    }
+
+    fn start(
+        client: Client,
+        settings: WatchSettings,
+        previews_policies: bool,
+    ) -> (Arc<Self>, impl Future<Output = anyhow::Error> + Send + use<>) {
         let watch = Arc::new(Self {
             registry: Arc::new(HealthRegistry::new()),
             view: Arc::new(ArcSwap::from_pointee(unavailable(NOT_LISTED_YET, &settings))),
@@ -108,10 +123,10 @@ impl Watch {
             settings,
         });
         let running = Arc::clone(&watch);
-        (watch, async move { running.run(client).await })
+        (watch, async move { running.run(client, previews_policies).await })
     }
 
-    async fn run(&self, client: Client) -> anyhow::Error {
+    async fn run(&self, client: Client, previews_policies: bool) -> anyhow::Error {
         let (sender, changes) = mpsc::channel(CHANNEL_CAPACITY);
         let rediscover = Arc::new(Notify::new());
         let shared = WatchContext {
@@ -134,6 +149,7 @@ impl Watch {
             published: self.published.clone(),
             rediscover,
             accounts: self.settings.accounts.clone(),
+            previews_policies,
             recording_enabled: self.settings.recording,
         };
         let writer = CacheWriter::new(changes, context);
@@ -231,3 +247,6 @@ fn unavailable(reason: &str, settings: &WatchSettings) -> View {
         policies: Arc::new(policies.with_accounts(settings.accounts.clone())),
     }
 }
+
+#[cfg(test)]
+mod equivalence;

@@ -10,7 +10,7 @@ use super::{Session, Stop};
 use crate::assessment::age_of;
 use crate::calendar::format_age;
 use crate::inventory::UNDELETED_FROM;
-use crate::k8s::database_records::{self as records, volume_ref};
+use crate::k8s::database_records::{self as records, INSPECTION_PREFIX, volume_ref};
 use crate::k8s::dynamic::Consistency;
 use crate::object::Object;
 use crate::operators::cnpg;
@@ -167,6 +167,9 @@ fn of_request(request: DeletionRecord) -> DatabaseRecord {
     let image = cluster.as_ref().and_then(|own| own.value()["spec"].get("imageName"));
     let api_version = match request.kind.as_str() {
         "Cluster" => "postgresql.cnpg.io/v1",
+        "PostgresCluster" => {
+            cluster.as_ref().and_then(|own| own.value()["apiVersion"].as_str()).unwrap_or_default()
+        }
         "Deployment" | "StatefulSet" => "apps/v1",
         _ => "",
     };
@@ -192,7 +195,7 @@ fn volume_by_name(record: &DatabaseRecord, volume: &Object) -> Option<RecordedVo
     let claim = holder["name"]
         .as_str()
         .filter(|_| holder["namespace"] == record.namespace)?
-        .trim_start_matches(super::inspect::PREFIX);
+        .trim_start_matches(INSPECTION_PREFIX);
     let member = claim.trim_end_matches("-wal");
     let (stem, serial) =
         member.rsplit_once('-').filter(|(_, serial)| serial.parse::<u32>().is_ok())?;

@@ -6,15 +6,12 @@ use serde_json::{Value, json};
 use super::plan::{Remaining, clones_standbys, whole_members};
 use super::{Session, Stop};
 use crate::inventory::UNDELETED_FROM;
-use crate::k8s::database_records::claim_ref;
+use crate::k8s::database_records::{INSPECTION_PREFIX, claim_ref};
 use crate::k8s::dynamic::named_ref;
 use crate::run::restore::fields::merged;
 use crate::run::spec::database_record::DatabaseRecord;
 use crate::shell::shell_quote;
 use crate::terminal::columns::columns;
-
-/// Start of the names of its pods and claims, which no operator takes for its own.
-pub(super) const PREFIX: &str = "firebreak-inspect-";
 
 /// CloudNativePG has its data in `pgdata`, and Crunchy in `pg` and the major version.
 const SCRIPT: &str = r#"for dir in /volume/pg[0-9][0-9] /volume/pgdata; do [ -f "$dir/global/pg_control" ] && data=$dir; done
@@ -115,7 +112,7 @@ impl Session<'_> {
         mut spec: Value,
         record: &DatabaseRecord,
     ) -> anyhow::Result<Control> {
-        let name = format!("{PREFIX}{}", own.recorded.claim);
+        let name = format!("{INSPECTION_PREFIX}{}", own.recorded.claim);
         let present = self
             .wait_until_settled(&claim_ref(&record.namespace, &own.recorded.claim), record)
             .await?;
@@ -161,7 +158,7 @@ impl Session<'_> {
         claim: &str,
         record: &DatabaseRecord,
     ) -> anyhow::Result<()> {
-        let name = format!("{PREFIX}{claim}");
+        let name = format!("{INSPECTION_PREFIX}{claim}");
         for object in [
             named_ref("", "v1", "Pod", &record.namespace, &name),
             claim_ref(&record.namespace, &name),

@@ -245,9 +245,9 @@ impl Session<'_> {
         }
         self.announce_new_passwords(plan, has_namespace).await?;
         if plan.source == Source::Backup
-            && plan.left_out.iter().any(|field| field.contains("pg_hba"))
+            && plan.left_out.iter().any(|field| field.contains(": spec."))
         {
-            lines.push(format!("Its access rules are not in the record. Add them to the output of `firebreak backups --deleted {}/{}`, and apply that.", record.namespace, record.database));
+            lines.push(format!("Some of its settings are not in the record. Add them to the output of `firebreak backups --deleted {}/{}`, and apply that.", record.namespace, record.database));
         }
         if lines.is_empty() {
             return Ok(());

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::{Session, Source, Stop};
 use crate::inventory::UNDELETED_FROM;
-use crate::k8s::database_records::{claim_ref, volume_ref};
+use crate::k8s::database_records::{INSPECTION_PREFIX, claim_ref, volume_ref};
 use crate::object::Object;
 use crate::operators::{cnpg, crunchy};
 use crate::run::restore::fields::merged;
@@ -120,7 +120,7 @@ impl Session<'_> {
             let holder_name = holder["name"].as_str().unwrap_or_default();
             let is_own = holder.is_null()
                 || holder["namespace"] == record.namespace
-                    && holder_name.trim_start_matches(super::inspect::PREFIX) == recorded.claim;
+                    && holder_name.trim_start_matches(INSPECTION_PREFIX) == recorded.claim;
             let claim = self.get(&claim_ref(&record.namespace, &recorded.claim)).await?;
             let claim = claim.filter(|own| {
                 !super::steps::is_going(own, record)
@@ -164,6 +164,10 @@ impl Session<'_> {
             begun.is_none_or(|begun| begun == source),
             "an earlier run began with the other source; leave out --from, or first delete what it has created"
         );
+        ensure!(
+            self.args.primary.is_none() || source == Source::Volumes && clones_standbys(record),
+            "--primary applies only to the volumes of CloudNativePG and Crunchy; leave it out"
+        );
         if source == Source::Backup {
             return from_backup(record, remains.len());
         }
@@ -184,7 +188,7 @@ impl Session<'_> {
             source,
             spare: remains.len() - volumes.len(),
             volumes,
-            objects: prepared(objects, record)?,
+            objects: prepared(objects, record, source)?,
             left_out: &record.left_out,
         })
     }
@@ -235,7 +239,7 @@ impl Session<'_> {
             format!(
                 "{cause} Starting from a member that is behind would lose rows without a sign."
             ),
-            "To find out which has the newest data, run this, which only reads the volumes:"
+            "To find out which has the newest data, run this, which mounts the volumes read-only:"
                 .to_owned(),
             self.command(&record.uid, " --inspect"),
         ]))
@@ -256,7 +260,7 @@ fn from_backup(record: &DatabaseRecord, spare: usize) -> anyhow::Result<Plan<'_>
     let others = objects(&record.manifests).filter(|object| {
         object.reference().group == cnpg::GROUP && !object.is(cnpg::GROUP, "Cluster")
     });
-    let objects = prepared(objects(&backup.manifests).chain(others), record)?;
+    let objects = prepared(objects(&backup.manifests).chain(others), record, Source::Backup)?;
     Ok(Plan {
         record,
         source: Source::Backup,
@@ -271,16 +275,20 @@ fn from_backup(record: &DatabaseRecord, spare: usize) -> anyhow::Result<Plan<'_>
 fn prepared(
     objects: impl Iterator<Item = Object>,
     record: &DatabaseRecord,
+    source: Source,
 ) -> anyhow::Result<Vec<Object>> {
     let prepare = |object: Object| {
         let spec = match object.reference().kind.as_str() {
             // The operator would restore over the data.
-            "PostgresCluster" => json!({"dataSource": null, "shutdown": null}),
+            "PostgresCluster" if source == Source::Volumes => {
+                json!({"dataSource": null, "shutdown": null})
+            }
             "ScheduledBackup" => json!({"immediate": true}),
             "Service" if object.value()["spec"]["clusterIP"] != "None" => {
                 json!({"clusterIP": null, "clusterIPs": null})
             }
-            "Cluster" | "Deployment" | "ObjectStore" | "Pooler" | "Service" | "StatefulSet" => {
+            "Cluster" | "Deployment" | "ObjectStore" | "Pooler" | "PostgresCluster" | "Service"
+            | "StatefulSet" => {
                 json!({})
             }
             kind => bail!("the record has a {kind}, which firebreak does not write there"),
@@ -313,6 +321,12 @@ impl Plan<'_> {
             format!("  bind the volume {} to the claim {}", own.recorded.volume, own.recorded.claim)
         }));
         lines.extend(self.objects.iter().map(|object| format!("  create {}", object.reference())));
+        let has_schedule =
+            self.objects.iter().any(|object| object.is(cnpg::GROUP, "ScheduledBackup"));
+        lines.extend(
+            (self.source == Source::Backup && has_schedule)
+                .then(|| "  start a first backup to its new archive".to_owned()),
+        );
         lines.extend((self.spare > 0).then(|| {
             format!("  leave its other volumes ({}) as they are, as a second chance", self.spare)
         }));

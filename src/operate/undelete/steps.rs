@@ -280,11 +280,12 @@ impl Session<'_> {
         let (schedules, first): (Vec<&Object>, Vec<&Object>) =
             plan.objects.iter().partition(|object| object.is(cnpg::GROUP, "ScheduledBackup"));
         for object in first {
-            let value = if object.is(crunchy::GROUP, "PostgresCluster") {
-                primary_only(object, plan)
-            } else {
-                object.value().clone()
-            };
+            let value =
+                if plan.source == Source::Volumes && object.is(crunchy::GROUP, "PostgresCluster") {
+                    primary_only(object, plan)
+                } else {
+                    object.value().clone()
+                };
             let stored = self.create(value, record).await?;
             ensure!(
                 *object.reference() != resource
@@ -319,6 +320,9 @@ impl Session<'_> {
         let mut lines = Vec::new();
         if let Some(resource) = plan.resource() {
             lines.push(format!("\n{} is back. Check your data, and that `firebreak backups {name}` shows a new backup.", record.reference()));
+            if plan.source == Source::Backup && resource.is(crunchy::GROUP, "PostgresCluster") {
+                lines.push("It archives to a new path now. Copy its spec.backups.pgbackrest.global and spec.dataSource into its manifest before that is applied again.".to_owned());
+            }
             if let Some(server) =
                 recipe::server_name(resource).filter(|_| plan.source == Source::Backup)
             {

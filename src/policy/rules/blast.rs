@@ -52,7 +52,7 @@ struct ConcurrentView<'c> {
 
 impl<'c> PdbImpact<'c> {
     fn budget(&self) -> Option<&'c DisruptionBudget> {
-        self.inventory.budgets().get(self.impact.budget)
+        self.inventory.budget(self.impact.budget)
     }
 }
 

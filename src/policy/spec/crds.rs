@@ -30,6 +30,19 @@ pub(crate) static CRD_FILES: [&str; 12] = [
     include_str!("../../../manifests/crds/experimentsuites.yaml"),
 ];
 
+/// Returns firebreak's kinds, sorted, without parsing their schemas.
+pub(crate) fn own_kinds() -> &'static [&'static str] {
+    static KINDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
+        let mut kinds: Vec<&str> = CRD_FILES
+            .iter()
+            .filter_map(|file| file.lines().find_map(|line| line.strip_prefix("    kind: ")))
+            .collect();
+        kinds.sort_unstable();
+        kinds
+    });
+    &KINDS
+}
+
 /// Returns each of firebreak's kinds with the schema of its objects.
 pub(crate) fn schemas() -> &'static [(String, Value)] {
     static SCHEMAS: LazyLock<Vec<(String, Value)>> = LazyLock::new(|| {

@@ -90,6 +90,8 @@ fn listed_replicas(
 }
 
 impl FleetCommand for DatabasesArgs {
+    const READS_REPOSITORIES: bool = true;
+
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         // A cluster that lacks the selected database can still have its source or its replica.
         let inventories = Arc::new(Mutex::new(Vec::new()));
@@ -132,7 +134,7 @@ impl FleetCommand for DatabasesArgs {
         if self.format == TableFormat::Json {
             let mut merged = responses.to_json(&["databases"], |report| json!(report));
             merged["replicas"] = json!(replicas);
-            report::write(out, &merged)?;
+            report::write(out, &fleet.with_totals(merged))?;
             return Ok(responses.outcome(|_| Outcome::Fine));
         }
         if !replicas.is_empty() {

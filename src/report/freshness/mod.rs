@@ -122,8 +122,12 @@ impl BackupsArgs {
                 write_sanitized(out, |out| text::write(out, &report, self.format))?;
             }
         }
+        Ok(self.outcome(&report))
+    }
+
+    fn outcome(&self, report: &BackupsReport) -> Outcome {
         let unknown = if self.allow_unknown { 0 } else { report.not_assessed.len() };
-        Ok(Outcome::from_counts(report.summary.with_problems + unknown, 0))
+        Outcome::from_counts(report.summary.with_problems + unknown, 0)
     }
 
     fn rule(&self) -> BackupRule {
@@ -147,12 +151,20 @@ impl HasInputs for BackupsArgs {
 }
 
 impl FleetCommand for BackupsArgs {
+    const READS_REPOSITORIES: bool = true;
+
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         if self.format == TableFormat::Json {
-            let list = if self.deleted { "deletions" } else { "databases" };
+            let list = if self.volumes {
+                "volumes"
+            } else if self.deleted {
+                "deletions"
+            } else {
+                "databases"
+            };
             return fleet.print_json(self, Self::run, &[list], out);
         }
-        if self.deleted {
+        if self.deleted || self.volumes {
             return fleet.print_text(self, Self::run, out)?.conclude(|outcome| *outcome, out);
         }
         let rows = |report: &BackupsReport| text::rows(report, self.format);
@@ -162,6 +174,6 @@ impl FleetCommand for BackupsArgs {
         for (cluster, report) in &responses.results {
             fleet.write_lines(cluster, &sanitize_text(&text::problems(report)), out)?;
         }
-        responses.conclude(|report| Outcome::from_counts(report.summary.with_problems, 0), out)
+        responses.conclude(|report| self.outcome(report), out)
     }
 }

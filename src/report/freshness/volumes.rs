@@ -1,4 +1,4 @@
-//! `firebreak backups --volumes`: lists the volumes that firebreak has retained. It reads nothing but volumes, so it also
+//! `firebreak backups --volumes`: lists the volumes that firebreak has retained. It needs nothing but volumes, so it also
 //! works after an uninstall.
 
 use std::io::{self, Write};
@@ -14,11 +14,12 @@ use crate::assessment::age_of;
 use crate::calendar::format_age;
 use crate::inputs::kubectl::ClusterFlags;
 use crate::inventory::FIRST_POLICY;
-use crate::k8s::database_records::volume_ref;
+use crate::k8s::database_records::{INSPECTION_PREFIX, WITHOUT_EXISTING, page, volume_ref};
 use crate::k8s::dynamic::{Consistency, DynamicClient};
 use crate::object::Object;
 use crate::report::VERSION;
 use crate::run::restore::portable::disk_of;
+use crate::run::spec::database_record::DatabaseRecord;
 use crate::shell::shell_quote;
 use crate::terminal::Outcome;
 use crate::terminal::columns::columns;
@@ -37,6 +38,8 @@ struct KeptVolume<'v> {
     first_policy: &'v str,
     /// Another volume on the same disk, whose data would go too.
     shares_disk_with: Option<&'v str>,
+    /// The deleted database whose data it has, unless that is back.
+    needed_by: Option<String>,
     /// Gives it its first policy back, which frees it if it is released.
     command: Option<String>,
 }
@@ -67,12 +70,13 @@ impl<'v> KeptVolume<'v> {
         Some(Self {
             name,
             namespace: text("/spec/claimRef/namespace"),
-            claim: text("/spec/claimRef/name").trim_start_matches("firebreak-inspect-"),
+            claim: text("/spec/claimRef/name").trim_start_matches(INSPECTION_PREFIX),
             size: text("/spec/capacity/storage"),
             phase: text("/status/phase"),
             since: text("/status/lastPhaseTransitionTime").parse().ok(),
             first_policy,
             shares_disk_with,
+            needed_by: None,
             command: shares_disk_with.is_none().then(|| {
                 format!(
                     "kubectl{flags} patch pv {} --type json -p {}",
@@ -87,8 +91,10 @@ impl<'v> KeptVolume<'v> {
 impl BackupsArgs {
     pub(super) fn run_volumes(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let live = &self.cluster.live;
-        let listed = live.with_client(async |client| {
-            DynamicClient::new(client).list(&volume_ref(""), "", Consistency::Latest).await
+        let (listed, pages) = live.with_client(async |client| {
+            let client = DynamicClient::new(client);
+            let volumes = client.list(&volume_ref(""), "", Consistency::Latest).await;
+            (volumes, client.list(&page(""), WITHOUT_EXISTING, Consistency::Latest).await)
         })?;
         let all = listed.map_err(|error| anyhow!("failed to list PersistentVolumes: {error}"))?;
         let disks: Vec<_> =
@@ -99,6 +105,15 @@ impl BackupsArgs {
         kept.retain(|volume| {
             self.namespace.as_ref().is_none_or(|wanted| wanted == volume.namespace)
         });
+        let records = pages.iter().flatten().filter_map(|page| DatabaseRecord::of(page.value()));
+        for record in records.filter(|record| !record.restored) {
+            for volume in kept
+                .iter_mut()
+                .filter(|volume| record.volumes.iter().any(|own| own.volume == volume.name))
+            {
+                volume.needed_by = Some(format!("{}/{}", record.namespace, record.database));
+            }
+        }
         kept.sort_by_key(|volume| (volume.namespace, volume.claim, volume.since));
         if self.format == TableFormat::Json {
             crate::report::write(out, &json!({"version": VERSION, "volumes": kept}))?;
@@ -167,6 +182,12 @@ fn write_text(out: &mut dyn Write, volumes: &[KeptVolume<'_>], now: Timestamp) -
             writeln!(out, "\n{heading}")?;
         }
         for volume in own {
+            if let Some(database) = &volume.needed_by {
+                writeln!(
+                    out,
+                    "  # {database} is deleted and not back, so the next volume may have the only copy of its data"
+                )?;
+            }
             match &volume.command {
                 Some(command) => writeln!(out, "  {command}")?,
                 None => writeln!(

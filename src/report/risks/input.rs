@@ -61,7 +61,7 @@ impl RisksArgs {
         let overrides = PolicyOverride::read(&self.policy)?;
         let is_world = !self.cluster.is_live()? && !self.cluster.world.is_empty();
         let mut input = if is_world {
-            let world = read_world(&ManifestReader::default(), &self.cluster.world)?;
+            let world = self.cluster.read_world()?;
             let input = RiskInput::of_manifests(world, Origin::Recorded, overrides.profiles())?;
             // Nodes without workloads are a valid question for maintenance.
             if !self.is_maintenance() || input.inventory.nodes().len() == 0 {

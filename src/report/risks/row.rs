@@ -12,6 +12,9 @@ use crate::object::escape_to_one_line;
 use crate::risk::Finding;
 use crate::terminal::columns::short_list;
 
+/// Subjects that only tell findings on backups apart. Their evidence says more.
+const BACKUP_ASPECTS: [&str; 3] = ["interval", "schedule", "store"];
+
 pub(crate) struct Row<'i> {
     pub(super) cluster: &'i str,
     pub(super) flags: &'i ClusterFlags,
@@ -49,11 +52,10 @@ impl Row<'_> {
         let detail = match &finding.accepted {
             Some(accepted) => format!("until {}: {}", accepted.until, accepted.reason),
             None if finding.subjects.is_empty()
-                || finding.reason == crate::risk::Reason::BackupStale
-                    && finding
-                        .subjects
-                        .iter()
-                        .all(|subject| ["interval", "store"].contains(&subject.as_str())) =>
+                || finding
+                    .subjects
+                    .iter()
+                    .all(|subject| BACKUP_ASPECTS.contains(&subject.as_str())) =>
             {
                 finding.evidence.first().cloned().unwrap_or_default()
             }

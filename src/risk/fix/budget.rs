@@ -168,8 +168,7 @@ fn create(edits: &mut Edits<'_, '_>, existing: &[&DisruptionBudget]) -> Option<(
         existing.is_empty().then(|| edits.goal(clause))?;
         return Some(());
     };
-    let taken =
-        &subject.inventory.budgets()[subject.inventory.budgets_in(&subject.group.namespace)];
+    let taken = subject.inventory.budgets_of(&subject.group.namespace);
     let names = ["", "-members"].map(|suffix| format!("{}{suffix}", subject.group.name));
     let name = names.into_iter().find(|name| taken.iter().all(|budget| budget.name != *name))?;
     let manifest = json!({

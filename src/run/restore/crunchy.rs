@@ -27,22 +27,79 @@ const COPIED: [&str; 8] = [
     "supplementalGroups",
 ];
 
+fn is_bucket(repo: &Value) -> bool {
+    ["azure", "gcs", "s3"].iter().any(|provider| repo[provider].is_object())
+}
+
+/// Returns the repository to restore from, with the status of its latest backup if that has one.
+fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<(&Value, Option<&Value>)> {
+    let settings = &cluster["spec"]["backups"]["pgbackrest"];
+    let status = &cluster["status"]["pgbackrest"];
+    let repos = || items(&settings["repos"]).filter(|repo| is_usable(repo));
+    let find = |name: &Value| repos().find(|repo| repo["name"] == *name);
+    let latest = items(&status["scheduledBackups"])
+        .map(|backup| (&backup["repo"], backup))
+        .chain([(&settings["manual"]["repoName"], &status["manualBackup"])])
+        .filter(|(_, backup)| backup["succeeded"].as_u64() > Some(0))
+        .filter_map(|(name, backup)| Some((find(name)?, backup)))
+        .max_by_key(|(_, backup)| time(&backup["completionTime"]));
+    if let Some((repo, backup)) = latest {
+        return Some((repo, Some(backup)));
+    }
+    let initial = items(&status["repos"])
+        .filter(|repo| repo["replicaCreateBackupComplete"] == true)
+        .find_map(|repo| find(&repo["name"]));
+    Some((initial.or_else(|| repos().next())?, None))
+}
+
+/// Returns the `dataSource` that reads a bucket, with these settings for its Job. It needs nothing of the cluster that
+/// wrote there, so a drill proves the restore of a deleted one.
+fn from_bucket(spec: &Value, repo: &Value, job: &Value) -> Value {
+    let settings = &spec["backups"]["pgbackrest"];
+    let own = repo["name"].as_str().unwrap_or_default();
+    let mut global = settings["global"].as_object().cloned().unwrap_or_default();
+    global.retain(|option, _| !option.starts_with("repo") || option.starts_with(own));
+    let source = json!({"stanza": "db", "global": global, "configuration": settings["configuration"], "repo": pick(repo, &["azure", "gcs", "name", "s3"])});
+    json!({"pgbackrest": merged(job.clone(), &source)})
+}
+
+/// Returns the spec that restores a deleted cluster from a bucket. Each bucket gets a new path that ends in `suffix`, so
+/// that the retention of new backups expires no old one.
+pub(super) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Option<Value> {
+    let cluster = json!({"spec": spec, "status": status});
+    let (repo, _) =
+        newest_repo(&cluster, is_bucket).filter(|_| spec["standby"]["enabled"] != true)?;
+    let settings = &spec["backups"]["pgbackrest"];
+    let mut paths = json!({});
+    for name in items(&settings["repos"])
+        .filter(|repo| is_bucket(repo))
+        .filter_map(|repo| repo["name"].as_str())
+    {
+        let option = format!("{name}-path");
+        let old = settings["global"][&option]
+            .as_str()
+            .map_or_else(|| format!("/pgbackrest/{name}"), str::to_owned);
+        paths[option] = format!("/{}{suffix}", old.trim_matches('/')).into();
+    }
+    let mut restored = merged(
+        spec.clone(),
+        &json!({"shutdown": null, "backups": {"pgbackrest": {"global": paths, "restore": null}}}),
+    );
+    restored["dataSource"] = from_bucket(
+        spec,
+        repo,
+        &pick(&spec["instances"][0], &["affinity", "resources", "tolerations"]),
+    );
+    Some(restored)
+}
+
 pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let cluster = restore.source.resource;
     let name = restore.scratch.name();
     let source = &cluster["spec"];
-    let repos = &source["backups"]["pgbackrest"]["repos"];
-    let backups = items(&cluster["status"]["pgbackrest"]["scheduledBackups"]);
-    let backups = backups.filter(|it| it["succeeded"].as_u64() > Some(0));
-    let backups = backups.filter(|it| items(repos).any(|repo| repo["name"] == it["repo"]));
-    let latest = backups.max_by_key(|it| time(&it["completionTime"]));
-    let mut reported = items(&cluster["status"]["pgbackrest"]["repos"]);
-    let initial =
-        reported.find(|repo| repo["replicaCreateBackupComplete"] == true && repos.is_array());
-    let repo = latest.map_or(&initial.unwrap_or(&repos[0])["name"], |backup| &backup["repo"]);
-    if repo.is_null() {
+    let Some((repo, latest)) = newest_repo(cluster, |_| true) else {
         return Err(restore.no_backup("it has no pgBackRest repository"));
-    }
+    };
     if latest.is_none() && restore.source.never_backed_up {
         return Err(restore.no_backup("none has completed"));
     }
@@ -51,8 +108,14 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let parameters = json!({"parameters": postgres::parameters(&postgresql["parameters"])});
     let overrides = source["config"].get("parameters");
     let libraries = overrides.into_iter().chain([&postgresql["parameters"]]);
-    let data_source = json!({"clusterName": restore.source.name, "repoName": repo,
-        "options": restore_options(restore, libraries.flat_map(postgres::libraries))});
+    let options =
+        json!({"options": restore_options(restore, libraries.flat_map(postgres::libraries))});
+    let job = merged(pick(&instance, &["resources", "tolerations"]), &options);
+    let data_source = if is_bucket(repo) {
+        from_bucket(source, repo, &job)
+    } else {
+        json!({"postgresCluster": merged(job, &json!({"clusterName": restore.source.name, "repoName": repo["name"]}))})
+    };
     let overrides = overrides.map(postgres::parameters);
     let own = json!({
         // Annotations carry cloud identities. Labels could match the source's Services.
@@ -70,8 +133,7 @@ pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "users": [],
         "patroni": {"dynamicConfiguration": {
             "postgresql": merged(pick(postgresql, &["pg_hba"]), &parameters)}},
-        "dataSource": {"postgresCluster":
-            merged(pick(&instance, &["resources", "tolerations"]), &data_source)},
+        "dataSource": data_source,
     });
     Ok(Blueprint {
         specs: vec![merged(pick(source, &COPIED), &own)],

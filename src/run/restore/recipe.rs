@@ -9,7 +9,7 @@ use super::fields::{items, merged, pick};
 use super::portable;
 use crate::inventory::Definition;
 use crate::object::Object;
-use crate::operators::cnpg;
+use crate::operators::{cnpg, crunchy};
 
 /// The parts of a spec that say which version ran, and where its backups are.
 const SECTIONS: [&str; 16] = [
@@ -212,17 +212,23 @@ fn archive_of(spec: &Value) -> Option<(String, &Value)> {
     Some((pointer, settings))
 }
 
-/// Returns the objects that restore a CloudNativePG Cluster as it was. It archives to a new path, because the operator
-/// refuses one that is in use.
+/// Returns the objects that restore a database of CloudNativePG or Crunchy as it was. It archives to a new path, because
+/// the old one has the only backup.
 pub(crate) fn manifests(definition: &Definition, left_out: &mut Vec<String>) -> Option<Vec<Value>> {
-    let cluster = definition.resource.as_deref().filter(|own| own.is(cnpg::GROUP, "Cluster"))?;
+    let cluster = definition.resource.as_deref().filter(|own| {
+        own.is(cnpg::GROUP, "Cluster") || own.is(crunchy::GROUP, "PostgresCluster")
+    })?;
     let name = &cluster.reference().name;
+    let suffix = format!("-after-{:.8}", cluster.uid().unwrap_or("deletion"));
     let mut manifest = portable::manifest(cluster, left_out);
-    let mut spec = restored_spec(&manifest["spec"], name)?;
-    let (pointer, _) = archive_of(&spec)?;
-    let life: String = cluster.uid().unwrap_or("deletion").chars().take(8).collect();
-    spec.pointer_mut(&pointer)?["serverName"] = format!("{name}-after-{life}").into();
-    manifest["spec"] = spec;
+    manifest["spec"] = if cluster.reference().group == crunchy::GROUP {
+        super::crunchy::restored_spec(&manifest["spec"], &cluster.value()["status"], &suffix)?
+    } else {
+        let mut spec = restored_spec(&manifest["spec"], name)?;
+        let (pointer, _) = archive_of(&spec)?;
+        spec.pointer_mut(&pointer)?["serverName"] = format!("{name}{suffix}").into();
+        spec
+    };
     Some(
         definition
             .backup_objects

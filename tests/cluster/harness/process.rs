@@ -97,7 +97,7 @@ impl Process {
         Some(Duration::from_millis(hundredths * 10))
     }
 
-    fn status_kib(&self, key: &str) -> Option<u64> {
+    pub(crate) fn status_kib(&self, key: &str) -> Option<u64> {
         self.proc_value("status", |status| {
             let value = status.lines().find_map(|line| line.strip_prefix(key));
             value?.trim().strip_suffix(" kB")?.parse().ok()

@@ -23,6 +23,11 @@ def load(*patterns: str) -> list[Object]:
     return [item for document in documents for item in document.get("items", [document])]
 
 
+def list_path(api: str, kind: str) -> str:
+    plural = (kind.lower().removesuffix("s") + "s").replace("policys", "policies")
+    return f"/apis/{api}/{plural}" if "/" in api else f"/api/v1/{plural}"
+
+
 def responses(objects: list[Object]) -> dict[str, bytes]:
     """Returns the body of each discovery and list path."""
     kinds: dict[tuple[str, str], list[Object]] = {("firebreak.dev/v1alpha1", kind): [] for kind in OWN_KINDS}
@@ -32,10 +37,9 @@ def responses(objects: list[Object]) -> dict[str, bytes]:
     bodies: dict[str, Object] = {"/apis": {"groups": []}}
     for (api, kind), items in kinds.items():
         group, _, version = api.rpartition("/")
-        root = f"/apis/{api}" if group else "/api/v1"
+        root, _, plural = list_path(api, kind).rpartition("/")
         if group and root not in bodies:
             bodies["/apis"]["groups"].append({"name": group, "versions": [{"version": version}]})
-        plural = (kind.lower().removesuffix("s") + "s").replace("policys", "policies")
         resource = {"name": plural, "kind": kind, "verbs": ["list", "watch"]}
         bodies.setdefault(root, {"resources": []})["resources"].append(resource)
         bodies[f"{root}/{plural}"] = {"metadata": {"resourceVersion": "1"}, "items": items}

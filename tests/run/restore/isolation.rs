@@ -24,7 +24,11 @@ fn at_a_point() -> Value {
 #[tokio::test(start_paused = true)]
 async fn instance_copies_nothing_that_ties_it_to_the_source_and_opts_out_of_backup_defaults() {
     for database in ALL {
-        let all = created(database, &json!({})).await;
+        let mut all = created(database, &json!({})).await;
+        // Only the restore Job reads this, and the test of Crunchy checks every field of it.
+        if let Some(source) = all.pointer_mut("/PostgresCluster/spec/dataSource") {
+            source.take();
+        }
         assert!(!all.to_string().contains("source-only"), "{all:#}");
         for metadata in all.as_object().unwrap().values().map(|it| &it["metadata"]) {
             assert_eq!(metadata["annotations"]["firebreak.dev/backup-defaults"], "ignore");
@@ -92,8 +96,9 @@ async fn crunchy_reads_the_repository_with_the_newest_backup_and_can_write_to_no
         "--recovery-option=archive_cleanup_command=true",
         "--recovery-option=recovery_end_command=true",
     ];
-    let from = json!({"clusterName": "hippo", "repoName": "repo2", "options": options});
-    assert_eq!(spec["dataSource"]["postgresCluster"], from);
+    let repo = json!({"name": "repo2", "s3": {"bucket": "source-only", "endpoint": "s3.example.com", "region": "eu"}});
+    let from = json!({"stanza": "db", "repo": repo, "global": {"repo2-path": "/source-only"}, "options": options});
+    assert_eq!(spec["dataSource"], json!({"pgbackrest": from}));
     assert_eq!(spec["patroni"]["dynamicConfiguration"]["synchronous_mode"], Value::Null);
 }
 

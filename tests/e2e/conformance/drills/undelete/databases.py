@@ -299,7 +299,10 @@ class Crunchy(Database):
 
     def manifests(self) -> list[Object]:
         [manifest] = self.read("crunchy.yaml")
-        del manifest["spec"]["config"]
+        manifest["spec"]["config"] = {"parameters": {"max_connections": 200}}
+        rules: list[Object] = [{"users": ["intruder"], "method": "reject"}, {"method": "scram-sha-256"}]
+        manifest["spec"]["authentication"] = {"rules": [rule | {"connection": "host"} for rule in rules]}
+        manifest["spec"]["backups"]["pgbackrest"]["manual"] = {"repoName": "repo1"}
         manifest["spec"]["instances"] = [{"name": "a", "replicas": 2, "dataVolumeClaimSpec": volumes.CLAIM}]
         manifest["spec"]["users"] = [{"name": "app", "databases": ["app"]}]
         return [manifest]
@@ -314,6 +317,11 @@ class Crunchy(Database):
                 for instances in self.get(self.resource, self.name)["status"]["instances"]
             ]
         )
+
+    def back_up(self) -> None:
+        self.kubectl("annotate", self.resource, self.name, "postgres-operator.crunchydata.com/pgbackrest-backup=now")
+        completed = "--output=jsonpath={.status.pgbackrest.manualBackup.completionTime}"
+        until("a backup", lambda: self.kubectl("get", self.resource, self.name, completed), timeout=400, interval=3)
 
     def generated_secret(self) -> str:
         return "source-pguser-app"

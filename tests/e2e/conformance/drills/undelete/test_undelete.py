@@ -5,6 +5,7 @@ import re
 import time
 
 import pytest
+import yaml
 
 from conformance.cluster import CLOUDNATIVE_PG, CONTROLLERS, CRUNCHY, S3, Cluster
 from conformance.drills import storage
@@ -14,7 +15,7 @@ from conformance.drills.undelete.databases import STORAGE, CloudNativePG, Crunch
 from harness import images
 from harness.node import Node
 from harness.results import Results
-from harness.system import until
+from harness.system import REPOSITORY, until
 
 pytestmark = pytest.mark.tools(S3)
 # Seconds from the start of undelete to the creation of the database's resource.
@@ -213,3 +214,60 @@ def test_backup_without_retained_volumes(guarded: Cluster, node: Node, results: 
         assert created < MAX_OVERHEAD
         observed = f"{len(lost)} of {len(writes)} rows lost; created after {created:.1f} s, ready after {ready:.0f} s"
         results.add("undelete: from the backup", loss[0].strip(), observed)
+
+
+@pytest.mark.tools(CRUNCHY)
+def test_backup_of_crunchy(guarded: Cluster, results: Results) -> None:
+    with Crunchy(guarded).running(keep_volumes=False) as database:
+        archived = database.wait_for_writes()
+        database.back_up()
+        database.delete()
+        until("the volumes to go", lambda: not database.volumes(), interval=2)
+        old_files = storage.files(guarded, f"{database.namespace}/backup")
+
+        start = time.time()
+        output = database.undelete("--yes")
+        ready = time.time() - start
+        database.log_in_again(output)
+        database.wait_healthy()
+        database.wait_for_writes()
+        assert database.missing(archived) == []
+        assert database.query("SHOW max_connections") == ["200"]
+        assert database.query("SELECT auth_method FROM pg_hba_file_rules WHERE user_name = '{intruder}'") == ["reject"]
+        database.back_up()
+        path = database.get(database.resource, database.name)["spec"]["backups"]["pgbackrest"]["global"]["repo1-path"]
+        assert path != f"/{database.namespace}"
+        assert storage.files(guarded, f"{path[1:]}/backup")
+        assert old_files
+        assert storage.files(guarded, f"{database.namespace}/backup") == old_files
+        assert not command.DONE.search(database.undelete("--yes"))
+        results.add("undelete: Crunchy, from the backup", "", f"all archived rows; ready after {ready:.0f} s")
+
+
+@pytest.mark.tools(CLOUDNATIVE_PG)
+def test_record_of_an_earlier_release(guarded: Cluster, results: Results) -> None:
+    """The record is one that 0.4.0 wrote, with the names and the store of this database."""
+    database = CloudNativePG(guarded, archives=True)
+    page = yaml.safe_load((REPOSITORY / "tests/data/released/299a4912/stored/history.yaml").read_text())["items"][0]
+    record = page["spec"]["deletions"][0]
+    names = {"name": database.name, "namespace": database.namespace}
+    manifest = json.loads(record["backup"]["manifests"][0]) | {"metadata": names}
+    store = database.manifest["spec"]["backup"]["barmanObjectStore"] | {"serverName": database.name}
+    manifest["spec"]["externalClusters"][0]["barmanObjectStore"] = store
+    manifest["spec"]["storage"] |= STORAGE
+    record |= names
+    record["backup"]["manifests"] = [json.dumps(manifest)]
+    page["metadata"] = {"name": database.namespace, "labels": page["metadata"]["labels"]}
+    try:
+        database.start()
+        database.schedule_backups()
+        archived = database.wait_for_writes()
+        database.archive()
+        database.kubectl("delete", f"{CLUSTERS},scheduledbackups", database.name)
+        until("the volume to go", lambda: not database.volumes(), timeout=400, interval=2)
+        database.apply(page)
+        assert "no parameters or backup settings" in database.undelete("--yes")
+        assert database.missing(archived) == []
+        results.add("undelete: a record of 0.4.0", "", f"all {len(archived)} archived rows")
+    finally:
+        database.remove()
