@@ -19,7 +19,7 @@ build: ## build the release binary
 
 # A reproducible static binary: it contains no build paths, and no timestamp (the allocator's C code embeds one).
 # Without musl-gcc, the system compiler builds the C code of the crypto library for musl. Packing the relocations saves
-# megabytes; older linkers only warn about that flag.
+# megabytes; older linkers only warn about that flag. A single codegen unit saves another, but needs 6 GB and uses one core.
 binary: triple := $(ARCH)-unknown-linux-musl
 binary: ## build the static binary into OUT (target/image); ARCH selects the architecture
 	rustup target add $(triple)
@@ -35,7 +35,7 @@ binary: ## build the static binary into OUT (target/image); ARCH selects the arc
 	  export TARGET_CC=cc; \
 	fi; \
 	if [ -n "$${TARGET_CC:-}" ]; then TARGET_CFLAGS+=" -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=0"; fi; \
-	cargo build --locked --release --target $(triple) --target-dir target/static
+	cargo build --locked --release --target $(triple) --target-dir target/static --config profile.release.package.firebreak.codegen-units=1
 	install -D -m 0755 target/static/$(triple)/release/firebreak $(OUT)/firebreak
 
 image: binary ## build the static binary and its OCI archive, firebreak.oci.tar, into OUT (needs Go, but not Docker)

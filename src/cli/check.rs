@@ -154,7 +154,14 @@ impl VerdictArgs {
             flags.extend(values.map(|value| format!("--{flag}={value}")));
         };
         let display = |path: &PathBuf| path.display().to_string();
-        add("world", &mut cluster.world.iter().cloned());
+        // The chaos of a repository is inside that world, which would not judge it.
+        let is_own_world = paths.is_empty()
+            && cluster
+                .world
+                .iter()
+                .all(|path| crate::inputs::repository::world::is_repository(path));
+        let paths = if is_own_world { &cluster.world } else { paths };
+        add("world", &mut cluster.world.iter().filter(|_| !is_own_world).cloned());
         add("kubeconfig", &mut cluster.live.kubeconfig.iter().map(display));
         add("context", &mut cluster.live.context.iter().cloned());
         add("policy", &mut self.policy.iter().cloned());

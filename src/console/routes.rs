@@ -76,7 +76,11 @@ pub(super) fn route(console: &Console, path: &str, is_post: bool, params: &Param
 fn route_fleet(request: PageRequest<'_>, fleet: &Fleet) -> Reply {
     let PageRequest { console, path, params, .. } = request;
     let name = if ["", "now"].contains(&path) { "clusters" } else { path };
-    let is_stop = params.get("action") == "stop-all";
+    let is_repository = console
+        .clusters
+        .iter()
+        .any(|cluster| cluster.source.get().is_some_and(|source| source.access().is_none()));
+    let is_stop = params.get("action") == "stop-all" && !is_repository;
     let page = match (name, request.is_post) {
         ("confirm", false) if is_stop => Some(json!({"object": {}})),
         ("result", true) if is_stop => Some(actions::stop_fleet(fleet, params)),
@@ -86,7 +90,7 @@ fn route_fleet(request: PageRequest<'_>, fleet: &Fleet) -> Reply {
     let contexts: Vec<_> = fleet.clusters.iter().map(|(name, _)| name).collect();
     let states: Vec<_> = console.clusters.iter().map(|cluster| cluster.enforcement()).collect();
     let header = json!({"contexts": contexts, "enforcements": states, "now": Timestamp::now(), "source": "All clusters",
-        "live": true, "allowed": ["stop-all:"]});
+        "live": true, "repository": is_repository, "allowed": Vec::from_iter((!is_repository).then_some("stop-all:"))});
     render_page(request, name, page, header)
 }
 

@@ -136,6 +136,11 @@ impl ClusterArgs {
             print_diagnostic(&team::gap(namespace));
         }
         let inventory = cluster.read_inventory(profiles)?;
+        if inventory.assumed() && database.is_some() {
+            print_diagnostic(
+                "note: members, their roles and their health are assumed from manifests",
+            );
+        }
         for declared in inventory.declared().iter().filter(|declared| !declared.has_members) {
             print_diagnostic(&format!(
                 "warning: {} declares a database whose workloads are not in the files; `firebreak risks` assesses it",

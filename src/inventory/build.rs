@@ -155,8 +155,16 @@ fn runs_anywhere(pod: &Pod) -> bool {
 }
 
 fn assign_nodes(pods: &mut [Pod], inventory: &Inventory) {
-    for pod in pods.iter_mut().filter(|pod| !runs_anywhere(pod)) {
-        pod.node = inventory.find_node(&pod.node_name);
+    let previous = pods.first().map_or(&[][..], |pod| &inventory.section_in(&pod.namespace).pods);
+    for (position, pod) in pods.iter_mut().enumerate().filter(|(_, pod)| !runs_anywhere(pod)) {
+        // Most pods are where they were, or one position away. That saves a search among thousands of nodes.
+        let known = previous
+            .iter()
+            .skip(position.saturating_sub(1))
+            .take(3)
+            .find(|other| other.node_name == pod.node_name);
+        pod.node =
+            known.and_then(|other| other.node).or_else(|| inventory.find_node(&pod.node_name));
         if pod.node.is_none() && !pod.node_name.is_empty() && inventory.lacks_node(&pod.node_name) {
             pod.mark_down();
         }

@@ -98,8 +98,8 @@ impl Labels {
     /// Returns the value of a key.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&str> {
-        let at = self.0.binary_search_by(|(own, _)| own.as_str().cmp(key));
-        at.ok().and_then(|at| Some(self.0.get(at)?.1.as_str()))
+        // There are few keys, and most differ in length, so this beats a binary search.
+        self.0.iter().find(|(own, _)| own == key).map(|(_, value)| value.as_str())
     }
 
     /// Whether the key is present.

@@ -143,7 +143,13 @@ impl BackupCache {
     #[must_use]
     pub fn objects_of_kind(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
         let all = self.objects.iter().find(|(it, _)| **it == (group, kind));
-        let all = all?.1.as_ref().ok()?.iter();
+        let all = all?.1.as_ref().ok()?;
+        let order = |object: &Arc<Object>| {
+            crate::object::namespace_or_default(&object.reference().namespace).cmp(namespace)
+        };
+        let start = all.partition_point(|object| order(object).is_lt());
+        let all =
+            all[start..].iter().take_while(|object| namespace.is_empty() || order(object).is_eq());
         let in_namespace =
             |it: &&Arc<Object>| namespace.is_empty() || it.reference().namespace == namespace;
         Some(all.filter(in_namespace).map(|it| Object::clone(it)).collect())

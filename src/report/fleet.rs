@@ -201,7 +201,10 @@ impl FleetCommand for RisksArgs {
 
     fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         anyhow::ensure!(self.wait.is_none(), "--wait takes one cluster, expected --context");
-        let responses = fleet.read(self, Self::read);
+        let mut responses = fleet.read(self, Self::read);
+        for (name, input) in responses.results.iter_mut().filter(|_| fleet.is_repository()) {
+            input.name_in_repository(std::mem::take(name));
+        }
         let missing: Vec<_> = responses
             .failures()
             .map(|status| (status.cluster.clone(), status.error.clone().unwrap_or_default()))

@@ -124,7 +124,8 @@ fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -
         Problem::ArchiveFailing(_) | Problem::ArchiveStalled { .. } => {
             "repair the log archiver".to_owned()
         }
-        Problem::Unscheduled(_) => REPAIR_SCHEDULE.to_owned(),
+        Problem::Unscheduled(Some(cause)) => format!("correct or resume its schedule: {cause}"),
+        Problem::Unscheduled(None) => REPAIR_SCHEDULE.to_owned(),
         Problem::DrillFailed(drill) => format!(
             "fix what `firebreak status {}/{}` shows, and run the drill again",
             subject.group.namespace, drill.run

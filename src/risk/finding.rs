@@ -113,6 +113,11 @@ impl Level {
 }
 
 impl Finding {
+    /// Drops the patches and the experiment, which take most of its memory.
+    pub(crate) fn without_manifests(self) -> Self {
+        Self { remedy: Remedy::default(), proof: None, ..self }
+    }
+
     pub(crate) fn level(&self) -> Level {
         if self.accepted.is_some() { Level::Accepted } else { Level::Open(self.severity) }
     }

@@ -79,6 +79,20 @@ pub(crate) fn assess(
     copies: &Copies,
     limits: Limits,
 ) -> Vec<Finding> {
+    let mut all = Vec::new();
+    assess_each(inventory, runs, copies, limits, &mut |finding| all.push(finding));
+    all.sort_by_cached_key(Finding::rank);
+    all
+}
+
+/// Like [`assess`], but passes on each finding as it is made.
+pub(crate) fn assess_each(
+    inventory: &Inventory,
+    runs: Result<Vec<&ReportedRun>, &str>,
+    copies: &Copies,
+    limits: Limits,
+    report: &mut dyn FnMut(Finding),
+) {
     // Chaos that is live now is no weakness of a database.
     let inventory = &as_assessed(inventory.without_matching(|_| true).into_owned());
     let coverage = runs.map(|runs| Coverage::new(runs.into_iter(), inventory));
@@ -86,7 +100,6 @@ pub(crate) fn assess(
     let scheduler = Scheduler::for_new_members(inventory);
     let weak_places = dependencies::WeakPlaces::of(inventory);
     let topology = stakes::Topology::of(inventory);
-    let mut all = Vec::new();
     // A declared database is assessed by its settings, because its volumes and placement are not known.
     for (id, group) in inventory.groups().filter(|(id, _)| !inventory.is_implied(*id)) {
         let mut findings = Findings::new(id);
@@ -126,10 +139,8 @@ pub(crate) fn assess(
                 limits.now,
             );
         }
-        all.extend(findings.by_reason.into_values());
+        findings.by_reason.into_values().for_each(&mut *report);
     }
-    all.sort_by_cached_key(Finding::rank);
-    all
 }
 
 /// A database that is being assessed, as it is or as a fix would leave it.

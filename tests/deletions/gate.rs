@@ -268,6 +268,8 @@ fn version_that_follows_every_release_fails() {
         (image("16.4.0"), image("latest"), 1),
         (image("latest"), image("16.4.0"), 0),
         (chart("15.5.38"), chart(">=15.5.38"), 1),
+        (chart("15.5.38"), json!({}), 1),
+        (chart("15.5.38"), merged(chart("15.5.38"), &image("latest")), 1),
         (chart("15.5.38"), chart(">=15.5.38 <16"), 0),
     ] {
         let repository = repository(&release(&before));
@@ -285,7 +287,8 @@ fn dump_that_can_no_longer_work_fails() {
         |name| object("v1", "Service", name, &json!({"spec": {"selector": {"app": "orders"}}}));
     let dump = |then: &str, volume: Value| {
         let script = format!("pg_dump -h orders > /backup/all.sql{then}");
-        let pod = json!({"containers": [{"name": "dump", "image": "postgres:16", "command": ["sh", "-c", script]}], "volumes": [volume]});
+        let pod = json!({"containers": [{"name": "dump", "image": "postgres:16", "command": ["sh", "-c", script],
+            "volumeMounts": [{"name": "backup", "mountPath": "/backup"}]}], "volumes": [volume]});
         object(
             "batch/v1",
             "CronJob",
@@ -304,6 +307,18 @@ fn dump_that_can_no_longer_work_fails() {
         &["no Service has that name"],
     );
     repository.write("apps/service.yaml", &service("orders"));
+    for (old, new, cause) in [
+        ("postgres:16", "postgres:15", "refuses a server of version 16"),
+        ("volumeMounts", "x", "mounts none"),
+        ("pg_dump", "# pg_dump", "compare its backup job"),
+    ] {
+        let job = dump("", json!({"nfs": {"server": "nas"}})).to_string().replace(old, new);
+        assert_output(
+            &risks(repository.write("apps/dump.yaml", &serde_json::from_str(&job).unwrap())),
+            1,
+            &[cause],
+        );
+    }
     let confirmed = json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "shop/orders"}}});
     for (then, code) in [("", 1), (" && /send", 0)] {
         let job = merged(dump(then, json!({"emptyDir": {}})), &confirmed);
@@ -347,13 +362,15 @@ fn world_that_is_a_repository_keeps_its_clusters_apart() {
             "{database}"
         );
     }
-    let risks = report("risks");
-    let without_backup: Vec<&Value> = risks["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|finding| finding["reason"] == "BackupStale")
-        .map(|finding| &finding["cluster"])
-        .collect();
-    assert_eq!(without_backup, ["prod"], "{risks}");
+    assert_output(&repository.0.run(&["risks", "--world", world]), 0, &["shop/orders in prod\n"]);
+}
+
+#[test]
+fn database_of_a_chart_is_found_by_the_name_of_its_workload() {
+    let repository = repository(&release(&json!({})));
+    assert_output(
+        &repository.0.run(&["risks", "shop/orders-postgresql", "--world=."]),
+        0,
+        &["databases: 1;"],
+    );
 }

@@ -20,6 +20,9 @@ use crate::policy::{Enforcement, ReasonCode, Violation};
 /// Annotation with the major version to which a database's data is being moved on purpose.
 const CONFIRM_VERSION: &str = "firebreak.dev/confirm-version";
 
+/// Its value for a version that is left open on purpose.
+const UNPINNED: &str = "any";
+
 /// The engines whose files change with the major version.
 const VERSIONED: [&str; 6] =
     ["elasticsearch", "mariadb", "mongodb", "mysql", "opensearch", "postgresql"];
@@ -65,17 +68,10 @@ fn major(text: &str) -> Option<u32> {
     version.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
 }
 
-/// Counts the tags and version ranges that follow every new release.
-fn count_floating(value: &Value) -> usize {
-    match value {
-        Value::String(text) => {
-            let is_open_range = text == "*" || text.starts_with('>') && !text.contains('<');
-            usize::from(is_open_range || text.rsplit(':').next() == Some("latest"))
-        }
-        Value::Array(entries) => entries.iter().map(count_floating).sum(),
-        Value::Object(fields) => fields.values().map(count_floating).sum(),
-        Value::Null | Value::Bool(_) | Value::Number(_) => 0,
-    }
+/// Counts the places in a spec that have any of these texts.
+fn count_in_spec(object: &Object, texts: &[&str]) -> usize {
+    let spec = object.value()["spec"].to_string();
+    texts.iter().map(|text| spec.matches(text).count()).sum()
 }
 
 fn written_major(spec: &Value) -> Option<u32> {
@@ -285,16 +281,29 @@ impl<'d> Databases<'d> {
             ),
             (from, to) => (format!("its {engine} database"), from, to),
         };
+        let adds = |texts: &[&str]| count_in_spec(new, texts) > count_in_spec(old, texts);
+        let to = to.filter(|_| {
+            after.major.is_some()
+                || new.value()["spec"]["values"]["image"]["tag"] != "latest"
+                || !adds(&["latest"])
+        });
         let Some((from, to)) = from.zip(to) else {
             let known = from.or(to)?;
+            // A variable, a digest or a bounded range may still hold the same version.
+            let is_unpinned = to.is_none() && !adds(&["${", "@sha256", "<"]);
+            let is_confirmed = new.annotation(CONFIRM_VERSION) == Some(UNPINNED);
             return Some(Violation {
                 message: format!(
                     "the commit may move {what} to another major version: only one side of it names one, which is {known}"
                 ),
-                remedy: "pin the major version that is running".to_owned(),
-                enforcement: if to.is_none()
-                    && count_floating(&new.value()["spec"]) > count_floating(&old.value()["spec"])
-                {
+                remedy: if is_unpinned {
+                    format!(
+                        "pin the major version that is running, or give it the annotation `{CONFIRM_VERSION}: {UNPINNED}`"
+                    )
+                } else {
+                    "make sure that this is the major version that is running".to_owned()
+                },
+                enforcement: if is_unpinned && !is_confirmed {
                     self.enforcement
                 } else {
                     Enforcement::Warn

@@ -14,7 +14,7 @@ use super::Notifier;
 use crate::inventory::Inventory;
 use crate::k8s::dynamic::{ApiError, with_timeout};
 use crate::policy::spec::values::Rfc3339Time;
-use crate::risk::{Finding, Level, Limits, Reason, Severity, assess, linked_copies};
+use crate::risk::{Finding, Level, Limits, Reason, Severity, assess_each, linked_copies};
 use crate::run::spec::history::{HistoryPage, ReportedRun};
 use crate::run::spec::notification::Event;
 use crate::run::spec::outbox::Notification;
@@ -23,6 +23,9 @@ use crate::telemetry::metrics::table::AddedFamily;
 
 /// Interval between assessments, which only read caches.
 const ASSESS_INTERVAL: Duration = Duration::from_secs(15);
+/// A large cluster is assessed less often: after this multiple of the time that it took.
+const PAUSE_FACTOR: u32 = 25;
+const MAX_INTERVAL: Duration = Duration::from_mins(1);
 const HISTORY_RETRY: Duration = Duration::from_mins(15);
 /// Number of HistoryPages in one response. Each may have 1 MB.
 const LIST_LIMIT: u32 = 10;
@@ -81,8 +84,12 @@ impl RiskMonitor {
             );
             let mut runs: Vec<ReportedRun> = last_runs.0.values().cloned().collect();
             runs.sort_by_key(|run| Reverse(run.time));
+            let started = Instant::now();
             self.update(notifier, has_history.then_some(runs)).await;
-            sleep(ASSESS_INTERVAL).await;
+            sleep(
+                started.elapsed().saturating_mul(PAUSE_FACTOR).clamp(ASSESS_INTERVAL, MAX_INTERVAL),
+            )
+            .await;
         }
     }
 
@@ -100,7 +107,10 @@ impl RiskMonitor {
                 .as_ref()
                 .map(|runs| runs.iter().collect())
                 .ok_or("the runs could not be listed");
-            let findings = assess(&shared, runs, &copies, Limits::at(now));
+            let mut findings = Vec::new();
+            assess_each(&shared, runs, &copies, Limits::at(now), &mut |finding| {
+                findings.push(finding.without_manifests());
+            });
             let series: Vec<_> = findings.iter().map(|finding| labels(finding, &shared)).collect();
             (findings, series)
         });

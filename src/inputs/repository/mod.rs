@@ -36,7 +36,7 @@ mod undeployed;
 pub(crate) mod unrendered;
 mod values;
 pub(crate) mod walk;
-pub(super) mod world;
+pub(crate) mod world;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};

@@ -79,22 +79,24 @@ impl<'c> BackupCronJobs<'c> {
 
     pub(super) fn schedules(
         &self,
-        member: Option<&Pod>,
+        members: &[&Pod],
         world: &World<'_>,
     ) -> impl Iterator<Item = BackupSchedule> {
         self.0.iter().map(move |cron_job| {
             let spec = &cron_job.value()["spec"];
             let schedule = BackupSchedule::new(text(spec, "/schedule"), text(spec, "/timeZone"))
                 .paused_if(is_true(spec, "/suspend"))
-                .with_mismatch(super::dumps::defect(cron_job, member, world));
+                .with_mismatch(super::dump_defects::find(cron_job, members, world));
             BackupSchedule { cron_job: Some(cron_job.reference().name.clone()), ..schedule }
         })
     }
 
     /// Adds the last successful run of each CronJob that has one.
     pub(super) fn add_successes(&self, world: &World<'_>, facts: &mut BackupFacts) {
-        for cron_job in
-            self.0.iter().filter(|cron_job| super::dumps::defect(cron_job, None, world).is_none())
+        for cron_job in self
+            .0
+            .iter()
+            .filter(|cron_job| super::dump_defects::find(cron_job, &[], world).is_none())
         {
             let time = |pointer| timestamp(cron_job.value(), pointer);
             let finished_at = time("/status/lastSuccessfulTime");

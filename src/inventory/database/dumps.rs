@@ -12,7 +12,7 @@ use crate::inventory::{Origin, Pod, PodFacts};
 use crate::object::Object;
 use crate::selector_text::is_dns_label;
 
-const DUMP_PROGRAMS: [&str; 8] = [
+pub(super) const DUMP_PROGRAMS: [&str; 8] = [
     "mariadb-dump",
     "mongodump",
     "mydumper",
@@ -41,13 +41,10 @@ const UPLOADS: [&str; 12] = [
 ];
 
 /// Annotation of a stored CronJob, with the hosts that it seems to dump. Its commands are not stored.
-const DUMPED_HOSTS: &str = "firebreak.dev/dumped-hosts";
+pub(super) const DUMPED_HOSTS: &str = "firebreak.dev/dumped-hosts";
 
 /// Stands among those for a doubt, so that the job counts only once its owner confirms it.
 const UNKNOWN_HOST: &str = "?";
-
-/// Stands alone for a dump that is certain to be thrown away, whatever its owner says.
-const DISCARDED: &str = "!";
 
 /// The keys of an operator's Secret that hold the address of its database.
 const ADDRESS_KEYS: [&str; 3] = ["fqdn-uri", "host", "uri"];
@@ -184,11 +181,8 @@ pub(in crate::inventory) fn note_dumped_hosts(object: &Object, stored: &mut Valu
         return;
     }
     let job = &object.value()["spec"]["jobTemplate"];
-    let hosts = if only_discards(job) {
-        vec![DISCARDED]
-    } else {
-        dumped_hosts(job, &object.reference().name, namespace(object))
-    };
+    super::dump_defects::note(job, stored);
+    let hosts = dumped_hosts(job, &object.reference().name, namespace(object));
     if !hosts.is_empty() {
         let note = json!({"metadata": {"annotations": {DUMPED_HOSTS: hosts.join(",")}}});
         json_patch::merge(stored, &note);
@@ -275,7 +269,7 @@ fn is_partial(words: &[&str]) -> bool {
 }
 
 /// Whether a job writes to `/dev/null` or an emptyDir, and has no other place for its dump.
-fn is_discarded(job: &Value, words: &[&str]) -> bool {
+pub(super) fn is_discarded(job: &Value, words: &[&str]) -> bool {
     let volumes = list(job, "/spec/template/spec/volumes");
     let has_volume = |kind: &str| volumes.iter().any(|volume| volume.get(kind).is_some());
     let is_kept = ["csi", "hostPath", "nfs", "persistentVolumeClaim"].into_iter().any(has_volume)
@@ -288,62 +282,17 @@ fn is_discarded(job: &Value, words: &[&str]) -> bool {
     output.is_some_and(|file| file.ends_with("/dev/null")) || has_volume("emptyDir") && !is_kept
 }
 
-/// Whether a job runs a dump that it discards, and no other command that could send it elsewhere.
-fn only_discards(job: &Value) -> bool {
-    let pod = &job["spec"]["template"]["spec"];
-    let [container] = list(pod, "/containers") else { return false };
-    let script = list(container, "/command")
-        .iter()
-        .chain(list(container, "/args"))
-        .last()
-        .and_then(Value::as_str)
-        .unwrap_or_default()
-        .trim();
-    let words: Vec<&str> = script.split(' ').collect();
-    let has_only_scratch =
-        list(pod, "/volumes").iter().all(|volume| volume.get("emptyDir").is_some());
-    pod["initContainers"].is_null()
-        && has_only_scratch
-        && DUMP_PROGRAMS.contains(&words[0])
-        && !script.contains([';', '&', '|', '(', '\n'])
-        && is_discarded(job, &words)
-}
-
-/// Says why a CronJob cannot take a backup: it discards its dump, or connects to a Service that the manifests have under
-/// another name. Operators and charts add Services of their own.
-pub(super) fn defect(cron_job: &Object, member: Option<&Pod>, world: &World<'_>) -> Option<String> {
-    let lacks_service = |host: &str| {
-        let member = member.filter(|pod| {
-            world.origin == Origin::Manifests
-                && pod.label("app.kubernetes.io/managed-by").is_empty()
-        })?;
-        let workload = world.workload(&member.namespace, member.owner.as_deref()?)?;
-        let services = world.store.services.get(&member.namespace)?;
-        let has_another = services.values().any(|service| {
-            service.selector.iter().len() > 0
-                && service.selector.iter().all(|(key, value)| member.label(key) == value)
-        });
-        Some(
-            workload.template.is_some()
-                && workload.controller.is_none()
-                && workload.name == host
-                && has_another
-                && !services.contains_key(host)
-                && cron_job.annotation(BACKS_UP).is_none(),
-        )
-    };
-    match cron_job.annotation(DUMPED_HOSTS)? {
-        DISCARDED => Some("its dump goes with its pod".to_owned()),
-        host => lacks_service(host)?
-            .then(|| format!("it connects to {host}, and no Service has that name")),
-    }
-}
-
-/// Collects the words of all strings, in order. Of the keys, only variables that name a host count.
-fn collect_words<'v>(value: &'v Value, words: &mut Vec<&'v str>) {
+/// Collects the words of all strings, in order and without comments. Of the keys, only variables that name a host count.
+pub(super) fn collect_words<'v>(value: &'v Value, words: &mut Vec<&'v str>) {
     match value {
         Value::String(text) => words.extend(
-            text.split(|letter: char| letter.is_whitespace() || "=\"'\\;|(".contains(letter))
+            text.lines()
+                .filter(|line| !line.trim_start().starts_with('#'))
+                .flat_map(|line| {
+                    line.split(|letter: char| {
+                        letter.is_whitespace() || "=\"'\\;|(".contains(letter)
+                    })
+                })
                 .filter(|word| !word.is_empty()),
         ),
         Value::Array(entries) => entries.iter().for_each(|entry| collect_words(entry, words)),

@@ -61,7 +61,7 @@ impl<'t> Tools<'t> {
             facts.add(dump, BackupSource::Repository);
         }
         self.cron_jobs.add_successes(world, facts);
-        facts.schedules.extend(self.cron_jobs.schedules(self.members.first().copied(), world));
+        facts.schedules.extend(self.cron_jobs.schedules(&self.members, world));
         for backup in attested {
             facts.add(backup, BackupSource::Declared);
         }

@@ -73,6 +73,7 @@ mod volumes;
 mod velero;
 mod velero_filters;
 mod dumps;
+mod dump_defects;
 
 mod explain;
 

@@ -290,9 +290,9 @@ impl CacheWriter {
     }
 }
 
-/// Returns the pause that limits quick builds to a twentieth of a core, and slow ones to a quarter.
+/// Returns the pause that limits quick builds to a twentieth of a core, and slow ones to half of one.
 fn pause_after(build: Duration) -> Duration {
-    build.saturating_mul(19).min(SHORT_PAUSE).max(build.saturating_mul(3)).min(MAX_PAUSE)
+    build.saturating_mul(19).min(SHORT_PAUSE).max(build).min(MAX_PAUSE)
 }
 
 fn not_listed_yet(health: &WatchHealth) -> String {

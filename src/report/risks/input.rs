@@ -251,6 +251,11 @@ fn key_of(reference: &ObjectRef) -> ResourceKey {
 }
 
 impl RiskInput {
+    /// Makes it a cluster of a repository, which shows a finding once for all that have it.
+    pub(crate) fn name_in_repository(&mut self, name: String) {
+        self.identity.name = name;
+    }
+
     fn of_manifests(
         mut set: ManifestSet,
         origin: Origin,
@@ -312,7 +317,20 @@ impl RiskInput {
             is_in_namespace(group) && short_name.is_none_or(|name| group.name == name)
         };
         let inventory = &self.inventory;
-        let declared = inventory.declared().iter().filter(|declared| is_called(&declared.group));
+        let declared = inventory.declared().iter().filter(|declared| {
+            // Other commands show a chart's database under the name of its workload.
+            let is_its_workload = |(id, group): (_, &Group)| {
+                let mut members = group.members.iter().map(|member| inventory.pod(*member));
+                inventory.is_implied(id)
+                    && is_called(group)
+                    && (group.name.starts_with(declared.group.name.as_str())
+                        || members.any(|member| {
+                            declared.group.name == member.label("app.kubernetes.io/instance")
+                        }))
+            };
+            is_called(&declared.group)
+                || inventory.groups_in(&declared.group.namespace).any(is_its_workload)
+        });
         // These have findings too, although they are not recognized as databases.
         let is_other = |id| {
             inventory.is_unrecognized(id)

@@ -88,7 +88,14 @@ def role_is_unbound(source: Source) -> Result:
 def point_in_time_is_after_the_last_commit(source: Source) -> Result:
     # The scheduled job commits every minute.
     source.sql("DELETE FROM cron.job WHERE schedule <> '@reboot'")
-    time.sleep(2)
+
+    def is_idle() -> bool:
+        """Autovacuum commits up to a minute after the last write, and that would reach the point in time."""
+        before = source.sql("SELECT pg_current_snapshot()")
+        time.sleep(65)
+        return source.sql("SELECT pg_current_snapshot()") == before
+
+    until("the source to be idle", is_idle, timeout=400)
     source.archive()
     reported = source.start(ago="1s").ends("Inconclusive (PointInTimeNotReached)", "idle database")
     return reported, source.check_unharmed()
