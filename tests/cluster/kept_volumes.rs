@@ -225,7 +225,7 @@ fn check_console(fixture: &mut Fixture<'_>) {
     };
     shows("Guarded");
     shows("Comes back from its volumes");
-    shows("firebreak undelete shop/orders");
+    shows("firebreak undelete shop&#x2f;orders");
     fixture.guarded.guards.all[0].take_down();
     shows("Open: the webhook is off or down");
 }

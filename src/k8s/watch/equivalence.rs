@@ -164,6 +164,10 @@ fn describe(inventory: &Inventory, policies: &PolicySet, request: &Request) -> V
             );
         }
     }
+    without_ids(&lines, inventory)
+}
+
+fn without_ids(lines: &[String], inventory: &Inventory) -> Vec<String> {
     let pod_name = |id| {
         let pod = inventory.pod(PodId(id));
         format!("{}/{}", pod.namespace, pod.name)
