@@ -40,17 +40,23 @@ impl Size {
 
 /// Without a limit, the request decides whether a node that is short of memory evicts the pod.
 fn compare(resources: &Value, size: Size) -> Option<Finding> {
-    let (bound, written) = [("limit", "limits"), ("request", "requests")]
-        .into_iter()
-        .find_map(|(bound, field)| Some((bound, resources[field]["memory"].as_str()?)))?;
+    let (bound, bytes) =
+        [("limit", "limits"), ("request", "requests")].into_iter().find_map(|(bound, field)| {
+            Some((
+                bound,
+                approximate_quantity(resources[field]["memory"].as_str()?)
+                    .filter(|bytes| *bytes > 0.0)?,
+            ))
+        })?;
     let needed = size.mebibytes();
-    if approximate_quantity(written)? >= approximate_quantity(&format!("{needed}Mi"))? {
+    if bytes >= approximate_quantity(&format!("{needed}Mi"))? {
         return None;
     }
+    let given = (bytes / 1024.0 / 1024.0).floor();
     let request = needed.next_multiple_of(STEP);
     let limit = (needed + needed / 2).next_multiple_of(STEP);
     let message = format!(
-        "a replica may need about {needed}Mi for {} pods and {} other objects, and its memory {bound} is {written}",
+        "a replica may need about {needed}Mi for {} pods and {} other objects, and its memory {bound} is {given}Mi",
         size.pods, size.full_objects
     );
     Some(Check::Memory.finding(Status::Warning, message).fix(format!(
@@ -76,6 +82,13 @@ mod tests {
         let most = (512 * 1024 - BASE) / PER_POD;
         assert_eq!(compare(default, Size { pods: most, full_objects: 0 }), None);
         let larger = Size { pods: most + 1, full_objects: 0 };
+        assert!(
+            compare(&json!({"limits": {"memory": "66M"}}), larger)
+                .unwrap()
+                .message
+                .ends_with("is 62Mi")
+        );
+        assert_eq!(compare(&json!({"limits": {"memory": "0"}}), larger), None);
         let fix = compare(default, larger).unwrap().fix.unwrap();
         assert!(fix.contains("resources.limits.memory=896Mi"), "{fix}");
         assert_eq!(compare(&json!({"limits": {"memory": "896Mi"}}), larger), None);
