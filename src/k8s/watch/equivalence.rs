@@ -106,23 +106,13 @@ fn with_names(text: &str, start: &str, name: impl Fn(u32) -> String) -> String {
 fn describe(inventory: &Inventory, policies: &PolicySet, request: &Request) -> Vec<String> {
     let mut lines = vec![
         format!("{:?}", judge(inventory, policies, request, NOW)),
-        format!(
-            "{:?}",
-            (
-                inventory.active(),
-                inventory.unreadable(),
-                inventory.past().len(),
-                inventory.other_policy_api()
-            )
-        ),
-        format!(
-            "{:?}",
-            (
-                inventory.empty_workloads(),
-                inventory.paused_databases(),
-                inventory.released_volumes()
-            )
-        ),
+        format!("{:?}", inventory.active()),
+        format!("{:?}", inventory.unreadable()),
+        format!("{:?}", inventory.past().len()),
+        format!("{:?}", inventory.other_policy_api()),
+        format!("{:?}", inventory.empty_workloads()),
+        format!("{:?}", inventory.paused_databases()),
+        format!("{:?}", inventory.released_volumes()),
         format!("{:?}", (inventory.budgets(), inventory.dependencies())),
     ];
     lines.extend(
