@@ -7,7 +7,7 @@ use super::coverage::VIEWER;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
 use super::webhook::REINSTALL;
-use crate::fault::{self, Permission, PortNumber, Rule};
+use crate::fault::{self, Permission, Rule};
 use crate::inventory::Inventory;
 use crate::manifests::NAME;
 use crate::manifests::rbac::{AGGREGATE_LABEL, WATCH_VERBS};
@@ -245,11 +245,10 @@ fn egress(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
 
 fn opens_sql_port(rule: &Rule) -> bool {
     rule.ports.is_empty()
-        || rule.ports.iter().any(|port| match port.number {
-            PortNumber::Any => true,
-            PortNumber::Between(low, high) => SQL_PORTS.iter().any(|it| (low..=high).contains(it)),
-            PortNumber::Named(_) => false,
-        })
+        || rule
+            .ports
+            .iter()
+            .any(|port| SQL_PORTS.iter().any(|number| port.number.includes(*number)))
 }
 
 #[cfg(test)]

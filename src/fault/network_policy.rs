@@ -70,6 +70,17 @@ pub enum PortNumber {
     Named(String),
 }
 
+impl PortNumber {
+    /// Whether it is known to include a number. A named port is not.
+    pub(crate) fn includes(&self, number: u32) -> bool {
+        match self {
+            Self::Any => true,
+            Self::Between(first, last) => (*first..=*last).contains(&number),
+            Self::Named(_) => false,
+        }
+    }
+}
+
 const EXPECTED_POLICY_TYPE: &str = "one of Ingress, Egress";
 const PROTOCOLS: &[&str] = &["TCP", "UDP", "SCTP"];
 const EXPECTED_PORT: &str = "a port number from 1 to 65535, or a port name";

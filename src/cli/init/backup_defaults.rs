@@ -10,7 +10,6 @@ use super::backup_lookup::DraftLookup;
 use super::database::{DatabaseArgs, parse, write_with_steps};
 use crate::admit::DEFAULT_NAMESPACE;
 use crate::backup::{self, Defaults, Prerequisites, VERIFY_STORAGE, needs_verified_storage};
-use crate::fault::PortNumber;
 use crate::inventory::{Group, Inventory};
 use crate::k8s::stored_runs::firebreak_ref;
 use crate::object::Object;
@@ -179,9 +178,5 @@ fn is_port_open(port: u16, inventory: &Inventory) -> bool {
         .filter(|rule| rule.peers.is_empty())
         .flat_map(|rule| &rule.ports)
         .filter(|open| open.protocol == "TCP")
-        .any(|open| match open.number {
-            PortNumber::Any => true,
-            PortNumber::Between(low, high) => (low..=high).contains(&u32::from(port)),
-            PortNumber::Named(_) => false,
-        })
+        .any(|open| open.number.includes(port.into()))
 }
