@@ -122,8 +122,13 @@ fn explain(permission: &Permission, account: &str) -> String {
         Some(namespace) => format!("rolebinding firebreak-injections --namespace {namespace}"),
         None => "clusterrolebinding firebreak-injections".to_owned(),
     };
+    let hint = if permission.namespace.is_some() {
+        RBAC_HINT
+    } else {
+        "set the chart value runs.nodes=true"
+    };
     format!(
-        "the ServiceAccount {account} may not {permission}; {RBAC_HINT}, or run: \
+        "the ServiceAccount {account} may not {permission}; {hint}, or run: \
          kubectl create {binding} --clusterrole firebreak-injections --serviceaccount {account}"
     )
 }
