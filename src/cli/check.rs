@@ -1,14 +1,14 @@
 //! `firebreak check`: computes the webhook's verdicts for files.
 
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 use jiff::Timestamp;
 
-use super::gate::Gate;
+use super::gate::{Base, Gate};
 use super::own_kinds;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict, missing_namespace};
 use crate::admit::{Context, Ruling, admit};
@@ -17,6 +17,7 @@ use crate::inputs::policies::PolicyOverride;
 use crate::inputs::project::{HasInputs, Inputs, ProjectArgs};
 use crate::inputs::repository::RepositoryArgs;
 use crate::inputs::repository::recognize::is_chaos_or_policy;
+use crate::inputs::repository::revision::Checkout;
 use crate::inputs::time::FileTime;
 use crate::inputs::{ClusterInputs, InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
 use crate::judge::{Decision, Verdict};
@@ -103,11 +104,13 @@ impl CheckArgs {
         project.fill(Inputs { paths: Some(&mut paths), needs_paths: true, ..args.inputs() })?;
         args.repository.places_objects = self.base.is_some();
         let overrides = args.overrides()?;
-        let gate = self
-            .base
-            .as_deref()
-            .map(|base| Gate::read(base, self.strict, &args, &paths, &overrides))
-            .transpose()?;
+        let mut gate = None;
+        if let Some(revision) = &self.base {
+            let base = self.base_of(revision, project_file.as_deref(), &paths, &args.policy)?;
+            let is_present = |path: &&String| paths.contains(path) || Path::new(path).exists();
+            paths = base.paths.iter().filter(is_present).cloned().collect();
+            gate = Some(Gate::read(base, self.strict, &args, &overrides)?);
+        }
         let mut objects = args.inputs.read_repository(&args.repository, &paths)?;
         let clusters = args.inputs.load_clusters(
             &mut objects,
@@ -128,6 +131,27 @@ impl CheckArgs {
         let subject: &[String] = if args.inputs.meant.is_absent()? { &self.paths } else { &file };
         output.exempt = self.verdict_args.exempt_command(subject, self.project.flags());
         args.write(output, out)
+    }
+
+    /// Checks out the base. The change may edit the project file, so what that file named at the base
+    /// still counts.
+    fn base_of(
+        &self,
+        revision: &str,
+        project_file: Option<&Path>,
+        paths: &[String],
+        policies: &[String],
+    ) -> anyhow::Result<Base> {
+        let checkout = Checkout::of(revision)?;
+        let earlier = project_file.map(|file| checkout.scope_of(file)).unwrap_or_default();
+        let paths = if self.paths.is_empty() {
+            checkout.union(paths, &earlier.paths)
+        } else {
+            paths.to_vec()
+        };
+        let has_own_policies = self.verdict_args.policy.is_empty() && !earlier.policies.is_empty();
+        let policies = if has_own_policies { earlier.policies } else { policies.to_vec() };
+        Ok(Base { checkout, paths, policies })
     }
 }
 

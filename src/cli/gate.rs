@@ -9,7 +9,7 @@ use super::check::VerdictArgs;
 use super::merge::keep_best_informed;
 use super::removals::{Revisions, finding};
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
-use super::weakened::{by_deployers, by_excludes};
+use super::weakened::{by_deployers, by_excludes, by_uninstalling};
 use crate::admit::{Context, Ruling, admit};
 use crate::inputs::ClusterInputs;
 use crate::inputs::manifest::ManifestReader;
@@ -26,10 +26,17 @@ use crate::request::Request;
 use crate::review::weakening::{self, amount};
 use crate::terminal::columns::short_list;
 
+/// The revision to compare with, and what to read of it.
+pub(super) struct Base {
+    pub(super) checkout: Checkout,
+    pub(super) paths: Vec<String>,
+    pub(super) policies: Vec<String>,
+}
+
 /// The base revision, and its verdicts under its own policies.
 pub(super) struct Gate<'g> {
     args: &'g VerdictArgs,
-    paths: &'g [String],
+    paths: Vec<String>,
     checkout: Checkout,
     objects: RepositoryObjects,
     clusters: Vec<ClusterVerdicts>,
@@ -73,18 +80,17 @@ impl ClusterVerdicts {
 
 impl<'g> Gate<'g> {
     pub(super) fn read(
-        base: &str,
+        Base { checkout, paths, policies }: Base,
         is_strict: bool,
         args: &'g VerdictArgs,
-        paths: &'g [String],
         current: &PolicyOverride,
     ) -> anyhow::Result<Self> {
-        let checkout = Checkout::of(base)?;
+        let base = &checkout.name;
         let namespace = args.inputs.default_namespace()?;
         let mut objects = checkout.read(
             &args.repository,
             &ManifestReader::with_namespace(&namespace),
-            paths,
+            &paths,
             &args.inputs.meant.world,
         )?;
         let failures = objects.set.failures.clone();
@@ -93,13 +99,13 @@ impl<'g> Gate<'g> {
                 current.clone()
             } else {
                 PolicyOverride::read_with_added(
-                    &checkout.versions_of(&args.policy),
+                    &checkout.versions_of(&policies),
                     &checkout.versions_of(&args.add_policy),
                 )?
             };
             let clusters = args.inputs.load_clusters(
                 &mut objects,
-                paths,
+                &paths,
                 &args.user(),
                 overrides.read_options(),
             )?;
@@ -249,6 +255,11 @@ impl<'g> Gate<'g> {
         if cluster.loaded.failures.is_empty() {
             indirect =
                 by_deployers(&self.objects.placed, &objects.placed, reported, self.enforcement);
+            indirect.extend(by_uninstalling(
+                &self.objects.placed,
+                &objects.placed,
+                self.enforcement,
+            ));
         }
         if let Some(file) = project_file {
             indirect.extend(by_excludes(&self.checkout, file, self.enforcement)?);

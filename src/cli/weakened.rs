@@ -11,6 +11,7 @@ use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest::Manifest;
 use crate::inputs::repository::pruning::Placed;
 use crate::inputs::repository::revision::Checkout;
+use crate::manifests::NAME;
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{Enforcement, ReasonCode, Violation};
@@ -71,6 +72,43 @@ pub(super) fn by_deployers(
         }
     }
     found
+}
+
+/// Whether an object deploys firebreak, or is the webhook configuration that enforces the policies.
+fn is_installation(placed: &Placed) -> bool {
+    const KINDS: [&str; 4] =
+        ["Application", "HelmRelease", "Kustomization", "ValidatingWebhookConfiguration"];
+    placed.is_applied && name(placed) == NAME && KINDS.contains(&&*placed.object.reference().kind)
+}
+
+/// Reports a change that removes firebreak itself, after which no policy is enforced.
+pub(super) fn by_uninstalling(
+    base: &[Placed],
+    head: &[Placed],
+    enforcement: Enforcement,
+) -> Option<LocatedVerdict> {
+    let before: Vec<&Placed> = base.iter().filter(|placed| is_installation(placed)).collect();
+    let after: Vec<&Placed> = head.iter().filter(|placed| is_installation(placed)).collect();
+    // An installation that has only moved, or has another deployer now, leaves as many parts with one.
+    let parts =
+        |all: &[&Placed]| all.iter().map(|placed| &placed.part).collect::<BTreeSet<_>>().len();
+    if parts(&after) >= parts(&before) {
+        return None;
+    }
+    let removed = || before.iter().filter(|old| after.iter().all(|new| new.part != old.part));
+    let annotated = removed().find(|old| old.object.annotation(weakening::REASON).is_some());
+    let subject = annotated.or(removed().next())?;
+    let violation = Violation {
+        message: "the change uninstalls firebreak, so no policy is enforced any more".to_owned(),
+        remedy: format!(
+            "if that is meant, first merge this object with the annotation `{}` and a reason",
+            weakening::REASON
+        ),
+        enforcement: if annotated.is_some() { Enforcement::Warn } else { enforcement },
+        ..Violation::new(ReasonCode::PolicyWeakened)
+    };
+    let verdict = finding(&subject.object, violation);
+    Some(LocatedVerdict { source: subject.source.clone(), verdict, lacks_pods: false })
 }
 
 /// Reports a project file whose new exclude patterns hide a part of the same change.

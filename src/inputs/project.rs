@@ -66,6 +66,13 @@ pub(crate) struct Project {
     accepted_risks: Vec<AcceptedRisk>,
 }
 
+/// What a project checks, and by which policies.
+#[derive(Default)]
+pub(crate) struct ProjectScope {
+    pub(crate) paths: Vec<String>,
+    pub(crate) policies: Vec<String>,
+}
+
 /// The arguments of a command that the project file can supply.
 #[derive(Default)]
 pub(crate) struct Inputs<'a> {
@@ -281,6 +288,13 @@ impl Project {
     /// Reads only the exclude patterns of a project file.
     pub(super) fn read_excludes(file: &Path) -> anyhow::Result<Vec<String>> {
         Ok(Self::read(file, |key| key == "exclude")?.exclude)
+    }
+
+    /// Reads only the paths and the policies of a project file.
+    pub(super) fn read_scope(file: &Path) -> anyhow::Result<ProjectScope> {
+        let Self { paths, policies, .. } =
+            Self::read(file, |key| ["paths", "policies"].contains(&key))?;
+        Ok(ProjectScope { paths, policies })
     }
 
     /// Returns the project that checks all of a directory.

@@ -156,28 +156,49 @@ pub fn review(
     review_clusters(before, after, vec![objects])
 }
 
-/// Stands for the deletions that a policy no longer denies, because no chaos object shows those.
-fn unguarded_deletions(before: &PolicyVersion, after: &PolicyVersion) -> Vec<VerdictPair> {
-    let mut weakened = weakening::find(&before.written, &after.written);
-    weakened.retain(|weakening| weakening.clauses.iter().any(|clause| clause == "deletions"));
+/// Stands for what a policy no longer denies, where the chaos objects do not show it: deletions, and
+/// everything that a policy which leaves Deny mode used to deny.
+fn unguarded(
+    before: &PolicyVersion,
+    after: &PolicyVersion,
+    compared: &[VerdictPair],
+) -> Vec<VerdictPair> {
+    let is_shown = |policy: &str| {
+        compared.iter().any(|pair| {
+            pair.change() == VerdictChange::Allowed
+                && pair.before.enforced(Enforcement::Deny).any(|denial| denial.policy == policy)
+        })
+    };
     let pair = |weakening: weakening::Weakening<'_>| {
+        let policy = weakening.policy.reference().name.clone();
+        let (limit, message) = if weakening.clauses.iter().any(|clause| clause == "deletions") {
+            (
+                "deletions",
+                "the old version guards against deletions of databases that the new one allows",
+            )
+        } else if weakening.stops_denying && !is_shown(&policy) {
+            (
+                "enforcement",
+                "the old version is in Deny mode, and the new one admits what violates it",
+            )
+        } else {
+            return None;
+        };
         let request = Request::create(weakening.policy.clone(), User::default());
         let violation = Violation {
-            policy: weakening.policy.reference().name.clone(),
-            limit: "deletions".to_owned(),
-            message:
-                "the old version guards against deletions of databases that the new one allows"
-                    .to_owned(),
+            policy,
+            limit: limit.to_owned(),
+            message: message.to_owned(),
             enforcement: Enforcement::Deny,
             ..Violation::new(ReasonCode::PolicyWeakened)
         };
-        VerdictPair {
+        Some(VerdictPair {
             source: weakening.source,
             before: Verdict::of(&request, vec![violation]),
             after: Verdict::of(&request, Vec::new()),
-        }
+        })
     };
-    weakened.into_iter().map(pair).collect()
+    weakening::find(&before.written, &after.written).into_iter().filter_map(pair).collect()
 }
 
 /// Like [`review`], for at least one cluster. A change that several of them share is reported once.
@@ -195,7 +216,7 @@ pub(super) fn review_clusters(
         clusters.len() == 1
             || seen.insert((pair.source.to_string(), pair.after.subject.clone(), pair.change()))
     });
-    pairs.extend(unguarded_deletions(before, after));
+    pairs.extend(unguarded(before, after, &pairs));
     let objects = clusters.swap_remove(0);
     let mut summary = ReviewSummary { not_judged: objects.not_judged, ..ReviewSummary::default() };
     let mut classified = Vec::new();

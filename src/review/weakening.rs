@@ -11,7 +11,7 @@ use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{Enforcement, ReasonCode, Violation};
 
 /// Annotation of a policy that says why the change which adds it relaxes that policy.
-const REASON: &str = "firebreak.dev/relaxed-because";
+pub(crate) const REASON: &str = "firebreak.dev/relaxed-because";
 
 /// Values of settings, each from the most permissive to the strictest.
 const ORDERS: [&[&str]; 6] = [
@@ -30,6 +30,8 @@ pub(crate) struct Weakening<'m> {
     pub(crate) clauses: Vec<String>,
     /// What weakens the clauses, if it is outside them.
     pub(crate) cause: Option<&'static str>,
+    /// Whether the policy leaves Deny mode.
+    pub(crate) stops_denying: bool,
     /// The reason that the change gives.
     reason: Option<&'m str>,
 }
@@ -170,6 +172,10 @@ fn protects_as_much(new: &Object, old: &Object) -> bool {
     selects_as_much(&old.value()["spec"]["protects"], &new.value()["spec"]["protects"])
 }
 
+fn denies(policy: &Object) -> bool {
+    policy.value()["spec"]["enforcement"].as_str().is_none_or(|mode| mode == "Deny")
+}
+
 fn cause_of(new: &Object, old: &Object) -> Option<&'static str> {
     let is_lowered = clauses(old).iter().any(|clause| {
         is_in_force(old, clause)
@@ -216,6 +222,7 @@ pub(crate) fn find<'m>(before: &'m [Manifest], after: &'m [Manifest]) -> Vec<Wea
             source: namesake.unwrap_or(old).into(),
             clauses: lost,
             cause: namesake.and_then(|new| cause_of(&new.object, &old.object)),
+            stops_denying: namesake.is_some_and(|new| denies(&old.object) && !denies(&new.object)),
             reason,
         })
     };

@@ -168,6 +168,24 @@ fn review_compares_the_chaos_of_the_project() {
 }
 
 #[test]
+fn review_fails_when_a_policy_leaves_deny_mode_although_no_chaos_shows_it() {
+    let policy = |mode: &str| {
+        format!(
+            "{{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {{name: all}}, spec: {{enforcement: {mode}, limits: {{maxPods: 100}}}}}}"
+        )
+    };
+    for (from, to, code) in
+        [("Deny", "Audit", 1), ("Deny", "Warn", 1), ("Warn", "Audit", 0), ("Audit", "Deny", 0)]
+    {
+        let dir = TempDir::with(&[("from.yaml", &policy(from)), ("to.yaml", &policy(to))]);
+        let dir = dir.path().display();
+        let review = format!("review --from {dir}/from.yaml --to {dir}/to.yaml --world world.yaml");
+        let summary = format!("{code} newly allowed");
+        assert_output(&run("review-compares-nothing", &review), code, &[&summary]);
+    }
+}
+
+#[test]
 fn review_finds_the_same_changes_at_every_hour() {
     let name = "review-depends-on-the-hour";
     let old = fs::read_to_string(format!("{}/old.yaml", case(name))).unwrap();

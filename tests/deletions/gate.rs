@@ -430,6 +430,48 @@ fn change_cannot_exclude_itself() {
 }
 
 #[test]
+fn change_cannot_narrow_the_paths_around_itself() {
+    let repository = repository(&database("orders"));
+    let check = || repository.0.run(&["check", "--base=HEAD", "--strict", "--now", NOW]);
+    let unrelated = object("v1", "ConfigMap", "unrelated", &json!({}));
+    repository.write("other/settings.yaml", &unrelated);
+    repository.write(".firebreak.yaml", &json!({"paths": ["."]})).commit();
+    repository.write(".firebreak.yaml", &json!({"paths": ["other"]}));
+    assert_output(&check(), 0, &["0 denied"]);
+    repository.write("apps/kill.yaml", &kill("kill", "orders"));
+    assert_fails_for(&check(), "shop/kill");
+    repository.remove("apps/kill.yaml").remove(DATABASE_FILE);
+    assert_fails_for(&check(), "shop/orders");
+}
+
+#[test]
+fn change_cannot_choose_laxer_policies_for_itself() {
+    let repository = repository(&database("orders"));
+    let limited = |pods: u32| policy(&json!({"limits": {"maxPods": pods}}));
+    repository.write("strict/policy.yaml", &limited(1)).write("lax/policy.yaml", &limited(9));
+    let project = |policies: &str| json!({"policies": [policies], "exclude": ["strict", "lax"]});
+    repository.write(".firebreak.yaml", &project("strict")).commit();
+    assert_output(&check(&repository), 0, &["0 denied"]);
+    repository.write(".firebreak.yaml", &project("lax"));
+    assert_output(&check(&repository), 1, &["PolicyWeakened", "maxPods"]);
+}
+
+#[test]
+fn uninstalling_firebreak_fails_unless_its_reason_was_merged_first() {
+    let chart = json!({"chart": {"spec": {"chart": "firebreak"}}});
+    let installation = merged(release(&chart), &json!({"metadata": {"name": "firebreak"}}));
+    let repository = repository(&database("orders"));
+    repository.write("apps/firebreak.yaml", &installation).commit();
+    repository.remove("apps/firebreak.yaml");
+    assert_output(&check(&repository), 1, &["PolicyWeakened", "uninstalls firebreak"]);
+    assert_eq!(repository.check(&[]).code, Some(0));
+    assert_output(&check(repository.write("apps/moved.yaml", &installation)), 0, &["0 denied"]);
+    let reason = json!({"metadata": {"annotations": {"firebreak.dev/relaxed-because": "we move"}}});
+    repository.write("apps/moved.yaml", &merged(installation, &reason)).commit();
+    assert_output(&check(repository.remove("apps/moved.yaml")), 0, &["uninstalls firebreak"]);
+}
+
+#[test]
 fn weakened_policy_names_the_setting() {
     let audit = |keeps: bool| json!({"enforcement": "Audit", "deletions": {"require": "Backup", "keepVolumes": keeps}});
     let limited = |spec: &Value| policy(&merged(json!({"limits": {"maxPods": 1}}), spec));

@@ -11,7 +11,7 @@ use super::walk::{Excludes, normalize};
 use super::{RepositoryArgs, RepositoryObjects};
 use crate::inputs::files::{MANIFEST_EXTENSIONS, has_extension};
 use crate::inputs::manifest::ManifestReader;
-use crate::inputs::project::Project;
+use crate::inputs::project::{Project, ProjectScope};
 
 /// The files of a commit, until this is dropped.
 pub(crate) struct Checkout {
@@ -60,6 +60,33 @@ impl Checkout {
             has_extension(file, MANIFEST_EXTENSIONS) && super::chart::has_chaos(file)
         });
         Ok(files)
+    }
+
+    /// Returns the scope of the commit's version of a project file, in the names of the working tree. It is
+    /// empty if that version is missing or invalid.
+    pub(crate) fn scope_of(&self, project_file: &Path) -> ProjectScope {
+        let earlier = self.place_of(project_file).and_then(|file| Project::read_scope(&file).ok());
+        let mut scope = earlier.unwrap_or_default();
+        for path in scope.paths.iter_mut().chain(&mut scope.policies) {
+            self.rename(path);
+            if path.is_empty() {
+                path.push('.');
+            }
+        }
+        scope
+    }
+
+    /// Returns `paths` with the `others` that they do not contain, and without those that the others contain.
+    pub(crate) fn union(&self, paths: &[String], others: &[String]) -> Vec<String> {
+        let is_within = |path: &String, all: &[String]| {
+            let place = self.place_of(path);
+            all.iter()
+                .filter_map(|outer| self.place_of(outer))
+                .any(|outer| place.as_ref().is_some_and(|place| place.starts_with(outer)))
+        };
+        let added: Vec<String> =
+            others.iter().filter(|path| !is_within(path, paths)).cloned().collect();
+        paths.iter().filter(|path| !is_within(path, &added)).chain(&added).cloned().collect()
     }
 
     /// Returns the changed files that a project file excludes, and that the commit's version of it does not.
