@@ -778,6 +778,7 @@ async fn resume_releases_only_the_stops_of_stop_all_or_the_named_one() {
         "EmergencyStop incident is still in force; release it with `firebreak resume --stop incident`\n",
     ];
     assert_output(&cluster.run(&["resume"]), 0, &expected);
+    assert_output(&cluster.run(&["resume"]), 1, &expected[2..]);
     assert_eq!(cluster.stops(), ["incident", "stop-all-team"]);
     let resume = |name| cluster.run(&["resume", "--stop", name]);
     assert_output(&resume("incident"), 0, &["EmergencyStop incident released\n"]);

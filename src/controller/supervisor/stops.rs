@@ -29,8 +29,12 @@ use crate::supervise::stop::StopCause;
 /// Maximum number of objects in a status, which must fit into etcd.
 const MAX_LISTED_OBJECTS: usize = 500;
 /// Each pass lists all chaos, and may have to patch a lot of it.
-const PACE: Pace =
-    Pace { timeout: Duration::from_mins(10), ..Pace::new("stops", Duration::from_millis(500)) };
+/// On-call follows the status, so the backoff is short.
+const PACE: Pace = Pace {
+    timeout: Duration::from_mins(10),
+    max_backoff: Duration::from_secs(3),
+    ..Pace::new("stops", Duration::from_millis(500))
+};
 /// Interval between passes once everything has stopped. Argo Workflows are not watched.
 const RESYNC_INTERVAL: Duration = Duration::from_mins(1);
 

@@ -43,7 +43,7 @@ const RELEASE_DELAY: Duration = Duration::from_secs(1);
 pub(crate) struct ResumeArgs {
     /// SanctionedExperiment whose schedule to restart after failures, as NAME or NAMESPACE/NAME, or a
     /// paused chaos object, as KIND/NAMESPACE/NAME. If omitted, releases the EmergencyStop of
-    /// `stop --all`
+    /// `stop --all`, and exits with 1 if there are only others
     #[arg(conflicts_with_all = ["stop", "unpause"])]
     experiment: Option<String>,
     /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
@@ -78,7 +78,10 @@ impl ResumeArgs {
                 }
                 return restart_schedule(&client, &name.name, out).await;
             }
-            self.release(Api::all(client.clone()), out).await?;
+            let is_blocked = self.release(Api::all(client.clone()), out).await?;
+            if is_blocked && !self.unpause {
+                return Ok(Outcome::Denied);
+            }
             Box::pin(self.handle_paused(&DynamicClient::new(client), out)).await
         });
         resumed.map_err(|error| {
@@ -99,7 +102,12 @@ impl ResumeArgs {
     }
 
     /// Deletes the selected stops. Others may guard a damaged database, so they are only listed.
-    async fn release(&self, stops: Api<EmergencyStop>, out: &mut dyn Write) -> anyhow::Result<()> {
+    /// Returns true if there are only others.
+    async fn release(
+        &self,
+        stops: Api<EmergencyStop>,
+        out: &mut dyn Write,
+    ) -> anyhow::Result<bool> {
         let all = with_timeout(stops.list(&ListParams::default())).await;
         let all = all.map_err(explain_not_installed)?.items;
         let (selected, others): (Vec<_>, Vec<_>) =
@@ -121,7 +129,7 @@ impl ResumeArgs {
                 "EmergencyStop {name} is still in force; release it with `firebreak resume --stop {name}`"
             )?;
         }
-        Ok(())
+        Ok(selected.is_empty() && !others.is_empty())
     }
 
     /// Lists or resumes what the selected stops have paused. A child resumes with its parent.

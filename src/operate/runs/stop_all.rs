@@ -33,6 +33,9 @@ use crate::terminal::Outcome;
 pub(super) const STOP_ALL_NAME: &str = "stop-all";
 /// Time for which the server is awaited to do what the caller may not.
 pub(super) const SERVER_TIMEOUT: Duration = Duration::from_secs(10);
+/// Time for which the server is awaited to report what the caller has already seen.
+const REPORT_TIMEOUT: Duration = Duration::from_secs(5);
+const REPORT_POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The chaos that an EmergencyStop covers.
 pub(super) enum Scope {
@@ -196,7 +199,27 @@ impl Stopping {
         }
         announced?;
         progress.advise(client, *since).await;
-        progress.report(&ClusterFlags::of(&args.live), out)
+        let outcome = progress.report(&ClusterFlags::of(&args.live), out)?;
+        if let Some(name) = &cause.stop
+            && outcome == Outcome::Fine
+            && webhook.warning().is_none()
+        {
+            out.flush()?;
+            await_report(&stops, name).await;
+        }
+        Ok(outcome)
+    }
+}
+
+/// Waits until the server no longer reports anything as stopping, so that `status` agrees with this command.
+async fn await_report(stops: &Api<EmergencyStop>, name: &str) {
+    let deadline = Instant::now() + REPORT_TIMEOUT;
+    while Instant::now() < deadline {
+        let status = find(stops, name).await.and_then(|stop| stop.status);
+        if status.is_none_or(|status| status.stopping == 0) {
+            return;
+        }
+        sleep(REPORT_POLL_INTERVAL).await;
     }
 }
 
