@@ -1,10 +1,13 @@
-//! Finds the requests that create an override or stop a chaos object, for the history.
+//! Finds the requests that create or use an override, or stop a chaos object, for the history.
+
+use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::policy::PolicySet;
+use crate::judge::Verdict;
 use crate::policy::spec::values::Rfc3339Time;
 use crate::policy::spec::{EXEMPTION, GROUP};
+use crate::policy::{Exemption, PolicySet, Violation};
 use crate::request::Request;
 use crate::run::spec::intervention::Intervention;
 use crate::run::state::STOP_REASON;
@@ -12,11 +15,47 @@ use crate::supervise::stop::STOPPED_BY;
 
 const MAX_TEXT_BYTES: usize = 1_024;
 
+fn bounded(text: &str) -> String {
+    text[..text.floor_char_boundary(MAX_TEXT_BYTES)].to_owned()
+}
+
 impl Intervention {
+    /// Returns a record for each override that has lifted a violation of an admitted request.
+    pub(crate) fn of_uses(
+        request: &Request,
+        verdict: &Verdict,
+        policies: &PolicySet,
+        now: Timestamp,
+    ) -> Vec<Self> {
+        let overrides = policies.exemptions().iter().filter_map(Exemption::as_override);
+        overrides
+            .filter(|_| !request.dry_run)
+            .filter_map(|own| {
+                let reasons: BTreeSet<&str> = verdict
+                    .violations
+                    .iter()
+                    .filter(|violation| violation.exempted_by.as_ref() == Some(&own.name))
+                    .map(Violation::reason_name)
+                    .collect();
+                let reasons = Vec::from_iter(reasons).join(", ");
+                let subject = &verdict.subject;
+                let namespace =
+                    if subject.kind == "Namespace" { &subject.name } else { &subject.namespace };
+                (!reasons.is_empty()).then(|| Self {
+                    time: Rfc3339Time(now),
+                    user: request.user.name.clone(),
+                    object: subject.to_string(),
+                    namespaces: Vec::from_iter((!namespace.is_empty()).then(|| namespace.clone())),
+                    effect: bounded(&format!("admitted by {} despite {reasons}", own.name)),
+                    reason: bounded(&own.reason),
+                })
+            })
+            .collect()
+    }
+
     pub(crate) fn of(request: &Request, now: Timestamp) -> Option<Self> {
         let object = request.object.as_ref().filter(|_| !request.dry_run)?;
         let old = request.old_object.as_ref();
-        let bounded = |text: &str| text[..text.floor_char_boundary(MAX_TEXT_BYTES)].to_owned();
         let record = |namespaces, effect: &str, reason: &str| Self {
             time: Rfc3339Time(now),
             user: request.user.name.clone(),

@@ -54,7 +54,7 @@ pub(super) struct DenialsArgs {
     /// Show only what was admitted because a policy is in Audit mode
     #[arg(long)]
     audit: bool,
-    /// List the overrides and the stopped chaos objects instead, each with its user and reason
+    /// List the overrides, what they admitted, and the stopped chaos objects instead, each with its user and reason
     #[arg(long, conflicts_with_all = ["reason", "policy", "audit"])]
     interventions: bool,
     #[command(flatten)]

@@ -93,7 +93,12 @@ impl ValidatingWebhook {
             denials.report(request, &verdict, inputs.now);
         }
         if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny) {
-            lookups.interventions.write(Vec::from_iter(Intervention::of(request, inputs.now)));
+            let mut records = Vec::from_iter(Intervention::of(request, inputs.now));
+            if !verdict.exemptions().is_empty() {
+                let policies = self.outlook.view(inputs.now).policies;
+                records.extend(Intervention::of_uses(request, &verdict, &policies, inputs.now));
+            }
+            lookups.interventions.write(records);
         }
         (verdict, inputs)
     }

@@ -198,4 +198,21 @@ fn check_lifting(mut fixture: Fixture<'_>) {
         fixture.expect("ann", NAMESPACE, DATA, is_admitted);
     }
     expect_guards(&fixture, "Ok");
+    check_history_of_a_use(&fixture);
+}
+
+/// Only a real request is on record. The earlier ones were dry runs.
+fn check_history_of_a_use(fixture: &Fixture<'_>) {
+    let created =
+        expect_output(fixture, "exempt --override --all --for 15m --reason outage", "outage");
+    let name = created.split(' ').next().unwrap();
+    fixture.expect("ann", NAMESPACE, SECOND_MEMBER, true);
+    let deletion = fixture.send("ann", NAMESPACE, &format!("{SECOND_MEMBER} --wait=false"));
+    assert_eq!(deletion.code, Some(0), "{}", deletion.describe());
+    let history = expect_output(fixture, "denials --interventions", "admitted by");
+    let uses: Vec<&str> = history.lines().filter(|line| line.contains("admitted by")).collect();
+    assert_eq!(uses.len(), 1, "{history}");
+    for part in ["ann", "etcd-1", name, "QuorumLost", "outage"] {
+        assert!(uses[0].contains(part), "{part}: {history}");
+    }
 }
