@@ -12,6 +12,16 @@ impl Pod {
 }
 
 impl Inventory {
+    /// Returns the name of the chaos tool with this API group, and the pods of its controller.
+    pub(crate) fn chaos_controllers(&self, api_group: &str) -> Option<(&'static str, Vec<&Pod>)> {
+        let (name, is_controller): (_, fn(&Pod) -> bool) = match api_group {
+            "chaos-mesh.org" => ("Chaos Mesh", Pod::is_chaos_mesh_controller),
+            "litmuschaos.io" => ("Litmus", |pod| pod.label("name") == "chaos-operator"),
+            _ => return None,
+        };
+        Some((name, self.pods().map(|(_, pod)| pod).filter(|pod| is_controller(pod)).collect()))
+    }
+
     /// Returns the nodes on which a chaos daemon is ready.
     pub(crate) fn chaos_daemon_nodes(&self) -> BTreeSet<&str> {
         self.pods()

@@ -97,11 +97,7 @@ impl Library<'_> {
         if id.is_empty() {
             for file in fitting {
                 let state = match self.drafts(file, &all, &retarget) {
-                    Ok(_) if self.lacks_backup(file) => "needs a backup".to_owned(),
-                    Ok(drafts) if drafts.iter().all(|draft| draft.exemption.is_none()) => {
-                        "allowed".to_owned()
-                    }
-                    Ok(_) => "needs an Exemption".to_owned(),
+                    Ok(drafts) => self.describe_needs(file, &drafts),
                     Err(cause) => format!(
                         "cannot run: {}",
                         escape_to_one_line(cause.to_string().lines().next().unwrap_or_default())
@@ -124,6 +120,26 @@ impl Library<'_> {
                 print_diagnostic(&format!("{id} cannot run on {group}: {cause}"));
                 Ok(Outcome::Denied)
             }
+        }
+    }
+
+    /// Says what a file lacks before it can run.
+    fn describe_needs(&self, file: &Value, drafts: &[Draft]) -> String {
+        let (api_group, _) =
+            text(&file["spec"]["template"]["apiVersion"]).split_once('/').unwrap_or_default();
+        let missing_tool = self
+            .inventory
+            .chaos_controllers(api_group)
+            .filter(|(_, controllers)| controllers.is_empty())
+            .map(|(tool, _)| tool);
+        let backup = self.lacks_backup(file).then_some("a backup");
+        let exemption =
+            drafts.iter().any(|draft| draft.exemption.is_some()).then_some("an Exemption");
+        let needs: Vec<&str> = [missing_tool, backup, exemption].into_iter().flatten().collect();
+        if needs.is_empty() {
+            "allowed".to_owned()
+        } else {
+            format!("needs {}", needs.join(" and "))
         }
     }
 

@@ -6,19 +6,11 @@ use jiff::SignedDuration;
 use super::skew::MAX_SKEW;
 use crate::admit::obstacles::ineffective_fault;
 use crate::calendar::format_age;
-use crate::inventory::{Inventory, Pod};
+use crate::inventory::Inventory;
 use crate::k8s::stored_runs::LoadedRun;
 use crate::run::observed::Check;
 use crate::run::spec::status::CheckOutcome;
 use crate::run::target;
-
-/// API group of a chaos tool, and a predicate that matches its controller pods.
-type Tool = (&'static str, fn(&Pod) -> bool);
-
-const TOOLS: [Tool; 2] = [
-    ("chaos-mesh.org", Pod::is_chaos_mesh_controller),
-    ("litmuschaos.io", |pod| pod.labels.get("name") == Some("chaos-operator")),
-];
 
 pub(super) fn preflight_checks(
     loaded: &LoadedRun,
@@ -43,14 +35,9 @@ pub(super) fn preflight_checks(
 fn check_tool(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
     let template = loaded.sanctioned.as_ref().ok()?.template.as_ref()?;
     let group = template.reference().group.as_str();
-    let (_, is_controller) = TOOLS.iter().find(|(of, _)| *of == group)?;
-    let pods = inventory.pods().map(|(_, pod)| pod).filter(|pod| is_controller(pod));
-    let mut all = 0;
-    let mut healthy = 0;
-    for pod in pods {
-        all += 1;
-        healthy += usize::from(pod.healthy);
-    }
+    let (_, pods) = inventory.chaos_controllers(group)?;
+    let all = pods.len();
+    let healthy = pods.iter().filter(|pod| pod.healthy).count();
     let result = if healthy == 0 { CheckOutcome::Waiting } else { CheckOutcome::Good };
     (all > 0).then(|| Check {
         name: "ToolAway".to_owned(),

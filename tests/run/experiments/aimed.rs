@@ -308,3 +308,21 @@ fn mistaken_names_in_an_experiment_are_reported() {
         world.aim("orders", "C06", TODAY).out.replace("evidenceProbe: un", "evidenceProbe: ");
     assert!(world.check(&stress).describe().contains("the name of a probe in spec.safety.probes"));
 }
+
+#[test]
+fn list_says_which_faults_lack_their_tool() {
+    for (account, is_installed) in [("chaos-controller-manager", true), ("default", false)] {
+        let world = World::with(|object| {
+            if object["spec"]["serviceAccountName"] == "chaos-controller-manager" {
+                object["spec"]["serviceAccountName"] = json!("default");
+            }
+        });
+        let controller = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "controller", "namespace": "tools"},
+            "spec": {"serviceAccountName": account, "containers": [{"name": "controller"}]}});
+        world.0.add("controller.json", &controller.to_string());
+        let list = world.aim("orders --world=controller.json", "", TODAY).out;
+        let line = |tool: &str| list.lines().find(|line| line.contains(tool)).unwrap();
+        assert_eq!(line("PodChaos").contains("needs Chaos Mesh"), !is_installed, "{list}");
+        assert!(!line("native").contains("Chaos Mesh"), "{list}");
+    }
+}

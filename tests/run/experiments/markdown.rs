@@ -14,7 +14,7 @@ the target, the conditions that must hold meanwhile, and the recovery deadline. 
 
 ## Aim one at your database
 
-List the faults that fit a database of CloudNativePG, Percona XtraDB Cluster or MySQL, each with what your policies say. Then print one:
+List the faults that fit a database of CloudNativePG, Percona XtraDB Cluster or MySQL, each with what it still needs, such as Chaos Mesh or an Exemption. Then print one:
 
 ```sh
 firebreak init experiment shop/orders --context --library
