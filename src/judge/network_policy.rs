@@ -28,12 +28,14 @@ pub(super) fn keep_certain(violations: &mut Vec<Violation>, blocked: &[BlockedCo
         if violation.code().needs_no_policy() {
             return true;
         }
-        let rules: Vec<&str> = blocked
-            .iter()
-            .filter(|cut| cut.is_certain && violation.group.is_none_or(|id| id == cut.group))
-            .map(|cut| cut.rule.as_str())
-            .collect();
-        violation.remedy = format!("add {}", rules.join(" and "));
+        let own = || blocked.iter().filter(|cut| violation.group.is_none_or(|id| id == cut.group));
+        let rules: Vec<&str> = own().filter(|cut| cut.is_certain).map(|cut| &*cut.rule).collect();
+        let others = if own().all(|cut| cut.is_certain) {
+            ""
+        } else {
+            "; also add the rules that the warnings name, or it is admitted and can still cause an outage"
+        };
+        violation.remedy = format!("add {}{others}", rules.join(" and "));
         !rules.is_empty()
     });
 }

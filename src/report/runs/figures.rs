@@ -199,7 +199,13 @@ fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
     };
     let objectives = run.client_fields().objectives;
     let seconds = |limit: Option<DurationString>| Some(limit?.0.as_secs_f64());
-    let downtime = Unit::Seconds.figure("downtime", "Downtime", Some(clients.downtime_seconds));
+    let mut downtime = Unit::Seconds.figure("downtime", "Downtime", Some(clients.downtime_seconds));
+    let failed_requests = run.status.metrics.as_ref().and_then(|metrics| metrics.failed_requests);
+    if clients.downtime_seconds > 0.0 && failed_requests == Some(0) {
+        // SQL clients send more often than the probe, and count a slow statement as an outage.
+        downtime.text =
+            downtime.text.map(|text| format!("{text} (slow statements or brief errors)"));
+    }
     let latency = Unit::Seconds.figure("latencyP99", LATENCY_P99, clients.latency_p99_seconds);
     let limited = [
         downtime.at_most(seconds(objectives.max_downtime)),
