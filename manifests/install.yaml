@@ -573,7 +573,9 @@ spec:
                   `guardData`.
                 properties:
                   enforcement:
-                    description: Action to take on a violation.
+                    description: >-
+                      Action to take on a request that violates these rules. Defaults to
+                      `spec.enforcement`.
                     enum:
                     - Deny
                     - Warn
@@ -1039,7 +1041,10 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               onBreach:
-                description: Action to take when live chaos violates a policy.
+                description: |-
+                  Action to take when chaos that is already live comes to violate the policy, for example
+                  because another member fails: `Report` emits an Event, a metric and an audit finding, and
+                  `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Report`.
                 enum:
                 - Report
                 - Abort
@@ -1200,7 +1205,10 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               suspectedChaos:
-                description: Action to take on a violation.
+                description: |-
+                  Enforcement for objects that are not declared as chaos and whose effect cannot be
+                  determined, such as a script with run-time values and broad RBAC permissions. Never stricter
+                  than `enforcement`. Defaults to `Audit`.
                 enum:
                 - Deny
                 - Warn
@@ -1212,7 +1220,7 @@ spec:
                   enforcement `Deny`.
                 properties:
                   enforcement:
-                    description: Action to take on a violation.
+                    description: "`Deny` applies these rules, and `Warn` and `Audit` turn them off. Defaults to `spec.enforcement`."
                     enum:
                     - Deny
                     - Warn
@@ -2523,8 +2531,8 @@ spec:
                 type: array
               primary:
                 description: |-
-                  Confirms that the primary of a database may be hit. The redundancy is deliberate: neither this
-                  nor `permits: [PrimaryAtRisk]` is accepted without the other.
+                  Confirms that the primary of a database may be hit. Must be set if and only if `permits`
+                  includes `PrimaryAtRisk` or `database.primary`.
                 enum:
                 - Allowed
                 type: string
@@ -3663,7 +3671,10 @@ spec:
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       from:
-                        description: Point from which recovery time is measured.
+                        description: |-
+                          Point from which recovery is measured: the confirmed `Injection`, or the confirmed end of
+                          the fault (`Revert`). Defaults to `Injection` for instantaneous faults such as pod kills,
+                          and to `Revert` for faults with a duration.
                         enum:
                         - Injection
                         - Revert
@@ -4782,7 +4793,8 @@ spec:
                   stopAfterFailures:
                     description: |-
                       Number of consecutive failed runs after which ticks start no more runs until the spec is
-                      changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
+                      changed, or until `firebreak resume NAME`. Runs that inject nothing do not count.
+                      Defaults to 1; 0 means no limit.
                     minimum: 0.0
                     type: integer
                   suspend:
@@ -7047,6 +7059,25 @@ spec:
                 - name
                 - uid
                 type: object
+              failedExperiments:
+                description: The experiments whose last drill failed without finding damage.
+                items:
+                  description: The last drill of one experiment.
+                  properties:
+                    experiment:
+                      description: Name of the SanctionedExperiment.
+                      type: string
+                    message:
+                      description: What is wrong with the backup, or else the reason of the run.
+                      type: string
+                    run:
+                      description: Name of the ExperimentRun, which may since have been deleted.
+                      type: string
+                    startedAt:
+                      description: Time at which the restore started.
+                      type: string
+                  type: object
+                type: array
               failure:
                 description: >-
                   A drill that found the latest backup damaged or incomplete. Backups until then
@@ -8140,7 +8171,10 @@ spec:
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   from:
-                    description: Point from which recovery time is measured.
+                    description: |-
+                      Point from which recovery is measured: the confirmed `Injection`, or the confirmed end of
+                      the fault (`Revert`). Defaults to `Injection` for instantaneous faults such as pod kills,
+                      and to `Revert` for faults with a duration.
                     enum:
                     - Injection
                     - Revert
@@ -9259,7 +9293,8 @@ spec:
               stopAfterFailures:
                 description: |-
                   Number of consecutive failed runs after which ticks start no more runs until the spec is
-                  changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
+                  changed, or until `firebreak resume NAME`. Runs that inject nothing do not count.
+                  Defaults to 1; 0 means no limit.
                 minimum: 0.0
                 type: integer
               suspend:

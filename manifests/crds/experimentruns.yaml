@@ -1067,7 +1067,10 @@ spec:
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       from:
-                        description: Point from which recovery time is measured.
+                        description: |-
+                          Point from which recovery is measured: the confirmed `Injection`, or the confirmed end of
+                          the fault (`Revert`). Defaults to `Injection` for instantaneous faults such as pod kills,
+                          and to `Revert` for faults with a duration.
                         enum:
                         - Injection
                         - Revert
@@ -2186,7 +2189,8 @@ spec:
                   stopAfterFailures:
                     description: |-
                       Number of consecutive failed runs after which ticks start no more runs until the spec is
-                      changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
+                      changed, or until `firebreak resume NAME`. Runs that inject nothing do not count.
+                      Defaults to 1; 0 means no limit.
                     minimum: 0.0
                     type: integer
                   suspend:

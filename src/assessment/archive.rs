@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use super::{Assessment, Flaw, age_of};
 use crate::calendar::format_duration;
-use crate::inventory::{BackupFacts, LogArchive, LogUse, Unseen};
+use crate::inventory::{BackupFacts, LogArchive, LogUse, RestorePoint, Unseen};
 
 /// The state of point-in-time recovery.
 #[derive(Debug, Clone, PartialEq)]
@@ -40,9 +40,12 @@ fn reported_time(log: &LogArchive) -> Option<Timestamp> {
 }
 
 /// Says why there is no backup to replay the log on, if that is known.
-fn missing_base(facts: &BackupFacts, now: Timestamp) -> Option<String> {
+fn missing_base<'a>(
+    facts: &'a BackupFacts,
+    flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
+) -> Option<String> {
     let bases = || facts.points.iter().filter(|point| point.log_use != LogUse::None);
-    let flaw = |point| Flaw::of(point, facts, now).filter(|flaw| !flaw.is_doubt());
+    let flaw = |point| flaw(point).filter(|flaw| !flaw.is_doubt());
     if matches!(facts.unseen, Some(Unseen::Manifests | Unseen::Other(_)))
         || bases().any(|point| flaw(point).is_none())
     {
@@ -55,8 +58,11 @@ fn missing_base(facts: &BackupFacts, now: Timestamp) -> Option<String> {
     )
 }
 
-pub(super) fn archive(facts: &BackupFacts, now: Timestamp) -> Archive {
-    match (&facts.log, missing_base(facts, now)) {
+pub(super) fn archive<'a>(
+    facts: &'a BackupFacts,
+    flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
+) -> Archive {
+    match (&facts.log, missing_base(facts, flaw)) {
         (LogArchive::Off, _) => Archive::Off,
         (LogArchive::Unreported, _) => {
             Archive::Unknown("nothing in the cluster reports on its log archive".to_owned())
@@ -75,7 +81,7 @@ pub(super) fn archive(facts: &BackupFacts, now: Timestamp) -> Archive {
 impl Assessment<'_> {
     /// Returns the times that it can be restored to, however long ago they are.
     pub(crate) fn archive(self) -> Archive {
-        archive(self.facts(), self.now)
+        archive(self.facts(), |point| self.flaw(point))
     }
 
     /// Returns `Open` only if it can be restored to a time that is at most `max_lag` ago.

@@ -10,7 +10,7 @@ use crate::inventory::{BackupFacts, BackupSource, BackupStore, FailedDrill, Pass
 /// The strongest evidence that a backup exists.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Evidence {
-    /// The latest drill passed, while the backups were in this store already.
+    /// A drill passed and no failure is open, while the backups were in this store already.
     Restored,
     /// The operator or a backup tool records a success.
     Recorded,
@@ -26,13 +26,18 @@ fn last_passed(facts: &BackupFacts, now: Timestamp) -> Option<(&PassedDrill, Dur
         .min_by_key(|(_, age)| *age)
 }
 
-/// Returns the drills that have failed since one last passed.
+/// Returns the drills that have failed since one last passed, and those whose own experiment has not
+/// passed since. Another experiment may check less.
 pub(super) fn open_failures(
     facts: &BackupFacts,
     now: Timestamp,
 ) -> impl Iterator<Item = &FailedDrill> {
     let passed = last_passed(facts, now).map(|(drill, _)| drill.restored_at);
-    facts.drills.failed.iter().filter(move |drill| Some(drill.started_at) > passed)
+    facts
+        .drills
+        .failed
+        .iter()
+        .filter(move |drill| drill.experiment.is_some() || Some(drill.started_at) > passed)
 }
 
 impl<'a> Assessment<'a> {
@@ -41,7 +46,7 @@ impl<'a> Assessment<'a> {
         self.inventory.drills_unavailable().map_or(Ok(last_passed(self.facts(), self.now)), Err)
     }
 
-    /// Returns the latest drill, if it failed.
+    /// Returns the latest failure that no drill has cleared.
     pub(crate) fn failed_drill(self) -> Option<&'a FailedDrill> {
         open_failures(self.facts(), self.now).max_by_key(|drill| drill.started_at)
     }

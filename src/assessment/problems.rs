@@ -95,8 +95,7 @@ impl<'a> Assessment<'a> {
             return Ok(backup);
         }
         // Another backup would not help while a newer one does not count.
-        let newest =
-            self.facts().points.first().and_then(|point| Flaw::of(point, self.facts(), self.now));
+        let newest = self.facts().points.first().and_then(|point| self.flaw(point));
         Err(match newest.filter(|flaw| flaw.remedy().is_some()) {
             Some(flaw) => Problem::NoBackup(NoBackup::Unusable(flaw)),
             None => Problem::Stale { age: backup.age, limit },
@@ -158,6 +157,9 @@ impl<'a> Assessment<'a> {
     pub(crate) fn describe(self, problem: &Problem<'_>) -> String {
         let group = self.group;
         match problem {
+            Problem::NoBackup(NoBackup::Missing) if self.awaits_first_backup() => {
+                format!("{group} has no backup yet; its first one is running")
+            }
             Problem::NoBackup(NoBackup::Missing) => {
                 match self.schedules().find_map(|schedule| schedule.cron_job.as_ref()) {
                     Some(cron_job) => format!("{group} has no backup yet from CronJob {cron_job}"),
@@ -193,7 +195,12 @@ impl<'a> Assessment<'a> {
             Problem::Unscheduled(Some(cause)) => {
                 format!("{group} has no active backup schedule: {cause}")
             }
-            Problem::DrillFailed(FailedDrill { run, message, .. }) => {
+            Problem::DrillFailed(FailedDrill { run, message, experiment: Some(name), .. }) => {
+                format!(
+                    "the latest run of the restore drill {name} of {group}, {run}, failed: {message}"
+                )
+            }
+            Problem::DrillFailed(FailedDrill { run, message, experiment: None, .. }) => {
                 format!("the latest restore drill of {group}, {run}, failed: {message}")
             }
             Problem::Stuck { backup, age } => {

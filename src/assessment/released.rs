@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::archive::archive;
 use super::health::operation;
 use super::restore_points::latest;
-use super::{Archive, NoBackup};
+use super::{Archive, Flaw, NoBackup};
 use crate::inventory::{Database, LastBackup, ScheduleState};
 
 impl Database {
@@ -17,7 +17,7 @@ impl Database {
             .chain(facts.points.first().map(|point| point.time))
             .max()
             .unwrap_or(Timestamp::MIN);
-        self.backup = match latest(facts, then) {
+        self.backup = match latest(facts, then, |point| Flaw::of(point, facts, then)) {
             Ok(backup) => LastBackup::At(backup.point.time),
             Err(NoBackup::Unknown(cause)) => LastBackup::Unknown(cause),
             Err(NoBackup::Unusable(flaw)) if flaw.is_of_archive() => {
@@ -25,7 +25,7 @@ impl Database {
             }
             Err(NoBackup::Missing | NoBackup::Unusable(_)) => LastBackup::Never,
         };
-        self.point_in_time = match archive(facts, then) {
+        self.point_in_time = match archive(facts, |point| Flaw::of(point, facts, then)) {
             Archive::Off | Archive::Failing(_) | Archive::WithoutBase(_) => Some(false),
             Archive::Unknown(_) => None,
             Archive::Open { .. } | Archive::Stalled(_) => Some(true),

@@ -36,9 +36,14 @@ pub(crate) struct Flaw<'a> {
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Cause<'a> {
     Expired(Timestamp),
-    OldVersion { taken: u32, running: u32 },
+    OldVersion {
+        taken: u32,
+        running: u32,
+    },
     Lacks(&'a Lack),
     FailedDrill(&'a FailedDrill),
+    /// The server of its bucket has no lasting volume. This is one of its pods.
+    InEmptyDir(&'a str),
     ArchiveFails(&'a str),
     ArchiveUnknown,
     InFuture,
@@ -95,6 +100,9 @@ impl<'a> Flaw<'a> {
                 "repair what the Cluster's ContinuousArchiving condition reports"
             }
             Cause::FailedDrill(_) => "take a new backup, and run the restore drill again",
+            Cause::InEmptyDir(_) => {
+                "give the server of its bucket a PersistentVolumeClaim, or use a bucket outside the cluster, and then take a backup"
+            }
             Cause::Lacks(Lack::Store(_)) => "bring its store back, or take a backup into another",
             Cause::Lacks(Lack::Data) => "take a dump, and move the data onto its claim",
             Cause::Lacks(Lack::Base) => "take a full backup",
@@ -144,6 +152,9 @@ impl fmt::Display for Flaw<'_> {
             Cause::FailedDrill(drill) => {
                 write!(f, "the drill {} found that {}", drill.run, drill.message)
             }
+            Cause::InEmptyDir(pod) => {
+                write!(f, "{name} is in an emptyDir of pod {pod}, and is lost with that pod")
+            }
             Cause::ArchiveFails(cause) => f.write_str(cause),
             Cause::ArchiveUnknown => {
                 f.write_str("the WAL that the backup needs is not known to be archived")
@@ -154,14 +165,22 @@ impl fmt::Display for Flaw<'_> {
 }
 
 /// Returns the backups that count, newest first.
-fn counting(facts: &BackupFacts, now: Timestamp) -> impl Iterator<Item = Backup<'_>> {
-    let sound = facts.points.iter().filter(move |point| Flaw::of(point, facts, now).is_none());
+fn counting<'a>(
+    facts: &'a BackupFacts,
+    now: Timestamp,
+    flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
+) -> impl Iterator<Item = Backup<'a>> {
+    let sound = facts.points.iter().filter(move |point| flaw(point).is_none());
     sound.filter_map(move |point| Some(Backup { point, age: age_of(point.time, now)? }))
 }
 
-pub(super) fn latest(facts: &BackupFacts, now: Timestamp) -> Result<Backup<'_>, NoBackup<'_>> {
-    counting(facts, now).next().ok_or_else(|| {
-        let newest = facts.points.first().and_then(|point| Flaw::of(point, facts, now));
+pub(super) fn latest<'a>(
+    facts: &'a BackupFacts,
+    now: Timestamp,
+    flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
+) -> Result<Backup<'a>, NoBackup<'a>> {
+    counting(facts, now, &flaw).next().ok_or_else(|| {
+        let newest = facts.points.first().and_then(&flaw);
         match (newest, &facts.unseen) {
             (Some(flaw), _) if flaw.is_doubt() => NoBackup::Unknown(flaw.to_string()),
             (Some(flaw), _) => NoBackup::Unusable(flaw),
@@ -177,14 +196,28 @@ pub(super) fn latest(facts: &BackupFacts, now: Timestamp) -> Result<Backup<'_>, 
 }
 
 impl<'a> Assessment<'a> {
+    /// Returns why a backup does not count, by its own facts and by the server that stores it.
+    pub(super) fn flaw(self, point: &'a RestorePoint) -> Option<Flaw<'a>> {
+        Flaw::of(point, self.facts(), self.now).or_else(|| {
+            let store = point.source.is_operators().then_some(&point.store)?;
+            let pod = self.server_without_volume(store)?;
+            Some(Flaw { point, cause: Cause::InEmptyDir(&pod.name) })
+        })
+    }
+
     /// Returns the backups that count, newest first.
     pub(crate) fn backups(self) -> impl Iterator<Item = Backup<'a>> {
-        counting(self.facts(), self.now)
+        counting(self.facts(), self.now, move |point| self.flaw(point))
     }
 
     /// Returns the newest backup that counts.
     pub(crate) fn latest(self) -> Result<Backup<'a>, NoBackup<'a>> {
-        latest(self.facts(), self.now)
+        latest(self.facts(), self.now, |point| self.flaw(point))
+    }
+
+    /// Whether it has never been backed up, and a backup is running.
+    pub(crate) fn awaits_first_backup(self) -> bool {
+        self.facts().points.is_empty() && self.running_backup().is_some()
     }
 
     /// Returns the time of the newest backup that counts.

@@ -1,8 +1,9 @@
 //! Restore drills that passed or found a backup unusable, and the identity of the database that each belongs to.
 
 use jiff::Timestamp;
+use serde_json::Value;
 
-use super::lenient::{count, text, timestamp};
+use super::lenient::{count, list, text, timestamp};
 use super::world::World;
 use super::{Group, Inventory, kinds};
 use crate::object::Object;
@@ -65,6 +66,20 @@ pub(crate) struct FailedDrill {
     pub(crate) message: String,
     /// Whether it showed that the backup is damaged or incomplete.
     pub(crate) found_damage: bool,
+    /// The experiment that has to pass again. Without one, any drill that passes clears the failure.
+    pub(crate) experiment: Option<String>,
+}
+
+impl FailedDrill {
+    fn read(failure: &Value, found_damage: bool) -> Option<Self> {
+        Some(Self {
+            started_at: timestamp(failure, "/startedAt")?,
+            run: text(failure, "/run").to_owned(),
+            message: text(failure, "/message").to_owned(),
+            found_damage,
+            experiment: failure["experiment"].as_str().map(str::to_owned),
+        })
+    }
 }
 
 /// The drills of a database, and not those of an earlier one of its name.
@@ -94,18 +109,10 @@ impl Drills {
                 data_age_seconds: count(spec, "/dataAgeSeconds"),
                 is_checked: record.annotation(UNCHECKED_ANNOTATION).is_none(),
             }));
-            for (failure, found_damage) in
-                [(&spec["failure"], true), (&spec["otherFailure"], false)]
-            {
-                drills.failed.extend(timestamp(failure, "/startedAt").map(|started_at| {
-                    FailedDrill {
-                        started_at,
-                        run: text(failure, "/run").to_owned(),
-                        message: text(failure, "/message").to_owned(),
-                        found_damage,
-                    }
-                }));
-            }
+            drills.failed.extend(FailedDrill::read(&spec["failure"], true));
+            let others =
+                [&spec["otherFailure"]].into_iter().chain(list(spec, "/failedExperiments"));
+            drills.failed.extend(others.filter_map(|failure| FailedDrill::read(failure, false)));
         }
         drills
     }

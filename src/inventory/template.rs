@@ -117,10 +117,12 @@ impl SharedPodSpec {
 /// Whether a pod without a PVC has an `emptyDir` that is named as a volume with data is.
 pub(super) fn has_data_in_empty_dir(pod: &Value) -> bool {
     const ENDINGS: [&str; 4] = ["data", "datadir", "persistence", "storage"];
+    const MINIO_VOLUME: &str = "export";
     let volumes = list(pod, "/spec/volumes");
     let is_data = |volume: &Value| {
+        let name = text(volume, "/name");
         volume["emptyDir"].is_object()
-            && ENDINGS.iter().any(|ending| text(volume, "/name").ends_with(ending))
+            && (name == MINIO_VOLUME || ENDINGS.iter().any(|ending| name.ends_with(ending)))
     };
     volumes.iter().any(is_data)
         && volumes.iter().all(|volume| volume["persistentVolumeClaim"].is_null())

@@ -107,6 +107,9 @@ fn report(
 fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -> String {
     let configure = subject.settings().backups;
     match problem {
+        Problem::NoBackup(NoBackup::Missing) if database.awaits_first_backup() => {
+            "wait for its first backup, which is running".to_owned()
+        }
         Problem::NoBackup(NoBackup::Missing) | Problem::Stale { .. } => match database.plan() {
             Plan::Scheduled | Plan::OfTool(_) => {
                 "take a backup, and find out why its schedule has produced no recent one".to_owned()

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use crate::judge::spec::objects;
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::shop::assert_output;
 use crate::support::source::source;
 
 fn switched_over() -> Vec<Value> {
@@ -122,4 +123,57 @@ fn two_primaries_are_unhealthy() {
     standby["metadata"]["labels"]["cnpg.io/instanceRole"] = json!("primary");
     let found = run(&["databases", "-ojson"], &json!({}), &[standby]).json();
     assert_eq!(found["databases"][0]["assessment"]["state"], "Unhealthy");
+}
+
+#[test]
+fn failed_assertion_outlasts_the_pass_of_another_experiment() {
+    let failure = json!({"experiment": "strict", "startedAt": "2026-11-21T04:00:00Z", "run": "strict-2", "message": "AssertionFailed"});
+    let record = [json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "RestoreTest",
+        "metadata": {"name": "c-1", "namespace": "shop"},
+        "spec": {"database": {"uid": "c-1"}, "restoredAt": "2026-11-21T05:00:00Z", "failedExperiments": [failure]}})];
+    assert_output(&run(&["backups", NOW], &json!({}), &record), 1, &["restore drill strict of"]);
+    assert!(run(&["risks", "--all", NOW], &json!({}), &record).out.contains("RestoreDrillFailed"));
+}
+
+#[test]
+fn backup_in_the_empty_dir_of_its_server_does_not_count() {
+    let endpoint = json!({"spec": {"backup": {"barmanObjectStore": {"endpointURL": "http://s3.storage.svc:9000"}}}});
+    let claim = json!({"name": "export", "persistentVolumeClaim": {"claimName": "s3"}});
+    for (image, volume, is_unusable) in [
+        ("quay.io/minio/minio:latest", json!({"name": "export", "emptyDir": {}}), true),
+        ("chrislusf/seaweedfs:4.00", json!({"name": "data", "emptyDir": {}}), true),
+        ("quay.io/minio/minio:latest", claim, false),
+        // Ceph's gateway keeps no bucket in the pod.
+        ("quay.io/ceph/ceph:v19", json!({"name": "ceph-daemon-data", "emptyDir": {}}), false),
+    ] {
+        let metadata = json!({"name": "s3", "namespace": "storage", "labels": {"app": "s3"}});
+        let server = [
+            json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": {"selector": {"app": "s3"}}}),
+            json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"},
+                "spec": {"containers": [{"name": "s3", "image": image}], "volumes": [volume]}}),
+        ];
+        let report =
+            run(&["backups", "-ojson", "--namespace=shop", NOW], &endpoint, &server).json();
+        assert_eq!(report["databases"][0]["unusable"], is_unusable, "{image}: {report}");
+        assert_eq!(report.to_string().contains("emptyDir of pod s3"), is_unusable, "{report}");
+    }
+}
+
+#[test]
+fn running_first_backup_is_awaited_and_not_broken() {
+    let mut items = switched_over();
+    items[0]["spec"]["backup"] = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});
+    items[0]["status"]["conditions"] = conditions("09:58", "True");
+    items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup",
+        "metadata": {"name": "first", "namespace": "shop", "creationTimestamp": "2026-11-21T11:58:00Z"},
+        "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "running", "startedAt": "2026-11-21T11:58:00Z"}}));
+    let world = json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
+    let dir = TempDir::with(&[("world.json", &world)]);
+    let backups = dir.run(&["backups", "--world=world.json", NOW]);
+    assert_output(&backups, 1, &["its first one is running"]);
+    assert!(!backups.out.contains("broken"), "{}", backups.out);
+    let risks = dir.run(&["risks", "--explain", "--world=world.json", NOW]).out;
+    assert!(risks.contains("wait for its first backup"), "{risks}");
+    let next_week = dir.run(&["backups", "--world=world.json", "--now=2026-11-28T12:00:00Z"]);
+    assert_output(&next_week, 1, &["BackupStuck", "broken"]);
 }

@@ -11,14 +11,16 @@ use super::{ReplicaRole, Scheduler};
 use crate::controller::queue::Requeue;
 use crate::inventory::UNCHECKED_ANNOTATION;
 use crate::k8s::dynamic::ApiError;
-use crate::k8s::stored_runs::LoadedRun;
+use crate::k8s::stored_runs::{LoadedRun, resource_version};
 use crate::object::Object;
-use crate::policy::spec::restore_test::{FAILURE_FIELDS, RestoreTestSpec, TestedDatabase};
+use crate::policy::spec::restore_test::{
+    FAILED_EXPERIMENTS, FAILURE_FIELDS, RestoreTestSpec, TestedDatabase,
+};
 use crate::run::advance::{DrillEffect, advance_drill};
 use crate::run::observed::{Observation, Observed};
-use crate::run::restore::Scratch;
 use crate::run::restore::diagnosis::failure_record;
 use crate::run::restore::warnings::checks_nothing;
+use crate::run::restore::{Scratch, failed_experiments};
 use crate::run::spec::status::RunPhase;
 
 impl Scheduler {
@@ -97,8 +99,23 @@ impl Scheduler {
             return Ok(());
         };
         let target = restore_test_ref(&run.namespace, source);
-        let patch = if let Some(spec) = failure_record(&run.name, status) {
-            json!({"spec": spec})
+        let stored = self.client.get(&target).await?;
+        let stored_spec = stored.as_ref().map_or(&Value::Null, |record| &record.value()["spec"]);
+        let list_after = |failure| {
+            failed_experiments::after_drill(
+                &stored_spec[FAILED_EXPERIMENTS],
+                &run.spec.experiment,
+                failure,
+                |name| self.may_have_experiment(&run.namespace, name),
+            )
+        };
+        let failure = failure_record(&run.name, status);
+        let mut patch = if let Some(spec) = &failure {
+            let mut patch = json!({"spec": spec});
+            if let Some(other_failure) = spec.get("otherFailure") {
+                patch["spec"][FAILED_EXPERIMENTS] = list_after(Some(other_failure));
+            }
+            patch
         } else {
             let spec = RestoreTestSpec {
                 database: TestedDatabase { name: source.name.clone(), uid: source.uid.clone() },
@@ -114,16 +131,29 @@ impl Scheduler {
             for field in FAILURE_FIELDS {
                 patch["spec"][field] = Value::Null;
             }
+            patch["spec"][FAILED_EXPERIMENTS] = list_after(None);
             patch
         };
+        if let Some(stored) = &stored {
+            // Another drill of the database may end at the same time.
+            patch["metadata"]["resourceVersion"] = json!(resource_version(stored));
+            return self.client.patch(&target, &patch).await;
+        }
         let mut object = json!({"apiVersion": target.api_version(), "kind": target.kind,
             "metadata": {"name": target.name, "namespace": target.namespace, "ownerReferences": [source]}});
         json_patch::merge(&mut object, &patch);
         let object =
             Object::new(object).map_err(|error| ApiError::Unavailable(error.to_string()))?;
-        match self.client.create(&object, false).await {
-            Err(exists) if exists.is_conflict() => self.client.patch(&target, &patch).await,
-            other => other.map(drop),
-        }
+        self.client.create(&object, false).await.map(drop)
+    }
+
+    /// Whether a SanctionedExperiment exists, or the cache cannot show that it does not.
+    fn may_have_experiment(&self, namespace: &str, name: &str) -> bool {
+        self.caches.experiments.last_known().is_none_or(|experiments| {
+            experiments.iter().any(|experiment| {
+                let reference = experiment.reference();
+                reference.namespace == namespace && reference.name == name
+            })
+        })
     }
 }

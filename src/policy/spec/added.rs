@@ -105,6 +105,7 @@ pub(crate) struct OverrideSpec {
 pub(crate) struct DeletionsSpec {
     /// Action to take on a request that violates these rules. Defaults to `spec.enforcement`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "EnforcementAction")]
     pub(crate) enforcement: Option<EnforcementAction>,
     /// `Backup` admits a request if a recent backup would outlive it, or if the loss is confirmed.
     /// `Confirmation` admits it only if the loss is confirmed.
@@ -178,6 +179,7 @@ pub(crate) struct DependencyLosses(pub(crate) Strictness);
 pub(crate) struct TeamsSpec {
     /// `Deny` applies these rules, and `Warn` and `Audit` turn them off. Defaults to `spec.enforcement`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "EnforcementAction")]
     pub(crate) enforcement: Option<EnforcementAction>,
     /// Isolates the namespaces that `protects.namespaces` selects. An object in another namespace cannot
     /// back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the

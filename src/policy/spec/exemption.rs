@@ -57,6 +57,7 @@ pub struct ExemptionSpec {
     /// Confirms that the primary of a database may be hit. Must be set if and only if `permits`
     /// includes `PrimaryAtRisk` or `database.primary`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "PrimaryConfirmation")]
     pub primary: Option<PrimaryConfirmation>,
     /// Selects the chaos objects that the exemption applies to. At least one field must be set.
     pub objects: ExemptionObjects,

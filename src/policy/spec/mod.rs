@@ -67,11 +67,14 @@ pub struct BlastRadiusPolicySpec {
     /// determined, such as a script with run-time values and broad RBAC permissions. Never stricter
     /// than `enforcement`. Defaults to `Audit`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    // The schema of an optional enum would have the description of the enum, and not that of the field.
+    #[schemars(with = "EnforcementAction")]
     pub suspected_chaos: Option<EnforcementAction>,
     /// Action to take when chaos that is already live comes to violate the policy, for example
     /// because another member fails: `Report` emits an Event, a metric and an audit finding, and
     /// `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Report`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "BreachAction")]
     pub on_breach: Option<BreachAction>,
     /// Selects the pods that the policy protects. Matching uses the affected pods, never the
     /// namespace of the chaos object. Defaults to all pods.

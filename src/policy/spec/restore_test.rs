@@ -2,6 +2,7 @@
 
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{
     CustomResourceColumnDefinition, CustomResourceDefinition, JSONSchemaProps,
+    JSONSchemaPropsOrArray,
 };
 use kube::{CustomResource, CustomResourceExt as _};
 use schemars::JsonSchema;
@@ -54,6 +55,9 @@ pub struct TestedDatabase {
 /// The fields of the spec that record a failed drill: one that found damage, and any other.
 pub(crate) const FAILURE_FIELDS: [&str; 2] = ["failure", "otherFailure"];
 
+/// The field of the spec that lists the last failure of each experiment, until that experiment passes.
+pub(crate) const FAILED_EXPERIMENTS: &str = "failedExperiments";
+
 /// Returns the CRD with the fields for failures, which the released struct lacks. A database whose drills
 /// have only failed has no other field but `spec.database`.
 pub(crate) fn crd() -> CustomResourceDefinition {
@@ -68,17 +72,33 @@ pub(crate) fn crd() -> CustomResourceDefinition {
         ("message", "What is wrong with the backup, or else the reason of the run."),
     ];
     let fields = fields.map(|(name, meaning)| (name.to_owned(), property("string", meaning)));
+    let failure = |meaning| JSONSchemaProps {
+        properties: Some(fields.clone().into()),
+        ..property("object", meaning)
+    };
     let failures = [
-"A drill that found the latest backup damaged or incomplete. Backups until then do not count. A drill that passes removes it.",
-"A drill that failed in another way, such as an assertion. A drill that passes removes it.",
-].map(|meaning| JSONSchemaProps { properties: Some(fields.clone().into()), ..property("object", meaning) });
+        "A drill that found the latest backup damaged or incomplete. Backups until then do not count. A drill that passes removes it.",
+        "A drill that failed in another way, such as an assertion. A drill that passes removes it.",
+    ]
+    .map(failure);
+    let mut entry = failure("The last drill of one experiment.");
+    entry
+        .properties
+        .get_or_insert_default()
+        .insert("experiment".to_owned(), property("string", "Name of the SanctionedExperiment."));
+    let failed_experiments = JSONSchemaProps {
+        items: Some(JSONSchemaPropsOrArray::Schema(Box::new(entry))),
+        ..property("array", "The experiments whose last drill failed without finding damage.")
+    };
     let mut crd = RestoreTest::crd();
     for version in &mut crd.spec.versions {
         let root = version.schema.as_mut().and_then(|schema| schema.open_api_v3_schema.as_mut());
         if let Some(spec) = root.and_then(|root| root.properties.as_mut()?.get_mut("spec")) {
             spec.required = Some(vec!["database".to_owned()]);
             let names = FAILURE_FIELDS.map(str::to_owned);
-            spec.properties.get_or_insert_default().extend(names.into_iter().zip(failures.clone()));
+            let properties = spec.properties.get_or_insert_default();
+            properties.extend(names.into_iter().zip(failures.clone()));
+            properties.insert(FAILED_EXPERIMENTS.to_owned(), failed_experiments.clone());
         }
         version.additional_printer_columns.get_or_insert_default().push(
             CustomResourceColumnDefinition {

@@ -45,11 +45,13 @@ pub(crate) struct DatabaseBackups {
     pub(super) schedules: Vec<Schedule>,
     /// Whether a backup exists; `None` if that is unknown.
     pub(super) backed_up: Option<bool>,
+    /// Whether it has never been backed up, and a backup is running.
+    pub(super) awaits_first_backup: bool,
     pub(crate) last_backup: Option<Timestamp>,
     pub(super) last_backup_age_seconds: Option<u64>,
     pub(super) recovery_window: RecoveryWindow,
     pub(super) last_restore_test: Option<RestoreTestReport>,
-    /// The run of the latest drill, if it failed.
+    /// The run of the latest failure that no drill has cleared.
     pub(super) failed_drill: Option<String>,
     /// Whether it has backups, of which none counts.
     pub(super) unusable: bool,
@@ -197,10 +199,11 @@ impl DatabaseBackups {
                 })
                 .collect(),
             backed_up: (!matches!(latest, Err(NoBackup::Unknown(_)))).then_some(latest.is_ok()),
+            awaits_first_backup: database.awaits_first_backup(),
             unusable: matches!(latest, Err(NoBackup::Unusable(_))),
             last_backup: backup.map(|backup| backup.point.time),
             last_backup_age_seconds: backup.map(|backup| backup.age.as_secs()),
-            recovery_window: recovery_window(&database.archive()),
+            recovery_window: recovery_window(database),
             failed_drill: database.failed_drill().map(|drill| drill.run.clone()),
             last_restore_test: drill.map(|(drill, age)| RestoreTestReport {
                 restored_at: drill.restored_at,
@@ -223,11 +226,14 @@ impl DatabaseBackups {
     }
 }
 
-fn recovery_window(archive: &Archive) -> RecoveryWindow {
+fn recovery_window(database: Assessment<'_>) -> RecoveryWindow {
     let without_times = |state| RecoveryWindow { state, from: None, until: None };
-    match *archive {
+    match database.archive() {
         Archive::Open { from, until } => RecoveryWindow { state: WindowState::Open, from, until },
         Archive::Off => without_times(WindowState::Off),
+        Archive::WithoutBase(_) if database.awaits_first_backup() => {
+            without_times(WindowState::Unknown)
+        }
         Archive::Failing(_) | Archive::WithoutBase(_) | Archive::Stalled(_) => {
             without_times(WindowState::Broken)
         }

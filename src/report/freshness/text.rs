@@ -85,6 +85,7 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; WIDE] {
     let schedules = schedules.reduce(|all, it| format!("{all}; {it}"));
     let backup = match (it.last_backup_age_seconds, it.backed_up) {
         (Some(age), _) => ago(age),
+        (None, _) if it.awaits_first_backup => "running".to_owned(),
         (None, _) if it.unusable => "unusable".to_owned(),
         (None, Some(_)) => "never".to_owned(),
         (None, None) => "unknown".to_owned(),
@@ -120,7 +121,8 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; WIDE] {
 
 fn window(window: &RecoveryWindow, now: Timestamp) -> String {
     let ago = |at| ago(u64::try_from(now.duration_since(at).as_secs()).unwrap_or(0));
-    let until = window.until.map_or_else(|| "now".to_owned(), ago);
+    // An archiver that reports no time may be minutes behind the writes.
+    let until = window.until.map_or_else(|| "last upload".to_owned(), ago);
     match (window.state, window.from) {
         (WindowState::Open, Some(from)) => format!("{} to {until}", ago(from)),
         (WindowState::Open, None) => format!("until {until}"),

@@ -17,6 +17,7 @@ mod pxc;
 pub(crate) mod job;
 
 pub(crate) mod diagnosis;
+pub(crate) mod failed_experiments;
 pub(crate) mod progress;
 pub(crate) mod checks;
 pub(crate) mod warnings;

@@ -115,7 +115,8 @@ pub struct SanctionedExperimentSpec {
     #[serde(default)]
     pub history: HistorySpec,
     /// Number of consecutive failed runs after which ticks start no more runs until the spec is
-    /// changed. Runs that inject nothing do not count. Defaults to 1; 0 means no limit.
+    /// changed, or until `firebreak resume NAME`. Runs that inject nothing do not count.
+    /// Defaults to 1; 0 means no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stop_after_failures: Option<u32>,
 }
@@ -300,6 +301,7 @@ pub struct RecoverySpec {
     /// the fault (`Revert`). Defaults to `Injection` for instantaneous faults such as pod kills,
     /// and to `Revert` for faults with a duration.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "RecoveryStart")]
     pub from: Option<RecoveryStart>,
     /// Probes that must succeed, in addition to the health checks of the database.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -281,5 +281,26 @@ async fn crunchy_instance_that_its_operator_forgot_is_changed_until_it_goes_away
 fn assert_only_failure(drill: &Drill, reason: &str) {
     let spec = &drill.proofs()[0]["spec"];
     assert_eq!(spec["otherFailure"]["message"], reason);
+    assert_eq!(spec["failedExperiments"][0]["experiment"], "drill");
     assert!(spec["restoredAt"].is_null() && spec["failure"].is_null(), "{spec}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn passed_drill_clears_only_the_failures_of_its_own_and_of_deleted_experiments() {
+    let drill = Drill::new(CNPG, &json!({}));
+    let experiments = format!("{GROUP}/namespaces/db/sanctionedexperiments");
+    let mut stricter = drill.cluster.get(&format!("{experiments}/drill")).unwrap();
+    stricter["metadata"] = json!({"name": "stricter", "namespace": "db", "generation": 1});
+    drill.put(&stricter);
+    let uid = drill.source()["metadata"]["uid"].take();
+    let failures = ["drill", "stricter", "deleted"].map(|name| {
+        json!({"experiment": name, "run": name, "startedAt": "2026-09-30T10:00:00Z", "message": "AssertionFailed"})
+    });
+    drill.put(&json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "RestoreTest",
+        "metadata": {"name": uid, "namespace": "db"},
+        "spec": {"database": {"name": "orders", "uid": uid}, "failedExperiments": failures}}));
+    drill.succeed().await;
+    let spec = &drill.proofs()[0]["spec"];
+    assert_eq!(spec["run"], "drill-now");
+    assert_eq!(spec["failedExperiments"], json!([failures[1]]));
 }

@@ -50,7 +50,9 @@ spec:
                   `guardData`.
                 properties:
                   enforcement:
-                    description: Action to take on a violation.
+                    description: >-
+                      Action to take on a request that violates these rules. Defaults to
+                      `spec.enforcement`.
                     enum:
                     - Deny
                     - Warn
@@ -516,7 +518,10 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               onBreach:
-                description: Action to take when live chaos violates a policy.
+                description: |-
+                  Action to take when chaos that is already live comes to violate the policy, for example
+                  because another member fails: `Report` emits an Event, a metric and an audit finding, and
+                  `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Report`.
                 enum:
                 - Report
                 - Abort
@@ -677,7 +682,10 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               suspectedChaos:
-                description: Action to take on a violation.
+                description: |-
+                  Enforcement for objects that are not declared as chaos and whose effect cannot be
+                  determined, such as a script with run-time values and broad RBAC permissions. Never stricter
+                  than `enforcement`. Defaults to `Audit`.
                 enum:
                 - Deny
                 - Warn
@@ -689,7 +697,7 @@ spec:
                   enforcement `Deny`.
                 properties:
                   enforcement:
-                    description: Action to take on a violation.
+                    description: "`Deny` applies these rules, and `Warn` and `Audit` turn them off. Defaults to `spec.enforcement`."
                     enum:
                     - Deny
                     - Warn

@@ -199,8 +199,8 @@ spec:
                 type: array
               primary:
                 description: |-
-                  Confirms that the primary of a database may be hit. The redundancy is deliberate: neither this
-                  nor `permits: [PrimaryAtRisk]` is accepted without the other.
+                  Confirms that the primary of a database may be hit. Must be set if and only if `permits`
+                  includes `PrimaryAtRisk` or `database.primary`.
                 enum:
                 - Allowed
                 type: string

@@ -60,6 +60,25 @@ spec:
                 - name
                 - uid
                 type: object
+              failedExperiments:
+                description: The experiments whose last drill failed without finding damage.
+                items:
+                  description: The last drill of one experiment.
+                  properties:
+                    experiment:
+                      description: Name of the SanctionedExperiment.
+                      type: string
+                    message:
+                      description: What is wrong with the backup, or else the reason of the run.
+                      type: string
+                    run:
+                      description: Name of the ExperimentRun, which may since have been deleted.
+                      type: string
+                    startedAt:
+                      description: Time at which the restore started.
+                      type: string
+                  type: object
+                type: array
               failure:
                 description: >-
                   A drill that found the latest backup damaged or incomplete. Backups until then

@@ -21,7 +21,11 @@ spec:
         -s3.config=/config/s3.json, -s3.port.https=8443, -s3.cert.file=/tls/tls.crt, -s3.key.file=/tls/tls.key]
       readinessProbe: {httpGet: {path: /, port: 8333}, periodSeconds: 2}
       volumeMounts: [{name: data, mountPath: /data}, {name: config, mountPath: /config}, {name: tls, mountPath: /tls}]
-  volumes: [{name: data, emptyDir: {}}, {name: config, configMap: {name: s3}}, {name: tls, secret: {secretName: s3}}]
+  volumes:
+    # A backup in an emptyDir does not count.
+    - {name: data, hostPath: {path: /shared/s3, type: DirectoryOrCreate}}
+    - {name: config, configMap: {name: s3}}
+    - {name: tls, secret: {secretName: s3}}
 ---
 apiVersion: v1
 kind: Service

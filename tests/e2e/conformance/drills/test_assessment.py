@@ -76,7 +76,7 @@ def prometheus(with_storage: Cluster, tmp_path_factory: pytest.TempPathFactory) 
         server.terminate()
 
 
-def test_failed_drill_is_shown_until_one_passes(database: Database, results: Results) -> None:
+def test_failed_drill_outlasts_the_pass_of_another(database: Database, results: Results) -> None:
     drill = database.start({"assertions": [{"name": "wrong", "query": "SELECT false"}]})
     drill.wait_for_restore()
     assert drill.instance not in database.cluster.firebreak("databases").stdout
@@ -85,7 +85,11 @@ def test_failed_drill_is_shown_until_one_passes(database: Database, results: Res
     [kept] = [volume for volume in volumes if drill.instance in volume["spec"].get("claimRef", {}).get("name", "")]
     assert f"PersistentVolume {kept['metadata']['name']} " in reported
     assert database.commands_that_say("AssertionFailed")[:3] == COMMANDS[:3]
-    database.start({"rpo": "26h", "assertions": [{"name": "right", "query": "SELECT true"}]}).ends(PASSED)
+    weaker: Object = {"rpo": "26h", "assertions": [{"name": "right", "query": "SELECT true"}]}
+    database.start(weaker).ends(PASSED)
+    assert database.commands_that_say("AssertionFailed")[:3] == COMMANDS[:3]
+    database.kubectl("delete", "sanctionedexperiment", drill.name)
+    database.start(weaker).ends(PASSED)
     assert database.cluster.firebreak("backups", f"--namespace={database.name}").returncode == 0
     results.add("A drill with a false assertion", reported, f"{kept['metadata']['name']} is {kept['status']['phase']}")
 
