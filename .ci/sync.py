@@ -75,9 +75,9 @@ def write_missing(copy: Path, wanted: dict[Path, Entry]) -> int:
 
 def has_builds_from_the_future(target: Path) -> bool:
     """Whether the clock was set back, so that a changed file could look older than its last build."""
-    now = time.time()
     records = (file for profile in ("*", "*/*") for file in target.glob(f"{profile}/.fingerprint/*/*"))
-    return any(record.stat().st_mtime > now for record in records)
+    # The clock is read after each file, so that one which was just written does not look like the future.
+    return any(record.stat().st_mtime > time.time() for record in records)
 
 
 def main(checkout: Path, copy: Path, target: Path) -> None:
