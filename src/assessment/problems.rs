@@ -139,6 +139,14 @@ impl<'a> Assessment<'a> {
             .collect()
     }
 
+    /// Says how to get a backup that counts, unless taking one is all that it needs.
+    pub(crate) fn remedy(self, problem: &Problem<'_>) -> Option<&'static str> {
+        if *problem == Problem::NoBackup(NoBackup::Missing) && self.awaits_first_backup() {
+            return Some("wait for its first backup, which is running");
+        }
+        problem.flaw().and_then(Flaw::remedy)
+    }
+
     /// Returns the thresholds of alerts, which allow for a schedule that is less frequent than daily.
     pub(crate) fn alert_thresholds(self) -> Thresholds {
         const TIME_TO_FINISH: Duration = Duration::from_hours(2);

@@ -106,7 +106,7 @@ impl CheckArgs {
         let overrides = args.overrides()?;
         let mut gate = None;
         if let Some(revision) = &self.base {
-            let base = self.base_of(revision, project_file.as_deref(), &paths, &args.policy)?;
+            let base = self.base_of(revision, project_file.as_deref(), &paths)?;
             let is_present = |path: &&String| paths.contains(path) || Path::new(path).exists();
             paths = base.paths.iter().filter(is_present).cloned().collect();
             gate = Some(Gate::read(base, self.strict, &args, &overrides)?);
@@ -133,24 +133,25 @@ impl CheckArgs {
         args.write(output, out)
     }
 
-    /// Checks out the base. The change may edit the project file, so what that file named at the base
-    /// still counts.
+    /// Checks out the base. A change that edits the scope of the project file could hide a part of
+    /// itself, so the whole project is then compared, and the base keeps its own policies.
     fn base_of(
         &self,
         revision: &str,
         project_file: Option<&Path>,
         paths: &[String],
-        policies: &[String],
     ) -> anyhow::Result<Base> {
         let checkout = Checkout::of(revision)?;
-        let earlier = project_file.map(|file| checkout.scope_of(file)).unwrap_or_default();
-        let paths = if self.paths.is_empty() {
-            checkout.union(paths, &earlier.paths)
-        } else {
-            paths.to_vec()
+        let Some(earlier) = project_file.and_then(|file| checkout.changed_scope(file)) else {
+            return Ok(Base { checkout, paths: paths.to_vec(), policies: None });
         };
-        let has_own_policies = self.verdict_args.policy.is_empty() && !earlier.policies.is_empty();
-        let policies = if has_own_policies { earlier.policies } else { policies.to_vec() };
+        let mut paths = paths.to_vec();
+        if self.paths.is_empty() {
+            let dir = project_file.and_then(Path::parent).filter(|dir| !dir.as_os_str().is_empty());
+            let whole = dir.map_or(".".to_owned(), |dir| dir.display().to_string());
+            paths = checkout.union(&checkout.union(&paths, &earlier.paths), &[whole]);
+        }
+        let policies = self.verdict_args.policy.is_empty().then_some(earlier.policies);
         Ok(Base { checkout, paths, policies })
     }
 }

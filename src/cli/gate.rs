@@ -14,6 +14,7 @@ use crate::admit::{Context, Ruling, admit};
 use crate::inputs::ClusterInputs;
 use crate::inputs::manifest::ManifestReader;
 use crate::inputs::policies::{PolicyOverride, is_policy_kind};
+use crate::inputs::policy_files::PolicyFiles;
 use crate::inputs::repository::RepositoryObjects;
 use crate::inputs::repository::clusters::ClusterIdentity;
 use crate::inputs::repository::pruning::Placed;
@@ -30,7 +31,8 @@ use crate::terminal::columns::short_list;
 pub(super) struct Base {
     pub(super) checkout: Checkout,
     pub(super) paths: Vec<String>,
-    pub(super) policies: Vec<String>,
+    /// The `policies` of its project file, if the change has edited that file's scope.
+    pub(super) policies: Option<Vec<String>>,
 }
 
 /// The base revision, and its verdicts under its own policies.
@@ -40,6 +42,8 @@ pub(super) struct Gate<'g> {
     checkout: Checkout,
     objects: RepositoryObjects,
     clusters: Vec<ClusterVerdicts>,
+    /// The policies that the project file named at the base, if the change may name others.
+    named_policies: Option<PolicyFiles>,
     /// How findings count that no policy asks for.
     enforcement: Enforcement,
     remarks: Vec<String>,
@@ -94,15 +98,17 @@ impl<'g> Gate<'g> {
             &args.inputs.meant.world,
         )?;
         let failures = objects.set.failures.clone();
+        let mut named_policies = None;
         let mut judge = || -> anyhow::Result<Vec<ClusterVerdicts>> {
             let overrides = if args.policy.iter().any(|path| path == "-") {
                 current.clone()
             } else {
                 PolicyOverride::read_with_added(
-                    &checkout.versions_of(&policies),
+                    &checkout.versions_of(policies.as_ref().unwrap_or(&args.policy)),
                     &checkout.versions_of(&args.add_policy),
                 )?
             };
+            named_policies = policies.is_some().then(|| overrides.files.clone());
             let clusters = args.inputs.load_clusters(
                 &mut objects,
                 &paths,
@@ -128,7 +134,7 @@ impl<'g> Gate<'g> {
         }
         objects.set.failures = failures;
         let enforcement = if is_strict { Enforcement::Deny } else { Enforcement::Warn };
-        Ok(Self { args, paths, checkout, objects, clusters, enforcement, remarks })
+        Ok(Self { args, paths, checkout, objects, clusters, named_policies, enforcement, remarks })
     }
 
     pub(super) fn judge(
@@ -154,7 +160,9 @@ impl<'g> Gate<'g> {
                     self.judge_by_both(before, context, request, now)
                 })?;
             weakened.push(
-                before.map(|before| self.weakened_policies(before, &judged)).unwrap_or_default(),
+                before
+                    .map(|before| self.weakened_policies(before, &judged, overrides))
+                    .unwrap_or_default(),
             );
             clusters.push(judged);
         }
@@ -271,9 +279,20 @@ impl<'g> Gate<'g> {
         &self,
         before: &ClusterVerdicts,
         after: &ClusterVerdicts,
+        overrides: &PolicyOverride,
     ) -> Vec<LocatedVerdict> {
-        let found =
+        let mut found =
             weakening::find(before.policy_files.manifests(), after.policy_files.manifests());
+        // The named policies replace the deployed ones in every later check, even if those stay.
+        if let Some(named) = self.named_policies.as_ref().filter(|_| overrides.has_policies()) {
+            let earlier = if named.manifests().is_empty() { &before.policy_files } else { named };
+            for weakening in weakening::find(earlier.manifests(), overrides.files.manifests()) {
+                let policy = weakening.policy.reference();
+                if found.iter().all(|known| known.policy.reference() != policy) {
+                    found.push(weakening);
+                }
+            }
+        }
         let report = |mut weakening: weakening::Weakening<'_>| {
             self.checkout.rename(&mut weakening.source.file);
             let verdict = finding(weakening.policy, weakening.violation(self.enforcement));

@@ -89,13 +89,19 @@ pub(super) fn by_uninstalling(
 ) -> Option<LocatedVerdict> {
     let before: Vec<&Placed> = base.iter().filter(|placed| is_installation(placed)).collect();
     let after: Vec<&Placed> = head.iter().filter(|placed| is_installation(placed)).collect();
+    // A named path counts as applied even after its deployer is gone.
+    let is_kept_by = |old: &Placed, new: &Placed| old.deployer.is_none() || new.deployer.is_some();
+    let count_parts = |all: &[&Placed], old: &Placed| {
+        let alike = all.iter().filter(|other| is_kept_by(old, other));
+        alike.map(|other| &other.part).collect::<BTreeSet<_>>().len()
+    };
     // An installation that has only moved, or has another deployer now, leaves as many parts with one.
-    let parts =
-        |all: &[&Placed]| all.iter().map(|placed| &placed.part).collect::<BTreeSet<_>>().len();
-    if parts(&after) >= parts(&before) {
-        return None;
-    }
-    let removed = || before.iter().filter(|old| after.iter().all(|new| new.part != old.part));
+    let removed = || {
+        before.iter().filter(|old| {
+            count_parts(&after, old) < count_parts(&before, old)
+                && !after.iter().any(|new| new.part == old.part && is_kept_by(old, new))
+        })
+    };
     let annotated = removed().find(|old| old.object.annotation(weakening::REASON).is_some());
     let subject = annotated.or(removed().next())?;
     let violation = Violation {

@@ -4,7 +4,9 @@ use serde_json::Value;
 
 use super::{CRD, DataLoss, Effect, Guarded, writes};
 use crate::assessment::{Assessment, Loss};
-use crate::inventory::{BackupSource, CLAIM, DataVolume, FIRST_POLICY, Inventory, Owner, Pod};
+use crate::inventory::{
+    BackupSource, CLAIM, DataVolume, FIRST_POLICY, GroupId, Inventory, Owner, Pod,
+};
 use crate::object::Object;
 use crate::operators::{ClaimDeletion, DatabaseOperator, LogicalDatabase, cnpg};
 use crate::request::Request;
@@ -29,6 +31,28 @@ struct Removal<'r> {
 }
 
 pub(super) fn losses<'i>(
+    request: &Request,
+    old: &Object,
+    inventory: &'i Inventory,
+) -> Vec<DataLoss<'i>> {
+    let mut losses = direct_losses(request, old, inventory);
+    // An S3 server such as MinIO is a database itself, and takes the backups of others with it.
+    let destroyed: Vec<GroupId> = losses
+        .iter()
+        .filter(|loss| [Effect::AllData, Effect::LastCopy, Effect::Quorum].contains(&loss.effect))
+        .map(|loss| loss.id)
+        .collect();
+    if !destroyed.is_empty() {
+        let dependents: Vec<DataLoss<'i>> =
+            of_backup_server(|pod| destroyed.contains(&pod.group), inventory)
+                .filter(|dependent| losses.iter().all(|loss| loss.id != dependent.id))
+                .collect();
+        losses.extend(dependents);
+    }
+    losses
+}
+
+fn direct_losses<'i>(
     request: &Request,
     old: &Object,
     inventory: &'i Inventory,

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use super::confirmation::{CONFIRM, Confirmation};
 use super::describe::{MAX_NAMED, name_list};
 use super::{DataLoss, Effect, advice, subject};
-use crate::assessment::{Assessment, Backup, Flaw, NoBackup, Scenario, age_of};
+use crate::assessment::{Assessment, Backup, NoBackup, Scenario, age_of};
 use crate::calendar::{format_age, format_duration};
 use crate::inventory::Inventory;
 use crate::judge::{self, Decision, ImpactSummary, Verdict, controller};
@@ -25,7 +25,7 @@ pub(crate) struct BackupGap {
     /// Whether it is known that no backup would be left, however old.
     pub(crate) is_total: bool,
     /// What has to be repaired before another backup would count.
-    obstacle: Option<&'static str>,
+    pub(crate) obstacle: Option<&'static str>,
 }
 
 impl DataLoss<'_> {
@@ -88,7 +88,7 @@ pub(crate) fn backup_gap(
     let problem = database.backup_within(max_age).err()?;
     Some(BackupGap {
         is_total: matches!(database.latest(), Err(NoBackup::Missing | NoBackup::Unusable(_))),
-        obstacle: problem.flaw().and_then(Flaw::remedy),
+        obstacle: database.remedy(&problem),
         message: database.describe(&problem),
     })
 }
@@ -259,8 +259,14 @@ impl Case<'_> {
             return format!("{group} has no known backup");
         };
         let minutes = loss.minutes_at_stake(database, backup);
+        let failure = database
+            .failed_drill()
+            .map(|drill| {
+                format!(", but the restore drill {} failed ({})", drill.run, drill.message)
+            })
+            .unwrap_or_default();
         format!(
-            "the latest backup of {group} is from {} ago, and a restore would lose up to {minutes} minute{} of writes",
+            "the latest backup of {group} is from {} ago, and a restore would lose up to {minutes} minute{} of writes{failure}",
             format_age(backup.age),
             if minutes == 1 { "" } else { "s" }
         )

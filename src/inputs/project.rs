@@ -67,7 +67,7 @@ pub(crate) struct Project {
 }
 
 /// What a project checks, and by which policies.
-#[derive(Default)]
+#[derive(PartialEq)]
 pub(crate) struct ProjectScope {
     pub(crate) paths: Vec<String>,
     pub(crate) policies: Vec<String>,

@@ -3,7 +3,7 @@
 use super::ReasonCode;
 use super::spec::limits::BackupRule;
 use super::spec::values::DurationString;
-use crate::assessment::{Archive, Assessment, Flaw, Problem, Thresholds, format_seconds};
+use crate::assessment::{Archive, Assessment, Problem, Thresholds, format_seconds};
 use crate::calendar::format_duration;
 use crate::inventory::Inventory;
 
@@ -59,7 +59,7 @@ impl BackupRule {
             },
             permitted: format_duration(limit),
             message,
-            remedy: problem.flaw().and_then(Flaw::remedy).unwrap_or("take a backup, then retry"),
+            remedy: database.remedy(&problem).unwrap_or("take a backup, then retry"),
         })
     }
 

@@ -125,13 +125,20 @@ impl ReviewArgs {
         Ok(self.outcome(&report))
     }
 
-    /// Reads a version. All of a directory is searched unless it has the layout of the project.
+    /// Reads a version. All of it is searched unless it has the layout of the project.
     fn version(&self, name: &str) -> anyhow::Result<PolicyVersion> {
         let dir = Path::new(name);
         let has_layout =
             !dir.is_dir() || self.project_policies.iter().any(|path| dir.join(path).exists());
         let use_project = self.policy.is_empty() && has_layout;
-        PolicyVersion::read(name, if use_project { &self.project_policies } else { &self.policy })
+        if !use_project {
+            return PolicyVersion::read(name, &self.policy);
+        }
+        let version = PolicyVersion::read(name, &self.project_policies)?;
+        let lacks_layout = !version.missing.is_empty() && version.written.is_empty();
+        // A revision may have its policies elsewhere, or have none yet among files that cannot be read.
+        let whole = lacks_layout.then(|| PolicyVersion::read(name, &[]).ok()).flatten();
+        Ok(whole.unwrap_or(version))
     }
 
     fn outcome(&self, report: &ReviewReport) -> Outcome {

@@ -105,11 +105,11 @@ fn report(
 }
 
 fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -> String {
+    if let Some(remedy) = database.remedy(problem) {
+        return remedy.to_owned();
+    }
     let configure = subject.settings().backups;
     match problem {
-        Problem::NoBackup(NoBackup::Missing) if database.awaits_first_backup() => {
-            "wait for its first backup, which is running".to_owned()
-        }
         Problem::NoBackup(NoBackup::Missing) | Problem::Stale { .. } => match database.plan() {
             Plan::Scheduled | Plan::OfTool(_) => {
                 "take a backup, and find out why its schedule has produced no recent one".to_owned()
@@ -120,9 +120,7 @@ fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -
             Plan::StoreOnly => REPAIR_SCHEDULE.to_owned(),
             Plan::Missing | Plan::PossibleDump | Plan::Unseen => configure.to_owned(),
         },
-        Problem::NoBackup(NoBackup::Unusable(flaw)) => {
-            flaw.remedy().unwrap_or("take a new backup").to_owned()
-        }
+        Problem::NoBackup(NoBackup::Unusable(_)) => "take a new backup".to_owned(),
         Problem::NoBackup(NoBackup::Unknown(_)) if subject.inventory.list_errors().is_empty() => {
             format!("if it has no backups, {configure}")
         }
@@ -221,8 +219,9 @@ fn check_deletions(subject: &Subject<'_>, limits: Limits, findings: &mut Finding
     } else {
         String::new()
     };
+    let remedy = gap.obstacle.unwrap_or("store its backups outside the cluster");
     findings.add(Reason::DeletionUnrecoverable, evidence).about(deleted).fix(format!(
-        "{confirmed}store its backups outside the cluster; until then, only a policy with `spec.deletions` denies the deletion"
+        "{confirmed}{remedy}; until then, only a policy with `spec.deletions` denies the deletion"
     ));
 }
 

@@ -174,6 +174,7 @@ fn running_first_backup_is_awaited_and_not_broken() {
     assert!(!backups.out.contains("broken"), "{}", backups.out);
     let risks = dir.run(&["risks", "--explain", "--world=world.json", NOW]).out;
     assert!(risks.contains("wait for its first backup"), "{risks}");
+    assert!(!risks.contains("store its backups outside"), "{risks}");
     let next_week = dir.run(&["backups", "--world=world.json", "--now=2026-11-28T12:00:00Z"]);
     assert_output(&next_week, 1, &["BackupStuck", "broken"]);
 }

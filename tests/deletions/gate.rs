@@ -435,7 +435,7 @@ fn change_cannot_narrow_the_paths_around_itself() {
     let check = || repository.0.run(&["check", "--base=HEAD", "--strict", "--now", NOW]);
     let unrelated = object("v1", "ConfigMap", "unrelated", &json!({}));
     repository.write("other/settings.yaml", &unrelated);
-    repository.write(".firebreak.yaml", &json!({"paths": ["."]})).commit();
+    repository.write(".firebreak.yaml", &json!({"paths": ["other", DATABASE_FILE]})).commit();
     repository.write(".firebreak.yaml", &json!({"paths": ["other"]}));
     assert_output(&check(), 0, &["0 denied"]);
     repository.write("apps/kill.yaml", &kill("kill", "orders"));
@@ -448,9 +448,9 @@ fn change_cannot_narrow_the_paths_around_itself() {
 fn change_cannot_choose_laxer_policies_for_itself() {
     let repository = repository(&database("orders"));
     let limited = |pods: u32| policy(&json!({"limits": {"maxPods": pods}}));
-    repository.write("strict/policy.yaml", &limited(1)).write("lax/policy.yaml", &limited(9));
-    let project = |policies: &str| json!({"policies": [policies], "exclude": ["strict", "lax"]});
-    repository.write(".firebreak.yaml", &project("strict")).commit();
+    repository.write("apps/strict/policy.yaml", &limited(1)).write("lax/policy.yaml", &limited(9));
+    let project = |policies: &str| json!({"policies": [policies], "exclude": ["lax"]});
+    repository.write(".firebreak.yaml", &project("apps/strict")).commit();
     assert_output(&check(&repository), 0, &["0 denied"]);
     repository.write(".firebreak.yaml", &project("lax"));
     assert_output(&check(&repository), 1, &["PolicyWeakened", "maxPods"]);
@@ -469,6 +469,19 @@ fn uninstalling_firebreak_fails_unless_its_reason_was_merged_first() {
     let reason = json!({"metadata": {"annotations": {"firebreak.dev/relaxed-because": "we move"}}});
     repository.write("apps/moved.yaml", &merged(installation, &reason)).commit();
     assert_output(&check(repository.remove("apps/moved.yaml")), 0, &["uninstalls firebreak"]);
+}
+
+#[test]
+fn review_finds_the_policies_of_a_revision_that_had_them_elsewhere() {
+    let repository = repository(&database("orders"));
+    let limited = |pods: u32| policy(&json!({"limits": {"maxPods": pods}}));
+    let chaos = merged(kill("kill", "orders"), &json!({"spec": {"mode": "all"}}));
+    repository.write("apps/kill.yaml", &chaos).write("old/policy.yaml", &limited(1));
+    repository.write(".firebreak.yaml", &json!({"policies": ["old"]})).commit();
+    repository.remove("old/policy.yaml").write("new/policy.yaml", &limited(9));
+    repository.write(".firebreak.yaml", &json!({"policies": ["new"]}));
+    let review = repository.0.run(&["review", "--from=HEAD", "--now", NOW]);
+    assert_output(&review, 1, &["shop/kill is newly allowed"]);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::world::{
     CONFIRM, FLUX, NOW, World, annotated, assert_allowed, assert_denied, by, crd, deletion, merged,
-    policy,
+    object, policy,
 };
 use crate::support::command::TempDir;
 use crate::support::shop::assert_output;
@@ -232,4 +232,37 @@ fn enforcement_of_deletions_replaces_that_of_the_policy() {
         let world = World::cnpg(1).with("BlastRadiusPolicy", "keep", &patch);
         assert_eq!(world.delete("Cluster", "orders").decision, expected, "{patch}");
     }
+}
+
+#[test]
+fn claim_of_a_recognized_s3_server_is_judged_for_the_backups_in_it() {
+    let labels = json!({"app.kubernetes.io/name": "minio"});
+    let service = object("v1", "Service", "minio", &json!({"spec": {"selector": labels}}));
+    let image = json!({"spec": {"containers": [{"name": "minio", "image": "minio/minio", "ports": [{"containerPort": 9000}]}]}});
+    for (endpoint, is_needed) in
+        [("http://minio.shop.svc:9000", true), ("https://s3.example.com", false)]
+    {
+        let verdict = World::cnpg(1)
+            .backed_up(RECENT, &json!({"endpointURL": endpoint}))
+            .with_stateful_set("minio", 1, &labels, None)
+            .with("Pod", "minio-0", &image)
+            .and(service.clone())
+            .delete("PersistentVolumeClaim", "data-minio-0");
+        assert_denied(&verdict, "StatefulSet shop/minio");
+        let text = verdict.explain();
+        assert_eq!(text.contains("shop/orders would lose its latest backup"), is_needed, "{text}");
+    }
+}
+
+#[test]
+fn admitted_deletion_names_a_drill_that_failed() {
+    let failure = json!({"experiment": "strict", "startedAt": RECENT, "run": "strict-2", "message": "AssertionFailed"});
+    let spec = json!({"spec": {"database": {"uid": "orders"}, "failedExperiments": [failure]}});
+    let verdict = World::cnpg(1)
+        .backed_up(RECENT, &json!({}))
+        .and(object("firebreak.dev/v1alpha1", "RestoreTest", "orders", &spec))
+        .delete("Cluster", "orders");
+    assert_allowed(&verdict);
+    let warnings = verdict.warnings.join("\n");
+    assert!(warnings.contains("restore drill strict-2 failed"), "{warnings}");
 }

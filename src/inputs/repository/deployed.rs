@@ -97,7 +97,7 @@ impl Scan<'_> {
             } else if self.was_read(&self.identity_of(&deployer.file)) && deployment.has_chaos() {
                 let dir = self.shown(&deployment.source.dir);
                 result.out_of_scope.insert(format!(
-                    "warning: not judged: {dir}, which {} deploys, has chaos and is not among the arguments",
+                    "warning: not judged: {dir}, which {} deploys, has chaos or policies and is not among the arguments",
                     deployer.object.reference()
                 ));
             }

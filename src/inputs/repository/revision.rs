@@ -62,18 +62,21 @@ impl Checkout {
         Ok(files)
     }
 
-    /// Returns the scope of the commit's version of a project file, in the names of the working tree. It is
-    /// empty if that version is missing or invalid.
-    pub(crate) fn scope_of(&self, project_file: &Path) -> ProjectScope {
-        let earlier = self.place_of(project_file).and_then(|file| Project::read_scope(&file).ok());
-        let mut scope = earlier.unwrap_or_default();
-        for path in scope.paths.iter_mut().chain(&mut scope.policies) {
-            self.rename(path);
-            if path.is_empty() {
-                path.push('.');
+    /// Returns the scope of the commit's version of a project file, in the names of the working tree, if
+    /// that version is valid and has another scope.
+    pub(crate) fn changed_scope(&self, project_file: &Path) -> Option<ProjectScope> {
+        let read = |file: &Path| {
+            let mut scope = Project::read_scope(file).ok()?;
+            for path in scope.paths.iter_mut().chain(&mut scope.policies) {
+                self.rename(path);
+                if path.is_empty() {
+                    path.push('.');
+                }
             }
-        }
-        scope
+            Some(scope)
+        };
+        let earlier = read(&self.place_of(project_file)?)?;
+        (earlier != read(project_file)?).then_some(earlier)
     }
 
     /// Returns `paths` with the `others` that they do not contain, and without those that the others contain.
