@@ -153,7 +153,11 @@ fn assert_generated_objects_take_effect(guarded: &GuardedCluster<'_>) {
     wait_for_denial("exempted", false);
     wait_for_denial("other", true);
     let experiments = run(&["init", "experiment", "--namespace=guarded"]);
-    apply(&experiments);
+    let applied = cluster.kubectl(&["apply", "-f", "-"]).input(experiments.as_str()).run();
+    assert_eq!(applied.code, Some(0), "{}", applied.describe());
+    // Only the partition gets a warning, because it depends on the network plugin.
+    assert_eq!(applied.stderr.lines().count(), 1, "{}", applied.stderr);
+    assert!(applied.stderr.contains("if the network plugin leaves"), "{}", applied.stderr);
     apply(&policies);
     wait_for_denial("other", false);
     let all = [policies, exemption, experiments].concat();
