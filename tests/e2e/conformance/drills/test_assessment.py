@@ -11,6 +11,7 @@ import yaml
 from conformance.cluster import CLOUDNATIVE_PG, S3, Cluster
 from conformance.drills.replicated import CLUSTERS, Replicated
 from conformance.drills.steps import PASSED
+from harness.node import Object
 from harness.results import Results
 from harness.system import E2E, REPOSITORY, attempt, run, until
 
