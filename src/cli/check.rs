@@ -8,7 +8,7 @@ use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 use jiff::Timestamp;
 
-use super::gate::{Base, Gate};
+use super::gate::Gate;
 use super::own_kinds;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict, missing_namespace};
 use crate::admit::{Context, Ruling, admit};
@@ -85,6 +85,14 @@ pub(super) struct VerdictArgs {
     /// Base URL of firebreak's `docs` directory, for links in SARIF and Markdown output
     #[arg(long, value_name = "URL", value_parser = parse_base_url)]
     docs: Option<String>,
+}
+
+/// The revision to compare with, and what to read of it.
+pub(super) struct Base {
+    pub(super) checkout: Checkout,
+    pub(super) paths: Vec<String>,
+    /// The `policies` of its project file, if the change has edited that file's scope.
+    pub(super) policies: Option<Vec<String>>,
 }
 
 /// The objects that exist in a cluster, and are not about to be applied. None of them is a database.

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use jiff::Timestamp;
 
-use super::check::VerdictArgs;
+use super::check::{Base, VerdictArgs};
 use super::merge::keep_best_informed;
 use super::removals::{Revisions, finding};
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
@@ -26,14 +26,6 @@ use crate::report::backups::BackupPreview;
 use crate::request::Request;
 use crate::review::weakening::{self, amount};
 use crate::terminal::columns::short_list;
-
-/// The revision to compare with, and what to read of it.
-pub(super) struct Base {
-    pub(super) checkout: Checkout,
-    pub(super) paths: Vec<String>,
-    /// The `policies` of its project file, if the change has edited that file's scope.
-    pub(super) policies: Option<Vec<String>>,
-}
 
 /// The base revision, and its verdicts under its own policies.
 pub(super) struct Gate<'g> {
