@@ -11,6 +11,7 @@ mod holders;
 mod restore_points;
 mod archive;
 mod plan;
+mod bucket_server;
 mod drills;
 mod problems;
 mod survival;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use super::bucket_server::BucketHazard;
 use super::drills::open_failures;
 use super::{Assessment, age_of};
 use crate::inventory::{BackupFacts, FailedDrill, Lack, LogArchive, LogUse, RestorePoint, Unseen};
@@ -36,14 +37,10 @@ pub(crate) struct Flaw<'a> {
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Cause<'a> {
     Expired(Timestamp),
-    OldVersion {
-        taken: u32,
-        running: u32,
-    },
+    OldVersion { taken: u32, running: u32 },
     Lacks(&'a Lack),
     FailedDrill(&'a FailedDrill),
-    /// The server of its bucket has no lasting volume. This is one of its pods.
-    InEmptyDir(&'a str),
+    Bucket(BucketHazard<'a>),
     ArchiveFails(&'a str),
     ArchiveUnknown,
     InFuture,
@@ -100,7 +97,7 @@ impl<'a> Flaw<'a> {
                 "repair what the Cluster's ContinuousArchiving condition reports"
             }
             Cause::FailedDrill(_) => "take a new backup, and run the restore drill again",
-            Cause::InEmptyDir(_) => {
+            Cause::Bucket(BucketHazard::EmptyDir(_)) => {
                 "give the server of its bucket a PersistentVolumeClaim, or use a bucket outside the cluster, and then take a backup"
             }
             Cause::Lacks(Lack::Store(_)) => "bring its store back, or take a backup into another",
@@ -114,6 +111,7 @@ impl<'a> Flaw<'a> {
                 "give each of the two Clusters a new serverName, and then take a backup of each"
             }
             Cause::Lacks(Lack::PresentArchive | Lack::Confirmation(_))
+            | Cause::Bucket(BucketHazard::NewVolumes(_))
             | Cause::Expired(_)
             | Cause::OldVersion { .. }
             | Cause::ArchiveUnknown
@@ -152,8 +150,11 @@ impl fmt::Display for Flaw<'_> {
             Cause::FailedDrill(drill) => {
                 write!(f, "the drill {} found that {}", drill.run, drill.message)
             }
-            Cause::InEmptyDir(pod) => {
+            Cause::Bucket(BucketHazard::EmptyDir(pod)) => {
                 write!(f, "{name} is in an emptyDir of pod {pod}, and is lost with that pod")
+            }
+            Cause::Bucket(BucketHazard::NewVolumes(pod)) => {
+                write!(f, "{name} is older than the volumes of pod {pod}, which stores its bucket")
             }
             Cause::ArchiveFails(cause) => f.write_str(cause),
             Cause::ArchiveUnknown => {
@@ -198,11 +199,8 @@ pub(super) fn latest<'a>(
 impl<'a> Assessment<'a> {
     /// Returns why a backup does not count, by its own facts and by the server that stores it.
     pub(super) fn flaw(self, point: &'a RestorePoint) -> Option<Flaw<'a>> {
-        Flaw::of(point, self.facts(), self.now).or_else(|| {
-            let store = point.source.is_operators().then_some(&point.store)?;
-            let pod = self.server_without_volume(store)?;
-            Some(Flaw { point, cause: Cause::InEmptyDir(&pod.name) })
-        })
+        Flaw::of(point, self.facts(), self.now)
+            .or_else(|| Some(Flaw { point, cause: Cause::Bucket(self.bucket_hazard(point)?) }))
     }
 
     /// Returns the backups that count, newest first.

@@ -4,15 +4,11 @@ use std::net::Ipv4Addr;
 use std::time::Duration;
 
 use super::{Assessment, Backup};
-use crate::inventory::{
-    BackupSource, BackupStore, Definition, Pod, PodId, RestorePoint, has_finalizer,
-};
+use crate::inventory::{BackupSource, BackupStore, Definition, PodId, RestorePoint, has_finalizer};
 
 /// Finalizer of a PerconaPGCluster that empties all of its repositories.
 const DELETE_REPOSITORIES: &str = "percona.com/delete-backups";
 const DELETE_CLAIMS: &str = "percona.com/delete-pvc";
-/// Images of the S3 servers that store buckets on their own volumes. A gateway, such as Ceph's, does not.
-const BUCKET_SERVERS: [&str; 3] = ["garage", "minio", "seaweedfs"];
 
 /// An event that destroys a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -318,16 +314,6 @@ impl<'a> Assessment<'a> {
         }
     }
 
-    /// Returns a pod of the server of a store, if all of them keep their data in an emptyDir.
-    pub(super) fn server_without_volume(self, store: &BackupStore) -> Option<&'a Pod> {
-        let Placement::Inside(pods) = self.placement_of(store) else {
-            return None;
-        };
-        let mut pods = pods.into_iter().map(|id| self.inventory.pod(id));
-        let first = pods.clone().next()?;
-        pods.all(|pod| pod.has_data_in_empty_dir && is_bucket_server(pod)).then_some(first)
-    }
-
     fn survival_at(self, url: &str) -> Survival {
         let host = host_of(url);
         let namespace = &self.group.namespace;
@@ -357,13 +343,6 @@ impl<'a> Assessment<'a> {
             Placement::Outside => Survival::default(),
         }
     }
-}
-
-fn is_bucket_server(pod: &Pod) -> bool {
-    pod.server().is_some_and(|(_, image)| {
-        let name = image.rsplit('/').next().and_then(|name| name.split([':', '@']).next());
-        name.is_some_and(|name| BUCKET_SERVERS.contains(&name))
-    })
 }
 
 fn host_of(url: &str) -> &str {

@@ -102,15 +102,20 @@ pub(super) fn by_uninstalling(
                 && !after.iter().any(|new| new.part == old.part && is_kept_by(old, new))
         })
     };
-    let annotated = removed().find(|old| old.object.annotation(weakening::REASON).is_some());
-    let subject = annotated.or(removed().next())?;
+    // A reason covers the other objects of its part, but not the installation of another cluster.
+    let explained: BTreeSet<_> = removed()
+        .filter(|old| old.object.annotation(weakening::REASON).is_some())
+        .map(|old| &old.part)
+        .collect();
+    let unexplained = removed().find(|old| !explained.contains(&old.part));
+    let subject = unexplained.or(removed().next())?;
     let violation = Violation {
         message: "the change uninstalls firebreak, so no policy is enforced any more".to_owned(),
         remedy: format!(
             "if that is meant, first merge this object with the annotation `{}` and a reason",
             weakening::REASON
         ),
-        enforcement: if annotated.is_some() { Enforcement::Warn } else { enforcement },
+        enforcement: if unexplained.is_some() { enforcement } else { Enforcement::Warn },
         ..Violation::new(ReasonCode::PolicyWeakened)
     };
     let verdict = finding(&subject.object, violation);

@@ -130,7 +130,7 @@ pub(crate) use restore_point::{
 pub use restore_test::DatabaseIdentity;
 pub(crate) use restore_test::{
     Drills, FailedDrill, PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST,
-    UNCHECKED_ANNOTATION,
+    SCRATCH_PREFIX, SCRATCH_UID_LEN, UNCHECKED_ANNOTATION, is_scratch_name,
 };
 pub(crate) use scheduling::Amounts;
 pub(crate) use scheduling::{FIRST_POLICY, Keeping};

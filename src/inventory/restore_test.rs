@@ -14,11 +14,22 @@ pub(crate) const RESTORE_TEST: &str = kinds::RESTORE_TEST.name();
 /// Label of the scratch databases, Jobs and restores that a running drill has created.
 pub(crate) const RESTORE_DRILL_LABEL: &str = "firebreak.dev/restore-drill";
 
+/// Start of the name of a drill's scratch database.
+pub(crate) const SCRATCH_PREFIX: &str = "restore-";
+
+/// Number of UID characters in the name of a scratch database. Percona allows 22 characters in all.
+pub(crate) const SCRATCH_UID_LEN: usize = 12;
+
 /// Annotation of a RestoreTest whose drill had no assertion, probe or server.
 pub(crate) const UNCHECKED_ANNOTATION: &str = "firebreak.dev/data-unchecked";
 
 /// Finalizer of Percona's restore Jobs, which can outlast a drill's restore.
 pub(crate) const PERCONA_KEEP_JOB: &str = "internal.percona.com/keep-job";
+
+pub(crate) fn is_scratch_name(name: &str) -> bool {
+    let uid = name.strip_prefix(SCRATCH_PREFIX).unwrap_or_default();
+    uid.len() == SCRATCH_UID_LEN && uid.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
 
 /// The object that represents a database: its operator's custom resource, or else its workload.
 #[derive(Debug, Clone, PartialEq, Eq)]

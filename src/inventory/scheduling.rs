@@ -291,6 +291,11 @@ impl Inventory {
         volumes.get(&(namespace.into(), claim.into())).map(Arc::as_ref)
     }
 
+    /// Returns when the volume of a claim was created.
+    pub(crate) fn volume_created(&self, namespace: &str, claim: &str) -> Option<jiff::Timestamp> {
+        self.bound_volume(namespace, claim)?.created
+    }
+
     pub(crate) fn released_volumes(&self) -> &[ReleasedVolume] {
         &self.resources.volumes.released
     }

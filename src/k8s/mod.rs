@@ -8,6 +8,8 @@ mod bearer;
 mod oidc;
 mod exec_plugin;
 pub mod client;
+#[cfg(test)]
+pub(crate) mod fake_client;
 pub(crate) mod retry;
 pub(crate) mod strip_managed_fields;
 mod unguarded;

@@ -136,9 +136,11 @@ impl ReviewArgs {
         }
         let version = PolicyVersion::read(name, &self.project_policies)?;
         let lacks_layout = !version.missing.is_empty() && version.written.is_empty();
-        // A revision may have its policies elsewhere, or have none yet among files that cannot be read.
-        let whole = lacks_layout.then(|| PolicyVersion::read(name, &[]).ok()).flatten();
-        Ok(whole.unwrap_or(version))
+        // A revision may have its policies elsewhere, or have none yet.
+        if lacks_layout && PolicyVersion::may_have_policy(name)? {
+            return PolicyVersion::read(name, &[]);
+        }
+        Ok(version)
     }
 
     fn outcome(&self, report: &ReviewReport) -> Outcome {

@@ -36,15 +36,7 @@ impl PolicyVersion {
     /// Fails if the version does not exist, or if a file that may contain a policy cannot be read,
     /// because its restrictions would be unknown.
     pub fn read(name: &str, search_paths: &[String]) -> anyhow::Result<Self> {
-        let path = Path::new(name);
-        let (texts, missing) = if path.exists() {
-            (read_path(path, search_paths)?, missing_in_dir(path, search_paths))
-        } else {
-            let commit = git::resolve_commit(name)?;
-            let texts =
-                git::read_files(&commit, search_paths, |path| is_discoverable(path, search_paths))?;
-            (texts, missing_in_commit(&commit, search_paths)?)
-        };
+        let (texts, missing) = read_files(name, search_paths)?;
         let mut manifests = Vec::new();
         let mut failures = Vec::new();
         let reader = ManifestReader::default();
@@ -65,9 +57,13 @@ impl PolicyVersion {
         };
         Ok(Self { name: name.to_owned(), written: policies, set, missing })
     }
-}
 
-impl PolicyVersion {
+    /// Whether any file of a version mentions the kind of a policy.
+    pub(super) fn may_have_policy(name: &str) -> anyhow::Result<bool> {
+        let (texts, _) = read_files(name, &[])?;
+        Ok(texts.iter().any(|(_, text)| text.contains(POLICY)))
+    }
+
     /// Locates a limit or rule by the names that a violation uses, falling back to the start of the
     /// policy. Returns `None` if there is no such policy.
     #[must_use]
@@ -81,6 +77,20 @@ impl PolicyVersion {
         let position = clause.map_or(start, |it| found.positions.locate(&it.field));
         Some((&found.file, position))
     }
+}
+
+/// Returns the manifest files of a version, and the search paths that it lacks.
+fn read_files(
+    name: &str,
+    search_paths: &[String],
+) -> anyhow::Result<(Vec<git::SourceFile>, Vec<String>)> {
+    let path = Path::new(name);
+    if path.exists() {
+        return Ok((read_path(path, search_paths)?, missing_in_dir(path, search_paths)));
+    }
+    let commit = git::resolve_commit(name)?;
+    let texts = git::read_files(&commit, search_paths, |path| is_discoverable(path, search_paths))?;
+    Ok((texts, missing_in_commit(&commit, search_paths)?))
 }
 
 /// Returns the search paths that do not exist in a directory. Search paths do not apply to a single

@@ -160,6 +160,55 @@ fn backup_in_the_empty_dir_of_its_server_does_not_count() {
 }
 
 #[test]
+fn backup_from_before_the_volumes_of_its_server_does_not_count() {
+    let endpoint = json!({"spec": {"backup": {"barmanObjectStore": {"endpointURL": "http://s3.storage.svc:9000"}}}});
+    let before = "2026-11-21T01:00:00Z";
+    let after = "2026-11-21T03:00:00Z";
+    for (creations, is_unusable) in
+        [([after, after], true), ([before, after], false), ([before, before], false)]
+    {
+        let metadata = json!({"name": "s3", "namespace": "storage", "labels": {"app": "s3"}});
+        let claims = ["disk-0", "disk-1"];
+        let mounts =
+            claims.map(|name| json!({"name": name, "persistentVolumeClaim": {"claimName": name}}));
+        let mut server = vec![
+            json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": {"selector": {"app": "s3"}}}),
+            json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"},
+                "spec": {"containers": [{"name": "s3", "image": "quay.io/minio/minio:latest"}], "volumes": mounts}}),
+        ];
+        server.extend(claims.iter().zip(creations).map(|(claim, created)| {
+            json!({"apiVersion": "v1", "kind": "PersistentVolume",
+                "metadata": {"name": claim, "creationTimestamp": created},
+                "spec": {"claimRef": {"namespace": "storage", "name": claim}}, "status": {"phase": "Bound"}})
+        }));
+        let report =
+            run(&["backups", "-ojson", "--namespace=shop", NOW], &endpoint, &server).json();
+        assert_eq!(report["databases"][0]["unusable"], is_unusable, "{creations:?}: {report}");
+        let names_cause = report.to_string().contains("older than the volumes of pod s3");
+        assert_eq!(names_cause, is_unusable, "{report}");
+    }
+}
+
+#[test]
+fn copy_of_a_drill_is_no_database_while_it_shuts_down() {
+    for (cluster, is_terminating, is_listed) in [
+        ("restore-0123456789ab", true, false),
+        ("restore-0123456789ab", false, true),
+        ("restore-of-sales", true, true),
+    ] {
+        let pod = json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": format!("{cluster}-1"), "namespace": "shop",
+                "deletionTimestamp": is_terminating.then_some("2026-11-21T12:00:20Z"),
+                "labels": {"cnpg.io/cluster": cluster, "cnpg.io/podRole": "instance", "cnpg.io/instanceRole": "primary"},
+                "ownerReferences": [{"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": cluster, "controller": true}]},
+            "spec": {"containers": [{"name": "postgres", "image": "ghcr.io/cloudnative-pg/postgresql:17"}]},
+            "status": {"phase": "Running"}});
+        let backups = run(&["backups", NOW], &json!({}), &[pod]);
+        assert_eq!(backups.out.contains(cluster), is_listed, "{}", backups.out);
+    }
+}
+
+#[test]
 fn running_first_backup_is_awaited_and_not_broken() {
     let mut items = switched_over();
     items[0]["spec"]["backup"] = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});

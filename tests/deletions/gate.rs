@@ -472,6 +472,49 @@ fn uninstalling_firebreak_fails_unless_its_reason_was_merged_first() {
 }
 
 #[test]
+fn reason_to_uninstall_from_one_cluster_does_not_cover_another() {
+    let chart = json!({"chart": {"spec": {"chart": "firebreak"}}});
+    let installation = merged(release(&chart), &json!({"metadata": {"name": "firebreak"}}));
+    let reason = json!({"metadata": {"annotations": {"firebreak.dev/relaxed-because": "we move"}}});
+    let repository = repository(&database("orders"));
+    repository
+        .write("clusters/staging.yaml", &flux("staging", &json!({})))
+        .write("staging/settings.yaml", &object("v1", "ConfigMap", "staging", &json!({})))
+        .write("staging/firebreak.yaml", &merged(installation.clone(), &reason))
+        .write("apps/firebreak.yaml", &installation)
+        .commit();
+    assert_output(
+        &check(repository.remove("staging/firebreak.yaml")),
+        0,
+        &["uninstalls firebreak"],
+    );
+    let both = check(repository.remove("apps/firebreak.yaml"));
+    assert_output(&both, 1, &["apps/firebreak.yaml", "uninstalls firebreak"]);
+}
+
+#[test]
+fn review_fails_if_the_policies_that_a_revision_had_elsewhere_cannot_be_read() {
+    let repository = repository(&database("orders"));
+    let limited = policy(&json!({"limits": {"maxPods": 1}}));
+    let review = || repository.0.run(&["review", "--from=HEAD", "--fail-on=allowed", "--now", NOW]);
+    let add_policies = || {
+        repository.write("new/policy.yaml", &limited);
+        repository.write(".firebreak.yaml", &json!({"policies": ["new"]}));
+    };
+    repository.write("apps/kill.yaml", &kill("kill", "orders"));
+    repository.write("old/policy.yaml", &policy(&json!({"limits": {"maxPods": "few"}}))).commit();
+    repository.remove("old/policy.yaml");
+    add_policies();
+    let unreadable = review();
+    assert_eq!(unreadable.code, Some(2), "{}", unreadable.describe());
+    assert!(unreadable.describe().contains("old/policy.yaml"), "{}", unreadable.describe());
+
+    repository.remove("new/policy.yaml").remove(".firebreak.yaml").commit();
+    add_policies();
+    assert_output(&review(), 0, &[]);
+}
+
+#[test]
 fn review_finds_the_policies_of_a_revision_that_had_them_elsewhere() {
     let repository = repository(&database("orders"));
     let limited = |pods: u32| policy(&json!({"limits": {"maxPods": pods}}));

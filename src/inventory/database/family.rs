@@ -14,6 +14,7 @@ use crate::inventory::workload::{ANNOTATION_PREFIX, controller};
 use crate::inventory::world::{World, namespace};
 use crate::inventory::{
     Database, DatabaseIdentity, Group, Labels, LogArchive, Pod, PodId, RESTORE_DRILL_LABEL,
+    is_scratch_name,
 };
 use crate::object::Object;
 
@@ -159,11 +160,21 @@ impl Family {
             labels: Labels::merged([], resource, "/metadata/labels", ""),
             annotations: Labels::merged([], resource, "/metadata/annotations", ANNOTATION_PREFIX),
             login: resource.and_then(crate::operators::LoginNames::of).map(Box::new),
-            is_scratch: resource.is_some_and(|it| it.label(RESTORE_DRILL_LABEL).is_some()),
+            is_scratch: is_scratch(&evidence),
             members: evidence.members,
             unit: unit.into(),
         }
     }
+}
+
+/// Whether a drill has created the database. While its pods shut down, only the name is left to show that.
+fn is_scratch(evidence: &Evidence<'_>) -> bool {
+    if let Some(resource) = evidence.resource {
+        return resource.label(RESTORE_DRILL_LABEL).is_some();
+    }
+    let is_terminating =
+        |id: &PodId| evidence.pods.get(id.position()).is_some_and(Pod::is_terminating);
+    is_scratch_name(evidence.name) && evidence.members.iter().all(is_terminating)
 }
 
 /// Whether `object` is controlled by another database resource.

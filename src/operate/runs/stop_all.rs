@@ -275,3 +275,29 @@ async fn find(stops: &Api<EmergencyStop>, name: &str) -> Option<EmergencyStop> {
     let listed = with_timeout(stops.list(&params)).await.ok()?;
     listed.into_iter().find(|it| it.name_any() == name)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::k8s::fake_client::answering;
+
+    /// Returns how long the command waits for a server that reports the end after `delay`.
+    async fn time_to_report(delay: Duration) -> Duration {
+        let start = Instant::now();
+        let client = answering(move || {
+            let stop = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "EmergencyStop",
+                "metadata": {"name": STOP_ALL_NAME}, "spec": {},
+                "status": {"stopping": u32::from(start.elapsed() < delay)}});
+            json!({"metadata": {}, "items": [stop]})
+        });
+        await_report(&Api::all(client), STOP_ALL_NAME).await;
+        start.elapsed()
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn report_of_the_server_is_awaited_for_a_limited_time() {
+        assert_eq!(time_to_report(Duration::ZERO).await, Duration::ZERO);
+        assert_eq!(time_to_report(Duration::from_secs(2)).await, Duration::from_secs(2));
+        assert_eq!(time_to_report(Duration::from_hours(1)).await, REPORT_TIMEOUT);
+    }
+}

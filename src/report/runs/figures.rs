@@ -270,3 +270,27 @@ fn drill_figures(spec: &RestoreSpec, status: &ExperimentRunStatus) -> Vec<Figure
     let took = Unit::Seconds.figure("restoreTime", "Restore time", took);
     vec![took.at_most(rto).needs("a restore that finishes"), age]
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::object::Object;
+
+    #[test]
+    fn downtime_without_a_failed_probe_is_explained() {
+        for (seconds, failed_requests, is_explained) in
+            [(2.5, 0, true), (2.5, 3, false), (0.0, 0, false)]
+        {
+            let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+                "metadata": {"name": "failover-1", "namespace": "shop"}, "spec": {"experiment": "failover"},
+                "status": {"phase": "Closed", "metrics": {"failedRequests": failed_requests},
+                    "clients": {"downtimeSeconds": seconds, "availabilityPercent": 99.0}}});
+            let figures = figures(&StoredRun::read(Object::new(run).unwrap()).unwrap());
+            let downtime = figures.iter().find(|figure| figure.key == "downtime").unwrap();
+            let text = downtime.text.as_deref().unwrap();
+            assert_eq!(text.contains("slow statements"), is_explained, "{text}");
+        }
+    }
+}

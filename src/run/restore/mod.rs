@@ -33,7 +33,7 @@ use super::sanctioned::RUN_KIND;
 use super::spec::restore::{RestoreMethod, RestoreSpec};
 use super::spec::sanctioned::SubjectSpec;
 use crate::backup::OPT_OUT;
-use crate::inventory::{Pod, RESTORE_DRILL_LABEL};
+use crate::inventory::{Pod, RESTORE_DRILL_LABEL, SCRATCH_PREFIX, SCRATCH_UID_LEN};
 use crate::object::{Object, ObjectRef};
 use crate::policy::spec::GROUP;
 use crate::selector::{LabelSelector, Labelled};
@@ -46,9 +46,6 @@ pub(crate) type Kind = (&'static str, &'static str, &'static str);
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_hours(1);
 const DEFAULT_SCHEDULING_TIMEOUT: Duration = Duration::from_mins(2);
-const NAME_PREFIX: &str = "restore-";
-/// Number of UID characters in an instance's name. Percona allows 22 characters in all.
-const NAME_UID_LEN: usize = 12;
 
 impl RestoreSpec {
     /// Returns the time allowed until the instance is up.
@@ -137,7 +134,7 @@ impl<'a> Scratch<'a> {
 
     pub(crate) fn name(self) -> String {
         let letters = self.uid.chars().filter(char::is_ascii_alphanumeric);
-        format!("{NAME_PREFIX}{}", letters.take(NAME_UID_LEN).collect::<String>())
+        format!("{SCRATCH_PREFIX}{}", letters.take(SCRATCH_UID_LEN).collect::<String>())
     }
 
     pub(crate) fn reference(self, (group, version, kind): Kind) -> ObjectRef {
@@ -314,11 +311,6 @@ impl Restore<'_> {
 }
 
 pub(crate) const CLAIM: Kind = ("", "v1", "PersistentVolumeClaim");
-
-fn is_scratch_name(name: &str) -> bool {
-    let uid = name.strip_prefix(NAME_PREFIX).unwrap_or_default();
-    uid.len() == NAME_UID_LEN && uid.bytes().all(|byte| byte.is_ascii_hexdigit())
-}
 
 fn strings(map: &Value) -> BTreeMap<String, String> {
     let entries = map.as_object().into_iter().flatten();

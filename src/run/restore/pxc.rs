@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use super::fields::{items, merged, pick, time, with_access_mode};
 use super::progress::{Instance, Progress, failure, reported, text};
 use super::reason::{Ending, UNSUPPORTED};
-use super::{Blueprint, Kind, Restore, is_scratch_name};
+use super::{Blueprint, Kind, Restore};
+use crate::inventory::is_scratch_name;
 use crate::inventory::{PERCONA_KEEP_JOB, parse_major_minor};
 use crate::object::{Object, ObjectRef};
 
