@@ -779,6 +779,9 @@ async fn resume_releases_only_the_stops_of_stop_all_or_the_named_one() {
     ];
     assert_output(&cluster.run(&["resume"]), 0, &expected);
     assert_output(&cluster.run(&["resume"]), 1, &expected[2..]);
+    assert_output(&cluster.run(&["resume", "--unpause"]), 1, &expected[2..]);
+    let misspelt = cluster.run(&["resume", "--stop=incidnet", "--unpause"]);
+    assert_output(&misspelt, 2, &["EmergencyStop incidnet not found"]);
     assert_eq!(cluster.stops(), ["incident", "stop-all-team"]);
     let resume = |name| cluster.run(&["resume", "--stop", name]);
     assert_output(&resume("incident"), 0, &["EmergencyStop incident released\n"]);

@@ -43,7 +43,7 @@ const RELEASE_DELAY: Duration = Duration::from_secs(1);
 pub(crate) struct ResumeArgs {
     /// SanctionedExperiment whose schedule to restart after failures, as NAME or NAMESPACE/NAME, or a
     /// paused chaos object, as KIND/NAMESPACE/NAME. If omitted, releases the EmergencyStop of
-    /// `stop --all`, and exits with 1 if there are only others
+    /// `stop --all`, and exits with 1 if it does nothing because only others are in force
     #[arg(conflicts_with_all = ["stop", "unpause"])]
     experiment: Option<String>,
     /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
@@ -58,6 +58,15 @@ pub(crate) struct ResumeArgs {
     unpause: bool,
     #[command(flatten)]
     live: LiveClusterArgs,
+}
+
+/// The result of releasing the selected stops.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Release {
+    /// They are released, or no stop was named and none is in force.
+    Done,
+    /// None of them exists.
+    NotFound,
 }
 
 impl ResumeArgs {
@@ -78,11 +87,11 @@ impl ResumeArgs {
                 }
                 return restart_schedule(&client, &name.name, out).await;
             }
-            let is_blocked = self.release(Api::all(client.clone()), out).await?;
-            if is_blocked && !self.unpause {
-                return Ok(Outcome::Denied);
+            let release = self.release(Api::all(client.clone()), out).await?;
+            if release != Release::Done && !self.unpause {
+                return self.outcome_without_work(release);
             }
-            Box::pin(self.handle_paused(&DynamicClient::new(client), out)).await
+            Box::pin(self.handle_paused(&DynamicClient::new(client), release, out)).await
         });
         resumed.map_err(|error| {
             if !has_status(&error, &[404]) {
@@ -102,22 +111,18 @@ impl ResumeArgs {
     }
 
     /// Deletes the selected stops. Others may guard a damaged database, so they are only listed.
-    /// Returns true if there are only others.
     async fn release(
         &self,
         stops: Api<EmergencyStop>,
         out: &mut dyn Write,
-    ) -> anyhow::Result<bool> {
+    ) -> anyhow::Result<Release> {
         let all = with_timeout(stops.list(&ListParams::default())).await;
         let all = all.map_err(explain_not_installed)?.items;
         let (selected, others): (Vec<_>, Vec<_>) =
             all.iter().partition(|it| self.selects(&it.name_any()));
-        match &self.stop {
-            Some(name) if selected.is_empty() && !self.unpause => {
-                bail!(NotFound(format!("EmergencyStop {name} not found")))
-            }
-            None if all.is_empty() => writeln!(out, "no EmergencyStop is in force")?,
-            Some(_) | None => {}
+        if self.stop.is_none() && all.is_empty() {
+            writeln!(out, "no EmergencyStop is in force")?;
+            return Ok(Release::Done);
         }
         for name in selected.iter().map(|it| it.name_any()) {
             with_timeout(stops.delete(&name, &DeleteParams::default())).await?;
@@ -129,13 +134,25 @@ impl ResumeArgs {
                 "EmergencyStop {name} is still in force; release it with `firebreak resume --stop {name}`"
             )?;
         }
-        Ok(selected.is_empty() && !others.is_empty())
+        Ok(if selected.is_empty() { Release::NotFound } else { Release::Done })
+    }
+
+    /// Returns the result of a command that has found nothing to resume.
+    fn outcome_without_work(&self, release: Release) -> anyhow::Result<Outcome> {
+        match (release, &self.stop) {
+            (Release::Done, _) => Ok(Outcome::Fine),
+            (Release::NotFound, None) => Ok(Outcome::Denied),
+            (Release::NotFound, Some(name)) => {
+                bail!(NotFound(format!("EmergencyStop {name} not found")))
+            }
+        }
     }
 
     /// Lists or resumes what the selected stops have paused. A child resumes with its parent.
     async fn handle_paused(
         &self,
         client: &DynamicClient,
+        release: Release,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
         let listing = chaos::list(client).await;
@@ -155,6 +172,9 @@ impl ResumeArgs {
                 writeln!(out, "to resume what is paused, run this command again with --unpause")?;
             }
             return Ok(Outcome::Fine);
+        }
+        if paused.is_empty() && listing.errors.is_empty() {
+            return self.outcome_without_work(release);
         }
         listing.errors.iter().for_each(|it| print_diagnostic(it));
         sleep(RELEASE_DELAY).await;
