@@ -1,6 +1,7 @@
 """The cluster under test, and the installation of the tools on the real node."""
 
 import json
+import re
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -53,6 +54,10 @@ class Cluster:
     def firebreak(self, *arguments: str, stdin: str = "", kubeconfig: str = "") -> subprocess.CompletedProcess[str]:
         credentials = [f"KUBECONFIG={kubeconfig}"] if kubeconfig else []
         return attempt(*self.enter, *credentials, programs.current(), *arguments, stdin=stdin)
+
+    def wait_until_data_is_guarded(self) -> None:
+        """Waits until `doctor` says so, which it does also before there is a database."""
+        until("doctor", lambda: re.search(r"^  data +enforced", self.firebreak("doctor").stdout, re.M), interval=2)
 
     def versions(self) -> dict[str, str]:
         """Returns the image tag of each tool that is installed."""

@@ -97,7 +97,11 @@ def test_failed_drill_outlasts_the_pass_of_another(database: Database, results: 
 
 def test_standbys_count_again_after_a_failover(database: Database, results: Results) -> None:
     former = database.primary()
-    database.kubectl("delete", "pod", former, "--grace-period=1")
+    # The guard on pods denies the deletion of a primary.
+    override = ["exempt", "--override", f"--database={database.name}/source", "--for=5m", "--reason=a failover"]
+    assert database.cluster.firebreak(*override).returncode == 0
+    until("the deletion to be admitted", lambda: database.kubectl("delete", "pod", former, "--grace-period=1"))
+    database.cluster.kubectl("delete", "exemptions.firebreak.dev", "--all")
     until("a new primary with two standbys", lambda: database.primary() != former and database.is_whole(), timeout=600)
     whole = time.monotonic()
     until("kills to be admitted", lambda: all(map(database.admits_kill, database.streaming())), timeout=60)

@@ -36,7 +36,7 @@ def guarded(cluster: Cluster) -> Iterator[Cluster]:
     if not (cluster.installation and cluster.get("namespace", CLOUDNATIVE_PG)):
         pytest.skip(f"needs the real node, with {CLOUDNATIVE_PG}")
     until("the policy", lambda: cluster.kubectl("apply", "--filename=-", stdin=json.dumps(POLICY)))
-    until("doctor", lambda: "guards the data of" in cluster.firebreak("doctor").stdout, interval=2)
+    cluster.wait_until_data_is_guarded()
     yield cluster
     cluster.kubectl("delete", "blastradiuspolicy/keep-data")
 
@@ -92,7 +92,9 @@ def assert_never_denied(cluster: Cluster, namespace: str, operator: str) -> None
     system = re.compile(f"system:(serviceaccount:({operator}|kube-system|firebreak):|kube-)")
     writes = [write for write in cluster.audit.writes(namespace) if system.match(write.user)]
     assert writes
-    assert not [str(write) for write in writes if "firebreak.dev" in (write.error or "")]
+    failed = [str(write) for write in writes if "firebreak.dev" in (write.error or "")]
+    # Kubernetes itself refuses firebreak's notice of a deletion if the whole namespace is going.
+    assert not [write for write in failed if not write.endswith("because it is being terminated")]
 
 
 def require_storage(cluster: Cluster, node: Node) -> None:

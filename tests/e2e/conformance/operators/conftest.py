@@ -22,6 +22,6 @@ def guarded(cluster: Cluster) -> Iterator[Cluster]:
         pytest.skip("needs the real node")
     policies = [DEFAULT_POLICIES, "--filename=-"]
     until("the policies", lambda: cluster.kubectl("apply", *policies, stdin=json.dumps(KEEP_DATA)))
-    until("doctor", lambda: "guards the data of" in cluster.firebreak("doctor").stdout, interval=2)
+    cluster.wait_until_data_is_guarded()
     yield cluster
     cluster.kubectl("delete", *policies, stdin=json.dumps(KEEP_DATA))
