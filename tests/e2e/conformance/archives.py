@@ -15,7 +15,8 @@ def main(directory: Path) -> None:
     for database in ("postgres", "mariadb"):
         shutil.copy(images.database(database), directory / f"{database}.tar")
     with TemporaryDirectory() as scratch:
-        shutil.copy(images.busybox(Path(scratch)), directory / "busybox.tar")
+        shutil.copy(images.busybox(Path(scratch, "busybox")), directory / "busybox.tar")
+        shutil.copy(images.pause(Path(scratch, "pause")), directory / "pause.tar")
 
 
 if __name__ == "__main__":

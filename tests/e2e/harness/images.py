@@ -20,10 +20,19 @@ def database(name: str) -> Path:
 
 def busybox(directory: Path) -> Path:
     """Returns the archive of an image that only sleeps. It also stands in for the sample shop's web server."""
+    return _sleeper(directory, ["busybox:e2e", "nginx:alpine"], "infinity")
+
+
+def pause(directory: Path) -> Path:
+    """Returns the archive of the pause image. It is its own image, because a pod's status may show any name of one."""
+    return _sleeper(directory, ["pause:e2e"], "365d")
+
+
+def _sleeper(directory: Path, names: list[str], duration: str) -> Path:
     files = directory / "files"
     files.mkdir(parents=True)
     shutil.copy(debian.root("node") / "bin/busybox", files)
-    _write(directory, files, ["pause:e2e", "busybox:e2e", "nginx:alpine"], "/busybox", "sleep", "infinity")
+    _write(directory, files, names, "/busybox", "sleep", duration)
     return directory / "image.tar"
 
 

@@ -149,6 +149,7 @@ def _boot(node: Node) -> None:
     for daemon in ("containerd", "etcd", "kube-apiserver"):
         node.start(daemon)
     until("containerd", lambda: node.run("ctr", "version"))
+    node.load(images.pause(node.state / "pause"))
     node.load(images.busybox(node.state / "busybox"))
     until("the API server", lambda: node.kubectl("get", "--raw=/readyz"))
     for daemon in ("kubelet", "kube-controller-manager", "kube-scheduler", "kube-proxy", "dns"):

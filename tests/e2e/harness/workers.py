@@ -18,9 +18,10 @@ KUBELET_PORT = 10260
 def joined(node: Node, zones: list[str], archives: list[Path]) -> Iterator[list[str]]:
     """Adds a worker with these images in each zone, and yields their names. Their pods must be gone before it ends."""
     names = [f"worker-{index}" for index in range(len(zones))]
+    basics = [node.state / "pause/image.tar", node.state / "busybox/image.tar"]
     try:
         for index, (name, zone) in enumerate(zip(names, zones, strict=True)):
-            _start(node, name, zone, KUBELET_PORT + index, [node.state / "busybox/image.tar", *archives])
+            _start(node, name, zone, KUBELET_PORT + index, [*basics, *archives])
         ready = ["wait", "--for=condition=Ready", *(f"node/{name}" for name in names)]
         until("the workers to be Ready", lambda: node.kubectl(*ready))
         yield names
