@@ -56,8 +56,9 @@ class Cluster:
         return attempt(*self.enter, *credentials, programs.current(), *arguments, stdin=stdin)
 
     def wait_until_data_is_guarded(self) -> None:
-        """Waits until `doctor` says so, which it does also before there is a database."""
-        until("doctor", lambda: re.search(r"^  data +enforced", self.firebreak("doctor").stdout, re.M), interval=2)
+        """Waits until `doctor` says so, with or without a database."""
+        finding = re.compile("guards the data of|no database has data yet")
+        until("doctor", lambda: finding.search(self.firebreak("doctor").stdout), interval=2)
 
     def versions(self) -> dict[str, str]:
         """Returns the image tag of each tool that is installed."""
