@@ -20,19 +20,21 @@ def database(name: str) -> Path:
 
 def busybox(directory: Path) -> Path:
     """Returns the archive of an image that only sleeps. It also stands in for the sample shop's web server."""
-    return _sleeper(directory, ["busybox:e2e", "nginx:alpine"], "infinity")
+    return _sleeper(directory, ["busybox:e2e", "nginx:alpine"])
 
 
 def pause(directory: Path) -> Path:
     """Returns the archive of the pause image. It is its own image, because a pod's status may show any name of one."""
-    return _sleeper(directory, ["pause:e2e"], "365d")
+    return _sleeper(directory, ["pause:e2e"])
 
 
-def _sleeper(directory: Path, names: list[str], duration: str) -> Path:
+def _sleeper(directory: Path, names: list[str]) -> Path:
     files = directory / "files"
     files.mkdir(parents=True)
     shutil.copy(debian.root("node") / "bin/busybox", files)
-    _write(directory, files, names, "/busybox", "sleep", duration)
+    # Images with the same content would be one image.
+    (files / "name").write_text(names[0])
+    _write(directory, files, names, "/busybox", "sleep", "infinity")
     return directory / "image.tar"
 
 
