@@ -18,6 +18,7 @@ use rustls::client::Resumption;
 use rustls::pki_types::ServerName;
 use serde_json::Value;
 use tokio::net::TcpStream;
+use tokio::sync::RwLock;
 use tokio::task::JoinHandle;
 use tokio_rustls::TlsConnector;
 
@@ -62,7 +63,8 @@ pub(crate) struct Tally {
 struct Shared {
     address: SocketAddr,
     cases: Vec<ReviewCase>,
-    tls_config: Mutex<Arc<ClientConfig>>,
+    /// Each client holds a read lock from before it connects until its handshake has ended.
+    tls_config: RwLock<Arc<ClientConfig>>,
     stopped: AtomicBool,
     tally: Mutex<Tally>,
 }
@@ -85,7 +87,7 @@ impl TestCluster {
         let shared = Arc::new(Shared {
             address: (Ipv4Addr::LOCALHOST, port).into(),
             cases,
-            tls_config: Mutex::new(client_config(ca)),
+            tls_config: RwLock::new(client_config(ca)),
             stopped: AtomicBool::new(false),
             tally: Mutex::default(),
         });
@@ -123,8 +125,11 @@ impl TestCluster {
 
 impl Load {
     /// Trusts only these CA certificates on new connections.
+    ///
+    /// Waits for the handshakes in progress. A replica chooses its certificate when it accepts a
+    /// connection, so a handshake that spanned the change could meet a CA that it does not trust.
     pub(crate) fn trust(&self, cas: &str) {
-        *lock(&self.shared.tls_config) = client_config(cas);
+        *self.shared.tls_config.blocking_write() = client_config(cas);
     }
 }
 
@@ -243,12 +248,14 @@ impl Shared {
     }
 
     async fn connect(&self) -> Result<Connection, String> {
+        let tls_config = self.tls_config.read().await;
         let stream = TcpStream::connect(self.address).await;
         let stream = stream.map_err(|error| format!("connect: {error}"))?;
-        let connector = TlsConnector::from(Arc::clone(&lock(&self.tls_config)));
+        let connector = TlsConnector::from(Arc::clone(&tls_config));
         let name = ServerName::try_from(HOST).expect("the host name should be valid");
         let stream = connector.connect(name, stream).await;
         let stream = stream.map_err(|error| format!("handshake: {error}"))?;
+        drop(tls_config);
         let (sender, connection) =
             handshake(TokioIo::new(stream)).await.map_err(|error| format!("http: {error}"))?;
         tokio::spawn(connection);
