@@ -58,11 +58,27 @@ fn missing_base<'a>(
     )
 }
 
+/// Returns the earliest time that can be restored. An operator may report that of a backup which does not count.
+fn window_start<'a>(
+    facts: &'a BackupFacts,
+    flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
+) -> Option<Timestamp> {
+    let reported = facts.earliest?;
+    let oldest_first = facts.points.iter().rev();
+    let mut bases =
+        oldest_first.filter(|point| point.log_use != LogUse::None && point.time >= reported);
+    let is_usable = |point: &'a RestorePoint| flaw(point).is_none_or(Flaw::is_doubt);
+    if bases.next().is_none_or(is_usable) {
+        return Some(reported);
+    }
+    bases.find(|point| is_usable(point)).map(|point| point.time)
+}
+
 pub(super) fn archive<'a>(
     facts: &'a BackupFacts,
     flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
 ) -> Archive {
-    match (&facts.log, missing_base(facts, flaw)) {
+    match (&facts.log, missing_base(facts, &flaw)) {
         (LogArchive::Off, _) => Archive::Off,
         (LogArchive::Unreported, _) => {
             Archive::Unknown("nothing in the cluster reports on its log archive".to_owned())
@@ -72,7 +88,8 @@ pub(super) fn archive<'a>(
         (LogArchive::Unknown(cause), None) => Archive::Unknown(cause.clone()),
         (log, None) => {
             let until = reported_time(log);
-            let from = facts.earliest.filter(|from| until.is_none_or(|until| *from <= until));
+            let from =
+                window_start(facts, flaw).filter(|from| until.is_none_or(|until| *from <= until));
             Archive::Open { from, until }
         }
     }

@@ -3,18 +3,23 @@
 use jiff::Timestamp;
 
 use super::Assessment;
-use super::survival::Placement;
-use crate::inventory::{Pod, RestorePoint};
+use super::survival::{Placement, host_of};
+use crate::inventory::{BackupStore, Pod, RestorePoint, basename};
 
 /// Images of the S3 servers that store buckets on their own volumes. A gateway, such as Ceph's, does not.
 const BUCKET_SERVERS: [&str; 3] = ["garage", "minio", "seaweedfs"];
 
-/// Why the server of its bucket cannot be relied on for a backup. Each names one of the server's pods.
+/// Words in the name of a server's claim that holds no bucket.
+const SIDE_CLAIM_WORDS: [&str; 3] = ["cache", "log", "logs"];
+
+/// Why the server of its bucket cannot be relied on for a backup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum BucketHazard<'a> {
-    /// All of its pods keep their data in an emptyDir.
+    /// Its Service is gone or has no pod.
+    NotRunning,
+    /// This pod, like all of its others, keeps its data in an emptyDir.
     EmptyDir(&'a str),
-    /// All of its volumes were created after the backup.
+    /// The volumes of this pod, and of all of its others, were created after the backup.
     NewVolumes(&'a str),
 }
 
@@ -25,7 +30,9 @@ impl<'a> Assessment<'a> {
             return None;
         };
         let pods = || ids.iter().map(|id| self.inventory.pod(*id));
-        let first = pods().next()?;
+        let Some(first) = pods().next() else {
+            return self.has_no_server(store).then_some(BucketHazard::NotRunning);
+        };
         if !pods().all(is_bucket_server) {
             return None;
         }
@@ -39,13 +46,45 @@ impl<'a> Assessment<'a> {
 
     fn has_only_volumes_after(self, pod: &Pod, time: Timestamp) -> bool {
         let created = |claim: &str| self.inventory.volume_created(&pod.namespace, claim);
-        !pod.claims.is_empty() && pod.claims.iter().all(|claim| created(claim) > Some(time))
+        let has_data_claim = !pod.claims.iter().all(|claim| is_side_claim(claim));
+        let mut claims = pod.claims.iter().filter(|claim| !has_data_claim || !is_side_claim(claim));
+        !pod.claims.is_empty() && claims.all(|claim| created(claim) > Some(time))
+    }
+
+    /// Whether a store is known to be behind a Service that is gone or has no pod.
+    fn has_no_server(self, store: &BackupStore) -> bool {
+        if *store == BackupStore::Unnamed {
+            let mut stores = self.configured_stores().filter(|own| own != store).peekable();
+            return stores.peek().is_some() && stores.all(|own| self.has_no_server(&own));
+        }
+        let BackupStore::Server(url) = store else {
+            return false;
+        };
+        let host = host_of(url).trim_end_matches('.');
+        let host = host.strip_suffix(".cluster.local").unwrap_or(host);
+        let qualified = host.strip_suffix(".svc");
+        let service = qualified.unwrap_or(host);
+        let (name, namespace) = service.split_once('.').unwrap_or((service, &self.group.namespace));
+        match self.inventory.services_in(namespace).find(|(own, _)| *own == name) {
+            Some(_) => {
+                let backends = self.inventory.backends_of_url(url, &self.group.namespace);
+                backends.is_some_and(|pods| pods.is_empty())
+            }
+            // A shorter name may be that of another host, and a longer one that of a pod.
+            None => qualified.is_some() && !namespace.contains('.') && self.has_all_services(),
+        }
+    }
+
+    /// Whether the Services of all namespaces were read. Every cluster has one for its API server.
+    fn has_all_services(self) -> bool {
+        self.inventory.services_in("default").any(|(name, _)| name == "kubernetes")
     }
 }
 
+fn is_side_claim(claim: &str) -> bool {
+    claim.split('-').any(|word| SIDE_CLAIM_WORDS.contains(&word))
+}
+
 fn is_bucket_server(pod: &Pod) -> bool {
-    pod.server().is_some_and(|(_, image)| {
-        let name = image.rsplit('/').next().and_then(|name| name.split([':', '@']).next());
-        name.is_some_and(|name| BUCKET_SERVERS.contains(&name))
-    })
+    pod.server().is_some_and(|(_, image)| BUCKET_SERVERS.contains(&basename(image)))
 }

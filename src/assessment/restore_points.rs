@@ -100,6 +100,9 @@ impl<'a> Flaw<'a> {
             Cause::Bucket(BucketHazard::EmptyDir(_)) => {
                 "give the server of its bucket a PersistentVolumeClaim, or use a bucket outside the cluster, and then take a backup"
             }
+            Cause::Bucket(BucketHazard::NotRunning) => {
+                "start the server of its bucket behind its Service, or take a backup into another bucket"
+            }
             Cause::Lacks(Lack::Store(_)) => "bring its store back, or take a backup into another",
             Cause::Lacks(Lack::Data) => "take a dump, and move the data onto its claim",
             Cause::Lacks(Lack::Base) => "take a full backup",
@@ -149,6 +152,9 @@ impl fmt::Display for Flaw<'_> {
             Cause::Lacks(Lack::Confirmation(phrase)) => write!(f, "{name} {phrase}"),
             Cause::FailedDrill(drill) => {
                 write!(f, "the drill {} found that {}", drill.run, drill.message)
+            }
+            Cause::Bucket(BucketHazard::NotRunning) => {
+                write!(f, "{name} is in a bucket whose server is not running")
             }
             Cause::Bucket(BucketHazard::EmptyDir(pod)) => {
                 write!(f, "{name} is in an emptyDir of pod {pod}, and is lost with that pod")

@@ -345,7 +345,7 @@ impl<'a> Assessment<'a> {
     }
 }
 
-fn host_of(url: &str) -> &str {
+pub(super) fn host_of(url: &str) -> &str {
     let address = url.rsplit("://").next().and_then(|rest| rest.rsplit('@').next());
     address.and_then(|address| address.split(['/', ':']).next()).unwrap_or_default()
 }

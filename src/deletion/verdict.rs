@@ -288,9 +288,10 @@ impl Case<'_> {
         if let Some(obstacle) = gap.obstacle {
             return format!("to get a backup that counts, {obstacle}");
         }
-        // Another backup would go with the database or the volume too.
-        let is_volume = self.request.target.kind.starts_with("PersistentVolume");
-        if loss.effect == Effect::Backup && (loss.event.is_some() || is_volume) {
+        // Another backup would go with the database, or with the volume or namespace of its store, too.
+        let kind = &self.request.target.kind;
+        let is_store = kind.starts_with("PersistentVolume") || *kind == "Namespace";
+        if loss.effect == Effect::Backup && (loss.event.is_some() || is_store) {
             return String::new();
         }
         match advice::backup_command(loss, self.inventory) {

@@ -164,11 +164,15 @@ fn backup_from_before_the_volumes_of_its_server_does_not_count() {
     let endpoint = json!({"spec": {"backup": {"barmanObjectStore": {"endpointURL": "http://s3.storage.svc:9000"}}}});
     let before = "2026-11-21T01:00:00Z";
     let after = "2026-11-21T03:00:00Z";
-    for (creations, is_unusable) in
-        [([after, after], true), ([before, after], false), ([before, before], false)]
-    {
+    for (claims, creations, is_unusable) in [
+        (["disk-0", "disk-1"], [after, after], true),
+        (["disk-0", "disk-1"], [before, after], false),
+        (["disk-0", "disk-1"], [before, before], false),
+        (["s3-logs", "s3-data"], [before, after], true),
+        (["s3-logs", "s3-data"], [after, before], false),
+        (["logs-0", "logs-1"], [before, before], false),
+    ] {
         let metadata = json!({"name": "s3", "namespace": "storage", "labels": {"app": "s3"}});
-        let claims = ["disk-0", "disk-1"];
         let mounts =
             claims.map(|name| json!({"name": name, "persistentVolumeClaim": {"claimName": name}}));
         let mut server = vec![
@@ -186,6 +190,69 @@ fn backup_from_before_the_volumes_of_its_server_does_not_count() {
         assert_eq!(report["databases"][0]["unusable"], is_unusable, "{creations:?}: {report}");
         let names_cause = report.to_string().contains("older than the volumes of pod s3");
         assert_eq!(names_cause, is_unusable, "{report}");
+    }
+}
+
+fn service(namespace: &str, name: &str) -> Value {
+    json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "namespace": namespace},
+        "spec": {"selector": {"app": name}}})
+}
+
+fn with_endpoint(host: &str) -> Value {
+    json!({"spec": {"backup": {"barmanObjectStore": {"endpointURL": format!("http://{host}:9000")}}}})
+}
+
+#[test]
+fn backup_does_not_count_while_the_server_of_its_bucket_is_not_running() {
+    let s3 = || service("storage", "s3");
+    let api_server = || service("default", "kubernetes");
+    let pod = json!({"apiVersion": "v1", "kind": "Pod", "status": {"phase": "Running"},
+        "metadata": {"name": "s3", "namespace": "storage", "labels": {"app": "s3"}}});
+    let alias = json!({"apiVersion": "v1", "kind": "Service", "metadata": s3()["metadata"],
+        "spec": {"type": "ExternalName", "externalName": "s3.example.com"}});
+    for (host, objects, counts) in [
+        ("s3.storage.svc", vec![s3(), pod, api_server()], true),
+        ("s3.storage.svc", vec![s3()], false),
+        ("s3.storage", vec![s3()], false),
+        ("s3", vec![service("shop", "s3")], false),
+        ("s3.storage.svc", vec![api_server()], false),
+        ("s3.storage.svc.cluster.local", vec![api_server()], false),
+        ("s3.storage.svc", vec![alias, api_server()], true),
+        // The Services of its namespace may not have been read.
+        ("s3.storage.svc", vec![], true),
+        // These may be outside the cluster.
+        ("s3", vec![api_server()], true),
+        ("s3.storage.svc.clusterset.local", vec![api_server()], true),
+    ] {
+        let report = run(&["databases", "shop/orders", NOW], &with_endpoint(host), &objects).out;
+        assert_eq!(report.contains("Backed up: yes"), counts, "{host}: {report}");
+        assert_eq!(report.contains("whose server is not running"), !counts, "{host}: {report}");
+        let risks = run(&["risks", "shop/orders", NOW], &with_endpoint(host), &objects).out;
+        assert_eq!(risks.contains("start the server of its bucket"), !counts, "{host}: {risks}");
+    }
+}
+
+#[test]
+fn recovery_window_starts_at_the_oldest_backup_that_counts() {
+    for (volume_created, window) in
+        [("2026-11-21T01:00:00Z", "10h ago to"), ("2026-11-21T08:00:00Z", "3h ago to")]
+    {
+        let objects = [
+            service("storage", "s3"),
+            json!({"apiVersion": "v1", "kind": "Pod", "status": {"phase": "Running"},
+                "metadata": {"name": "s3", "namespace": "storage", "labels": {"app": "s3"}},
+                "spec": {"containers": [{"name": "s3", "image": "quay.io/minio/minio:latest"}],
+                    "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}),
+            json!({"apiVersion": "v1", "kind": "PersistentVolume", "status": {"phase": "Bound"},
+                "metadata": {"name": "data", "creationTimestamp": volume_created},
+                "spec": {"claimRef": {"namespace": "storage", "name": "data"}}}),
+            json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup",
+                "metadata": {"name": "morning", "namespace": "shop"}, "spec": {"cluster": {"name": "orders"}},
+                "status": {"phase": "completed", "stoppedAt": "2026-11-21T09:00:00Z"}}),
+        ];
+        let report =
+            run(&["backups", "shop/orders", NOW], &with_endpoint("s3.storage.svc"), &objects);
+        assert!(report.out.contains(window), "{}", report.out);
     }
 }
 

@@ -110,6 +110,7 @@ impl<'a> Fixture<'a> {
     pub(crate) fn add_database(&self, namespace: &str, state: &str) {
         self.cluster.ensure_namespace(namespace);
         let host = if state == "beside" {
+            self.add_bucket_server(namespace);
             format!("minio.{namespace}.svc")
         } else {
             "s3.example.com".to_owned()
@@ -149,6 +150,16 @@ impl<'a> Fixture<'a> {
         until("the members are ready", || {
             ensure(self.cluster.ready_pods(namespace, "cnpg.io/cluster").len() == 2, namespace)
         });
+    }
+
+    /// Creates the Service `minio` and its pod, without which no backup there counts.
+    fn add_bucket_server(&self, namespace: &str) {
+        let labels = json!({"app": "gateway"});
+        let service = json!({"spec": {"selector": labels, "ports": [{"port": 443}]}});
+        self.create(namespace, "v1", "Service", "minio", service);
+        let spec = json!({"nodeName": NODES[0].0, "terminationGracePeriodSeconds": 0, "containers": [{"name": "gateway", "image": "gateway"}]});
+        let pod = json!({"metadata": {"labels": labels}, "spec": spec});
+        self.create(namespace, "v1", "Pod", "gateway", pod);
     }
 
     /// Creates the StatefulSet `etcd`, with three members and their claims.

@@ -255,6 +255,19 @@ fn claim_of_a_recognized_s3_server_is_judged_for_the_backups_in_it() {
 }
 
 #[test]
+fn deletion_of_the_namespace_of_a_bucket_is_not_answered_with_another_backup_into_it() {
+    let metadata = json!({"name": "s3", "namespace": "storage", "labels": {"app": "s3"}});
+    let verdict = World::cnpg(1)
+        .backed_up(RECENT, &json!({"endpointURL": "http://s3.storage.svc:9000"}))
+        .and(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "storage"}}))
+        .and(json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": {"selector": {"app": "s3"}}}))
+        .and(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"}}))
+        .delete("Namespace", "storage");
+    assert_denied(&verdict, "shop/orders would lose its latest backup");
+    assert!(!verdict.explain().contains("kubectl create"), "{}", verdict.explain());
+}
+
+#[test]
 fn admitted_deletion_names_a_drill_that_failed() {
     let failure = json!({"experiment": "strict", "startedAt": RECENT, "run": "strict-2", "message": "AssertionFailed"});
     let spec = json!({"spec": {"database": {"uid": "orders"}, "failedExperiments": [failure]}});

@@ -96,7 +96,7 @@ fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
         ("Quorum:", quorum(it), &sources.quorum),
         ("State:", state, &sources.health),
         ("Lag:", it.lag.clone().unwrap_or("unknown".into()), &sources.lag),
-        ("Backup:", backup.unwrap_or("none found".into()), &sources.backup),
+        ("Backup:", backup.unwrap_or("none that counts".into()), &sources.backup),
     ];
     let rows = facts.into_iter().flat_map(|(title, value, source)| {
         [[title.to_owned(), value], [String::new(), format!("  source: {source}")]]
