@@ -9,7 +9,7 @@ use super::check::{Base, VerdictArgs};
 use super::merge::keep_best_informed;
 use super::removals::{Revisions, finding};
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
-use super::weakened::{by_deployers, by_excludes, by_uninstalling};
+use super::weakened::{by_deployers, by_excludes, by_removing_guards, by_uninstalling};
 use crate::admit::{Context, Ruling, admit};
 use crate::inputs::ClusterInputs;
 use crate::inputs::manifest::ManifestReader;
@@ -255,11 +255,9 @@ impl<'g> Gate<'g> {
         if cluster.loaded.failures.is_empty() {
             indirect =
                 by_deployers(&self.objects.placed, &objects.placed, reported, self.enforcement);
-            indirect.extend(by_uninstalling(
-                &self.objects.placed,
-                &objects.placed,
-                self.enforcement,
-            ));
+            for find in [by_uninstalling, by_removing_guards] {
+                indirect.extend(find(&self.objects.placed, &objects.placed, self.enforcement));
+            }
         }
         if let Some(file) = project_file {
             indirect.extend(by_excludes(&self.checkout, file, self.enforcement)?);

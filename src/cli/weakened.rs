@@ -1,6 +1,6 @@
 //! Finds the changes that weaken the checks without editing the file of a policy.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use serde_json::json;
@@ -11,13 +11,15 @@ use crate::inputs::location::SourceLocation;
 use crate::inputs::manifest::Manifest;
 use crate::inputs::repository::pruning::Placed;
 use crate::inputs::repository::revision::Checkout;
-use crate::manifests::NAME;
+use crate::manifests::{NAME, PODS_GUARD_NAME, data_guard};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY};
 use crate::policy::{Enforcement, ReasonCode, Violation};
 use crate::review::weakening;
 use crate::terminal::columns::short_list;
 use crate::yaml::{Position, Positions};
+
+const WEBHOOKS: &str = "ValidatingWebhookConfiguration";
 
 fn deployed_policies(all: &[Placed]) -> Vec<&Placed> {
     all.iter()
@@ -76,17 +78,16 @@ pub(super) fn by_deployers(
 
 /// Whether an object deploys firebreak, or is the webhook configuration that enforces the policies.
 fn is_installation(placed: &Placed) -> bool {
-    const KINDS: [&str; 4] =
-        ["Application", "HelmRelease", "Kustomization", "ValidatingWebhookConfiguration"];
+    const KINDS: [&str; 4] = ["Application", "HelmRelease", "Kustomization", WEBHOOKS];
     placed.is_applied && name(placed) == NAME && KINDS.contains(&&*placed.object.reference().kind)
 }
 
-/// Reports a change that removes firebreak itself, after which no policy is enforced.
+/// Reports each part from which a change removes firebreak itself, after which no policy is enforced.
 pub(super) fn by_uninstalling(
     base: &[Placed],
     head: &[Placed],
     enforcement: Enforcement,
-) -> Option<LocatedVerdict> {
+) -> Vec<LocatedVerdict> {
     let before: Vec<&Placed> = base.iter().filter(|placed| is_installation(placed)).collect();
     let after: Vec<&Placed> = head.iter().filter(|placed| is_installation(placed)).collect();
     // A named path counts as applied even after its deployer is gone.
@@ -96,30 +97,77 @@ pub(super) fn by_uninstalling(
         alike.map(|other| &other.part).collect::<BTreeSet<_>>().len()
     };
     // An installation that has only moved, or has another deployer now, leaves as many parts with one.
-    let removed = || {
-        before.iter().filter(|old| {
-            count_parts(&after, old) < count_parts(&before, old)
-                && !after.iter().any(|new| new.part == old.part && is_kept_by(old, new))
-        })
-    };
+    let removed = before.iter().filter(|old| {
+        count_parts(&after, old) < count_parts(&before, old)
+            && !after.iter().any(|new| new.part == old.part && is_kept_by(old, new))
+    });
     // A reason covers the other objects of its part, but not the installation of another cluster.
-    let explained: BTreeSet<_> = removed()
-        .filter(|old| old.object.annotation(weakening::REASON).is_some())
-        .map(|old| &old.part)
-        .collect();
-    let unexplained = removed().find(|old| !explained.contains(&old.part));
-    let subject = unexplained.or(removed().next())?;
-    let violation = Violation {
-        message: "the change uninstalls firebreak, so no policy is enforced any more".to_owned(),
-        remedy: format!(
-            "if that is meant, first merge this object with the annotation `{}` and a reason",
-            weakening::REASON
-        ),
-        enforcement: if unexplained.is_some() { enforcement } else { Enforcement::Warn },
-        ..Violation::new(ReasonCode::PolicyWeakened)
+    let mut by_part = BTreeMap::new();
+    for old in removed {
+        let subject = by_part.entry(&old.part).or_insert(*old);
+        if weakening::reason_of(&old.object).is_some() {
+            *subject = old;
+        }
+    }
+    let message = "the change uninstalls firebreak, so its cluster enforces no policy any more";
+    by_part.into_values().map(|subject| removal(subject, message, enforcement)).collect()
+}
+
+fn webhook_configurations<'p>(all: &'p [Placed], wanted: &str) -> Vec<&'p Placed> {
+    let applied = all.iter().filter(|placed| placed.is_applied && name(placed) == wanted);
+    applied.filter(|placed| placed.object.reference().kind == WEBHOOKS).collect()
+}
+
+/// Reports each guard on pods or on data that a change removes, while firebreak itself stays.
+pub(super) fn by_removing_guards(
+    base: &[Placed],
+    head: &[Placed],
+    enforcement: Enforcement,
+) -> Vec<LocatedVerdict> {
+    // A configuration that has only moved leaves as many of its name.
+    let removed = |wanted: &str| {
+        let mut before = webhook_configurations(base, wanted);
+        let after = webhook_configurations(head, wanted);
+        let has_fewer = after.len() < before.len();
+        before.retain(|old| has_fewer && after.iter().all(|new| new.part != old.part));
+        before
+    };
+    let uninstalled = removed(NAME);
+    let mut found = Vec::new();
+    for (wanted, guarded) in [(PODS_GUARD_NAME, "pods"), (data_guard::NAME, "data")] {
+        let guards = removed(wanted);
+        if guards.len() <= uninstalled.len() {
+            continue;
+        }
+        let message = format!("the change removes the guard on {guarded}");
+        let alone =
+            guards.iter().filter(|guard| uninstalled.iter().all(|old| old.part != guard.part));
+        found.extend(alone.map(|guard| removal(guard, &message, enforcement)));
+    }
+    found
+}
+
+/// Returns the finding for a removed part of firebreak, which is a warning if the base has a reason for it.
+fn removal(subject: &Placed, message: &str, enforcement: Enforcement) -> LocatedVerdict {
+    let violation = Violation::new(ReasonCode::PolicyWeakened);
+    let violation = match weakening::reason_of(&subject.object) {
+        Some(reason) => Violation {
+            message: format!("{message}, with the reason {reason:?}"),
+            enforcement: Enforcement::Warn,
+            ..violation
+        },
+        None => Violation {
+            message: message.to_owned(),
+            remedy: format!(
+                "if that is meant, first merge this object with the annotation `{}` and a reason",
+                weakening::REASON
+            ),
+            enforcement,
+            ..violation
+        },
     };
     let verdict = finding(&subject.object, violation);
-    Some(LocatedVerdict { source: subject.source.clone(), verdict, lacks_pods: false })
+    LocatedVerdict { source: subject.source.clone(), verdict, lacks_pods: false }
 }
 
 /// Reports a project file whose new exclude patterns hide a part of the same change.

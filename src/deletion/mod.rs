@@ -19,7 +19,7 @@ use jiff::Timestamp;
 use crate::assessment::Loss;
 use crate::inventory::{
     DataVolume, DatabaseData, Group, GroupId, Inventory, Keeping, Namespace, Origin, Owner,
-    RESTORE_DRILL_LABEL, owner_kinds,
+    RESTORE_DRILL_LABEL, SCRATCH_PREFIX, owner_kinds,
 };
 use crate::judge::{Decision, Verdict};
 use crate::object::{Object, ObjectRef};
@@ -105,7 +105,7 @@ impl<'i> Guarded<'i> {
         let namespace = inventory.namespace(&group.namespace);
         let is_going = data.is_terminating || namespace.is_some_and(Namespace::is_terminating);
         // Any user can set the label, but nobody can rename a database.
-        let is_scratch = group.is_scratch && group.name.starts_with("restore-");
+        let is_scratch = group.is_scratch && group.name.starts_with(SCRATCH_PREFIX);
         (!is_going && !is_scratch).then_some(Self { inventory, id, group, data })
     }
 

@@ -72,7 +72,7 @@ pub(super) fn observe(
         Observation {
             deployment: Box::pin(dynamic.list_one(&deployment)).await.ok().flatten(),
             now: Timestamp::now(),
-            deletion_webhooks: read_webhooks(&client, "firebreak-deletions").await,
+            deletion_webhooks: read_webhooks(&client, crate::manifests::PODS_GUARD_NAME).await,
             data_webhooks: read_webhooks(&client, crate::manifests::data_guard::NAME).await,
             policy_dry_run: Box::pin(ping_webhook(&client)).await,
             data_dry_run: Box::pin(create_stop(&client, ping::OF_DATA_GUARD)).await,

@@ -78,6 +78,8 @@ pub(crate) struct ProjectScope {
 pub(crate) struct Inputs<'a> {
     pub(crate) paths: Option<&'a mut Vec<String>>,
     pub(crate) policies: Option<&'a mut Vec<String>>,
+    /// Receives the path of the project file, for a command that also reads it in other revisions.
+    pub(crate) project_file: Option<&'a mut Option<PathBuf>>,
     pub(crate) cluster: Option<&'a mut ClusterArgs>,
     /// Set instead of `cluster` by a command that cannot read a world.
     pub(crate) live: Option<&'a mut LiveClusterArgs>,
@@ -236,6 +238,9 @@ impl Project {
                 given.extend(default.into_iter().map(T::from));
             }
         }
+        if let Some(project_file) = inputs.project_file.as_deref_mut() {
+            project_file.clone_from(&self.file);
+        }
         if let Some(repository) = inputs.repository.as_deref_mut() {
             repository.project_world.clone_from(&self.world);
         }
@@ -295,6 +300,16 @@ impl Project {
         let Self { paths, policies, .. } =
             Self::read(file, |key| ["paths", "policies"].contains(&key))?;
         Ok(ProjectScope { paths, policies })
+    }
+
+    /// Returns the policies that another revision of a project file names. There are none if it is invalid.
+    pub(crate) fn policies_in_revision(file: &Path, text: &str) -> Vec<String> {
+        let project = Self::whole(file.parent().unwrap_or(Path::new(".")));
+        let documents = yaml::read(text, yaml::MAX_DOCUMENT_BYTES);
+        let [Ok(document)] = documents.as_slice() else {
+            return Vec::new();
+        };
+        project.resolve_all(&document.value["policies"]).unwrap_or_default()
     }
 
     /// Returns the project that checks all of a directory.

@@ -10,7 +10,7 @@ use super::webhooks::{
 };
 use crate::deletion::confirmation::{APPROVE, CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
 use crate::deletion::{HOUSEKEEPERS, RESTORE_ANNOTATIONS};
-use crate::inventory::{RESTORE_DRILL_LABEL, owner_kinds};
+use crate::inventory::{RESTORE_DRILL_LABEL, SCRATCH_PREFIX, owner_kinds};
 use crate::k8s::resources::{ANY, Scope, of_kind};
 use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
 use crate::webhook::mutation::CONFIRM_PATH;
@@ -106,7 +106,7 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
     let is_no_scratch = (
         "not-a-scratch-instance",
         format!(
-            "!(oldObject.metadata.name.startsWith('restore-') && has(oldObject.metadata.labels) && '{RESTORE_DRILL_LABEL}' in oldObject.metadata.labels)"
+            "!(oldObject.metadata.name.startsWith('{SCRATCH_PREFIX}') && has(oldObject.metadata.labels) && '{RESTORE_DRILL_LABEL}' in oldObject.metadata.labels)"
         ),
     );
     let webhook = |name, rules: Value, conditions: &[&(&str, String)]| {

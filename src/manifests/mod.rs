@@ -21,6 +21,8 @@ use crate::gitops::SYNC_WAVE;
 
 /// Name of most of firebreak's objects in a cluster.
 pub const NAME: &str = "firebreak";
+/// Name of the webhook configuration of the guard on pods.
+pub(crate) const PODS_GUARD_NAME: &str = "firebreak-deletions";
 /// Namespace that firebreak runs in.
 pub const NAMESPACE: &str = crate::admit::DEFAULT_NAMESPACE;
 

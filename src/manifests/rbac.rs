@@ -28,7 +28,7 @@ const RBAC_API_VERSION: &str = "rbac.authorization.k8s.io/v1";
 pub const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
 
 pub(super) const CONFIGURATION_NAMES: [&str; 3] =
-    [NAME, "firebreak-deletions", super::data_guard::NAME];
+    [NAME, super::PODS_GUARD_NAME, super::data_guard::NAME];
 const HISTORY: &str = "firebreak-history";
 const NOTIFICATIONS: &str = "firebreak-notifications";
 

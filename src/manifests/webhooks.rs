@@ -58,7 +58,7 @@ pub fn deletion_configuration(conditions: MatchConditionSupport) -> Value {
         }
         webhook
     });
-    configuration("firebreak-deletions", &entries.collect::<Vec<_>>())
+    configuration(super::PODS_GUARD_NAME, &entries.collect::<Vec<_>>())
 }
 
 /// Builds the rules of an entry, one per group, version and scope.

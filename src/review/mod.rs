@@ -16,15 +16,15 @@ pub mod clauses;
 pub(crate) mod weakening;
 
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::bail;
 use clap::{Args, ValueEnum};
 
 use crate::inputs::location::{InputFailure, SourceLocation};
-use crate::inputs::project::{HasInputs, Inputs};
+use crate::inputs::project::{HasInputs, Inputs, Project};
 use crate::report::formats::{CiFormat, ReportFormat};
-use crate::terminal::sanitize::write_sanitized;
+use crate::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::terminal::{Format, Outcome};
 use objects::ReviewInputArgs;
 use report::{ChangeKind, ReviewReport, review_clusters};
@@ -51,6 +51,8 @@ pub struct ReviewArgs {
     policy: Vec<String>,
     #[arg(skip)]
     project_policies: Vec<String>,
+    #[arg(skip)]
+    project_file: Option<PathBuf>,
     #[command(flatten)]
     against: ReviewInputArgs,
     /// Changes that cause exit code 1
@@ -98,6 +100,13 @@ impl ReviewArgs {
                 "--policy {path:?} not found in {from} or {to}, expected a path in at least one of them"
             );
         }
+        let new_path = before.missing.iter().find(|path| self.policy.contains(path));
+        if let Some(path) = new_path.filter(|_| after.missing.is_empty()) {
+            print_diagnostic(&format!(
+                "note: {} has no {path}; if its policies have moved, add their old place with --policy",
+                self.from
+            ));
+        }
         let mut clusters = self.against.read_clusters()?;
         if let Some(time) = self.against.file_time()? {
             before.set = time.adjust(&before.set);
@@ -134,13 +143,27 @@ impl ReviewArgs {
         if !use_project {
             return PolicyVersion::read(name, &self.policy);
         }
-        let version = PolicyVersion::read(name, &self.project_policies)?;
+        let own_policies = self.policies_of_revision(name)?;
+        let paths = if own_policies.is_empty() { &self.project_policies } else { &own_policies };
+        let version = PolicyVersion::read(name, paths)?;
         let lacks_layout = !version.missing.is_empty() && version.written.is_empty();
         // A revision may have its policies elsewhere, or have none yet.
         if lacks_layout && PolicyVersion::may_have_policy(name)? {
             return PolicyVersion::read(name, &[]);
         }
         Ok(version)
+    }
+
+    /// Returns the policies that the project file of a revision names. There are none for a file or a directory.
+    fn policies_of_revision(&self, name: &str) -> anyhow::Result<Vec<String>> {
+        let Some(file) = self.project_file.as_deref().filter(|_| !Path::new(name).exists()) else {
+            return Ok(Vec::new());
+        };
+        let commit = git::resolve_commit(name)?;
+        // git refuses a project file outside the repository, which no revision has.
+        let found = git::read_files(&commit, &[file.display().to_string()], |_| true);
+        let text = found.unwrap_or_default().pop().map(|(_, text)| text);
+        Ok(text.map(|text| Project::policies_in_revision(file, &text)).unwrap_or_default())
     }
 
     fn outcome(&self, report: &ReviewReport) -> Outcome {
@@ -166,6 +189,10 @@ impl FailOn {
 
 impl HasInputs for ReviewArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs { policies: Some(&mut self.project_policies), ..self.against.inputs() }
+        Inputs {
+            policies: Some(&mut self.project_policies),
+            project_file: Some(&mut self.project_file),
+            ..self.against.inputs()
+        }
     }
 }

@@ -13,6 +13,11 @@ use crate::policy::{Enforcement, ReasonCode, Violation};
 /// Annotation of a policy that says why the change which adds it relaxes that policy.
 pub(crate) const REASON: &str = "firebreak.dev/relaxed-because";
 
+/// Returns the reason in an object's annotation, unless it is blank.
+pub(crate) fn reason_of(object: &Object) -> Option<&str> {
+    object.annotation(REASON).map(str::trim).filter(|reason| !reason.is_empty())
+}
+
 /// Values of settings, each from the most permissive to the strictest.
 const ORDERS: [&[&str]; 6] = [
     &["Allow", "Audit", "Warn", "Deny"],
@@ -215,8 +220,8 @@ pub(crate) fn find<'m>(before: &'m [Manifest], after: &'m [Manifest]) -> Vec<Wea
         }
         let namesake = successors().find(|new| new.object.reference() == old.object.reference());
         let reason = namesake
-            .and_then(|new| new.object.annotation(REASON))
-            .filter(|reason| old.object.annotation(REASON) != Some(reason));
+            .and_then(|new| reason_of(&new.object))
+            .filter(|reason| reason_of(&old.object) != Some(reason));
         (!lost.is_empty()).then(|| Weakening {
             policy: &old.object,
             source: namesake.unwrap_or(old).into(),

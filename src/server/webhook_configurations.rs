@@ -5,7 +5,7 @@ use kube::{Api, Client};
 use serde_json::Value;
 
 use crate::k8s::dynamic::with_timeout;
-use crate::manifests::{NAME, data_guard};
+use crate::manifests::{NAME, PODS_GUARD_NAME, data_guard};
 
 const VALIDATING: &str = "ValidatingWebhookConfiguration";
 const MUTATING: &str = "MutatingWebhookConfiguration";
@@ -13,7 +13,7 @@ const MUTATING: &str = "MutatingWebhookConfiguration";
 /// Kind and name of every configuration that an installation can have.
 pub(crate) const CONFIGURATIONS: [(&str, &str); 5] = [
     (VALIDATING, NAME),
-    (VALIDATING, "firebreak-deletions"),
+    (VALIDATING, PODS_GUARD_NAME),
     (VALIDATING, data_guard::NAME),
     (MUTATING, NAME),
     (MUTATING, data_guard::NAME),

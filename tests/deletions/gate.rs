@@ -489,7 +489,75 @@ fn reason_to_uninstall_from_one_cluster_does_not_cover_another() {
         &["uninstalls firebreak"],
     );
     let both = check(repository.remove("apps/firebreak.yaml"));
-    assert_output(&both, 1, &["apps/firebreak.yaml", "uninstalls firebreak"]);
+    assert_output(&both, 1, &["apps/firebreak.yaml:", "staging/firebreak.yaml:", "\"we move\""]);
+}
+
+fn with_reason(object: Value, reason: &str) -> Value {
+    merged(object, &json!({"metadata": {"annotations": {"firebreak.dev/relaxed-because": reason}}}))
+}
+
+fn webhook_configuration(name: &str) -> Value {
+    json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": name}})
+}
+
+#[test]
+fn blank_reason_confirms_nothing() {
+    let limited = |pods: u32| policy(&json!({"limits": {"maxPods": pods}}));
+    for blank in ["", " "] {
+        let repository = repository(&database("orders"));
+        let installation = with_reason(webhook_configuration("firebreak"), blank);
+        repository.write("apps/firebreak.yaml", &installation);
+        repository.write("policy.yaml", &limited(1)).commit();
+        repository.write("policy.yaml", &with_reason(limited(9), blank));
+        assert_output(&check(&repository), 1, &["PolicyWeakened", "maxPods"]);
+        repository.write("policy.yaml", &limited(1)).remove("apps/firebreak.yaml");
+        assert_output(&check(&repository), 1, &["uninstalls firebreak"]);
+    }
+}
+
+#[test]
+fn removing_a_guard_fails_unless_its_reason_was_merged_first() {
+    for (name, finding) in [
+        ("firebreak-data", "removes the guard on data"),
+        ("firebreak-deletions", "removes the guard on pods"),
+    ] {
+        let guard = webhook_configuration(name);
+        let installation = with_reason(webhook_configuration("firebreak"), "we move");
+        let repository = repository(&database("orders"));
+        repository.write("apps/firebreak.yaml", &installation);
+        repository.write("apps/guard.yaml", &guard).commit();
+        assert_output(&check(repository.remove("apps/guard.yaml")), 1, &[finding]);
+        assert_output(&check(repository.write("apps/moved.yaml", &guard)), 0, &["0 denied"]);
+
+        // The reason to uninstall covers the guards.
+        let uninstalled = check(repository.remove("apps/moved.yaml").remove("apps/firebreak.yaml"));
+        assert_output(&uninstalled, 0, &["uninstalls firebreak"]);
+
+        repository.write("apps/firebreak.yaml", &installation);
+        repository.write("apps/guard.yaml", &with_reason(guard, "we migrate")).commit();
+        assert_output(&check(repository.remove("apps/guard.yaml")), 0, &[finding, "we migrate"]);
+    }
+}
+
+#[test]
+fn review_takes_the_policies_of_each_revision_from_its_own_project_file() {
+    let repository = repository(&database("orders"));
+    let limited = |pods: u32| policy(&json!({"limits": {"maxPods": pods}}));
+    let common = merged(limited(9), &json!({"metadata": {"name": "common"}}));
+    let chaos = merged(kill("kill", "orders"), &json!({"spec": {"mode": "all"}}));
+    let project = |own: &str| json!({"policies": ["common", own], "paths": ["apps"]});
+    let review =
+        |versions: &[&str]| repository.0.run(&[&["review", "--now", NOW], versions].concat());
+    repository.write("apps/kill.yaml", &chaos).write("common/policy.yaml", &common);
+    repository.write("old/policy.yaml", &limited(1));
+    repository.write(".firebreak.yaml", &project("old")).commit();
+    repository.remove("old/policy.yaml").write("new/policy.yaml", &limited(9));
+    repository.write(".firebreak.yaml", &project("new")).commit();
+    assert_output(&review(&["--from=HEAD~"]), 1, &["shop/kill is newly allowed"]);
+    assert_output(&review(&["--from=HEAD", "--to=HEAD~"]), 1, &["shop/kill is newly denied"]);
+
+    let only_new = review(&["--from=HEAD~", "--policy=new"]).describe();
+    assert!(only_new.contains("HEAD~ has no new; if its policies have moved"), "{only_new}");
 }
 
 #[test]

@@ -7,8 +7,7 @@ use super::fields::{items, merged, pick, time, with_access_mode};
 use super::progress::{Instance, Progress, failure, reported, text};
 use super::reason::{Ending, UNSUPPORTED};
 use super::{Blueprint, Kind, Restore};
-use crate::inventory::is_scratch_name;
-use crate::inventory::{PERCONA_KEEP_JOB, parse_major_minor};
+use crate::inventory::{PERCONA_KEEP_JOB, is_scratch_name, parse_major_minor};
 use crate::object::{Object, ObjectRef};
 
 const GROUP: &str = "pxc.percona.com";
