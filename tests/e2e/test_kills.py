@@ -64,12 +64,18 @@ def test_database_takes_writes_after_the_losses_that_firebreak_allows(
     assert members(degraded, "healthy") == members(listed, "healthy") - set(victims[:may_lose])
     assert degraded["mayLose"] == 0
 
+    last_kill = time.time()
     database.kill(victims[may_lose])
     survived = database.takes_writes(timeout=20)
+    outcome = "continue" if survived else "stop"
+    if survived and database.layout.resumes:
+        outage = database.longest_gap(last_kill)
+        survived = outage <= STALL
+        outcome = f"resume after {outage:.1f} s"
     results.add(
         f"Kills: `{database.layout.name}`",
         f"may lose {may_lose} of {listed['size']}",
-        f"longest gap {gap:.1f} s; after one more, writes {'continue' if survived else 'stop'}",
+        f"longest gap {gap:.1f} s; after one more, writes {outcome}",
     )
     assert not survived, "firebreak allows fewer losses than the database survives"
 

@@ -44,6 +44,8 @@ class Layout:
     conda: str | None = None
     # A Vault member that is restarted and not unsealed.
     sealed: str | None = None
+    # Whether writes may resume by themselves after one loss too many has stalled them.
+    resumes: bool = False
 
     def members(self) -> list[str]:
         return [f"{name}-{index}" for name, workload in self.workloads.items() for index in range(workload["replicas"])]

@@ -52,6 +52,8 @@ minio-4x4: &minio
 minio-4x4-parity-2:
   <<: *minio
   environment: {MINIO_STORAGE_CLASS_STANDARD: "EC:2"}
+  # Once MinIO has marked the drives as offline, it gives new objects more parity, and so needs fewer drives.
+  resumes: true
 
 # mongodb/mongodb-kubernetes-operator
 mongodb-5: &mongodb
