@@ -23,7 +23,7 @@ use crate::run::pin::RUN_UID_LABEL;
 /// Actions that remove pods.
 const REMOVING_ACTIONS: [Action; 3] = [Action::PodKill, Action::Scale, Action::NodeDrain];
 
-/// When a violation by live chaos is a breach. `docs/reference/live-chaos.md` has the same table.
+/// When a violation by live chaos is a breach. `docs/reference/judged-requests.md` has the same table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum BreachWhen {
     Always,

@@ -497,7 +497,7 @@ fn architecture_page_lists_modules_in_order() {
 
 #[test]
 fn tests_named_in_docs_exist() {
-    let pages = sources("docs/development");
+    let pages = sources("docs");
     let tests = rust_sources("tests");
     let exists = |module: &str, name: &str| {
         let files = [format!("/{module}.rs"), format!("/{module}/mod.rs")];

@@ -229,7 +229,7 @@ fn data_loss_comment(scenario: &Scenario, probes: &[ProbeSpec]) -> String {
     match (scenario.forbids_data_loss(), probes) {
         (false, _) => String::new(),
         (true, []) => {
-            "# This scenario allows no data loss, but no probe checks that. See docs/reference/probes.md.\n"
+            "# This scenario allows no data loss, but no probe checks that. See docs/reference/runs.md#detecting-data-loss.\n"
                 .to_owned()
         }
         (true, _) => {

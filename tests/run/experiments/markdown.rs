@@ -21,7 +21,7 @@ firebreak init experiment shop/orders --context --library
 firebreak init experiment shop/orders --context --library C02 > experiment.yaml
 ```
 
-The file has your database's names and proxy, a write probe with a [downtime objective](probes.md#objectives), and the ServiceAccount of its Job. If a policy
+The file has your database's names and proxy, a write probe with a [downtime objective](runs.md#objectives), and the ServiceAccount of its Job. If a policy
 denies the risk that the experiment is about, such as hitting the primary, the file starts with an Exemption for one day. Any other denial is an error.
 Take the steps at the top of the file, and [apply and run it](../guides/experiments.md#check-and-apply-it).
 
