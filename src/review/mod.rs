@@ -100,12 +100,10 @@ impl ReviewArgs {
                 "--policy {path:?} not found in {from} or {to}, expected a path in at least one of them"
             );
         }
-        let new_path = before.missing.iter().find(|path| self.policy.contains(path));
-        if let Some(path) = new_path.filter(|_| after.missing.is_empty()) {
-            print_diagnostic(&format!(
-                "note: {} has no {path}; if its policies have moved, add their old place with --policy",
-                self.from
-            ));
+        let names_only_new_places =
+            !self.policy.is_empty() && !before.missing.is_empty() && after.missing.is_empty();
+        if names_only_new_places {
+            (before, after) = self.with_old_places()?.unwrap_or((before, after));
         }
         let mut clusters = self.against.read_clusters()?;
         if let Some(time) = self.against.file_time()? {
@@ -132,6 +130,21 @@ impl ReviewArgs {
             }
         }
         Ok(self.outcome(&report))
+    }
+
+    /// Reads both versions with the files that a policy has left, because it may have moved to a
+    /// path of `--policy`. Returns `None` if there are no such files.
+    fn with_old_places(&self) -> anyhow::Result<Option<(PolicyVersion, PolicyVersion)>> {
+        let old_places = version::files_that_lost_a_policy(&self.from, &self.to)?;
+        if old_places.is_empty() {
+            return Ok(None);
+        }
+        print_diagnostic(&format!(
+            "note: policies may have moved from {}, so those are compared too; to choose their old place, add it with --policy",
+            old_places.join(", ")
+        ));
+        let paths = [self.policy.clone(), old_places].concat();
+        Ok(Some((PolicyVersion::read(&self.from, &paths)?, PolicyVersion::read(&self.to, &paths)?)))
     }
 
     /// Reads a version. All of it is searched unless it has the layout of the project.

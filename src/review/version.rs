@@ -1,5 +1,6 @@
 //! Loads one version of the policies from a directory, a file or a git revision.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use anyhow::{anyhow, bail};
@@ -77,6 +78,38 @@ impl PolicyVersion {
         let position = clause.map_or(start, |it| found.positions.locate(&it.field));
         Some((&found.file, position))
     }
+}
+
+/// Returns the files of the version `earlier` with a policy that the same file of `later` lacks.
+pub(super) fn files_that_lost_a_policy(earlier: &str, later: &str) -> anyhow::Result<Vec<String>> {
+    let before = policies_by_file(earlier, &[])?;
+    let files: Vec<String> = before.keys().cloned().collect();
+    let after = policies_by_file(later, &files)?;
+    let has_lost_one =
+        |file: &String| after.get(file).is_none_or(|kept| !kept.is_superset(&before[file]));
+    Ok(files.into_iter().filter(has_lost_one).collect())
+}
+
+/// Returns the names of the policies in each file that has any, by its path within the version.
+fn policies_by_file(
+    name: &str,
+    search_paths: &[String],
+) -> anyhow::Result<BTreeMap<String, BTreeSet<String>>> {
+    let (texts, _) = read_files(name, search_paths)?;
+    let root = Path::new(name);
+    let reader = ManifestReader::default();
+    let mut found: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for (file, text) in texts.iter().filter(|(_, text)| may_contain_policies(text)) {
+        let path = Path::new(file);
+        let path = path.strip_prefix(root).ok().filter(|_| root.is_dir()).unwrap_or(path);
+        for manifest in reader.read_discovered(file, text).manifests {
+            if manifest.object.is(GROUP, POLICY) {
+                let names = found.entry(path.display().to_string()).or_default();
+                names.insert(manifest.object.reference().name.clone());
+            }
+        }
+    }
+    Ok(found)
 }
 
 /// Returns the manifest files of a version, and the search paths that it lacks.
