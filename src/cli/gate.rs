@@ -109,7 +109,11 @@ impl<'g> Gate<'g> {
             )?;
             clusters
                 .into_iter()
-                .map(|cluster| args.judge(cluster, overrides.clone(), None, admit))
+                .map(|cluster| {
+                    let mut own = overrides.clone();
+                    own.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted);
+                    args.judge(cluster, own, None, admit)
+                })
                 .collect()
         };
         // The change may be the one that repairs a policy.
@@ -147,10 +151,13 @@ impl<'g> Gate<'g> {
                 .counterparts(&own, &identities(&self.clusters))
                 .first()
                 .map(|position| &self.clusters[*position]);
-            let judged =
-                self.args.judge(cluster, overrides.clone(), None, |context, request, now| {
+            let mut in_force = overrides.clone();
+            let remark = in_force.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted);
+            let mut judged =
+                self.args.judge(cluster, in_force, None, |context, request, now| {
                     self.judge_by_both(before, context, request, now)
                 })?;
+            judged.remarks.extend(remark);
             weakened.push(
                 before
                     .map(|before| self.weakened_policies(before, &judged, overrides))

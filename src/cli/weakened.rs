@@ -21,6 +21,13 @@ use crate::yaml::{Position, Positions};
 
 const WEBHOOKS: &str = "ValidatingWebhookConfiguration";
 
+/// The kind and name of each configuration of a guard, and what it guards.
+const GUARDS: [(&str, &str, &str); 3] = [
+    (WEBHOOKS, PODS_GUARD_NAME, "pods"),
+    (WEBHOOKS, data_guard::NAME, "data"),
+    ("MutatingWebhookConfiguration", data_guard::NAME, "data"),
+];
+
 fn deployed_policies(all: &[Placed]) -> Vec<&Placed> {
     all.iter()
         .filter(|placed| placed.deployer.is_some() && placed.object.is(GROUP, POLICY))
@@ -113,9 +120,9 @@ pub(super) fn by_uninstalling(
     by_part.into_values().map(|subject| removal(subject, message, enforcement)).collect()
 }
 
-fn webhook_configurations<'p>(all: &'p [Placed], wanted: &str) -> Vec<&'p Placed> {
-    let applied = all.iter().filter(|placed| placed.is_applied && name(placed) == wanted);
-    applied.filter(|placed| placed.object.reference().kind == WEBHOOKS).collect()
+fn applied<'p>(all: &'p [Placed], kind: &str, wanted: &str) -> Vec<&'p Placed> {
+    let named = all.iter().filter(|placed| placed.is_applied && name(placed) == wanted);
+    named.filter(|placed| placed.object.reference().kind == kind).collect()
 }
 
 /// Reports each guard on pods or on data that a change removes, while firebreak itself stays.
@@ -125,26 +132,34 @@ pub(super) fn by_removing_guards(
     enforcement: Enforcement,
 ) -> Vec<LocatedVerdict> {
     // A configuration that has only moved leaves as many of its name.
-    let removed = |wanted: &str| {
-        let mut before = webhook_configurations(base, wanted);
-        let after = webhook_configurations(head, wanted);
+    let removed = |kind: &str, wanted: &str| {
+        let mut before = applied(base, kind, wanted);
+        let after = applied(head, kind, wanted);
         let has_fewer = after.len() < before.len();
         before.retain(|old| has_fewer && after.iter().all(|new| new.part != old.part));
         before
     };
-    let uninstalled = removed(NAME);
-    let mut found = Vec::new();
-    for (wanted, guarded) in [(PODS_GUARD_NAME, "pods"), (data_guard::NAME, "data")] {
-        let guards = removed(wanted);
-        if guards.len() <= uninstalled.len() {
-            continue;
-        }
-        let message = format!("the change removes the guard on {guarded}");
-        let alone =
-            guards.iter().filter(|guard| uninstalled.iter().all(|old| old.part != guard.part));
-        found.extend(alone.map(|guard| removal(guard, &message, enforcement)));
+    let uninstalled = removed(WEBHOOKS, NAME);
+    if !uninstalled.is_empty() && !head.iter().any(is_installation) {
+        return Vec::new();
     }
-    found
+    // The two configurations of the guard on data make one finding, and one reason covers both.
+    let mut by_guard = BTreeMap::new();
+    for (kind, wanted, guarded) in GUARDS {
+        for guard in removed(kind, wanted) {
+            if uninstalled.iter().any(|old| old.part == guard.part) {
+                continue;
+            }
+            let subject = by_guard.entry((&guard.part, guarded)).or_insert(guard);
+            if weakening::reason_of(&guard.object).is_some() {
+                *subject = guard;
+            }
+        }
+    }
+    let report = |((_, guarded), guard)| {
+        removal(guard, &format!("the change removes the guard on {guarded}"), enforcement)
+    };
+    by_guard.into_iter().map(report).collect()
 }
 
 /// Returns the finding for a removed part of firebreak, which is a warning if the base has a reason for it.

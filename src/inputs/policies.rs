@@ -129,6 +129,28 @@ impl PolicyOverride {
         Ok(own)
     }
 
+    /// Adds the policies and Exemptions of a repository if its cluster has no policy, as in a
+    /// snapshot from before the installation. Returns a remark that says so.
+    pub(crate) fn add_undeployed(
+        &mut self,
+        repository: &PolicyFiles,
+        cluster: &WorldPolicies,
+    ) -> Option<String> {
+        let is_policy = |object: &Object| object.is(GROUP, POLICY);
+        let has_others =
+            self.has_policies() || cluster.untold.is_some() || cluster.found.iter().any(is_policy);
+        if has_others || !repository.objects().any(is_policy) {
+            return None;
+        }
+        let own = repository.objects().filter(|object| !object.is(GROUP, backup::KIND));
+        let own: Vec<Object> = own.cloned().collect();
+        if compile(&own).is_err() {
+            return Some("warning: the cluster has no policy, and those of the repository cannot apply together, so only the default ones judged; name the cluster's own with --policy".to_owned());
+        }
+        self.added = with_added(own, &self.added);
+        Some("note: the cluster has no policy, so those of the repository apply besides the default ones".to_owned())
+    }
+
     pub(crate) fn defaults(&self) -> Option<&[Object]> {
         self.defaults.as_deref()
     }

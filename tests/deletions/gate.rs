@@ -540,6 +540,34 @@ fn removing_a_guard_fails_unless_its_reason_was_merged_first() {
 }
 
 #[test]
+fn guard_on_data_needs_both_of_its_configurations() {
+    let validating = webhook_configuration("firebreak-data");
+    let mutating = merged(validating.clone(), &json!({"kind": "MutatingWebhookConfiguration"}));
+    let repository = repository(&database("orders"));
+    repository.write("apps/firebreak.yaml", &webhook_configuration("firebreak"));
+    repository.write("apps/guard.yaml", &with_reason(validating, "we migrate"));
+    repository.write("apps/confirm.yaml", &mutating).commit();
+    let finding = "removes the guard on data";
+    assert_output(&check(repository.remove("apps/confirm.yaml")), 1, &[finding]);
+    assert_output(&check(repository.remove("apps/guard.yaml")), 0, &[finding, "we migrate"]);
+}
+
+#[test]
+fn uninstalling_from_one_cluster_does_not_hide_the_removed_guard_of_another() {
+    let installation = webhook_configuration("firebreak");
+    let repository = repository(&database("orders"));
+    repository
+        .write("clusters/staging.yaml", &flux("staging", &json!({})))
+        .write("staging/settings.yaml", &object("v1", "ConfigMap", "staging", &json!({})))
+        .write("staging/firebreak.yaml", &with_reason(installation.clone(), "we move"))
+        .write("apps/firebreak.yaml", &installation)
+        .write("apps/guard.yaml", &webhook_configuration("firebreak-data"))
+        .commit();
+    repository.remove("staging/firebreak.yaml").remove("apps/guard.yaml");
+    assert_output(&check(&repository), 1, &["apps/guard.yaml:", "removes the guard on data"]);
+}
+
+#[test]
 fn review_takes_the_policies_of_each_revision_from_its_own_project_file() {
     let repository = repository(&database("orders"));
     let limited = |pods: u32| policy(&json!({"limits": {"maxPods": pods}}));
@@ -556,8 +584,15 @@ fn review_takes_the_policies_of_each_revision_from_its_own_project_file() {
     assert_output(&review(&["--from=HEAD~"]), 1, &["shop/kill is newly allowed"]);
     assert_output(&review(&["--from=HEAD", "--to=HEAD~"]), 1, &["shop/kill is newly denied"]);
 
-    let only_new = review(&["--from=HEAD~", "--policy=new"]).describe();
-    assert!(only_new.contains("HEAD~ has no new; if its policies have moved"), "{only_new}");
+    let only_new = review(&["--from=HEAD~", "--policy=new"]);
+    assert_output(&only_new, 1, &["shop/kill is newly allowed"]);
+    let printed = only_new.describe();
+    assert!(printed.contains("may have moved from old/policy.yaml, so"), "{printed}");
+
+    // A policy that is only added is compared with no other file.
+    repository.write("added/policy.yaml", &limited(9));
+    let added = review(&["--from=HEAD", "--policy=added"]);
+    assert!(added.code == Some(0) && !added.describe().contains("moved"), "{}", added.describe());
 }
 
 #[test]
