@@ -50,8 +50,11 @@ impl RisksArgs {
         let policies = self.policy.iter().map(|path| format!(" --policy {}", shell_quote(path)));
         let risks = format!("firebreak risks{flags}{}", policies.collect::<Vec<_>>().concat());
         let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
+        // The wave announces the outage of a proxy, for which the strict gate would never open.
+        let takes_proxy = wave.outages.iter().any(|outage| outage.is_proxy);
+        let strict = if takes_proxy { "" } else { " --no-downtime" };
         let drain = format!(
-            "{risks} --may-drain {} --no-downtime --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
+            "{risks} --may-drain {}{strict} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
             names.join(",")
         );
         steps.push(step(
@@ -178,7 +181,7 @@ impl Output<'_> {
             let group = inventory.group(outage.group);
             let message = format!("{group} {}", outage.extent);
             self.line(&format!("  {message}"));
-            if group.database.is_some() {
+            if group.database.is_some() || outage.is_proxy {
                 self.worst = self.worst.min(Safety::Disrupted);
             }
             with_database(json!({"message": message}), group)

@@ -14,7 +14,7 @@ use jiff::Timestamp;
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
 use super::{Domain, Reason, Subject, acceptance};
 use crate::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
-use crate::inventory::{ACCEPT_RISK, GroupId, Inventory, NodeId, PodId};
+use crate::inventory::{ACCEPT_RISK, Group, GroupId, Inventory, NodeId, PodId};
 use crate::policy::PolicySet;
 use budgets::Budgets;
 use guard::Guard;
@@ -65,6 +65,8 @@ pub(crate) struct Outage {
     pub(crate) extent: String,
     /// Whether it is a pod without a controller, which `kubectl drain` removes only with `--force`.
     pub(crate) is_bare: bool,
+    /// Whether it is a proxy, without which the clients of a database cannot connect.
+    pub(crate) is_proxy: bool,
 }
 
 impl DrainCheck {
@@ -124,7 +126,7 @@ impl<'i> Drains<'i> {
             self.check_erasure(id, &pods, &mut check);
             match Subject::of(id, inventory) {
                 Some(subject) => self.check_database(&subject, &pods, &moves, purpose, &mut check),
-                None => check.outages.extend(self.outage_of_workload(id, &pods, &moves)),
+                None => self.check_workload(id, &pods, &moves, purpose, &mut check),
             }
         }
         check
@@ -202,7 +204,12 @@ impl<'i> Drains<'i> {
             if pods.iter().all(|pod| self.inventory.pod(*pod).claims.is_empty()) {
                 extent += "; it has no PersistentVolumeClaim, so its data may be LOST";
             }
-            check.outages.push(Outage { group: subject.id, extent, is_bare: false });
+            check.outages.push(Outage {
+                group: subject.id,
+                extent,
+                is_bare: false,
+                is_proxy: false,
+            });
         }
         let primary = subject.primaries().iter().find(|primary| pods.contains(primary));
         // Without a budget that holds it, the primary is evicted before its operator can react.
@@ -222,6 +229,41 @@ impl<'i> Drains<'i> {
         self.guard.check(subject, pods, moves, is_switched_first, check);
     }
 
+    fn check_workload(
+        &self,
+        id: GroupId,
+        pods: &[PodId],
+        moves: &Moves,
+        purpose: Purpose,
+        check: &mut DrainCheck,
+    ) {
+        let Some(mut outage) = self.outage_of_workload(id, pods, moves) else {
+            return;
+        };
+        let workload = self.inventory.group(id);
+        let is_behind_it = |(database, group): &(GroupId, &Group)| {
+            group.database.is_some()
+                && group.namespace == workload.namespace
+                && self.inventory.proxies_of(*database).iter().any(|proxy| pods.contains(proxy))
+        };
+        if let Some((database, group)) = self.inventory.groups().find(is_behind_it) {
+            let reason = Reason::NodeLossTakesProxy;
+            outage.is_proxy = true;
+            outage.extent = format!("{}, so the clients of {group} lose it", outage.extent);
+            if purpose == Purpose::StrictGate
+                && !acceptance::is_accepted(self.inventory, database, reason, self.now)
+            {
+                let message = format!(
+                    "{workload} {}; give it a pod on another node first, or accept the downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
+                    outage.extent,
+                    reason.name()
+                );
+                return check.block(message, false);
+            }
+        }
+        check.outages.push(outage);
+    }
+
     fn outage_of_workload(&self, id: GroupId, pods: &[PodId], moves: &Moves) -> Option<Outage> {
         let inventory = self.inventory;
         let group = inventory.group(id);
@@ -230,7 +272,7 @@ impl<'i> Drains<'i> {
             let extent =
                 "is deleted for good, because it has no controller; the drain needs --force"
                     .to_owned();
-            return Some(Outage { group: id, extent, is_bare: true });
+            return Some(Outage { group: id, extent, is_bare: true, is_proxy: false });
         }
         let takes_all = super::healthy(&group.members, inventory).len() == pods.len();
         (takes_all && !is_instance_manager(first) && !self.budgets.keeps_one_of(pods)).then(|| {
@@ -239,7 +281,7 @@ impl<'i> Drains<'i> {
             } else {
                 self.extent(pods, moves)
             };
-            Outage { group: id, extent, is_bare: false }
+            Outage { group: id, extent, is_bare: false, is_proxy: false }
         })
     }
 
