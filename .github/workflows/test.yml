@@ -1,4 +1,4 @@
-# Runs all checks. See docs/development/releasing.md.
+# Runs all checks. See docs/development/testing.md.
 name: test
 on:
   pull_request:

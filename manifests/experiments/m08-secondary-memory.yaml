@@ -11,6 +11,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, Resources
+    firebreak.dev/note: check that the members have a memory limit, or the fault takes the memory of the other pods on their nodes
 spec:
   hypothesis: After a process in a secondary has tried to take 80% of the node's memory, the secondary is ready and has every row within three minutes.
   database: {kind: StatefulSet, name: mysql}

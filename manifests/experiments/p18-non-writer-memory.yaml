@@ -9,6 +9,7 @@ metadata:
   annotations:
     firebreak.dev/expects: Allow
     firebreak.dev/components: StatefulSets, ClusterVersions, Resources
+    firebreak.dev/note: check that the members have a memory limit, or the fault takes the memory of the other pods on their nodes
 spec:
   hypothesis: After a process in a member has tried to take 80% of the node's memory, the member is ready and has every row within three minutes.
   database: {kind: PerconaXtraDBCluster, name: cluster1}

@@ -1,6 +1,7 @@
 //! `firebreak kinds`: lists the supported kinds, from the lookup tables of readers and database
 //! families.
 
+use std::collections::BTreeSet;
 use std::io::Write;
 
 use clap::Args;
@@ -89,9 +90,12 @@ fn write_text(out: &mut dyn Write, report: &KindsReport) -> anyhow::Result<()> {
         let group = if group.is_empty() { "(core)" } else { group };
         match *kind {
             "*" => writeln!(out, "  {:<26}{group}: denied", "every other kind")?,
-            kind => writeln!(out, "  {kind:<26}{group}")?,
+            kind => writeln!(out, "  {kind:<25} {group}")?,
         }
     }
+    let unread: BTreeSet<&str> = fault::UNSUPPORTED_KINDS.iter().map(|row| row.group).collect();
+    writeln!(out, "\ngroups whose chaos objects are denied, because their specs are not read")?;
+    writeln!(out, "  {}", Vec::from_iter(unread).join(", "))?;
     writeln!(out, "\ndatabases managed by an operator")?;
     for family in &report.databases {
         writeln!(

@@ -1,5 +1,6 @@
 //! The command line. Commands compute the webhook's verdicts for files or for a live cluster. Apart
-//! from `serve`, only `run`, `stop`, `resume`, `approve`, `notify` and `ui` write to a cluster.
+//! from `serve`, only `run`, `stop`, `resume`, `approve`, `notify`, `undelete` and `ui` write to a
+//! cluster.
 
 #![allow(
     clippy::disallowed_methods,

@@ -31,8 +31,8 @@ const ONLY_WORLD: &str =
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct ClusterArgs {
     /// Files or directories with the cluster state, from `kubectl get -o yaml` or
-    /// `firebreak snapshot`, or a repository. If neither this nor a live cluster is given, the manifests in PATHS
-    /// are used as the world
+    /// `firebreak snapshot`, or a repository. Without this or a live cluster, a command that takes
+    /// PATHS uses their manifests as the world
     #[arg(long)]
     pub world: Vec<String>,
     /// Arguments that select a live cluster.

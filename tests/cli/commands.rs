@@ -46,8 +46,9 @@ fn kinds_lists_every_supported_kind() {
             (kind, "") => (kind, "(core)".to_owned()),
             (kind, group) => (kind, group.to_owned()),
         };
-        assert_output(&ended, 0, &[&format!("  {kind:<26}{group}\n")]);
+        assert_output(&ended, 0, &[&format!("  {kind:<25} {group}\n")]);
     }
+    assert_output(&ended, 0, &["specs are not read\n  chaos.datadoghq.com, chaosmeta.io, "]);
     for family in firebreak::inventory::families() {
         assert_output(&ended, 0, &[&format!("  {:<26}{} ", family.kind, family.group)]);
     }

@@ -1,7 +1,6 @@
 //! Assigns the cluster tests to the tiers that `FIREBREAK_TIER` selects.
 
-/// Name prefixes of the tests that `FIREBREAK_TIER=short` leaves to `FIREBREAK_TIER=long`. None
-/// is named among the invariants in `docs/development/architecture.md`.
+/// Name prefixes of the tests that `FIREBREAK_TIER=short` leaves to `FIREBREAK_TIER=long`.
 const LONG_TESTS: &[&str] = &[
     "backup_lifecycle::",
     "backup_objects::backup_objects",

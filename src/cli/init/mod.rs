@@ -92,7 +92,7 @@ impl InitArgs {
 struct ScopeArgs {
     #[command(flatten)]
     cluster: ClusterArgs,
-    /// Namespace to cover. Can be repeated. Defaults to all except the system namespaces
+    /// Namespace to look in. Can be repeated. Defaults to all except the system namespaces
     #[arg(long = "namespace", short, value_name = "NAMESPACE")]
     namespaces: Vec<String>,
 }

@@ -270,7 +270,8 @@ pub struct SafetySpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_healthy: Option<Count>,
     /// Maximum time without a writable member, or in which a `WriteThenRead` probe cannot write,
-    /// from injection until recovery. Defaults to `60s`.
+    /// from injection until recovery. Defaults to `60s`, or to `objectives.maxDowntime` if that is
+    /// longer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_no_primary: Option<DurationString>,
     /// Probes that must succeed from injection until recovery.

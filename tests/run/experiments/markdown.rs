@@ -45,7 +45,7 @@ The last column says whether the [conformance tests](../development/conformance.
 ";
 
 const COLUMNS: &str = "\
-| id | fault | target | verdict | on real databases |
+| experiment | fault | target | verdict | on real databases |
 |---|---|---|---|---|";
 
 const DRILLS: &str = "
@@ -119,9 +119,10 @@ fn link(entry: &Entry) -> String {
 }
 
 fn write_row(markdown: &mut String, entry: &Entry) {
+    let (_, name) = entry.file.trim_end_matches(".yaml").split_once('-').unwrap();
     writeln!(
         markdown,
-        "| {} | {} | {} | {} | {} |",
+        "| {} {name} | {} | {} | {} | {} |",
         link(entry),
         fault(entry.object.value()),
         target(entry),

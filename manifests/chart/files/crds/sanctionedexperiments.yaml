@@ -1660,7 +1660,8 @@ spec:
                   maxNoPrimary:
                     description: |-
                       Maximum time without a writable member, or in which a `WriteThenRead` probe cannot write,
-                      from injection until recovery. Defaults to `60s`.
+                      from injection until recovery. Defaults to `60s`, or to `objectives.maxDowntime` if that is
+                      longer.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
