@@ -11,6 +11,9 @@ use crate::support::source::{root, source};
 
 const PAGE: &str = "docs/reference/fields.md";
 
+/// The kinds that no user writes. Their fields are listed by name, like those of a status.
+const RECORDS: [&str; 3] = ["BlastLedger", "HistoryPage", "RestoreTest"];
+
 const INTRODUCTION: &str = "\
 # Field reference
 
@@ -22,7 +25,7 @@ Fields are optional unless marked `required`, and unknown fields are rejected. T
 RFC 3339, and durations are written like `90s`, `1h30m`, `1d` or `1w`. `[]` stands for each item of a \
 list, and `*` for each value of a map.
 
-firebreak writes `status`. Its fields are listed by name, with the values of enums in parentheses. \
+firebreak writes `status` and its own records. Their fields are listed by name, with the values of enums in parentheses. \
 For their descriptions, run for example `kubectl explain experimentrun.status.recovery`.
 ";
 
@@ -116,7 +119,12 @@ impl Reference {
         let spec = &schema["properties"]["spec"];
         let status = &schema["properties"]["status"];
         write!(self.page, "\n## {kind}\n\n{}\n", description(spec)).unwrap();
-        self.write_table(kind, "spec", spec);
+        if RECORDS.contains(&kind) {
+            self.page.push_str("\nFields of `spec`:\n\n");
+            write_names(&mut self.page, "", spec);
+        } else {
+            self.write_table(kind, "spec", spec);
+        }
         if status.is_null() {
             return;
         }
