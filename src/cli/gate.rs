@@ -24,7 +24,7 @@ use crate::object::ObjectRef;
 use crate::policy::{Enforcement, ReasonCode, Violation};
 use crate::report::backups::BackupPreview;
 use crate::request::Request;
-use crate::review::weakening::{self, amount};
+use crate::review::weakening;
 use crate::terminal::columns::short_list;
 
 /// The base revision, and its verdicts under its own policies.
@@ -43,35 +43,6 @@ pub(super) struct Gate<'g> {
 
 fn identities(clusters: &[ClusterVerdicts]) -> Vec<&ClusterIdentity> {
     clusters.iter().map(|cluster| &cluster.identity).collect()
-}
-
-impl ClusterVerdicts {
-    fn verdicts_on<'v>(
-        &'v self,
-        subject: &'v ObjectRef,
-    ) -> impl Iterator<Item = &'v LocatedVerdict> {
-        self.judged.iter().filter(move |judged| judged.verdict.subject == *subject)
-    }
-
-    fn target_of(&self, violation: &Violation) -> Option<String> {
-        violation.group.map(|id| self.loaded.inventory.group(id).to_string())
-    }
-
-    /// Whether this cluster has the violation that `other` has, by at least as much.
-    fn has_violation(&self, subject: &ObjectRef, new: &Violation, other: &Self) -> bool {
-        let excess = |violation: &Violation| {
-            amount(&violation.measured)
-                .zip(amount(&violation.permitted))
-                .map(|(measured, permitted)| (measured - permitted).abs())
-        };
-        self.verdicts_on(subject).flat_map(|judged| &judged.verdict.violations).any(|old| {
-            (old.reason_name(), &old.limit, &old.exempted_by)
-                == (new.reason_name(), &new.limit, &new.exempted_by)
-                && old.enforcement >= new.enforcement
-                && self.target_of(old) == other.target_of(new)
-                && (old.measured == new.measured || excess(old) >= excess(new))
-        })
-    }
 }
 
 impl<'g> Gate<'g> {

@@ -13,6 +13,7 @@ pub mod invocation;
 mod own_kinds;
 mod merge;
 mod removals;
+mod earlier_violations;
 mod gate;
 mod verdicts;
 mod weakened;
