@@ -82,7 +82,8 @@ impl<'g> Gate<'g> {
                 .into_iter()
                 .map(|cluster| {
                     let mut own = overrides.clone();
-                    own.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted);
+                    // If they conflict, the default ones judge the base, and the change is still compared with them.
+                    own.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted).ok();
                     args.judge(cluster, own, None, admit)
                 })
                 .collect()
@@ -123,7 +124,8 @@ impl<'g> Gate<'g> {
                 .first()
                 .map(|position| &self.clusters[*position]);
             let mut in_force = overrides.clone();
-            let remark = in_force.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted);
+            let remark =
+                in_force.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted)?;
             let mut judged =
                 self.args.judge(cluster, in_force, None, |context, request, now| {
                     self.judge_by_both(before, context, request, now)

@@ -39,6 +39,12 @@ pub struct WorldPolicies {
 }
 
 impl WorldPolicies {
+    /// Whether the world has a policy, or its policies could not be listed.
+    fn may_have_policy(&self) -> bool {
+        let Self { found, untold: list_error } = self;
+        list_error.is_some() || found.iter().any(|object| object.is(GROUP, POLICY))
+    }
+
     /// Applies the isolation of these policies to an inventory, or that of the built-in ones if there are none.
     pub(crate) fn isolate(&self, inventory: &Inventory) -> Inventory {
         let own = PolicySet::in_force(&self.found);
@@ -131,24 +137,29 @@ impl PolicyOverride {
 
     /// Adds the policies and Exemptions of a repository if its cluster has no policy, as in a
     /// snapshot from before the installation. Returns a remark that says so.
+    ///
+    /// # Errors
+    /// Fails if they are needed and cannot apply together.
     pub(crate) fn add_undeployed(
         &mut self,
         repository: &PolicyFiles,
         cluster: &WorldPolicies,
-    ) -> Option<String> {
+    ) -> anyhow::Result<Option<String>> {
         let is_policy = |object: &Object| object.is(GROUP, POLICY);
-        let has_others =
-            self.has_policies() || cluster.untold.is_some() || cluster.found.iter().any(is_policy);
-        if has_others || !repository.objects().any(is_policy) {
-            return None;
+        if self.has_policies() || cluster.may_have_policy() || !repository.objects().any(is_policy)
+        {
+            return Ok(None);
         }
-        let own = repository.objects().filter(|object| !object.is(GROUP, backup::KIND));
+        let files = repository.distinct_without(&self.added);
+        files.validate().context(
+            "the cluster has no policy, and those of the repository cannot apply in its place; correct them, or name this cluster's with --policy",
+        )?;
+        let own = files.objects().filter(|object| !object.is(GROUP, backup::KIND));
         let own: Vec<Object> = own.cloned().collect();
-        if compile(&own).is_err() {
-            return Some("warning: the cluster has no policy, and those of the repository cannot apply together, so only the default ones judged; name the cluster's own with --policy".to_owned());
-        }
-        self.added = with_added(own, &self.added);
-        Some("note: the cluster has no policy, so those of the repository apply besides the default ones".to_owned())
+        self.added.extend(hidden_defaults(&own)?);
+        self.added.extend(own);
+        let remark = "note: the cluster has no policy, so those of the repository apply besides the default ones";
+        Ok(Some(remark.to_owned()))
     }
 
     pub(crate) fn defaults(&self) -> Option<&[Object]> {
@@ -202,6 +213,7 @@ impl ActivePolicies {
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
     pub fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
+        let has_own = world.may_have_policy();
         let WorldPolicies { found, untold: list_error } = world;
         let PolicyOverride { set, defaults, added, .. } = overrides;
         let defaults = with_added(
@@ -211,7 +223,6 @@ impl ActivePolicies {
         if !set.is_empty() {
             return Ok(Self { set, origin: PolicyOrigin::Given, defaults });
         }
-        let has_own = list_error.is_some() || found.iter().any(|object| object.is(GROUP, POLICY));
         let found = with_added(found, &added);
         let set = match list_error {
             Some(reason) => PolicySet::unknown(&reason),
@@ -221,9 +232,7 @@ impl ActivePolicies {
             let origin = PolicyOrigin::World;
             return Ok(Self { set, origin, defaults });
         }
-        let builtin =
-            ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
-        let objects = with_added(into_objects(builtin)?, &found);
+        let objects = with_added(default_policies()?, &found);
         Ok(Self { set: compile(&objects)?, origin: PolicyOrigin::Shipped, defaults })
     }
 
@@ -234,6 +243,27 @@ impl ActivePolicies {
     pub fn backup_defaults(&self) -> anyhow::Result<Defaults> {
         compile_defaults(&self.defaults)
     }
+}
+
+fn default_policies() -> anyhow::Result<Vec<Object>> {
+    into_objects(ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES))
+}
+
+/// Returns, under other names, the default policies that different ones of the same name would replace.
+fn hidden_defaults(policies: &[Object]) -> anyhow::Result<Vec<Object>> {
+    let is_hidden = |default: &Object| {
+        policies.iter().any(|policy| {
+            policy.reference() == default.reference()
+                && policy.at(&["spec"]) != default.at(&["spec"])
+        })
+    };
+    let rename = |default: Object| {
+        let name = format!("built-in-{}", default.reference().name);
+        let mut value = default.into_value();
+        value["metadata"]["name"] = name.into();
+        Ok(Object::new(value)?)
+    };
+    default_policies()?.into_iter().filter(is_hidden).map(rename).collect()
 }
 
 fn with_added(mut objects: Vec<Object>, added: &[Object]) -> Vec<Object> {

@@ -51,6 +51,16 @@ impl PolicyFiles {
         }
     }
 
+    /// Returns one copy of each object, except for those that share a name with one of `replacements`.
+    pub(crate) fn distinct_without(&self, replacements: &[Object]) -> Self {
+        let mut distinct = Self::default();
+        distinct.merge(self.clone());
+        distinct.0.retain(|manifest| {
+            replacements.iter().all(|other| other.reference() != manifest.object.reference())
+        });
+        distinct
+    }
+
     pub(crate) fn manifests(&self) -> &[Manifest] {
         &self.0
     }

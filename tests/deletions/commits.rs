@@ -279,18 +279,6 @@ fn cluster_supplies_the_backups_and_the_databases_of_remote_charts() {
 }
 
 #[test]
-fn policies_of_the_repository_apply_if_the_snapshot_has_none() {
-    let mut world = World::cnpg(2).backed_up("2026-11-21T02:00:00Z", &json!({}));
-    world.0.retain(|object| object["kind"] != "BlastRadiusPolicy");
-    let repository = Repository::deployed_by(&flux("apps", &json!({})));
-    repository.write("policy.yaml", &policy(&json!({"deletions": {"require": "Confirmation"}})));
-    repository.write("world.json", &json!({"apiVersion": "v1", "kind": "List", "items": world.0}));
-    repository.commit();
-    let removed = repository.remove(DATABASE_FILE).check(&["--world=world.json"]);
-    assert_output(&removed, 1, &["DeletionUnconfirmed", "those of the repository apply"]);
-}
-
-#[test]
 fn removed_release_takes_the_claims_that_its_chart_created() {
     let labels = json!({"helm.toolkit.fluxcd.io/name": "db", "helm.toolkit.fluxcd.io/namespace": "shop",
         "app.kubernetes.io/name": "postgresql"});

@@ -6,4 +6,5 @@ mod gate;
 mod operators;
 mod policies;
 mod requests;
+mod snapshots;
 mod world;
