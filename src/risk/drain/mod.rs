@@ -14,7 +14,7 @@ use jiff::Timestamp;
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
 use super::{Domain, Reason, Subject, acceptance};
 use crate::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
-use crate::inventory::{ACCEPT_RISK, Group, GroupId, Inventory, NodeId, PodId};
+use crate::inventory::{ACCEPT_RISK, DependencyRole, GroupId, Inventory, NodeId, PodId};
 use crate::policy::PolicySet;
 use budgets::Budgets;
 use guard::Guard;
@@ -240,21 +240,23 @@ impl<'i> Drains<'i> {
         let Some(mut outage) = self.outage_of_workload(id, pods, moves) else {
             return;
         };
-        let workload = self.inventory.group(id);
-        let is_behind_it = |(database, group): &(GroupId, &Group)| {
-            group.database.is_some()
-                && group.namespace == workload.namespace
-                && self.inventory.proxies_of(*database).iter().any(|proxy| pods.contains(proxy))
-        };
-        if let Some((database, group)) = self.inventory.groups().find(is_behind_it) {
-            let reason = Reason::NodeLossTakesProxy;
+        let inventory = self.inventory;
+        let dependencies = inventory.dependencies_in(id);
+        let databases = dependencies
+            .map(|index| &inventory.dependencies()[index])
+            .filter(|dependency| dependency.role == DependencyRole::Proxy)
+            .flat_map(|proxy| &proxy.databases);
+        let reason = Reason::NodeLossTakesProxy;
+        for database in databases {
+            let group = inventory.group(*database);
             outage.is_proxy = true;
             outage.extent = format!("{}, so the clients of {group} lose it", outage.extent);
             if purpose == Purpose::StrictGate
-                && !acceptance::is_accepted(self.inventory, database, reason, self.now)
+                && !acceptance::is_accepted(inventory, *database, reason, self.now)
             {
                 let message = format!(
-                    "{workload} {}; give it a pod on another node first, or accept the downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
+                    "{} {}; give it a pod on another node first, or accept the downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
+                    inventory.group(id),
                     outage.extent,
                     reason.name()
                 );
