@@ -12,7 +12,8 @@ use crate::object::Object;
 const PROXIES: Option<ProxyLabels> = Some(ProxyLabels {
     database: "app.kubernetes.io/instance",
     role: "app.kubernetes.io/component",
-    roles: &["haproxy", "mongos", "proxysql", "router"],
+    // Percona Server for MySQL calls both its HAProxy and its Router `proxy`.
+    roles: &["haproxy", "mongos", "proxy", "proxysql", "router"],
 });
 
 const SETTINGS: Settings = Settings {

@@ -84,7 +84,7 @@ pub(super) fn check(subject: &Subject<'_>, weak: &WeakPlaces<'_>, findings: &mut
         {
             findings
                 .add(Reason::NodeLossTakesProxy, format!("{name} has one pod"))
-                .fix(advice(dependency));
+                .fix(advice(dependency, Domain::Node));
         }
     }
     for (position, domain) in DOMAINS.into_iter().enumerate() {
@@ -107,8 +107,10 @@ pub(super) fn check(subject: &Subject<'_>, weak: &WeakPlaces<'_>, findings: &mut
     }
 }
 
-fn advice(dependency: &Dependency) -> String {
-    format!("for {}, {}", dependency.name, dependency.remedy)
+fn advice(dependency: &Dependency, domain: Domain) -> String {
+    let is_about_zones = domain == Domain::Zone && dependency.role != DependencyRole::Storage;
+    let scope = if is_about_zones { " by zone" } else { "" };
+    format!("for {}, {}{scope}", dependency.name, dependency.remedy)
 }
 
 /// Reports what the dependencies that fail with a place add to the loss of the members there.
@@ -148,7 +150,7 @@ fn check_place(
         if !finding.subjects.contains(&place) {
             finding.about(place);
         }
-        finding.fix(advice(dependency));
+        finding.fix(advice(dependency, domain));
     }
 }
 

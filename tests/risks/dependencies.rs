@@ -61,6 +61,61 @@ impl World {
 }
 
 #[test]
+fn last_pod_of_a_proxy_is_downtime_of_its_database() {
+    let mut world = World::with_postgres(&[0, 1, 2]);
+    world.pooler(&[3]);
+    assert_output(&world.run(&["--may-drain=n3"]), 0, &["Yes, but a database goes down"]);
+    world.patch("n3", &json!({"metadata": {"labels": {"firebreak.dev/drain": "pending"}}}));
+    let questions = ["--may-drain=n3", "--drain-order"];
+    for question in questions {
+        let refused = world.run(&[question, "--no-downtime"]);
+        assert_output(&refused, 1, &["give it a pod on another node"]);
+    }
+    // The printed gate of the wave that announces this outage must be able to open.
+    assert_output(&world.run(&["--drain-order"]), 0, &["--may-drain n3 --wait", "lose it"]);
+
+    let accepted =
+        json!({"firebreak.dev/accept-risk.NodeLossTakesProxy": "2026-12-31 clients retry"});
+    world.patch("pg", &json!({"metadata": {"annotations": accepted}}));
+    for question in questions {
+        assert_output(&world.run(&[question, "--no-downtime"]), 0, &["lose it"]);
+    }
+}
+
+#[test]
+fn drain_waits_for_the_second_pod_of_a_proxy_and_names_one_that_is_down() {
+    let mut world = World::with_postgres(&[0, 1, 2]);
+    world.pooler(&[2, 3]);
+    assert_output(&world.run(&["--may-drain=n3"]), 0, &["Yes: every database"]);
+    let unready = json!({"status": {"conditions": [{"type": "Ready", "status": "False"}]}});
+    world.patch("pooler-0", &unready);
+    for question in ["--may-drain=n3", "--drain-order"] {
+        assert_output(&world.run(&[question]), 1, &["wait for its other pods"]);
+    }
+    world.patch("pooler-1", &unready);
+    let expected = ["Deployment db/pooler is down already", "no further database"];
+    assert_output(&world.run(&["--may-drain=n3"]), 0, &expected);
+}
+
+#[test]
+fn proxies_of_percona_server_for_mysql_are_recognized() {
+    let labels = |name: &str, component: &str| {
+        json!({"app.kubernetes.io/instance": "mysql", "app.kubernetes.io/name": name, "app.kubernetes.io/component": component,
+            "app.kubernetes.io/managed-by": "percona-server-mysql-operator", "app.kubernetes.io/part-of": "percona-server"})
+    };
+    for proxy in ["haproxy", "router"] {
+        let mut world = World::with_zones(&[0, 1, 2, 0]);
+        let spec = json!({"spec": {"mysql": {"clusterType": "group-replication", "size": 3}}});
+        world.add("ps.percona.com/v1", "PerconaServerMySQL", "mysql", spec);
+        for node in 0..3 {
+            world.pod(&format!("mysql-mysql-{node}"), node, &labels("mysql", "database"));
+        }
+        world.labelled(proxy, &[3], &labels(proxy, "proxy"));
+        assert_output(&world.run(&["--lose=node/n3"]), 1, &["its clients lose the proxy"]);
+    }
+}
+
+#[test]
 fn only_pooler_is_a_finding_and_an_outage_and_a_second_one_ends_both() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     let mut spread = world.clone();

@@ -177,33 +177,6 @@ fn proxy_and_member_of_one_database_are_in_different_waves() {
 }
 
 #[test]
-fn last_pod_of_a_proxy_is_downtime_of_its_database() {
-    let mut world = World::with_zones(&[0; 6]);
-    world.galera("mysql", &[0, 1, 2]);
-    world.workload("StatefulSet", "haproxy", &[3]);
-    world.patch("haproxy-0", &json!({"metadata": {"labels": {"app.kubernetes.io/instance": "mysql", "app.kubernetes.io/component": "haproxy"}}}));
-    world.assert_answer("n3", 0, "Yes, but a database goes down");
-    let strict = |world: &World| world.run(&["--may-drain=n3", "--no-downtime"]);
-    let refused = strict(&world);
-    assert!(
-        refused.code == Some(1) && refused.out.contains("give it a pod on another node"),
-        "{}",
-        refused.describe()
-    );
-
-    // The printed gate of the wave that announces this outage must be able to open.
-    let mut last = world.clone();
-    last.patch("n3", &json!({"metadata": {"labels": {"firebreak.dev/drain": "pending"}}}));
-    let order = last.order().to_string();
-    assert!(order.contains("--may-drain n3 --wait") && order.contains("lose it"), "{order}");
-
-    let accepted =
-        json!({"firebreak.dev/accept-risk.NodeLossTakesProxy": "2026-12-31 clients retry"});
-    world.patch("mysql", &json!({"metadata": {"annotations": accepted}}));
-    assert_eq!(strict(&world).code, Some(0), "{}", strict(&world).describe());
-}
-
-#[test]
 fn order_goes_on_with_the_labelled_nodes_and_ends() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     let commands = |world: &World| -> Vec<String> {

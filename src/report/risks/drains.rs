@@ -50,9 +50,9 @@ impl RisksArgs {
         let policies = self.policy.iter().map(|path| format!(" --policy {}", shell_quote(path)));
         let risks = format!("firebreak risks{flags}{}", policies.collect::<Vec<_>>().concat());
         let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
-        // The wave announces the outage of a proxy, for which the strict gate would never open.
+        // The wave announces the outage of a proxy. Unless that is accepted, the strict gate would never open.
         let takes_proxy = wave.outages.iter().any(|outage| outage.is_proxy);
-        let strict = if takes_proxy { "" } else { " --no-downtime" };
+        let strict = if takes_proxy && !self.no_downtime { "" } else { " --no-downtime" };
         let drain = format!(
             "{risks} --may-drain {}{strict} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
             names.join(",")
@@ -69,9 +69,10 @@ impl RisksArgs {
         if !is_last {
             let size =
                 self.wave_size.map(|size| format!(" --wave-size {size}")).unwrap_or_default();
+            let strict = if self.no_downtime { " --no-downtime" } else { "" };
             steps.push(step(
                 "Plan the next wave",
-                Some(format!("{risks} --drain-order{size} --wait {WAIT}")),
+                Some(format!("{risks} --drain-order{size}{strict} --wait {WAIT}")),
             ));
         }
         steps
@@ -195,10 +196,14 @@ impl Output<'_> {
             .nodes()
             .filter(|(_, node)| args.may_drain.iter().any(|name| node.name == *name));
         let nodes: Vec<NodeId> = named.map(|(id, _)| id).collect();
-        let DrainCheck { obstacles, outages, notes, .. } =
-            input.drains(args).may_drain(&nodes, args.no_downtime);
+        let DrainCheck { obstacles, outages, notes, down_already, .. } =
+            input.drains(args).may_drain(&nodes);
         for note in &notes {
             self.add_note(note);
+        }
+        for name in &down_already {
+            self.add_note(&format!("{name} is down already"));
+            self.has_earlier_outage = true;
         }
         if !outages.is_empty() {
             self.line("With this drain:");

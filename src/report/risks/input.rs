@@ -294,7 +294,8 @@ impl RiskInput {
     pub(super) fn drains(&self, args: &RisksArgs) -> Drains<'_> {
         let is_built_in = self.policies.is_empty() && !args.drain_order;
         let policies = if is_built_in { PolicySet::built_in() } else { &self.policies };
-        Drains::new(&self.inventory, policies, args.now.unwrap_or_else(Timestamp::now))
+        let now = args.now.unwrap_or_else(Timestamp::now);
+        Drains::new(&self.inventory, policies, args.no_downtime, now)
     }
 
     pub(super) fn runs(&self) -> Result<Vec<&ReportedRun>, &str> {

@@ -25,6 +25,8 @@ pub(super) struct Output<'c> {
     json: Value,
     pub(super) lines: Vec<String>,
     pub(super) worst: Safety,
+    /// Whether a database or a proxy is down without the drain.
+    pub(super) has_earlier_outage: bool,
     /// The first obstacle that `--wait` waits for.
     pub(super) awaited: Option<String>,
     gaps: Vec<String>,
@@ -84,6 +86,7 @@ impl RisksArgs {
             json,
             lines: Vec::new(),
             worst: Safety::Safe,
+            has_earlier_outage: false,
             awaited: None,
             gaps,
         };
@@ -144,7 +147,7 @@ impl RisksArgs {
 
     /// Writes the answer, and returns whether the work is known to be safe.
     pub(super) fn conclude(&self, output: Output<'_>, out: &mut dyn Write) -> anyhow::Result<bool> {
-        let Output { mut json, mut lines, worst, gaps, .. } = output;
+        let Output { mut json, mut lines, worst, has_earlier_outage, gaps, .. } = output;
         let worst = if gaps.is_empty() { worst } else { worst.min(Safety::Unknown) };
         lines.extend(gaps.iter().map(|gap| format!("incomplete: {gap}")));
         let conclusion = match worst {
@@ -164,6 +167,7 @@ impl RisksArgs {
             Safety::Disrupted => {
                 "Yes, with disruptions: do any switchover first, and drain before stopping."
             }
+            Safety::Safe if has_earlier_outage => "Yes: the drain takes no further database down.",
             Safety::Safe => "Yes: every database keeps serving.",
         };
         if self.format == RisksFormat::Json {

@@ -77,9 +77,9 @@ pub(crate) struct RisksArgs {
     /// PodDisruptionBudgets. Exits with 1 if not
     #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = parse_node)]
     may_drain: Vec<String>,
-    /// Make --may-drain say no if a database goes down, even one that no wait could save, unless that
-    /// risk is accepted
-    #[arg(long, requires = "may_drain")]
+    /// Refuse a drain that takes down a database or its proxy, even one that no wait could save,
+    /// unless an annotation accepts that risk
+    #[arg(long, requires = "drain")]
     no_downtime: bool,
     /// Wait at most this long for --may-drain to say yes, or for the nodes of --drain-order that are
     /// blocked only for now

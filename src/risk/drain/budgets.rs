@@ -163,10 +163,13 @@ impl Budget<'_> {
             let mut groups = self.pods.iter().map(|pod| inventory.group(inventory.pod(*pod).group));
             let lacks_pods =
                 groups.any(|group| healthy(&group.members, inventory).len() < group.size as usize);
-            check.block(
-                format!("{name} allows no eviction"),
-                serving < self.object.pods.len() || lacks_pods,
-            );
+            let is_passing = serving < self.object.pods.len() || lacks_pods;
+            let way_out = if is_passing {
+                "wait for its other pods, or repair them"
+            } else {
+                "relax it, because all its pods are ready and no wait will help"
+            };
+            check.block(format!("{name} allows no eviction; {way_out}"), is_passing);
         } else if pending.len() >= self.allowed {
             let message = format!(
                 "{name} would make the drain wait for good, because no other node can take {}",

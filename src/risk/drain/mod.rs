@@ -26,6 +26,8 @@ pub(crate) struct Drains<'i> {
     scheduler: Scheduler<'i>,
     budgets: Budgets<'i>,
     guard: Guard<'i>,
+    /// Whether even what no wait can prevent needs an accepted risk.
+    forbids_downtime: bool,
     now: Timestamp,
 }
 
@@ -36,8 +38,6 @@ enum Purpose {
     Order,
     /// Nothing is done first. What no wait can prevent is only announced, as by the webhook.
     Gate,
-    /// Like `Gate`, but no database may go down without an accepted risk.
-    StrictGate,
 }
 
 /// What a drain would do.
@@ -46,6 +46,8 @@ pub(crate) struct DrainCheck {
     pub(crate) obstacles: Vec<Obstacle>,
     pub(crate) outages: Vec<Outage>,
     pub(crate) notes: Vec<String>,
+    /// The databases and proxies that are down without the drain.
+    pub(crate) down_already: Vec<String>,
     /// The evicted pods that no other node can take.
     pub(crate) pending: Vec<PodId>,
 }
@@ -76,26 +78,38 @@ impl DrainCheck {
 }
 
 impl<'i> Drains<'i> {
-    pub(crate) fn new(inventory: &'i Inventory, policies: &'i PolicySet, now: Timestamp) -> Self {
+    pub(crate) fn new(
+        inventory: &'i Inventory,
+        policies: &'i PolicySet,
+        forbids_downtime: bool,
+        now: Timestamp,
+    ) -> Self {
         Self {
             inventory,
             scheduler: Scheduler::for_drains(inventory),
             budgets: Budgets::of(inventory),
             guard: Guard::new(inventory, policies, now),
+            forbids_downtime,
             now,
         }
     }
 
     /// Says whether these nodes may be drained together now.
-    pub(crate) fn may_drain(&self, nodes: &[NodeId], forbids_downtime: bool) -> DrainCheck {
-        let purpose = if forbids_downtime { Purpose::StrictGate } else { Purpose::Gate };
-        let mut check = self.check(nodes, purpose);
+    pub(crate) fn may_drain(&self, nodes: &[NodeId]) -> DrainCheck {
+        let mut check = self.check(nodes, Purpose::Gate);
         for (_, group) in self.inventory.groups().filter(|(_, group)| !group.is_scratch) {
             let health = Health::of(self.inventory, group);
             if health.is_some_and(|health| {
                 health.needs_attention() && health.is_serving() == Some(false)
             }) {
-                check.notes.push(format!("{group} is down already"));
+                check.down_already.push(group.to_string());
+            }
+        }
+        for dependency in self.inventory.dependencies() {
+            if dependency.role == DependencyRole::Proxy
+                && dependency.intact(self.inventory).next().is_none()
+            {
+                check.down_already.push(dependency.name.clone());
             }
         }
         check
@@ -126,7 +140,7 @@ impl<'i> Drains<'i> {
             self.check_erasure(id, &pods, &mut check);
             match Subject::of(id, inventory) {
                 Some(subject) => self.check_database(&subject, &pods, &moves, purpose, &mut check),
-                None => self.check_workload(id, &pods, &moves, purpose, &mut check),
+                None => self.check_workload(id, &pods, &moves, &mut check),
             }
         }
         check
@@ -184,7 +198,8 @@ impl<'i> Drains<'i> {
         let loss = subject.lose(pods);
         if let Some(harm) = loss.harm.filter(|_| loss.is_outage()) {
             let reason = harm.reason(Domain::Node);
-            let is_unavoidable = purpose == Purpose::Gate && pods.len() == 1;
+            let is_unavoidable =
+                purpose == Purpose::Gate && !self.forbids_downtime && pods.len() == 1;
             let is_accepted = acceptance::is_accepted(self.inventory, subject.id, reason, self.now);
             if subject.is_degraded() || !is_unavoidable && !is_accepted {
                 let way_out = if subject.is_degraded() {
@@ -229,14 +244,7 @@ impl<'i> Drains<'i> {
         self.guard.check(subject, pods, moves, is_switched_first, check);
     }
 
-    fn check_workload(
-        &self,
-        id: GroupId,
-        pods: &[PodId],
-        moves: &Moves,
-        purpose: Purpose,
-        check: &mut DrainCheck,
-    ) {
+    fn check_workload(&self, id: GroupId, pods: &[PodId], moves: &Moves, check: &mut DrainCheck) {
         let Some(mut outage) = self.outage_of_workload(id, pods, moves) else {
             return;
         };
@@ -246,17 +254,23 @@ impl<'i> Drains<'i> {
             .map(|index| &inventory.dependencies()[index])
             .filter(|dependency| dependency.role == DependencyRole::Proxy)
             .flat_map(|proxy| &proxy.databases);
+        let workload = inventory.group(id);
         let reason = Reason::NodeLossTakesProxy;
         for database in databases {
             let group = inventory.group(*database);
+            if pods.len() < workload.size as usize {
+                let message = format!(
+                    "the drain takes the last ready pod of {workload}, so the clients of {group} would lose it; wait for its other pods, or repair them"
+                );
+                return check.block(message, true);
+            }
             outage.is_proxy = true;
             outage.extent = format!("{}, so the clients of {group} lose it", outage.extent);
-            if purpose == Purpose::StrictGate
+            if self.forbids_downtime
                 && !acceptance::is_accepted(inventory, *database, reason, self.now)
             {
                 let message = format!(
-                    "{} {}; give it a pod on another node first, or accept the downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
-                    inventory.group(id),
+                    "{workload} {}; give it a pod on another node first, or accept the downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
                     outage.extent,
                     reason.name()
                 );
