@@ -5,6 +5,7 @@ The witnesses are the operator's own objects, and PostgreSQL. The tests share th
 
 import json
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
@@ -22,6 +23,8 @@ pytestmark = [pytest.mark.tools(CLOUDNATIVE_PG), pytest.mark.unit("advice")]
 MANIFESTS = E2E / "conformance/advice.yaml"
 CLUSTER = "clusters.postgresql.cnpg.io/orders"
 POSTGRES_USER = 26
+POOLER = E2E / "conformance/advice-pooler.yaml"
+POOLER_PODS = "cnpg.io/poolerName=orders-pooler"
 
 
 class Database:
@@ -242,3 +245,52 @@ def test_printed_steps_drain_every_worker_while_writes_go_on(database: Database,
     results.add(
         "Drain order and gate", f"{waves} waves, nothing down", f"a write in each wave; all {database.rows} rows"
     )
+
+
+def nodes_of_pooler(database: Database) -> list[str]:
+    pods = database.cluster.get("pods", database.scope, f"--selector={POOLER_PODS}").get("items", [])
+    return [
+        pod["spec"]["nodeName"]
+        for pod in pods
+        if "deletionTimestamp" not in pod["metadata"]
+        and any(status["ready"] for status in pod["status"].get("containerStatuses", []))
+    ]
+
+
+def failed_connections_during_drain(database: Database, worker: str) -> int:
+    """Drains only the pooler from a worker, while a client connects for 30 s."""
+    connect = "pg_isready --quiet --timeout=1 --host=orders-pooler.advice.svc"
+    loop = f"touch $0; while ((SECONDS < 30)); do {connect} || echo failed; sleep 0.2; done; rm $0"
+    marker = "/controller/connecting"
+    in_primary = ["exec", database.scope, database.primary(), "--container=postgres", "--"]
+    kubectl = database.cluster.kubectl
+    until("a connection", lambda: kubectl(*in_primary, *connect.split()) == "")
+    with ThreadPoolExecutor() as pool:
+        client = pool.submit(kubectl, *in_primary, "bash", "-c", loop, marker)
+        until("the client", lambda: kubectl(*in_primary, "ls", marker))
+        kubectl("drain", worker, f"--pod-selector={POOLER_PODS}", "--delete-emptydir-data")
+        failures = client.result().count("failed")
+    kubectl("uncordon", worker)
+    return failures
+
+
+def test_gate_is_closed_for_the_last_pod_of_a_pooler(database: Database, results: Results) -> None:
+    cluster = database.cluster
+    cluster.kubectl("apply", f"--filename={POOLER}")
+    [worker] = until("the pooler", lambda: nodes_of_pooler(database), timeout=120)
+    refusal = cluster.firebreak("risks", f"--may-drain={worker}", "--no-downtime")
+    assert refusal.returncode == 1
+    assert "give it a pod on another node first" in refusal.stdout
+    with_one = failed_connections_during_drain(database, worker)
+
+    cluster.kubectl("scale", f"--filename={POOLER}", "--replicas=2")
+    until("two pods of the pooler", lambda: len(nodes_of_pooler(database)) == 2, timeout=120)
+    worker = nodes_of_pooler(database)[0]
+    database.follow(f"firebreak risks --may-drain {worker} --no-downtime --wait 5m")
+    with_two = failed_connections_during_drain(database, worker)
+    cluster.kubectl("delete", f"--filename={POOLER}")
+
+    # A connection can still reach the evicted pod until the Service's rules have changed.
+    assert with_one > with_two + 2
+    witnessed = f"{with_one} failed connections with one pod, {with_two} with two"
+    results.add("Drain of a Pooler", "refused with one pod, allowed with two", witnessed)
