@@ -76,8 +76,12 @@ impl AuditArgs {
         let mut judged = Vec::new();
         if self.paths.is_empty() {
             for (identity, (loaded, existing)) in self.read_clusters(overrides.read_options())? {
-                let cluster =
-                    ClusterInputs { identity, loaded, policy_files: PolicyFiles::default() };
+                let cluster = ClusterInputs {
+                    identity,
+                    loaded,
+                    policy_files: PolicyFiles::default(),
+                    own_policies: PolicyFiles::default(),
+                };
                 judged.push(args.judge(cluster, overrides.clone(), Some(existing), rejudge)?);
             }
         } else {

@@ -10,6 +10,7 @@ use jiff::Timestamp;
 
 use super::gate::Gate;
 use super::own_kinds;
+use super::undeployed::Undeployed;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict, missing_namespace};
 use crate::admit::{Context, Ruling, admit};
 use crate::backup;
@@ -49,8 +50,9 @@ pub struct CheckArgs {
     /// fails the check. Also reports removed databases, new major versions and weakened policies
     #[arg(long, value_name = "REVISION")]
     base: Option<String>,
-    /// Fail on chaos whose targets are unknown. With --base, also fail on a removed database or volume, a
-    /// new major version and a weakened policy, whatever the policies say
+    /// Fail on chaos whose targets are unknown, and apply the policies among the files besides those of
+    /// the cluster. With --base, also fail on a removed database or volume, a new major version and a
+    /// weakened policy, whatever the policies say
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
@@ -126,17 +128,32 @@ impl CheckArgs {
             &args.user(),
             overrides.read_options(),
         )?;
+        let expects_sync = self.strict || gate.is_some();
+        let has_undeployed = |cluster: &ClusterInputs| {
+            Undeployed::find(cluster, &overrides).is_ok_and(|undeployed| undeployed.applies())
+        };
+        let uses_own_policies = expects_sync && clusters.iter().any(has_undeployed);
         let mut output = if let Some(gate) = gate {
             gate.judge(clusters, objects, &overrides, project_file.as_deref())?
         } else {
-            let judged = clusters
-                .into_iter()
-                .map(|cluster| args.judge(cluster, overrides.clone(), None, admit));
+            let judged = clusters.into_iter().map(|cluster| {
+                let undeployed = expects_sync.then(|| Undeployed::find(&cluster, &overrides));
+                let undeployed = undeployed.transpose()?.unwrap_or_default();
+                let mut judged = args.judge(cluster, undeployed.add_to(&overrides), None, admit)?;
+                judged.remarks.extend(undeployed.remarks());
+                Ok(judged)
+            });
             CheckOutput::of(judged.collect::<anyhow::Result<_>>()?, objects, args.require_world)
         };
-        // Without a cluster, a verdict depends on all inputs.
+        // Without a cluster, or with their policies, a verdict depends on all inputs.
         let file = ["FILE".to_owned()];
-        let subject: &[String] = if args.inputs.meant.is_absent()? { &self.paths } else { &file };
+        let subject: &[String] = if args.inputs.meant.is_absent()? {
+            &self.paths
+        } else if uses_own_policies {
+            &paths
+        } else {
+            &file
+        };
         output.exempt = self.verdict_args.exempt_command(subject, self.project.flags());
         args.write(output, out)
     }
@@ -199,6 +216,7 @@ impl VerdictArgs {
         add("kubeconfig", &mut cluster.live.kubeconfig.iter().map(display));
         add("context", &mut cluster.live.context.iter().cloned());
         add("policy", &mut self.policy.iter().cloned());
+        add("add-policy", &mut self.add_policy.iter().cloned());
         add("namespace", &mut self.inputs.namespace.iter().cloned());
         add("now", &mut self.inputs.now.iter().map(ToString::to_string));
         add("as", &mut Some(user.name).into_iter().filter(|name| !name.is_empty()));
@@ -222,7 +240,7 @@ impl VerdictArgs {
     /// Judges the subjects of one cluster, and fails if a policy is invalid.
     pub(super) fn judge(
         &self,
-        ClusterInputs { identity, mut loaded, policy_files }: ClusterInputs,
+        ClusterInputs { identity, mut loaded, policy_files, .. }: ClusterInputs,
         mut overrides: PolicyOverride,
         existing: Existing,
         judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
@@ -237,7 +255,7 @@ impl VerdictArgs {
         let policy_files = overrides.files.clone();
         let (mut rules, checks, diagnostics) = own_kinds::choose_policies(overrides, &mut loaded)?;
         let mut remarks = Vec::new();
-        if let Some(time) = FileTime::of(&self.inputs)? {
+        if let Some(time) = FileTime::of(&self.inputs, loaded.now)? {
             remarks = time.remarks(&rules.set);
             rules.set = time.adjust(&rules.set);
             loaded.now = time.now;

@@ -8,8 +8,9 @@ use jiff::Timestamp;
 use super::check::{Base, VerdictArgs};
 use super::merge::keep_best_informed;
 use super::removals::{Revisions, finding};
+use super::undeployed::Undeployed;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
-use super::weakened::{by_deployers, by_excludes, by_removing_guards, by_uninstalling};
+use super::weakened::{by_deployment, by_excludes};
 use crate::admit::{Context, Ruling, admit};
 use crate::inputs::ClusterInputs;
 use crate::inputs::manifest::ManifestReader;
@@ -36,6 +37,8 @@ pub(super) struct Gate<'g> {
     clusters: Vec<ClusterVerdicts>,
     /// The policies that the project file named at the base, if the change may name others.
     named_policies: Option<PolicyFiles>,
+    /// One time for both revisions, so that no age seems to have grown with the change.
+    clock: Timestamp,
     /// How findings count that no policy asks for.
     enforcement: Enforcement,
     remarks: Vec<String>,
@@ -62,6 +65,7 @@ impl<'g> Gate<'g> {
         )?;
         let failures = objects.set.failures.clone();
         let mut named_policies = None;
+        let clock = args.inputs.now.unwrap_or_else(Timestamp::now);
         let mut judge = || -> anyhow::Result<Vec<ClusterVerdicts>> {
             let overrides = if args.policy.iter().any(|path| path == "-") {
                 current.clone()
@@ -80,11 +84,11 @@ impl<'g> Gate<'g> {
             )?;
             clusters
                 .into_iter()
-                .map(|cluster| {
-                    let mut own = overrides.clone();
-                    // If they conflict, the default ones judge the base, and the change is still compared with them.
-                    own.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted).ok();
-                    args.judge(cluster, own, None, admit)
+                .map(|mut cluster| {
+                    cluster.loaded.now = clock;
+                    // If they conflict, the change is still compared with them.
+                    let undeployed = Undeployed::find(&cluster, &overrides).unwrap_or_default();
+                    args.judge(cluster, undeployed.add_to(&overrides), None, admit)
                 })
                 .collect()
         };
@@ -102,7 +106,17 @@ impl<'g> Gate<'g> {
         }
         objects.set.failures = failures;
         let enforcement = if is_strict { Enforcement::Deny } else { Enforcement::Warn };
-        Ok(Self { args, paths, checkout, objects, clusters, named_policies, enforcement, remarks })
+        Ok(Self {
+            args,
+            paths,
+            checkout,
+            objects,
+            clusters,
+            named_policies,
+            clock,
+            enforcement,
+            remarks,
+        })
     }
 
     pub(super) fn judge(
@@ -117,20 +131,20 @@ impl<'g> Gate<'g> {
         let own: Vec<&ClusterIdentity> = own.iter().collect();
         let mut clusters = Vec::new();
         let mut weakened = Vec::new();
-        for cluster in inputs {
+        for mut cluster in inputs {
+            cluster.loaded.now = self.clock;
             let before = cluster
                 .identity
                 .counterparts(&own, &identities(&self.clusters))
                 .first()
                 .map(|position| &self.clusters[*position]);
-            let mut in_force = overrides.clone();
-            let remark =
-                in_force.add_undeployed(&cluster.policy_files, &cluster.loaded.permitted)?;
+            let undeployed = Undeployed::find(&cluster, overrides)?;
+            let in_force = undeployed.add_to(overrides);
             let mut judged =
                 self.args.judge(cluster, in_force, None, |context, request, now| {
                     self.judge_by_both(before, context, request, now)
                 })?;
-            judged.remarks.extend(remark);
+            judged.remarks.extend(undeployed.remarks());
             weakened.push(
                 before
                     .map(|before| self.weakened_policies(before, &judged, overrides))
@@ -233,11 +247,8 @@ impl<'g> Gate<'g> {
         let mut indirect = Vec::new();
         // A policy may only seem to be gone if an input cannot be read, which fails the check anyway.
         if cluster.loaded.failures.is_empty() {
-            indirect =
-                by_deployers(&self.objects.placed, &objects.placed, reported, self.enforcement);
-            for find in [by_uninstalling, by_removing_guards] {
-                indirect.extend(find(&self.objects.placed, &objects.placed, self.enforcement));
-            }
+            let base = &self.objects.placed;
+            indirect = by_deployment(base, &objects.placed, reported, self.enforcement);
         }
         if let Some(file) = project_file {
             indirect.extend(by_excludes(&self.checkout, file, self.enforcement)?);

@@ -15,6 +15,7 @@ mod merge;
 mod removals;
 mod earlier_violations;
 mod gate;
+mod undeployed;
 mod verdicts;
 mod weakened;
 // Subcommands.

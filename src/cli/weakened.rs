@@ -47,8 +47,21 @@ fn name(placed: &Placed) -> &str {
     &placed.object.reference().name
 }
 
+/// Reports the policies, guards and installations that a change no longer deploys as they were.
+pub(super) fn by_deployment(
+    base: &[Placed],
+    head: &[Placed],
+    reported: &[Vec<LocatedVerdict>],
+    enforcement: Enforcement,
+) -> Vec<LocatedVerdict> {
+    let mut found = by_deployers(base, head, reported, enforcement);
+    found.extend(by_uninstalling(base, head, enforcement));
+    found.extend(by_removing_guards(base, head, enforcement));
+    found
+}
+
 /// Compares the policies as deployers apply them. Skips those that are already reported.
-pub(super) fn by_deployers(
+fn by_deployers(
     base: &[Placed],
     head: &[Placed],
     reported: &[Vec<LocatedVerdict>],
@@ -83,14 +96,22 @@ pub(super) fn by_deployers(
     found
 }
 
+/// Whether an object is applied, and is no configuration without webhooks.
+fn is_in_effect(placed: &Placed) -> bool {
+    let is_configuration = placed.object.reference().kind.ends_with("WebhookConfiguration");
+    placed.is_applied && (!is_configuration || placed.object.value()["webhooks"][0].is_object())
+}
+
 /// Whether an object deploys firebreak, or is the webhook configuration that enforces the policies.
 fn is_installation(placed: &Placed) -> bool {
     const KINDS: [&str; 4] = ["Application", "HelmRelease", "Kustomization", WEBHOOKS];
-    placed.is_applied && name(placed) == NAME && KINDS.contains(&&*placed.object.reference().kind)
+    is_in_effect(placed)
+        && name(placed) == NAME
+        && KINDS.contains(&&*placed.object.reference().kind)
 }
 
 /// Reports each part from which a change removes firebreak itself, after which no policy is enforced.
-pub(super) fn by_uninstalling(
+fn by_uninstalling(
     base: &[Placed],
     head: &[Placed],
     enforcement: Enforcement,
@@ -121,12 +142,12 @@ pub(super) fn by_uninstalling(
 }
 
 fn applied<'p>(all: &'p [Placed], kind: &str, wanted: &str) -> Vec<&'p Placed> {
-    let named = all.iter().filter(|placed| placed.is_applied && name(placed) == wanted);
+    let named = all.iter().filter(|placed| is_in_effect(placed) && name(placed) == wanted);
     named.filter(|placed| placed.object.reference().kind == kind).collect()
 }
 
 /// Reports each guard on pods or on data that a change removes, while firebreak itself stays.
-pub(super) fn by_removing_guards(
+fn by_removing_guards(
     base: &[Placed],
     head: &[Placed],
     enforcement: Enforcement,

@@ -123,6 +123,8 @@ pub(crate) struct ClusterInputs {
     pub(crate) identity: ClusterIdentity,
     pub(crate) loaded: LoadedInputs,
     pub(crate) policy_files: PolicyFiles,
+    /// Those of `policy_files` that are among the inputs.
+    pub(crate) own_policies: PolicyFiles,
 }
 
 /// Field positions of manifests, keyed by the file and the first line of each manifest.
@@ -239,6 +241,7 @@ impl InputArgs {
         let profiles = &[&valid_profiles(&inputs)?, options.profiles].concat();
         let policy_files =
             PolicyFiles::collect(&inputs, (!is_absent).then_some(&world), options.with_policies)?;
+        let own_policies = PolicyFiles::of(&inputs);
         let mut backup_source = backup_context(&inputs, &world);
         let (inventory, world_policies) = if self.meant.is_live()? {
             let LiveClusterState { cluster, permitted } =
@@ -273,7 +276,7 @@ impl InputArgs {
             now: self.now.unwrap_or_else(Timestamp::now),
             failures,
         };
-        Ok(ClusterInputs { identity, loaded, policy_files })
+        Ok(ClusterInputs { identity, loaded, policy_files, own_policies })
     }
 }
 

@@ -39,10 +39,9 @@ pub struct WorldPolicies {
 }
 
 impl WorldPolicies {
-    /// Whether the world has a policy, or its policies could not be listed.
-    fn may_have_policy(&self) -> bool {
-        let Self { found, untold: list_error } = self;
-        list_error.is_some() || found.iter().any(|object| object.is(GROUP, POLICY))
+    /// Whether the policies could not be listed.
+    pub(crate) fn is_unknown(&self) -> bool {
+        matches!(self, Self { untold: Some(_), .. })
     }
 
     /// Applies the isolation of these policies to an inventory, or that of the built-in ones if there are none.
@@ -135,31 +134,14 @@ impl PolicyOverride {
         Ok(own)
     }
 
-    /// Adds the policies and Exemptions of a repository if its cluster has no policy, as in a
-    /// snapshot from before the installation. Returns a remark that says so.
-    ///
-    /// # Errors
-    /// Fails if they are needed and cannot apply together.
-    pub(crate) fn add_undeployed(
-        &mut self,
-        repository: &PolicyFiles,
-        cluster: &WorldPolicies,
-    ) -> anyhow::Result<Option<String>> {
-        let is_policy = |object: &Object| object.is(GROUP, POLICY);
-        if self.has_policies() || cluster.may_have_policy() || !repository.objects().any(is_policy)
-        {
-            return Ok(None);
-        }
-        let files = repository.distinct_without(&self.added);
-        files.validate().context(
-            "the cluster has no policy, and those of the repository cannot apply in its place; correct them, or name this cluster's with --policy",
-        )?;
-        let own = files.objects().filter(|object| !object.is(GROUP, backup::KIND));
-        let own: Vec<Object> = own.cloned().collect();
-        self.added.extend(hidden_defaults(&own)?);
-        self.added.extend(own);
-        let remark = "note: the cluster has no policy, so those of the repository apply besides the default ones";
-        Ok(Some(remark.to_owned()))
+    /// Returns the objects that apply besides whichever policies are chosen.
+    pub(crate) fn added(&self) -> &[Object] {
+        &self.added
+    }
+
+    /// Adds policies and Exemptions. Each replaces the one of its name.
+    pub(crate) fn add(&mut self, objects: impl IntoIterator<Item = Object>) {
+        self.added.extend(objects);
     }
 
     pub(crate) fn defaults(&self) -> Option<&[Object]> {
@@ -213,7 +195,6 @@ impl ActivePolicies {
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
     pub fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
-        let has_own = world.may_have_policy();
         let WorldPolicies { found, untold: list_error } = world;
         let PolicyOverride { set, defaults, added, .. } = overrides;
         let defaults = with_added(
@@ -223,6 +204,7 @@ impl ActivePolicies {
         if !set.is_empty() {
             return Ok(Self { set, origin: PolicyOrigin::Given, defaults });
         }
+        let has_own = list_error.is_some() || found.iter().any(|object| object.is(GROUP, POLICY));
         let found = with_added(found, &added);
         let set = match list_error {
             Some(reason) => PolicySet::unknown(&reason),
@@ -245,25 +227,8 @@ impl ActivePolicies {
     }
 }
 
-fn default_policies() -> anyhow::Result<Vec<Object>> {
+pub(crate) fn default_policies() -> anyhow::Result<Vec<Object>> {
     into_objects(ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES))
-}
-
-/// Returns, under other names, the default policies that different ones of the same name would replace.
-fn hidden_defaults(policies: &[Object]) -> anyhow::Result<Vec<Object>> {
-    let is_hidden = |default: &Object| {
-        policies.iter().any(|policy| {
-            policy.reference() == default.reference()
-                && policy.at(&["spec"]) != default.at(&["spec"])
-        })
-    };
-    let rename = |default: Object| {
-        let name = format!("built-in-{}", default.reference().name);
-        let mut value = default.into_value();
-        value["metadata"]["name"] = name.into();
-        Ok(Object::new(value)?)
-    };
-    default_policies()?.into_iter().filter(is_hidden).map(rename).collect()
 }
 
 fn with_added(mut objects: Vec<Object>, added: &[Object]) -> Vec<Object> {

@@ -45,20 +45,15 @@ impl PolicyFiles {
     /// Adds the manifests of `other`, except those that are here already.
     pub(crate) fn merge(&mut self, other: Self) {
         for manifest in other.0 {
-            if self.objects().all(|it| *it != manifest.object) {
-                self.0.push(manifest);
-            }
+            self.add(manifest);
         }
     }
 
-    /// Returns one copy of each object, except for those that share a name with one of `replacements`.
-    pub(crate) fn distinct_without(&self, replacements: &[Object]) -> Self {
-        let mut distinct = Self::default();
-        distinct.merge(self.clone());
-        distinct.0.retain(|manifest| {
-            replacements.iter().all(|other| other.reference() != manifest.object.reference())
-        });
-        distinct
+    /// Adds a manifest, unless its object is here already.
+    pub(crate) fn add(&mut self, manifest: Manifest) {
+        if self.objects().all(|object| *object != manifest.object) {
+            self.0.push(manifest);
+        }
     }
 
     pub(crate) fn manifests(&self) -> &[Manifest] {

@@ -57,8 +57,7 @@ pub(crate) struct FileTime {
 
 impl FileTime {
     /// Returns `None` for a live cluster, and if the user has named a time.
-    pub(crate) fn of(inputs: &InputArgs) -> anyhow::Result<Option<Self>> {
-        let clock = Timestamp::now();
+    pub(crate) fn of(inputs: &InputArgs, clock: Timestamp) -> anyhow::Result<Option<Self>> {
         let is_open = inputs.now.is_none() && !inputs.meant.is_live()?;
         Ok(is_open.then(|| Self { now: inputs.meant.snapshot_time().unwrap_or(clock), clock }))
     }

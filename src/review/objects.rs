@@ -144,7 +144,7 @@ impl ReviewInputArgs {
     }
 
     pub(super) fn file_time(&self) -> anyhow::Result<Option<FileTime>> {
-        FileTime::of(&self.inputs)
+        FileTime::of(&self.inputs, Timestamp::now())
     }
 
     /// Reads the cluster and the chaos objects in it.

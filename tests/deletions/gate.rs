@@ -497,7 +497,8 @@ fn with_reason(object: Value, reason: &str) -> Value {
 }
 
 fn webhook_configuration(name: &str) -> Value {
-    json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": name}})
+    json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": name},
+        "webhooks": [{"name": "guard.firebreak.dev"}]})
 }
 
 #[test]
@@ -536,6 +537,19 @@ fn removing_a_guard_fails_unless_its_reason_was_merged_first() {
         repository.write("apps/firebreak.yaml", &installation);
         repository.write("apps/guard.yaml", &with_reason(guard, "we migrate")).commit();
         assert_output(&check(repository.remove("apps/guard.yaml")), 0, &[finding, "we migrate"]);
+    }
+}
+
+#[test]
+fn configuration_without_webhooks_counts_as_removed() {
+    for (name, finding) in
+        [("firebreak", "uninstalls firebreak"), ("firebreak-data", "removes the guard on data")]
+    {
+        let configuration = webhook_configuration(name);
+        let repository = repository(&database("orders"));
+        repository.write("apps/webhooks.yaml", &configuration).commit();
+        repository.write("apps/webhooks.yaml", &merged(configuration, &json!({"webhooks": []})));
+        assert_output(&check(&repository), 1, &[finding]);
     }
 }
 

@@ -1,70 +1,171 @@
-//! `check --base` with a snapshot that has no policy, so that those of the repository apply.
+//! The gate with a snapshot that is behind the repository.
 
 use serde_json::{Value, json};
 
-use super::commits::{DATABASE_FILE, Repository, flux};
-use super::world::{World, merged, object, policy};
+use super::commits::{DATABASE_FILE, Repository, database, flux};
+use super::world::{CONFIRM, NOW, World, annotated, merged, object, policy};
 use crate::support::command::CommandOutput;
 use crate::support::shop::assert_output;
+
+const FLAGS: [&str; 2] = ["--world=world.json", "--strict"];
 
 fn requiring(requirement: &str) -> Value {
     policy(&json!({"deletions": {"require": requirement}}))
 }
 
-/// Returns a repository with these policies, and a snapshot of a database with a recent backup.
-fn repository(policies: &[(&str, &Value)]) -> Repository {
+fn limiting(pods: usize) -> Value {
+    policy(&json!({"limits": {"maxPods": pods}}))
+}
+
+fn kill_all() -> Value {
+    let selector = json!({"labelSelectors": {"cnpg.io/cluster": "orders"}});
+    let spec = json!({"spec": {"action": "pod-kill", "mode": "all", "selector": selector}});
+    object("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &spec)
+}
+
+/// Returns a repository with these files. Its snapshot has the `deployed` policy, and a database of two
+/// members with a recent backup.
+fn repository(deployed: Option<Value>, files: &[(&str, &Value)]) -> Repository {
     let mut world = World::cnpg(2).backed_up("2026-11-21T02:00:00Z", &json!({}));
     world.0.retain(|object| object["kind"] != "BlastRadiusPolicy");
+    world.0.extend(deployed);
     let repository = Repository::deployed_by(&flux("apps", &json!({})));
     repository.remove("policy.yaml");
-    for (file, policy) in policies {
-        repository.write(file, policy);
+    for (file, content) in files {
+        repository.write(file, content);
     }
     repository.write("world.json", &json!({"apiVersion": "v1", "kind": "List", "items": world.0}));
     repository.commit();
     repository
 }
 
-fn check(repository: &Repository, flags: &[&str]) -> CommandOutput {
-    repository.check(&[&["--world=world.json", "--strict"], flags].concat())
+fn check(repository: &Repository) -> CommandOutput {
+    repository.check(&FLAGS)
 }
 
 #[test]
 fn policies_of_the_repository_apply_and_a_copy_is_no_conflict() {
     let strict = requiring("Confirmation");
     let files = [("policy.yaml", &strict), ("apps/copy.yaml", &strict)];
-    for count in 1..=files.len() {
-        let removed = check(repository(&files[..count]).remove(DATABASE_FILE), &[]);
-        assert_output(&removed, 1, &["DeletionUnconfirmed", "those of the repository apply"]);
+    for deployed in [None, Some(requiring("Backup"))] {
+        for count in 1..=files.len() {
+            let repository = repository(deployed.clone(), &files[..count]);
+            let removed = check(repository.remove(DATABASE_FILE));
+            assert_output(&removed, 1, &["DeletionUnconfirmed", "of the repository apply too"]);
+        }
     }
 }
 
 #[test]
-fn conflict_fails_until_the_advice_is_followed() {
-    let repository = repository(&[
-        ("apps/strict.yaml", &requiring("Confirmation")),
-        ("apps/weak.yaml", &requiring("Backup")),
-    ]);
-    repository.remove(DATABASE_FILE);
-    let conflict = check(&repository, &[]);
+fn conflict_fails_until_it_is_corrected() {
+    let strict = requiring("Confirmation");
+    let weak = requiring("Backup");
+    let repository = repository(None, &[("apps/strict.yaml", &strict), ("apps/weak.yaml", &weak)]);
+    let conflict = check(repository.remove(DATABASE_FILE));
     assert_eq!(conflict.code, Some(2), "{}", conflict.describe());
-    for expected in ["apps/weak.yaml:1", "with --policy"] {
+    for expected in ["apps/weak.yaml:1", "check only the paths of this cluster"] {
         assert!(conflict.describe().contains(expected), "{}", conflict.describe());
     }
-    let named = check(&repository, &["--policy=apps/strict.yaml"]);
-    assert_output(&named, 1, &["DeletionUnconfirmed"]);
-    let corrected = check(repository.remove("apps/weak.yaml"), &[]);
-    assert_output(&corrected, 1, &["DeletionUnconfirmed"]);
+    assert_output(&check(repository.remove("apps/weak.yaml")), 1, &["DeletionUnconfirmed"]);
 }
 
 #[test]
-fn policy_with_the_name_of_a_default_one_applies_besides_it() {
-    let name = json!({"metadata": {"name": "default-databases"}});
-    let repository = repository(&[("policy.yaml", &merged(requiring("Confirmation"), &name))]);
-    let selector = json!({"labelSelectors": {"cnpg.io/cluster": "orders"}});
-    let spec = json!({"spec": {"action": "pod-kill", "mode": "all", "selector": selector}});
-    let kill = object("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &spec);
-    repository.write("apps/kill.yaml", &kill).remove(DATABASE_FILE);
-    let expected = ["built-in-default-databases", "DeletionUnconfirmed"];
-    assert_output(&check(&repository, &[]), 1, &expected);
+fn laxer_policy_applies_besides_the_one_of_its_name() {
+    let lax = requiring("Confirmation");
+    let lax_default = merged(lax.clone(), &json!({"metadata": {"name": "default-databases"}}));
+    for (deployed, own, denial) in
+        [(Some(limiting(1)), &lax, "maxPods"), (None, &lax_default, "PrimaryAtRisk")]
+    {
+        let repository = repository(deployed, &[("apps/policy.yaml", own)]);
+        repository.write("apps/kill.yaml", &kill_all()).remove(DATABASE_FILE);
+        assert_output(&check(&repository), 1, &[denial, "DeletionUnconfirmed", "-in-repository"]);
+    }
+}
+
+#[test]
+fn defaults_of_the_api_server_are_no_difference() {
+    let written = policy(&json!({"limits": {"database": {"maxUnits": 1}}}));
+    let database = json!({"maxUnits": 1, "primary": "Never", "quorum": "Keep", "state": "Any"});
+    let stored =
+        policy(&json!({"enforcement": "Deny", "protects": {}, "limits": {"database": database}}));
+    let output = check(&repository(Some(stored), &[("apps/policy.yaml", &written)]));
+    assert_output(&output, 0, &["policies: keep (from the cluster)"]);
+    assert!(!output.describe().contains("apply too"), "{}", output.describe());
+}
+
+#[test]
+fn invalid_policy_is_denied() {
+    let repository = repository(Some(limiting(2)), &[]);
+    repository.write("apps/policy.yaml", &requiring("Nothing"));
+    assert_output(&check(&repository), 1, &["BlastRadiusPolicy keep is denied"]);
+}
+
+#[test]
+fn strict_gate_needs_a_backup_unless_an_enforced_policy_guards_the_database() {
+    let world = World::cnpg(2).without("BlastRadiusPolicy", "");
+    let snapshot = json!({"apiVersion": "v1", "kind": "List", "items": world.0});
+    for spec in [json!({"enforcement": "Audit"}), json!({"protects": {"databases": ["redis"]}})] {
+        let lax = merged(requiring("Confirmation"), &json!({"spec": spec}));
+        let repository = repository(None, &[("apps/policy.yaml", &lax)]);
+        repository.write("world.json", &snapshot).commit();
+        repository.remove(DATABASE_FILE);
+        assert_output(&check(&repository), 1, &["DeletionWithoutBackup", "default-deletions"]);
+        assert_output(&repository.check(&FLAGS[..1]), 0, &["0 denied"]);
+    }
+}
+
+#[test]
+fn lax_copy_does_not_hide_a_stricter_policy() {
+    let files = [("apps/policy.yaml", &limiting(1)), ("drafts/policy.yaml", &limiting(3))];
+    let repository = repository(Some(limiting(2)), &files);
+    assert_output(&check(repository.write("apps/kill.yaml", &kill_all())), 1, &["maxPods"]);
+}
+
+#[test]
+fn change_cannot_relax_the_policy_that_judges_it() {
+    let repository = repository(Some(limiting(1)), &[("apps/policy.yaml", &limiting(1))]);
+    repository.write("apps/policy.yaml", &limiting(2));
+    repository.write("apps/kill.yaml", &kill_all());
+    assert_output(&check(&repository), 1, &["PolicyWeakened", "PodChaos shop/kill is denied"]);
+}
+
+#[test]
+fn strict_check_without_a_base_shows_the_old_findings() {
+    let files = [("apps/policy.yaml", &limiting(1)), ("apps/kill.yaml", &kill_all())];
+    let repository = repository(Some(limiting(2)), &files);
+    assert_output(&check(&repository), 0, &["leave out --base"]);
+    let run = |flags: &[&str]| repository.0.run(&[&["check", ".", "--now", NOW], flags].concat());
+    assert_output(&run(&FLAGS), 1, &["PodChaos shop/kill is denied"]);
+    assert_output(&run(&FLAGS[..1]), 0, &["PodChaos shop/kill is allowed"]);
+}
+
+#[test]
+fn printed_exemption_passes_the_gate_once_the_cluster_has_it() {
+    let repository = repository(Some(limiting(2)), &[("apps/policy.yaml", &limiting(1))]);
+    let denial = check(repository.write("apps/kill.yaml", &kill_all())).out;
+    let command = denial.split('`').find(|code| code.starts_with("firebreak exempt")).unwrap();
+    let mut arguments: Vec<&str> =
+        command.split(' ').skip(1).map(|word| word.trim_matches('\'')).collect();
+    arguments.push("--approved-by=the database team");
+    let exemption = repository.0.run(&arguments);
+    assert_output(&exemption, 0, &["kind: Exemption"]);
+
+    repository.0.add("apps/exemption.yaml", &exemption.out);
+    repository.remove("apps/kill.yaml").commit();
+    repository.write("apps/kill.yaml", &kill_all());
+    assert_output(&check(&repository), 1, &["apply once they have synced"]);
+
+    repository.0.add("synced.yaml", &exemption.out);
+    repository.remove("apps/kill.yaml").commit();
+    repository.write("apps/kill.yaml", &kill_all());
+    let synced = repository.check(&[&FLAGS[..], &["--world=synced.yaml"]].concat());
+    assert_output(&synced, 0, &["0 denied"]);
+}
+
+#[test]
+fn merged_confirmation_asks_for_a_new_snapshot() {
+    let rule = json!({"deletions": {"require": "Confirmation", "maxConfirmationAge": "1h"}});
+    let confirmed = annotated(database("orders"), &json!({CONFIRM: "orders"}));
+    let repository = repository(Some(policy(&rule)), &[(DATABASE_FILE, &confirmed)]);
+    assert_output(&check(repository.remove(DATABASE_FILE)), 1, &["replace the snapshot"]);
 }

@@ -14,6 +14,7 @@ use anyhow::{Context as _, anyhow, bail};
 use clap::Args;
 use jiff::Timestamp;
 
+use super::undeployed::Undeployed;
 use crate::admit::{Context, admit};
 use crate::calendar::parse_own_duration;
 use crate::fault::Experiment;
@@ -68,6 +69,9 @@ pub(super) struct ExemptArgs {
     /// live cluster
     #[arg(long)]
     policy: Vec<String>,
+    /// Files or directories with policies to use in addition. Each replaces only the one of its name
+    #[arg(long, value_name = "POLICY")]
+    add_policy: Vec<String>,
     #[command(flatten)]
     submitter: SubmitterArgs,
 }
@@ -130,7 +134,7 @@ impl ExemptArgs {
 
     /// Prints an Exemption for each denied object, after judging the object again with it.
     fn draft(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let overrides = PolicyOverride::read(&self.policy)?;
+        let overrides = PolicyOverride::read_with_added(&self.policy, &self.add_policy)?;
         let user = self.submitter.user();
         let options = overrides.read_options();
         let mut objects = self.inputs.read_repository(&self.repository, &self.paths)?;
@@ -147,11 +151,16 @@ impl ExemptArgs {
             bail!("{}", failures.join("\n"));
         }
         let mut worlds = Vec::new();
-        for loaded in clusters.iter_mut().map(|cluster| &mut cluster.loaded) {
+        for cluster in &mut clusters {
+            let undeployed = Undeployed::find(cluster, &overrides)?;
+            for remark in undeployed.remarks() {
+                print_diagnostic(&remark);
+            }
+            let in_force = undeployed.add_to(&overrides);
+            let loaded = &mut cluster.loaded;
             loaded.now = Timestamp::from_second(loaded.now.as_second())?;
             worlds.push((
-                ActivePolicies::choose(overrides.clone(), std::mem::take(&mut loaded.permitted))?
-                    .set,
+                ActivePolicies::choose(in_force, std::mem::take(&mut loaded.permitted))?.set,
                 &*loaded,
             ));
         }

@@ -2,8 +2,11 @@
 
 use serde_json::{Value, json};
 
+use crate::deletion::confirmation::{CONFIRM, names};
 use crate::inventory::{Group, GroupId, Inventory};
+use crate::judge::Verdict;
 use crate::object::Object;
+use crate::policy::ReasonCode;
 
 /// Returns the object whose deletion deletes a database of a cluster.
 pub(super) fn resource_of(id: GroupId, group: &Group, cluster: &Inventory) -> Option<Object> {
@@ -54,4 +57,20 @@ pub(super) fn with_live_annotations(object: &Object, cluster: &Inventory) -> Obj
     }
     Object::new(value)
         .map_or_else(|_| object.clone(), |merged| merged.in_namespace(&reference.namespace))
+}
+
+/// Replaces the advice to confirm a deletion if the manifest has a confirmation that the cluster lacks.
+pub(super) fn advise_sync(verdict: &mut Verdict, manifest: &Object, cluster: &Inventory) {
+    let mut value = manifest.value().clone();
+    value["metadata"]["annotations"] = Value::Null;
+    let is_deployed = Object::new(value)
+        .is_ok_and(|bare| with_live_annotations(&bare, cluster).annotation(CONFIRM).is_some());
+    if names(manifest.annotation(CONFIRM)).next().is_none() || is_deployed {
+        return;
+    }
+    let codes = [ReasonCode::DeletionUnconfirmed, ReasonCode::DeletionWithoutBackup];
+    for violation in verdict.violations.iter_mut().filter(|found| codes.contains(&found.code())) {
+        "its confirmation is merged, but not in the cluster yet: let it sync, and replace the snapshot if you use one"
+            .clone_into(&mut violation.remedy);
+    }
 }

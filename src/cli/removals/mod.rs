@@ -2,10 +2,10 @@
 
 mod changes;
 mod databases;
+mod fallback;
 mod live;
 
 use jiff::Timestamp;
-use serde_json::json;
 
 use super::verdicts::{ClusterVerdicts, LocatedVerdict};
 use crate::admit::{Context, admit};
@@ -17,11 +17,11 @@ use crate::inputs::repository::pruning::{Deployer, Placed, Pruning};
 use crate::inventory::{Inventory, Origin, chart_engine};
 use crate::judge::{Decision, ImpactSummary, Verdict, warned_violations};
 use crate::object::Object;
-use crate::policy::spec::{GROUP, POLICY, VERSION};
 use crate::policy::{Enforcement, PolicySet, ReasonCode, Violation};
 use crate::request::{Operation, Request, User};
 use changes::{Change, Removal, changes};
-use live::{claims_of_chart, resource_of, with_live_annotations};
+use fallback::{fallback_policy, is_unguarded};
+use live::{advise_sync, claims_of_chart, resource_of, with_live_annotations};
 
 /// The two revisions of a repository.
 pub(super) struct Revisions {
@@ -41,6 +41,7 @@ struct Comparison<'c> {
     /// The cluster, if one was given.
     cluster: Option<&'c Inventory>,
     policies: &'c PolicySet,
+    fallback: &'c PolicySet,
     now: Timestamp,
 }
 
@@ -69,6 +70,7 @@ impl Revisions {
             revisions: self,
             cluster: has_cluster.then_some(&after[0].loaded.inventory),
             policies: guarding.unwrap_or(&fallback),
+            fallback: &fallback,
             now: after[0].loaded.now,
         };
         let mut judged: Vec<LocatedVerdict> = Vec::new();
@@ -157,15 +159,6 @@ fn may_deploy_data(placed: &Placed) -> bool {
         || Deployer::from_placed(placed).is_some_and(|deployer| deployer.remote_chart().is_some())
 }
 
-/// Returns the policy that applies if no other guards deletions.
-fn fallback_policy(enforcement: Enforcement) -> PolicySet {
-    let policy = Object::new(json!({
-        "apiVersion": format!("{GROUP}/{VERSION}"), "kind": POLICY, "metadata": {"name": "default-deletions"},
-        "spec": {"enforcement": format!("{enforcement:?}"), "deletions": {"require": "Backup"}},
-    }));
-    PolicySet::in_force(&policy)
-}
-
 fn request(
     operation: Operation,
     old: &Object,
@@ -211,7 +204,15 @@ impl Comparison<'_> {
 
     /// Judges a request, unless it concerns no data.
     fn judge(&self, request: &Request, inventory: &Inventory) -> Option<Verdict> {
-        let verdict = admit(Context::preview(inventory, self.policies), request, self.now).verdict;
+        let by = |policies| admit(Context::preview(inventory, policies), request, self.now).verdict;
+        let mut verdict = by(self.policies);
+        if verdict.decision != Decision::Deny && is_unguarded(request, inventory, self.policies) {
+            // It denies only with --strict.
+            let by_fallback = by(self.fallback);
+            if by_fallback.decision == Decision::Deny {
+                verdict = by_fallback;
+            }
+        }
         deletion::is_about_data(request, &verdict, inventory, self.policies).then_some(verdict)
     }
 
@@ -248,10 +249,12 @@ impl Comparison<'_> {
             let object = self
                 .cluster
                 .map_or(old.object.clone(), |cluster| with_live_annotations(&old.object, cluster));
-            self.judge(
-                &request(Operation::Delete, &object, None, old.deployer.as_ref()),
-                &inventory,
-            )
+            let deletion = request(Operation::Delete, &object, None, old.deployer.as_ref());
+            let mut verdict = self.judge(&deletion, &inventory)?;
+            if let Some(cluster) = self.cluster {
+                advise_sync(&mut verdict, &old.object, cluster);
+            }
+            Some(verdict)
         };
         Vec::from_iter(judge().map(|verdict| pruned(verdict, removal, old.deployer.as_ref())))
     }

@@ -1,0 +1,138 @@
+//! Applies the policies among the inputs that a cluster or snapshot does not have yet.
+//!
+//! They can only add to the limits of the cluster, because nothing shows that they will reach it.
+
+use anyhow::Context as _;
+use serde_json::Value;
+
+use crate::inputs::ClusterInputs;
+use crate::inputs::manifest::Manifest;
+use crate::inputs::policies::{PolicyOverride, default_policies};
+use crate::inputs::policy_files::PolicyFiles;
+use crate::object::Object;
+use crate::policy::PolicySet;
+use crate::policy::spec::crds::spec_schema;
+use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
+use crate::review::weakening;
+use crate::terminal::columns::short_list;
+
+/// The policies and Exemptions among the inputs that differ from those of the cluster.
+#[derive(Default)]
+pub(super) struct Undeployed {
+    applied: PolicyFiles,
+    /// The names of the Exemptions that do not apply.
+    ignored: Vec<String>,
+}
+
+impl Undeployed {
+    /// Exemptions apply only if the cluster has no policy, as in a snapshot from before the installation.
+    ///
+    /// # Errors
+    /// Fails if two of those that apply share a name.
+    pub(super) fn find(cluster: &ClusterInputs, given: &PolicyOverride) -> anyhow::Result<Self> {
+        let mut undeployed = Self::default();
+        let world = &cluster.loaded.permitted;
+        if given.has_policies() || world.is_unknown() {
+            return Ok(undeployed);
+        }
+        let has_policy = world.found.iter().any(|object| object.is(GROUP, POLICY));
+        let defaults = if has_policy { Vec::new() } else { default_policies()? };
+        // The cluster would refuse an invalid one, and its own verdict says so.
+        let is_valid = |manifest: &&Manifest| PolicySet::compile([&manifest.object]).is_ok();
+        for manifest in cluster.own_policies.manifests().iter().filter(is_valid) {
+            let object = &manifest.object;
+            let is_namesake = |other: &&Object| other.reference() == object.reference();
+            let deployed = world.found.iter().find(is_namesake);
+            if given.added().iter().any(|added| is_namesake(&added))
+                || deployed.is_some_and(|deployed| stored_spec(deployed) == stored_spec(object))
+            {
+                continue;
+            }
+            if object.is(GROUP, POLICY) {
+                let in_force = deployed.or_else(|| defaults.iter().find(is_namesake));
+                undeployed.applied.add(without_weakening(manifest, in_force)?);
+            } else if object.is(GROUP, EXEMPTION) && has_policy {
+                undeployed.ignored.push(object.reference().name.clone());
+            } else if object.is(GROUP, EXEMPTION) {
+                undeployed.applied.add(manifest.clone());
+            }
+        }
+        undeployed.applied.validate().context(
+            "the policies of the repository cannot apply together; correct them, or check only the paths of this cluster",
+        )?;
+        Ok(undeployed)
+    }
+
+    pub(super) fn applies(&self) -> bool {
+        !self.applied.manifests().is_empty()
+    }
+
+    pub(super) fn add_to(&self, given: &PolicyOverride) -> PolicyOverride {
+        let mut in_force = given.clone();
+        in_force.add(self.applied.objects().cloned());
+        in_force
+    }
+
+    pub(super) fn remarks(&self) -> Vec<String> {
+        let mut remarks = Vec::new();
+        if self.applies() {
+            let names = short_list(self.applied.objects().map(|object| &object.reference().name));
+            remarks.push(format!(
+                "note: these of the repository apply too, because the cluster lacks them or has another version: {names}"
+            ));
+        }
+        if !self.ignored.is_empty() {
+            remarks.push(format!(
+                "note: these Exemptions apply once they have synced, and you have replaced the snapshot if you use one: {}",
+                short_list(&self.ignored)
+            ));
+        }
+        remarks
+    }
+}
+
+/// Renames a policy that allows more than the one of its name, so that both apply.
+fn without_weakening(policy: &Manifest, in_force: Option<&Object>) -> anyhow::Result<Manifest> {
+    let as_stored = |object: &Object| -> anyhow::Result<Manifest> {
+        let mut value = object.value().clone();
+        value["spec"] = stored_spec(object);
+        Ok(Manifest { object: Object::new(value)?, ..policy.clone() })
+    };
+    let before = in_force.map(as_stored).transpose()?;
+    if weakening::find(before.as_slice(), &[as_stored(&policy.object)?]).is_empty() {
+        return Ok(policy.clone());
+    }
+    let mut value = policy.object.value().clone();
+    value["metadata"]["name"] = format!("{}-in-repository", policy.object.reference().name).into();
+    Ok(Manifest { object: Object::new(value)?, ..policy.clone() })
+}
+
+/// Returns the spec with the defaults that the API server adds.
+fn stored_spec(object: &Object) -> Value {
+    let mut spec = object.value()["spec"].clone();
+    if let Some(schema) = spec_schema(&object.reference().kind) {
+        add_defaults(&mut spec, schema);
+    }
+    spec
+}
+
+fn add_defaults(value: &mut Value, schema: &Value) {
+    match value {
+        Value::Array(items) => {
+            for item in items {
+                add_defaults(item, &schema["items"]);
+            }
+        }
+        Value::Object(fields) => {
+            for (name, property) in schema["properties"].as_object().into_iter().flatten() {
+                if let Some(default) = property.get("default") {
+                    fields.entry(name).or_insert_with(|| default.clone());
+                }
+                if let Some(field) = fields.get_mut(name) {
+                    add_defaults(field, property);
+                }
+            }
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
+}
