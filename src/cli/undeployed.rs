@@ -1,6 +1,8 @@
 //! Applies the policies among the inputs that a cluster or snapshot does not have yet.
 //!
-//! They can only add to the limits of the cluster, because nothing shows that they will reach it.
+//! They remove no limit of the cluster, because nothing shows that they will reach it.
+
+use std::collections::BTreeMap;
 
 use anyhow::Context as _;
 use serde_json::Value;
@@ -20,6 +22,8 @@ use crate::terminal::columns::short_list;
 #[derive(Default)]
 pub(super) struct Undeployed {
     applied: PolicyFiles,
+    /// The real names of the applied policies that were renamed to compile beside their namesakes.
+    real_names: BTreeMap<String, String>,
     /// The names of the Exemptions that do not apply.
     ignored: Vec<String>,
 }
@@ -50,7 +54,11 @@ impl Undeployed {
             }
             if object.is(GROUP, POLICY) {
                 let in_force = deployed.or_else(|| defaults.iter().find(is_namesake));
-                undeployed.applied.add(without_weakening(manifest, in_force)?);
+                if is_weaker(manifest, in_force)? {
+                    undeployed.add_besides(manifest)?;
+                } else {
+                    undeployed.applied.add(manifest.clone());
+                }
             } else if object.is(GROUP, EXEMPTION) && has_policy {
                 undeployed.ignored.push(object.reference().name.clone());
             } else if object.is(GROUP, EXEMPTION) {
@@ -63,6 +71,17 @@ impl Undeployed {
         Ok(undeployed)
     }
 
+    /// Adds a policy without replacing the one of its name.
+    fn add_besides(&mut self, policy: &Manifest) -> anyhow::Result<()> {
+        let name = &policy.object.reference().name;
+        let other_name = format!("{name}-in-repository");
+        let mut value = policy.object.value().clone();
+        value["metadata"]["name"] = other_name.as_str().into();
+        self.applied.add(Manifest { object: Object::new(value)?, ..policy.clone() });
+        self.real_names.insert(other_name, name.clone());
+        Ok(())
+    }
+
     pub(super) fn applies(&self) -> bool {
         !self.applied.manifests().is_empty()
     }
@@ -70,13 +89,15 @@ impl Undeployed {
     pub(super) fn add_to(&self, given: &PolicyOverride) -> PolicyOverride {
         let mut in_force = given.clone();
         in_force.add(self.applied.objects().cloned());
+        in_force.real_names.clone_from(&self.real_names);
         in_force
     }
 
     pub(super) fn remarks(&self) -> Vec<String> {
         let mut remarks = Vec::new();
         if self.applies() {
-            let names = short_list(self.applied.objects().map(|object| &object.reference().name));
+            let names = self.applied.objects().map(|object| &object.reference().name);
+            let names = short_list(names.map(|name| self.real_names.get(name).unwrap_or(name)));
             remarks.push(format!(
                 "note: these of the repository apply too, because the cluster lacks them or has another version: {names}"
             ));
@@ -91,20 +112,15 @@ impl Undeployed {
     }
 }
 
-/// Renames a policy that allows more than the one of its name, so that both apply.
-fn without_weakening(policy: &Manifest, in_force: Option<&Object>) -> anyhow::Result<Manifest> {
+/// Whether a policy allows more than the one in force.
+fn is_weaker(policy: &Manifest, in_force: Option<&Object>) -> anyhow::Result<bool> {
     let as_stored = |object: &Object| -> anyhow::Result<Manifest> {
         let mut value = object.value().clone();
         value["spec"] = stored_spec(object);
         Ok(Manifest { object: Object::new(value)?, ..policy.clone() })
     };
     let before = in_force.map(as_stored).transpose()?;
-    if weakening::find(before.as_slice(), &[as_stored(&policy.object)?]).is_empty() {
-        return Ok(policy.clone());
-    }
-    let mut value = policy.object.value().clone();
-    value["metadata"]["name"] = format!("{}-in-repository", policy.object.reference().name).into();
-    Ok(Manifest { object: Object::new(value)?, ..policy.clone() })
+    Ok(!weakening::find(before.as_slice(), &[as_stored(&policy.object)?]).is_empty())
 }
 
 /// Returns the spec with the defaults that the API server adds.

@@ -1,6 +1,8 @@
 //! Selects the policies to judge with: those given as arguments, those of the cluster, or the
 //! built-in default.
 
+use std::collections::BTreeMap;
+
 use anyhow::{Context as _, anyhow, bail};
 
 use super::DEFAULT_POLICIES;
@@ -76,6 +78,8 @@ pub struct PolicyOverride {
     profiles: Vec<Object>,
     /// Objects that apply besides whichever policies are chosen.
     added: Vec<Object>,
+    /// The real names of the added policies that have another, because they apply besides their namesakes.
+    pub(crate) real_names: BTreeMap<String, String>,
     /// The manifests of these and of other policies to warn about.
     pub(crate) files: PolicyFiles,
 }
@@ -108,6 +112,7 @@ impl PolicyOverride {
             profiles,
             files,
             added: Vec::new(),
+            real_names: BTreeMap::new(),
         })
     }
 
@@ -196,7 +201,7 @@ impl ActivePolicies {
     /// Fails if an object of the world does not compile, listing every problem.
     pub fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
         let WorldPolicies { found, untold: list_error } = world;
-        let PolicyOverride { set, defaults, added, .. } = overrides;
+        let PolicyOverride { set, defaults, added, real_names, .. } = overrides;
         let defaults = with_added(
             defaults.unwrap_or_else(|| backup_defaults(&found)),
             &backup_defaults(&added),
@@ -212,10 +217,11 @@ impl ActivePolicies {
         };
         if has_own {
             let origin = PolicyOrigin::World;
-            return Ok(Self { set, origin, defaults });
+            return Ok(Self { set: set.with_names(&real_names), origin, defaults });
         }
         let objects = with_added(default_policies()?, &found);
-        Ok(Self { set: compile(&objects)?, origin: PolicyOrigin::Shipped, defaults })
+        let set = compile(&objects)?.with_names(&real_names);
+        Ok(Self { set, origin: PolicyOrigin::Shipped, defaults })
     }
 
     /// Compiles the BackupDefaults.

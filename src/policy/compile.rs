@@ -1,5 +1,6 @@
 //! Compiles BlastRadiusPolicy and Exemption objects for evaluation.
 
+use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
 
@@ -240,6 +241,15 @@ impl PolicySet {
 
     pub(crate) fn with_window_time(&self, window_time: WindowTime) -> Self {
         let policies = self.policies.iter().map(|policy| Policy { window_time, ..policy.clone() });
+        Self { policies: Arc::new(policies.collect()), ..self.clone() }
+    }
+
+    /// Returns the set in which the policies have other names, which several may share.
+    pub(crate) fn with_names(&self, new_names: &BTreeMap<String, String>) -> Self {
+        let policies = self.policies.iter().map(|policy| {
+            let name = new_names.get(&policy.name).unwrap_or(&policy.name).clone();
+            Policy { name, ..policy.clone() }
+        });
         Self { policies: Arc::new(policies.collect()), ..self.clone() }
     }
 

@@ -78,7 +78,10 @@ fn laxer_policy_applies_besides_the_one_of_its_name() {
     {
         let repository = repository(deployed, &[("apps/policy.yaml", own)]);
         repository.write("apps/kill.yaml", &kill_all()).remove(DATABASE_FILE);
-        assert_output(&check(&repository), 1, &[denial, "DeletionUnconfirmed", "-in-repository"]);
+        let output = check(&repository);
+        assert_output(&output, 1, &[denial, "DeletionUnconfirmed"]);
+        // An Exemption must be able to name both as the cluster will.
+        assert!(!output.describe().contains("-in-repository"), "{}", output.describe());
     }
 }
 
@@ -127,6 +130,17 @@ fn change_cannot_relax_the_policy_that_judges_it() {
     repository.write("apps/policy.yaml", &limiting(2));
     repository.write("apps/kill.yaml", &kill_all());
     assert_output(&check(&repository), 1, &["PolicyWeakened", "PodChaos shop/kill is denied"]);
+}
+
+#[test]
+fn change_cannot_allow_its_own_removal() {
+    let repository = repository(None, &[("apps/policy.yaml", &requiring("Confirmation"))]);
+    let reason = json!({"firebreak.dev/relaxed-because": "backups are enough"});
+    repository.write("apps/policy.yaml", &annotated(requiring("Backup"), &reason));
+    assert_output(&check(repository.remove(DATABASE_FILE)), 1, &["DeletionUnconfirmed"]);
+
+    repository.write(DATABASE_FILE, &database("orders")).commit();
+    assert_output(&check(repository.remove(DATABASE_FILE)), 0, &["0 denied"]);
 }
 
 #[test]

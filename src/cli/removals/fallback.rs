@@ -1,9 +1,12 @@
 //! The rule for deletions that applies to a database which no policy guards.
 
+use jiff::Timestamp;
 use serde_json::json;
 
+use crate::admit::{Context, admit};
 use crate::deletion;
 use crate::inventory::Inventory;
+use crate::judge::{Decision, Verdict};
 use crate::object::Object;
 use crate::policy::spec::{GROUP, POLICY, VERSION};
 use crate::policy::{Enforcement, PolicySet};
@@ -18,8 +21,25 @@ pub(super) fn fallback_policy(enforcement: Enforcement) -> PolicySet {
     PolicySet::in_force(&policy)
 }
 
+/// Returns the verdict of the policies, or the denial of the fallback if they leave a database unguarded.
+pub(super) fn judge_with_fallback(
+    request: &Request,
+    inventory: &Inventory,
+    policies: &PolicySet,
+    fallback: &PolicySet,
+    now: Timestamp,
+) -> Verdict {
+    let by = |policies| admit(Context::preview(inventory, policies), request, now).verdict;
+    let verdict = by(policies);
+    if verdict.decision == Decision::Deny || !is_unguarded(request, inventory, policies) {
+        return verdict;
+    }
+    let by_fallback = by(fallback);
+    if by_fallback.decision == Decision::Deny { by_fallback } else { verdict }
+}
+
 /// Whether a request affects the data of a database for which no policy denies deletions.
-pub(super) fn is_unguarded(request: &Request, inventory: &Inventory, policies: &PolicySet) -> bool {
+fn is_unguarded(request: &Request, inventory: &Inventory, policies: &PolicySet) -> bool {
     let inventory = deletion::inventory_for(request, inventory);
     deletion::losses(request, &inventory).iter().any(|loss| {
         let mut rules = policies.deletion_rules(loss.group, &inventory);

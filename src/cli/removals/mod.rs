@@ -8,7 +8,6 @@ mod live;
 use jiff::Timestamp;
 
 use super::verdicts::{ClusterVerdicts, LocatedVerdict};
-use crate::admit::{Context, admit};
 use crate::deletion;
 use crate::inputs::cluster::is_cluster_state;
 use crate::inputs::location::InputFailure;
@@ -20,7 +19,7 @@ use crate::object::Object;
 use crate::policy::{Enforcement, PolicySet, ReasonCode, Violation};
 use crate::request::{Operation, Request, User};
 use changes::{Change, Removal, changes};
-use fallback::{fallback_policy, is_unguarded};
+use fallback::{fallback_policy, judge_with_fallback};
 use live::{advise_sync, claims_of_chart, resource_of, with_live_annotations};
 
 /// The two revisions of a repository.
@@ -41,6 +40,8 @@ struct Comparison<'c> {
     /// The cluster, if one was given.
     cluster: Option<&'c Inventory>,
     policies: &'c PolicySet,
+    /// The policies of the base.
+    earlier_policies: &'c PolicySet,
     fallback: &'c PolicySet,
     now: Timestamp,
 }
@@ -61,15 +62,13 @@ impl Revisions {
         has_cluster: bool,
         remarks: &mut Vec<String>,
     ) -> (Vec<LocatedVerdict>, Option<InputFailure>) {
-        let guarding = after
-            .iter()
-            .map(|cluster| &cluster.rules.set)
-            .find(|policies| policies.guards_deletions());
+        let guarding = guarding_policies(after);
         let fallback = fallback_policy(self.enforcement);
         let comparison = Comparison {
             revisions: self,
             cluster: has_cluster.then_some(&after[0].loaded.inventory),
             policies: guarding.unwrap_or(&fallback),
+            earlier_policies: guarding_policies(before).unwrap_or(&fallback),
             fallback: &fallback,
             now: after[0].loaded.now,
         };
@@ -152,6 +151,10 @@ impl Revisions {
     }
 }
 
+fn guarding_policies(clusters: &[ClusterVerdicts]) -> Option<&PolicySet> {
+    clusters.iter().map(|cluster| &cluster.rules.set).find(|policies| policies.guards_deletions())
+}
+
 fn may_deploy_data(placed: &Placed) -> bool {
     let kind = placed.object.reference().kind.as_str();
     let is_container = ["Namespace", "CustomResourceDefinition"].contains(&kind);
@@ -204,13 +207,14 @@ impl Comparison<'_> {
 
     /// Judges a request, unless it concerns no data.
     fn judge(&self, request: &Request, inventory: &Inventory) -> Option<Verdict> {
-        let by = |policies| admit(Context::preview(inventory, policies), request, self.now).verdict;
+        let by =
+            |policies| judge_with_fallback(request, inventory, policies, self.fallback, self.now);
         let mut verdict = by(self.policies);
-        if verdict.decision != Decision::Deny && is_unguarded(request, inventory, self.policies) {
-            // It denies only with --strict.
-            let by_fallback = by(self.fallback);
-            if by_fallback.decision == Decision::Deny {
-                verdict = by_fallback;
+        // With --strict, a change cannot allow itself.
+        if verdict.decision != Decision::Deny && self.revisions.enforcement == Enforcement::Deny {
+            let earlier = by(self.earlier_policies);
+            if earlier.decision == Decision::Deny {
+                verdict = earlier;
             }
         }
         deletion::is_about_data(request, &verdict, inventory, self.policies).then_some(verdict)
