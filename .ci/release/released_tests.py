@@ -46,9 +46,11 @@ def targets(release: str, source: Path) -> list[tuple[Path, str]]:
         partial.rename(source)
     # The first releases have their benchmarks at the top level.
     programs = [source / "tests/cluster/main.rs", *source.glob("benches/*.rs"), *source.glob("tests/benches/*.rs")]
+    # Up to 0.5.0, the root of the integration tests is at the top of `tests`.
+    [root] = [*source.glob("tests/main.rs"), *source.glob("tests/integration/main.rs")]
     # The second release added fields to six structs that the first one's integration tests construct. Both are
     # released, so no tree can compile the tests of both.
-    integration = [] if release == "6695b20" else [(source / "tests/main.rs", "--test")]
+    integration = [] if release == "6695b20" else [(root, "--test")]
     return integration + [(file, "--cfg=test") for file in programs]
 
 

@@ -472,7 +472,7 @@ mod tests {
                 changed_keywords(kind, old, new, &mut found);
             }
         }
-        // CEL rules were widened only for new fields and values; `tests/project/released.rs` lists them.
+        // CEL rules were widened only for new fields and values; `tests/integration/releases/released.rs` lists them.
         found.retain(|change| !change.ends_with(" x-kubernetes-validations"));
         // Only `rule NAME` is longer than before, and the old pattern rejects it.
         assert_eq!(found, BTreeSet::from(["permits maxLength".to_owned()]));

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, missing_docs, reason = "benchmarks panic on unexpected errors")]
 
+#[path = "../support/large_cluster.rs"]
 mod cluster;
 
 use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};

@@ -8,6 +8,7 @@
     reason = "benchmarks panic on unexpected errors, read the clock and print their results"
 )]
 
+#[path = "../support/large_cluster.rs"]
 mod cluster;
 
 use std::fs;

@@ -14,6 +14,7 @@
 
 mod chart;
 #[allow(dead_code, reason = "each benchmark uses only part of the module")]
+#[path = "../support/large_cluster.rs"]
 mod cluster;
 
 use std::hint::black_box;

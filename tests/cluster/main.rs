@@ -32,80 +32,35 @@
     reason = "tests read files, spawn processes and print their progress"
 )]
 
-mod aborts;
-mod agreement;
-mod audits;
-mod backups;
-mod backup_dependencies;
-mod basics;
 #[allow(dead_code, unused_imports, reason = "the harness has helpers that no test uses yet")]
 mod harness;
-mod breaches;
-mod bypasses;
-#[path = "../benches/cluster/mod.rs"]
-mod cluster;
-mod backup_objects;
-mod backup_lifecycle;
-mod confinement;
-mod console;
-mod controllers;
-mod databases;
-mod deletions;
-mod kept_volumes;
-mod maintenance;
-mod overrides;
-mod doctor;
-mod drains;
-mod endurance;
-mod evidence;
-mod quick_start;
-mod gitops;
-mod history;
-mod proxy;
-mod identities;
-mod install;
-mod kill_loop;
-mod latency;
 mod support;
-mod syncs;
 mod tiers;
-mod tool_authorization;
-mod tool_failures;
-mod native_faults;
-mod opa;
-mod peers;
-mod playground;
-mod policy_forms;
-mod profiles;
-mod cli_reads;
-mod reaction;
-mod recommended;
-mod removal;
-mod reservations;
-mod restarts;
-mod restores;
-mod roles;
-mod set_up;
-mod rbac;
+#[path = "../support/large_cluster.rs"]
+mod large_cluster;
 #[path = "../support/s3.rs"]
 mod s3;
-mod schedules;
-mod scheduling;
-mod client_auth;
-mod staleness;
-mod startup;
-mod stops;
-mod storage;
-mod suites;
-mod fleet;
-mod node_loss;
-mod risks;
-mod upgrade;
-mod upgrade_nodes;
-mod version;
 #[path = "../support/upstream.rs"]
 mod upstream;
-mod end_to_end;
+
+mod api;
+mod model;
+mod guard;
+mod backup;
+mod run;
+mod admit;
+mod risk;
+mod supervise;
+mod cluster;
+mod server;
+mod cli;
+mod docs;
+mod manifests;
+mod releases;
+
+mod benches;
+mod playground;
+mod soak;
 
 use std::cell::Cell;
 use std::process::ExitCode;
@@ -123,142 +78,146 @@ type Test = (&'static str, fn(&TestCluster));
 
 /// Lists test functions together with their `module::name`.
 macro_rules! tests {
-    ($($module:ident: $($name:ident),+;)+) => {
-        &[$($((concat!(stringify!($module), "::", stringify!($name)), $module::$name)),+),+]
+    ($($module:path: $($name:ident),+;)+) => {
+        &[$($({
+            // A macro cannot append to a path.
+            use $module as module;
+            (concat!(stringify!($module), "::", stringify!($name)), module::$name)
+        }),+),+]
     };
 }
 
 /// Tests that have exclusive use of a cluster, in the order in which they run.
 const TESTS: &[Test] = tests! {
-    basics: credentials_authenticate_as_the_right_user, stateful_set_recreates_a_deleted_pod,
+    harness::long: credentials_authenticate_as_the_right_user, stateful_set_recreates_a_deleted_pod,
         objects_survive_etcd_and_api_server_restarts, stub_crds_match_the_upstream_crds,
         loaded_snapshot_is_not_changed_by_controllers, failed_test_leaves_nothing_for_the_next;
-    agreement: api_server_and_cli_agree_on_every_example;
-    peers: both_check_the_spec_but_only_firebreak_checks_the_impact,
+    guard::agreement: api_server_and_cli_agree_on_every_example;
+    guard::long::peers: both_check_the_spec_but_only_firebreak_checks_the_impact,
         validating_admission_policies_deny_what_they_can_express;
-    console: every_page_and_action_works_in_a_browser;
-    history: denials_runs_and_notifications_survive_a_change_of_leader;
-    maintenance: concurrent_removals_never_add_up_to_a_breach, reservations_do_not_hold_up_ordinary_work;
-    overrides: on_call_gets_past_a_denial_and_an_administrator_past_an_outage;
-    deletions: every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
+    cli::console: every_page_and_action_works_in_a_browser;
+    server::history: denials_runs_and_notifications_survive_a_change_of_leader;
+    guard::maintenance: concurrent_removals_never_add_up_to_a_breach, reservations_do_not_hold_up_ordinary_work;
+    guard::overrides: on_call_gets_past_a_denial_and_an_administrator_past_an_outage;
+    guard::deletions: every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
         claim_stays_guarded_after_its_workload_is_gone;
-    kept_volumes: database_comes_back_on_volumes_that_firebreak_can_only_retain,
+    guard::kept_volumes: database_comes_back_on_volumes_that_firebreak_can_only_retain,
         claims_deleted_at_the_same_moment_leave_a_quorum;
-    proxy: notifications_go_through_https_proxy;
-    confinement: stolen_token_cannot_write, sync_cannot_undo_a_stop_while_firebreak_is_down;
-    roles: each_role_can_do_its_job_and_nothing_else, team_sees_only_its_namespaces;
-    set_up: guides_leave_nothing_open;
-    identities: approvals_and_exemptions_name_real_users, author_needs_what_the_experiment_uses;
-    bypasses: every_bypass_attempt_is_blocked;
-    kill_loop: unreachable_guard_does_not_block_the_controller,
+    cluster::proxy: notifications_go_through_https_proxy;
+    manifests::confinement: stolen_token_cannot_write, sync_cannot_undo_a_stop_while_firebreak_is_down;
+    manifests::long::roles: each_role_can_do_its_job_and_nothing_else, team_sees_only_its_namespaces;
+    docs::long::set_up: guides_leave_nothing_open;
+    admit::identities: approvals_and_exemptions_name_real_users, author_needs_what_the_experiment_uses;
+    guard::bypasses: every_bypass_attempt_is_blocked;
+    guard::kill_loop: unreachable_guard_does_not_block_the_controller,
         hanging_guard_does_not_block_the_controller,
         failing_closed_on_updates_causes_repeated_kills;
-    controllers: recorded_traffic_is_admitted_under_each_chart,
+    guard::controllers: recorded_traffic_is_admitted_under_each_chart,
         experiment_is_not_counted_against_itself_under_each_chart, operators_delete_their_pods_and_imitators_do_not,
         tenant_with_a_controllers_name_cannot_forge_records, repeated_denials_end_and_are_reported,
         failed_authorization_check_starts_no_loop, only_declared_chaos_waits_while_firebreak_is_down,
         ordinary_work_on_a_database_is_not_blocked;
-    cli_reads: viewer_gets_verdicts_and_a_snapshot_without_writing;
-    doctor: findings_follow_the_installation_and_nothing_is_stored;
-    version: server_version_follows_the_installation;
-    client_auth: api_server_client_certificate_is_accepted, client_certificate_from_another_ca_is_rejected;
-    install: single_manifest_installs_and_uninstalls_everything, cluster_works_and_restarts_while_webhook_is_down,
+    cli::cli_reads: viewer_gets_verdicts_and_a_snapshot_without_writing;
+    cli::long::doctor: findings_follow_the_installation_and_nothing_is_stored;
+    cli::long::version: server_version_follows_the_installation;
+    cluster::long::client_auth: api_server_client_certificate_is_accepted, client_certificate_from_another_ca_is_rejected;
+    manifests::install: single_manifest_installs_and_uninstalls_everything, cluster_works_and_restarts_while_webhook_is_down,
         webhooks_are_deleted_with_their_owner_namespace, overlays_are_accepted,
         service_account_has_least_privilege, chart_matches_manifest_and_uninstalls_cleanly;
-    quick_start: getting_started_commands_work_as_documented;
-    upgrade: user_objects_stay_in_effect_after_upgrade;
-    reservations: concurrent_creations_are_admitted_exactly_up_to_the_limit,
+    docs::long::quick_start: getting_started_commands_work_as_documented;
+    releases::upgrade: user_objects_stay_in_effect_after_upgrade;
+    guard::reservations: concurrent_creations_are_admitted_exactly_up_to_the_limit,
         dry_runs_reserve_nothing_and_generated_names_are_reserved,
         orphaned_reservation_does_not_block_its_own_retry,
         object_denied_by_another_webhook_is_reserved_until_expiry;
-    end_to_end: admitted_chaos_is_reserved_observed_and_released,
+    guard::end_to_end: admitted_chaos_is_reserved_observed_and_released,
         guard_recovers_from_etcd_and_api_server_outages,
         retry_is_admitted_after_guard_is_killed_before_responding;
-    policy_forms: short_forms_are_stored_and_mistakes_get_warnings;
-    profiles: profile_follows_its_custom_resource_and_reports_what_is_missing;
-    restarts: no_review_is_lost_while_replicas_and_certs_are_replaced,
+    api::long::policy_forms: short_forms_are_stored_and_mistakes_get_warnings;
+    model::long::profiles: profile_follows_its_custom_resource_and_reports_what_is_missing;
+    cluster::restarts: no_review_is_lost_while_replicas_and_certs_are_replaced,
         no_review_is_lost_during_ca_rotation;
-    rbac: every_permission_is_used_and_none_is_missing, only_the_lease_is_written_in_steady_state;
-    audits: reports_follow_their_objects_and_use_every_permission;
-    staleness: stale_cache_fails_closed, watches_follow_crd_removal_and_reinstall;
-    backups: injection_is_stored_and_idempotent_for_every_sample,
+    manifests::rbac: every_permission_is_used_and_none_is_missing, only_the_lease_is_written_in_steady_state;
+    server::audits: reports_follow_their_objects_and_use_every_permission;
+    cluster::staleness: stale_cache_fails_closed, watches_follow_crd_removal_and_reinstall;
+    backup::backups: injection_is_stored_and_idempotent_for_every_sample,
         mutating_webhook_fails_open_unless_configured_otherwise, dry_run_has_no_side_effects,
         ambiguous_or_invalid_defaults_are_denied;
-    backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
-    backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
+    backup::long::backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
+    backup::backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
         unprotected_databases_are_reported,
         database_that_missed_its_backups_is_reported_and_gets_them_later;
-    storage: storage_is_probed_when_annotated;
-    restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
-    gitops: injected_backups_survive_every_write_method;
-    drains: deletions_by_users_are_judged_but_controllers_are_trusted,
+    backup::long::storage: storage_is_probed_when_annotated;
+    run::restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
+    backup::long::gitops: injected_backups_survive_every_write_method;
+    guard::drains: deletions_by_users_are_judged_but_controllers_are_trusted,
         drain_retries_while_denied_and_proceeds_when_guard_is_down,
         exemption_of_a_run_covers_its_deletions_and_no_others;
-    scheduling: emergency_stop_aborts_active_runs_and_skips_new_ones,
+    run::scheduling: emergency_stop_aborts_active_runs_and_skips_new_ones,
         new_leader_does_not_inject_again;
-    stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
+    supervise::stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
         stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down;
-    syncs: sync_is_admitted_and_restarts_no_chaos,
+    supervise::syncs: sync_is_admitted_and_restarts_no_chaos,
         sync_needs_consent_and_no_webhook_for_what_is_unchanged;
-    tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
-    breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
-    native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed, stop_reverts_a_scale_down_while_firebreak_is_down;
-    suites: thirty_databases_climb_through_a_change_of_leader,
+    supervise::tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
+    supervise::breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
+    run::native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed, stop_reverts_a_scale_down_while_firebreak_is_down;
+    run::suites: thirty_databases_climb_through_a_change_of_leader,
         failures_stop_a_database_and_then_the_suite,
         suite_whose_runs_are_skipped_is_overdue_and_says_so,
         suite_acts_for_its_author_and_follows_its_selection;
-    fleet: frozen_cluster_is_reported_and_delays_no_other;
-    upgrade_nodes: printed_steps_cause_no_outage_that_they_do_not_announce;
-    risks: server_exports_and_notifies_findings, view_role_gets_findings_and_one_line_of_unknowns;
-    node_loss: members_stay_pending_or_come_back_as_predicted;
-    removal: uninstall_ends_active_runs_first;
+    cli::long::fleet: frozen_cluster_is_reported_and_delays_no_other;
+    risk::upgrade_nodes: printed_steps_cause_no_outage_that_they_do_not_announce;
+    risk::long::risks: server_exports_and_notifies_findings, view_role_gets_findings_and_one_line_of_unknowns;
+    risk::long::node_loss: members_stay_pending_or_come_back_as_predicted;
+    manifests::removal: uninstall_ends_active_runs_first;
     playground: library_runs_and_example_database_recovers_from_pod_deletion;
 };
 
 /// Tests that run concurrently on one cluster. They come last, because their runs miss deadlines while
 /// other clusters are starting.
 const CONCURRENT_TESTS: &[ConcurrentTest] = tests! {
-    scheduling: deleted_pod_recovers_and_recovery_is_measured,
+    run::scheduling: deleted_pod_recovers_and_recovery_is_measured,
         chaos_with_forged_run_labels_is_denied, deleted_run_is_aborted_and_cleaned_up,
         run_is_skipped_without_permission_to_inject, namespace_with_an_active_run_can_be_deleted;
-    databases: deleted_replica_recovers_and_primary_is_untouched;
-    aborts: run_can_be_aborted_in_every_phase;
-    evidence: audit_log_metrics_logs_and_events_match_run_status;
-    native_faults: scale_fault_removes_pinned_pods_and_restores_them, change_left_by_a_deleted_run_is_reverted;
-    tool_failures: run_outcome_follows_the_pods_whatever_the_tool_reports, stuck_revert_is_reported_and_stays_reserved;
+    run::databases: deleted_replica_recovers_and_primary_is_untouched;
+    run::aborts: run_can_be_aborted_in_every_phase;
+    run::evidence: audit_log_metrics_logs_and_events_match_run_status;
+    run::native_faults: scale_fault_removes_pinned_pods_and_restores_them, change_left_by_a_deleted_run_is_reverted;
+    run::tool_failures: run_outcome_follows_the_pods_whatever_the_tool_reports, stuck_revert_is_reported_and_stays_reserved;
 };
 
 /// Tests that need upstream data, mostly because backups are not injected under stub CRDs.
 /// Each is also listed in [`TESTS`].
 const UPSTREAM_TESTS: &[Test] = tests! {
-    basics: stub_crds_match_the_upstream_crds;
-    backups: injection_is_stored_and_idempotent_for_every_sample,
+    harness::long: stub_crds_match_the_upstream_crds;
+    backup::backups: injection_is_stored_and_idempotent_for_every_sample,
         mutating_webhook_fails_open_unless_configured_otherwise, dry_run_has_no_side_effects,
         ambiguous_or_invalid_defaults_are_denied;
-    backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
-    backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
+    backup::long::backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
+    backup::backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
         unprotected_databases_are_reported,
         database_that_missed_its_backups_is_reported_and_gets_them_later;
-    gitops: injected_backups_survive_every_write_method;
-    rbac: every_permission_is_used_and_none_is_missing;
-    storage: storage_is_probed_when_annotated;
-    restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
+    backup::long::gitops: injected_backups_survive_every_write_method;
+    manifests::rbac: every_permission_is_used_and_none_is_missing;
+    backup::long::storage: storage_is_probed_when_annotated;
+    run::restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
 };
 
 /// Commands that use a cluster but are not tests.
 const COMMANDS: &[Test] = &[
     ("playground", playground::run),
     ("dashboard", playground::dashboard),
-    ("latency", latency::run),
-    ("opa", opa::run),
-    ("reaction", reaction::run),
-    ("startup", startup::run),
-    ("suite-scale", suites::benchmark),
-    ("namespace-deletion", deletions::benchmark),
-    ("database-records", kept_volumes::benchmark),
-    ("node-drain", maintenance::benchmark),
-    ("endurance", endurance::run),
-    ("schedules", schedules::run),
+    ("latency", benches::latency::run),
+    ("opa", benches::opa::run),
+    ("reaction", benches::reaction::run),
+    ("startup", benches::startup::run),
+    ("suite-scale", run::suites::benchmark),
+    ("namespace-deletion", guard::deletions::benchmark),
+    ("database-records", guard::kept_volumes::benchmark),
+    ("node-drain", guard::maintenance::benchmark),
+    ("endurance", soak::endurance::run),
+    ("schedules", soak::schedules::run),
 ];
 
 /// How long each test that passed had its cluster.
@@ -375,7 +334,9 @@ fn skip_reason<'a>(
     let is_required = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
     match missing {
         Some(missing) if !is_required || !is_requested(arguments) => Some(missing),
-        _ if name.starts_with("console::") && !console::has_browser() => Some("needs chromium"),
+        _ if name.starts_with("cli::console::") && !cli::console::has_browser() => {
+            Some("needs chromium")
+        }
         _ => is_ignored_for_upstream(name).then_some("needs upstream"),
     }
 }

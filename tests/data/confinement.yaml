@@ -1,4 +1,4 @@
-# Writes that tests/cluster/confinement.rs sends with firebreak's token. A row has a part of the expected error (or `ok`),
+# Writes that tests/cluster/manifests/confinement.rs sends with firebreak's token. A row has a part of the expected error (or `ok`),
 # the arguments of kubectl, and the patch or the new object.
 objects:
   # `kubectl patch` gets the object first, which the server does not.

@@ -1,4 +1,4 @@
-# Installations of the systems in profiles/, for tests/inventory/shipped_profiles.rs. The worlds and their verdicts are model-written, with
+# Installations of the systems in profiles/, for tests/quick/model/inventory/shipped_profiles.rs. The worlds and their verdicts are model-written, with
 # labels from the sources that each profile names. No operator was run.
 #
 # labels     labels of all pods

@@ -1,4 +1,4 @@
-"""The console in a browser, on the cluster that `tests/cluster/console.rs` sets up."""
+"""The console in a browser, on the cluster that `tests/cluster/cli/console.rs` sets up."""
 
 import json
 import os

@@ -1,6 +1,6 @@
 """The guides whose commands need a cluster, with the output that they show.
 
-`tests/docs/readme.rs` checks the commands that work on files.
+`tests/integration/docs/readme.rs` checks the commands that work on files.
 """
 
 import re

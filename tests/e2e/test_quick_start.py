@@ -26,7 +26,7 @@ pytestmark = pytest.mark.skipif(not shutil.which("skopeo"), reason="needs skopeo
 QUICK_START = "docs/quick-start.md"
 INSTALL = "docs/install.md"
 WEBHOOKS = "mutatingwebhookconfigurations,validatingwebhookconfigurations"
-# Commands of the README that need no cluster. `tests/docs/readme.rs` checks them.
+# Commands of the README that need no cluster. `tests/integration/docs/readme.rs` checks them.
 OFFLINE = ("cargo run -- demo", "make test")
 # Commands of the quick start that need CloudNativePG.
 NEEDS_OPERATOR = re.compile(r"cluster orders|psql")

@@ -17,44 +17,21 @@
 )]
 #![allow(dead_code, reason = "the shared modules have helpers for the other integration tests")]
 
-mod scheduled_run;
-mod webhooks;
-
 #[path = "../support"]
 mod support {
     pub(crate) mod api_server;
     pub(crate) mod command;
+    pub(crate) mod fake_cluster;
+    pub(crate) mod mangle;
     pub(crate) mod render;
     pub(crate) mod shop;
     pub(crate) mod source;
     pub(crate) mod tls_client;
     pub(crate) mod upstream;
 }
-#[path = "../run/controller/cluster.rs"]
-mod fake_cluster;
 
-#[path = "../readers/mod.rs"]
-mod readers;
-#[path = "../inventory/mod.rs"]
-mod inventory;
-#[path = "../blast/mod.rs"]
-mod blast;
-#[path = "../judge"]
-mod judge {
-    mod messages;
-    mod policies;
-    mod recorded_traffic;
-    mod restore_tests;
-    pub(crate) mod spec;
-    mod stops;
-}
-#[path = "../backup"]
-mod backup {
-    mod spec;
-}
-#[path = "../risks/mod.rs"]
-mod risks;
-#[path = "../deletions/mod.rs"]
-mod deletions;
-#[path = "../cli/demo.rs"]
-mod demo;
+// The tests have the same paths here as among the integration tests.
+#[path = "mod.rs"]
+mod quick;
+// These wait on the real clock and have no random cases, so a second run would add nothing.
+mod server;

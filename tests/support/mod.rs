@@ -10,3 +10,5 @@ pub(crate) mod s3;
 pub(crate) mod shop;
 pub(crate) mod source;
 pub(crate) mod upstream;
+pub(crate) mod fake_cluster;
+pub(crate) mod mangle;

@@ -22,6 +22,7 @@ pub(crate) mod replicas;
 mod until;
 pub(crate) mod webhook;
 mod world;
+pub(crate) mod long;
 
 use std::fs;
 use std::future::Future;

@@ -148,8 +148,8 @@ pub(crate) fn dashboard(cluster: &TestCluster) {
 
 /// Starts Prometheus with the script that users run, and waits until it has scraped both replicas.
 fn start_prometheus(playground: &Playground<'_>, port: &str) -> Process {
-    let script =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/manifests/monitoring/prometheus");
+    let script = Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("tests/integration/manifests/monitoring/prometheus");
     let replicas = playground.guards.all.iter();
     let ports = replicas.map(|it| it.ops.port().to_string());
     let mut process = Process::start("prometheus", playground.cluster.dir(), &script, ports);

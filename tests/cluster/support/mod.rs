@@ -14,3 +14,4 @@ pub(crate) mod runbook;
 pub(crate) mod runs;
 pub(crate) mod sandbox;
 pub(crate) mod tools;
+pub(crate) mod backup_dependencies;

@@ -9,9 +9,9 @@ use kube::Client;
 use kube::api::{Api, ListParams, PostParams};
 use serde_json::{Value, json};
 
-use crate::backup_dependencies::minimal_database;
 use crate::harness::nodes::stateful_set;
 use crate::harness::{BackgroundTask, TestCluster, api_request};
+use crate::support::backup_dependencies::minimal_database;
 use crate::support::guarded::GUARDED_NAMESPACE;
 use crate::support::runs::RunFixture;
 

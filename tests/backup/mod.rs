@@ -1,7 +1,0 @@
-//! Backup defaults and storage checks.
-
-pub(crate) mod convergence;
-pub(crate) mod lifecycle;
-pub(crate) mod properties;
-pub(crate) mod spec;
-pub(crate) mod storage;

@@ -1,0 +1,3 @@
+//! The admission of firebreak's own resources.
+
+pub(crate) mod identities;

@@ -1,0 +1,3 @@
+//! The types of the CRDs.
+
+pub(crate) mod long;

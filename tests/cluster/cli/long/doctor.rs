@@ -1,0 +1,134 @@
+//! Tests `firebreak doctor` against a real API server, while parts of the installation fail in turn.
+
+use serde_json::{Value, json};
+
+use crate::cli::cli_reads::firebreak;
+use crate::harness::replicas::ReplicaSettings;
+use crate::harness::webhook::with_max_timeouts;
+use crate::harness::{TestCluster, until};
+use crate::support::guarded::GuardedCluster;
+
+/// An administrator that only `doctor` uses, so that the audit log shows its requests.
+const USER: &str = "system:serviceaccount:firebreak:doctor";
+
+/// Waits until `doctor` exits with `code`, and has these checks with these statuses.
+fn expect(flags: &[&str], code: i32, expected: &[(&str, &str)]) -> Value {
+    until(&format!("doctor reports {expected:?}"), || {
+        let (ended, out, err) = firebreak(&[&["doctor", "--format=json"], flags].concat());
+        let report: Value = serde_json::from_str(&out).map_err(|_| err)?;
+        let findings = report["findings"].as_array().unwrap();
+        let is_found = |(check, status): &(&str, &str)| {
+            findings.iter().any(|it| it["check"] == *check && it["status"] == *status)
+        };
+        if ended == Some(code) && expected.iter().all(is_found) { Ok(report) } else { Err(out) }
+    })
+}
+
+pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &TestCluster) {
+    let mut guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    guarded.wait_synced();
+    let account = cluster.service_account_kubeconfig("firebreak", "doctor");
+    let kubeconfig = cluster.dir().join("doctor.kubeconfig");
+    std::fs::write(&kubeconfig, account.to_string()).unwrap();
+    let flags = ["--kubeconfig", kubeconfig.to_str().unwrap()];
+
+    check_without_permissions(&flags);
+
+    let role = "--clusterrole=cluster-admin";
+    let user = format!("--user={USER}");
+    cluster.kubectl(&["create", "clusterrolebinding", "doctor", role, &user]).succeeds();
+    let healthy = [
+        ("Webhook", "Ok"),
+        ("Certificate", "Ok"),
+        ("Policies", "Ok"),
+        ("Permissions", "Ok"),
+        ("Stops", "Ok"),
+        ("Confinement", "Ok"),
+        ("Deletions", "Note"),
+    ];
+    let report = expect(&flags, 0, &healthy);
+    assert!(report.to_string().contains("StatefulSet guarded/ledger"), "{report}");
+
+    let deletions = deletion_configuration(cluster);
+    let deletions = cluster.register(deletions, guarded.guards.balancer.port(), None);
+    expect(&flags, 0, &[("Deletions", "Ok")]);
+
+    check_unconfined(cluster, &flags);
+    check_memory(cluster, &flags);
+
+    let policy = ["blastradiuspolicy", "guarded"];
+    let abort = json!({"spec": {"onBreach": "Abort"}}).to_string();
+    let patch = ["patch", "--type=merge", "--patch", &abort];
+    cluster.kubectl(&[&patch[..], &policy].concat()).succeeds();
+    check_rollback(&flags);
+    cluster.kubectl(&["delete", "clusterrolebinding", "firebreak-stops"]).succeeds();
+    expect(&flags, 1, &[("Stops", "Problem"), ("Webhook", "Ok")]);
+
+    cluster.kubectl(&[&["delete"], &policy[..]].concat()).succeeds();
+    expect(&flags, 1, &[("Policies", "Problem"), ("Stops", "Warning")]);
+
+    guarded.guards.all.clear();
+    expect(&flags, 1, &[("Webhook", "Problem"), ("Deletions", "Problem")]);
+    drop(deletions);
+    cluster.kubectl(&["delete", "clusterrolebinding", "doctor"]).succeeds();
+    assert_nothing_was_stored(cluster);
+}
+
+fn check_without_permissions(flags: &[&str]) {
+    let report = expect(flags, 2, &[("Webhook", "NotVerified")]);
+    for finding in report["findings"].as_array().unwrap() {
+        assert_eq!(finding["status"], "NotVerified", "{finding}");
+    }
+}
+
+/// Expects a policy with `onBreach`, which 0.2.0 introduced.
+fn check_rollback(flags: &[&str]) {
+    let report = expect(flags, 0, &[]);
+    assert!(!report.to_string().to_lowercase().contains("rollback"), "{report}");
+    let to = |version| [flags, &["--rollback-to", version]].concat();
+    expect(&to("0.2.0"), 0, &[("Rollback", "Ok")]);
+    let report = expect(&to("0.1.0"), 1, &[("Rollback", "Problem")]);
+    let details = &report["findings"][0]["details"];
+    assert_eq!(*details, json!(["unknown field spec.onBreach"]));
+}
+
+fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
+    let binding = "validatingadmissionpolicybinding/firebreak-confinement";
+    cluster.kubectl(&["delete", binding]).succeeds();
+    expect(flags, 0, &[("Confinement", "Warning")]);
+}
+
+/// Returns the configuration that guards deletions, with the address and CA of the registered one.
+fn deletion_configuration(cluster: &TestCluster) -> Vec<Value> {
+    let configuration =
+        cluster.kubectl(&["get", "validatingwebhookconfiguration", "firebreak"]).json();
+    let mut deletions = with_max_timeouts("deletions.yaml");
+    for webhook in deletions[0]["webhooks"].as_array_mut().unwrap() {
+        webhook["clientConfig"] = configuration["webhooks"][0]["clientConfig"].clone();
+    }
+    deletions
+}
+
+fn assert_nothing_was_stored(cluster: &TestCluster) {
+    let mut writes = cluster.audit_events();
+    writes.retain(|it| it.user == USER && it.is_write());
+    assert!(writes.iter().any(|it| it.dry_run));
+    for it in writes {
+        assert!(it.dry_run || it.resource.ends_with("reviews"), "{} {}", it.verb, it.resource);
+    }
+}
+
+fn check_memory(cluster: &TestCluster, flags: &[&str]) {
+    let kubectl = |line: &str| {
+        let arguments: Vec<&str> = line.split(' ').chain(["--namespace=firebreak"]).collect();
+        cluster.kubectl(&arguments).succeeds();
+    };
+    kubectl("create deployment firebreak --image=firebreak --replicas=0");
+    kubectl("set resources deployment firebreak --limits=memory=32Mi");
+    let report = expect(flags, 0, &[("Memory", "Warning")]).to_string();
+    let advised =
+        report.split("resources.limits.memory=").nth(1).unwrap().split(',').next().unwrap();
+    kubectl(&format!("set resources deployment firebreak --limits=memory={advised}"));
+    assert!(!expect(flags, 0, &[]).to_string().contains("resources.limits.memory"));
+    kubectl("delete deployment firebreak");
+}

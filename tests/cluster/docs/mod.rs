@@ -1,0 +1,3 @@
+//! The commands of the guides.
+
+pub(crate) mod long;

@@ -1,0 +1,3 @@
+//! Tests that CI leaves out.
+
+pub(crate) mod peers;

@@ -1,0 +1,14 @@
+//! Blast radius, verdicts, reservations and deletions.
+
+pub(crate) mod agreement;
+pub(crate) mod bypasses;
+pub(crate) mod controllers;
+pub(crate) mod deletions;
+pub(crate) mod drains;
+pub(crate) mod end_to_end;
+pub(crate) mod kept_volumes;
+pub(crate) mod kill_loop;
+pub(crate) mod long;
+pub(crate) mod maintenance;
+pub(crate) mod overrides;
+pub(crate) mod reservations;

@@ -1,0 +1,413 @@
+//! Tests installing, upgrading and uninstalling with the single manifest, kustomize and Helm, the
+//! ServiceAccount's permissions, and that the cluster keeps working while the webhook is down.
+
+use std::collections::BTreeMap;
+
+use firebreak::cli::inputs::manifest::ManifestReader;
+use serde_json::Value;
+
+use crate::harness::audit::ACCOUNT;
+use crate::harness::{TestCluster, until};
+use crate::support::installation::{
+    INSTALL, all_objects, firebreak_objects, objects, path, remove, run_helm, wait_crds_listable,
+};
+
+const WEBHOOK_CONFIGURATION: &str = "validatingwebhookconfiguration";
+
+/// Returns the manifest of a Job with the given labels.
+fn job(name: &str, labels: &str) -> String {
+    format!(
+        "apiVersion: batch/v1\nkind: Job\nmetadata: {{name: {name}, namespace: install, labels: {labels}}}\n\
+         spec: {{suspend: true, template: {{metadata: {{labels: {{app: x}}}}, spec: {{restartPolicy: Never, \
+         containers: [{{name: x, image: x}}]}}}}}}\n"
+    )
+}
+
+pub(crate) fn single_manifest_installs_and_uninstalls_everything(cluster: &TestCluster) {
+    cluster.ensure_nodes();
+    let file = path(INSTALL);
+    let before = firebreak_objects(cluster);
+    cluster.kubectl(&["apply", "-f", &file]).succeeds();
+    let again = cluster.kubectl(&["apply", "-f", &file]).succeeds();
+    // kubectl replaces a PodDisruptionBudget's selector atomically, so it always reports
+    // "configured".
+    let budget = "poddisruptionbudget.policy/firebreak configured";
+    let changed: Vec<&str> =
+        again.lines().filter(|it| !it.ends_with(" unchanged") && *it != budget).collect();
+    assert!(changed.is_empty(), "{changed:?}");
+    until("the ClusterRole is aggregated and the pods are created", || {
+        let role = cluster.kubectl(&["get", "clusterrole", "firebreak"]).json();
+        let pods = cluster.kubectl(&["get", "pods", "--namespace=firebreak"]).json();
+        let aggregated = role["rules"].as_array().is_some_and(|rules| rules.len() > 10);
+        let created = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
+        if aggregated && created { Ok(()) } else { Err(format!("{role}\n{pods}")) }
+    });
+    remove(cluster);
+    let after = firebreak_objects(cluster);
+    let leftovers: Vec<&String> = after.difference(&before).collect();
+    assert!(leftovers.is_empty(), "{leftovers:?}");
+    let error = cluster.kubectl(&["get", "namespace", "firebreak"]).fails();
+    assert!(error.contains("NotFound"), "{error}");
+}
+
+pub(crate) fn cluster_works_and_restarts_while_webhook_is_down(cluster: &TestCluster) {
+    cluster.ensure_nodes();
+    cluster.ensure_namespace("install");
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    // The API server picks up a webhook configuration shortly after it is stored.
+    until("a Job labelled as chaos needs the webhook", || {
+        let declared = job("declared", "{chaos-type: x}");
+        let output =
+            cluster.kubectl(&["create", "--dry-run=server", "-f", "-"]).input(declared).run();
+        let rejected =
+            output.stderr.contains("failed calling webhook \"declare.program.firebreak.dev\"");
+        if rejected { Ok(()) } else { Err(output.describe()) }
+    });
+    let policy = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {name: install}\nspec: {}\n";
+    let rejected = cluster.kubectl(&["create", "-f", "-"]).input(policy).fails();
+    assert!(rejected.contains("write.policy.firebreak.dev"), "{rejected}");
+    cluster.kubectl(&["create", "-f", "-"]).input(job("plain", "{app: x}")).succeeds();
+    let change = ["label", "job", "plain", "--namespace=install", "chaos-type=x"];
+    cluster.kubectl(&change).succeeds();
+    cluster.create_stateful_set("install", "db", 3);
+    let taint = ["taint", "node", "--all", "install=x:PreferNoSchedule"];
+    cluster.kubectl(&taint).succeeds();
+    cluster.kubectl(&["taint", "node", "--all", "install-"]).succeeds();
+    check_cold_start(cluster);
+    // Deleting the webhook configuration disables the webhook.
+    cluster.kubectl(&["delete", WEBHOOK_CONFIGURATION, "firebreak"]).succeeds();
+    until("the webhook is no longer called", || {
+        let output =
+            cluster.kubectl(&["create", "--dry-run=server", "-f", "-"]).input(policy).run();
+        if output.code == Some(0) { Ok(()) } else { Err(output.describe()) }
+    });
+    remove(cluster);
+    cluster.delete_namespace("install");
+}
+
+/// Checks that the cluster comes back after all nodes and firebreak pods are lost, with the webhook
+/// configuration still in etcd.
+fn check_cold_start(cluster: &TestCluster) {
+    let namespace_flag = "--namespace=firebreak";
+    let pod_uids = || {
+        let pods = cluster.kubectl(&["get", "pods", namespace_flag]).json();
+        let uids = pods["items"].as_array().unwrap().iter();
+        uids.map(|it| it["metadata"]["uid"].clone()).collect()
+    };
+    let before: Vec<Value> = pod_uids();
+    assert!(!before.is_empty());
+    cluster.control_plane().shutdown();
+    cluster.control_plane().launch("etcd");
+    cluster.control_plane().launch("kube-apiserver");
+    cluster.wait_ready();
+    cluster.kubectl(&["delete", "nodes", "--all"]).succeeds();
+    cluster.kubectl(&["delete", "pods", "--all", namespace_flag, "--force"]).succeeds();
+    cluster.control_plane().start_workers();
+    cluster.ensure_nodes();
+    until("the firebreak pods are recreated", || {
+        let now = pod_uids();
+        let created = now.len() >= 2 && !now.iter().any(|it| before.contains(it));
+        if created { Ok(()) } else { Err(format!("{now:?}")) }
+    });
+    cluster.create_stateful_set("install", "later", 2);
+}
+
+pub(crate) fn webhooks_are_deleted_with_their_owner_namespace(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    let namespace = cluster.kubectl(&["get", "namespace", "firebreak"]).json();
+    let set_owner = |namespace: &str, uid: &Value, dry_run: &str| {
+        let owner = serde_json::json!({"apiVersion": "v1", "kind": "Namespace", "name": namespace, "uid": uid});
+        let patch = format!(r#"--patch={{"metadata": {{"ownerReferences": [{owner}]}}}}"#);
+        let command =
+            ["patch", WEBHOOK_CONFIGURATION, "firebreak", "--type=merge", &patch, dry_run];
+        cluster.kubectl(&command).impersonate(ACCOUNT).run()
+    };
+    let uid = &namespace["metadata"]["uid"];
+    for (name, uid, denial) in
+        [("firebreak", &"false".into(), "true UID"), ("default", uid, "its own namespace")]
+    {
+        until("a false owner is denied", || {
+            let output = set_owner(name, uid, "--dry-run=server");
+            if output.stderr.contains(denial) { Ok(()) } else { Err(output.describe()) }
+        });
+    }
+    let output = set_owner("firebreak", uid, "--dry-run=none");
+    assert_eq!(output.code, Some(0), "{}", output.describe());
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    cluster.delete_namespace("firebreak");
+    until("the garbage collector deletes the webhook configuration", || {
+        let output = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).run();
+        if output.stderr.contains("NotFound") { Ok(()) } else { Err(output.describe()) }
+    });
+    remove(cluster);
+}
+
+pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    for overlay in [
+        "overlays/kubernetes-1.28",
+        "overlays/guard-deletions",
+        "overlays/guard-data",
+        "overlays/recommended",
+    ] {
+        cluster.kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)]).succeeds();
+    }
+    let older = cluster.kubectl(&["kustomize", &path("overlays/kubernetes-1.28")]);
+    assert!(!older.succeeds().contains("kind: ValidatingAdmissionPolicy"));
+    let text = cluster.kubectl(&["kustomize", &path("overlays/cert-manager")]).succeeds();
+    let cert_manager_kinds = ["Certificate", "Issuer"];
+    let supported = ManifestReader::default().read_text("overlay", &text).manifests;
+    let supported = supported.iter().map(|it| it.object.value());
+    let supported =
+        supported.filter(|it| !cert_manager_kinds.contains(&it["kind"].as_str().unwrap()));
+    let documents: Vec<String> = supported.map(Value::to_string).collect();
+    let apply = ["apply", "--dry-run=server", "-f", "-"];
+    cluster.kubectl(&apply).input(format!("---\n{}", documents.join("\n---\n"))).succeeds();
+    let expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
+    assert_eq!(objects(&cluster.kubectl(&["kustomize", &path("manifests")]).succeeds()), expected);
+    remove(cluster);
+}
+
+pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    let own_namespace = "--namespace=firebreak";
+    let other_namespace = "--namespace=default";
+    let everywhere = "--all-namespaces";
+    let granted: [&[&str]; 15] = [
+        &["watch", "pods", everywhere],
+        &["list", "podchaos.chaos-mesh.org", everywhere],
+        &["watch", "blastradiuspolicies.firebreak.dev"],
+        &["create", "leases.coordination.k8s.io", own_namespace],
+        &["update", "leases.coordination.k8s.io/firebreak", own_namespace],
+        &["get", "secrets/firebreak-tls", own_namespace],
+        &["create", "blastledgers.firebreak.dev", own_namespace],
+        &["delete", "blastledgers.firebreak.dev", own_namespace],
+        &["patch", "validatingwebhookconfigurations/firebreak"],
+        &["patch", "mutatingwebhookconfigurations/firebreak"],
+        &["list", "secrets/percona-backup-minio-credentials", other_namespace],
+        &["create", "scheduledbackups.postgresql.cnpg.io", other_namespace],
+        &["list", "nodes"],
+        &["patch", "schedules.chaos-mesh.org", everywhere],
+        &["delete", "networkpolicies.networking.k8s.io", everywhere],
+    ];
+    let forbidden: [&[&str]; 20] = [
+        &["get", "secrets", own_namespace],
+        &["get", "secrets/firebreak-tls", other_namespace],
+        &["list", "secrets", everywhere],
+        &["update", "leases.coordination.k8s.io/other", own_namespace],
+        &["update", "leases.coordination.k8s.io/firebreak", other_namespace],
+        &["create", "blastledgers.firebreak.dev", other_namespace],
+        &["get", "secrets/percona-backup-minio-credentials", other_namespace],
+        &["get", "secrets/other", other_namespace],
+        &["patch", "validatingwebhookconfigurations/other"],
+        &["patch", "mutatingwebhookconfigurations/other"],
+        &["delete", "validatingwebhookconfigurations/firebreak"],
+        &["update", "blastradiuspolicies.firebreak.dev"],
+        &["patch", "clusters.postgresql.cnpg.io", everywhere],
+        &["delete", "backups.postgresql.cnpg.io", everywhere],
+        &["delete", "pods", everywhere],
+        &["create", "podchaos.chaos-mesh.org", everywhere],
+        &["get", "configmaps", everywhere],
+        &["delete", "jobs.batch", everywhere],
+        &["patch", "deployments.apps", everywhere],
+        &["create", "workflows.argoproj.io", everywhere],
+    ];
+    cluster.install_crds();
+    until("the ClusterRole is aggregated", || can_i(cluster, granted[0]));
+    for permission in granted {
+        until("the permission is granted", || can_i(cluster, permission));
+    }
+    for permission in forbidden {
+        assert!(
+            can_i(cluster, permission).is_err(),
+            "unexpected permission: {}",
+            permission.join(" ")
+        );
+    }
+    remove(cluster);
+    cluster.install_crds();
+}
+
+pub(crate) fn can_i(cluster: &TestCluster, permission: &[&str]) -> Result<(), String> {
+    let output =
+        cluster.kubectl(&[&["auth", "can-i"], permission].concat()).impersonate(ACCOUNT).run();
+    if output.stdout.trim() == "yes" { Ok(()) } else { Err(output.describe()) }
+}
+
+/// Objects, by kind and name.
+type Objects = BTreeMap<(String, String), Value>;
+
+/// Renders the Helm chart with the given values.
+pub(crate) fn render_chart(cluster: &TestCluster, values: &[&str]) -> Objects {
+    let chart = path("manifests/chart");
+    let version = cluster.kubectl(&["version"]).json()["serverVersion"]["gitVersion"].clone();
+    let version = format!("--kube-version={}", version.as_str().unwrap());
+    let namespace_flag = "--namespace=firebreak";
+    let mut template = vec!["template", "firebreak", &chart, namespace_flag, &version];
+    template.extend(values);
+    objects(&run_helm(cluster, &template))
+}
+
+fn deployment(objects: &mut Objects) -> &mut Value {
+    let name = ("Deployment".to_owned(), "firebreak".to_owned());
+    objects.get_mut(&name).expect("the objects include the Deployment")
+}
+
+/// Removes and returns the pod template annotations, which trigger a rollout when they change.
+pub(crate) fn take_pod_annotations(objects: &mut Objects) -> Value {
+    deployment(objects)["spec"]["template"]["metadata"]["annotations"].take()
+}
+
+fn assert_chart_matches_manifest(cluster: &TestCluster) {
+    let mut expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
+    expected.retain(|(kind, _), _| kind != "Namespace");
+    deployment(&mut expected)["spec"]["template"]["metadata"]["annotations"] = Value::Null;
+    let mut chart = render_chart(cluster, &[]);
+    let before = take_pod_annotations(&mut chart);
+    assert_eq!(chart, expected);
+    let mut without_stops = render_chart(cluster, &["--set=rbac.stopChaos=false"]);
+    take_pod_annotations(&mut without_stops);
+    for kind in ["ClusterRole", "ClusterRoleBinding"] {
+        let removed = chart.remove(&(kind.to_owned(), "firebreak-stops".to_owned()));
+        assert!(removed.is_some(), "the chart has no {kind} firebreak-stops");
+    }
+    assert_eq!(without_stops, chart);
+    // firebreak reads its configuration only at startup, so a change has to roll the pods.
+    let after = take_pod_annotations(&mut render_chart(cluster, &["--set=config.log.level=debug"]));
+    assert_ne!(after, before);
+    // A host port can be bound once per node, so a surge pod could stay pending forever.
+    let mut host_network = render_chart(cluster, &["--set=hostNetwork=true"]);
+    let rolling_update = &deployment(&mut host_network)["spec"]["strategy"]["rollingUpdate"];
+    let one_by_one = serde_json::json!({"maxSurge": 0.0, "maxUnavailable": 1.0});
+    assert_eq!(*rolling_update, one_by_one);
+}
+
+/// Checks that the values for runs add the objects of the optional manifests, and nothing else.
+fn assert_run_values_match_manifests(cluster: &TestCluster) {
+    let default = render_chart(cluster, &[]);
+    let mut added = render_chart(cluster, &["--set=runs.enabled=true,runs.probeNamespaces={shop}"]);
+    added.retain(|name, object| default.get(name) != Some(object));
+    let read = |file| objects(&std::fs::read_to_string(path(file)).unwrap());
+    let mut expected = read("manifests/probes.yaml");
+    for object in expected.values_mut() {
+        object["metadata"]["namespace"] = "shop".into();
+    }
+    expected.extend(read("manifests/runs.yaml"));
+    assert_eq!(added, expected);
+}
+
+fn assert_rbac_values_apply(cluster: &TestCluster) {
+    // A null removes the value, as `--reuse-values` from an older release does.
+    for (flag, namespace) in [
+        ("--set=rbac.confine=null", Some("firebreak")),
+        ("--namespace=other", Some("other")),
+        ("--set=rbac.confine=false", None),
+        ("--kube-version=1.29.9", None),
+    ] {
+        let mut chart = render_chart(cluster, &[flag]);
+        let approver =
+            chart[&("ClusterRole".to_owned(), "firebreak-approver".to_owned())].to_string();
+        assert_eq!(
+            approver.matches("\"approve\"").count(),
+            1 + usize::from(namespace.is_some()),
+            "{flag}"
+        );
+        let on_call =
+            chart[&("ClusterRole".to_owned(), "firebreak-on-call".to_owned())].to_string();
+        for verb in ["\"override\"", "\"stop\""] {
+            assert_eq!(on_call.contains(verb), namespace.is_some(), "{flag}: {verb}");
+        }
+        chart.retain(|(kind, _), _| kind.starts_with("ValidatingAdmissionPolicy"));
+        let text = chart.into_values().collect::<Value>().to_string();
+        let accounts = text.matches("'system:serviceaccount:").count();
+        let own = format!("'system:serviceaccount:{}:firebreak'", namespace.unwrap_or(""));
+        assert_eq!(
+            [accounts, text.matches(&own).count()],
+            [namespace.map_or(0, |_| 4); 2],
+            "{flag}"
+        );
+    }
+    let chart = render_chart(cluster, &["--set=rbac.aggregateToDefaultRoles=true"]);
+    for (role, built_in) in [("firebreak-team-viewer", "view"), ("firebreak-author", "edit")] {
+        let role = &chart[&("ClusterRole".to_owned(), role.to_owned())];
+        let label = format!("rbac.authorization.k8s.io/aggregate-to-{built_in}");
+        assert_eq!(role["metadata"]["labels"][label], "true");
+    }
+}
+
+/// Upgrades a release with the optional values, and checks what they grant.
+fn check_optional_values(cluster: &TestCluster, chart: &str) {
+    let values = "--set=runs.enabled=true,runs.namespaces={default},runs.probeNamespaces={default},\
+                  runs.probeSecrets={app},record.enabled=true,monitoring.dashboard=true";
+    run_helm(
+        cluster,
+        &["upgrade", "firebreak", chart, "--namespace=firebreak", "--reuse-values", values],
+    );
+    let inside = "--namespace=default";
+    let outside = "--namespace=kube-system";
+    for granted in [["delete", "pods", inside], ["get", "secrets/app", inside]] {
+        until("the permission is granted", || can_i(cluster, &granted));
+    }
+    let forbidden: [&[&str]; 4] = [
+        &["delete", "pods", outside],
+        &["get", "secrets/app", outside],
+        &["get", "secrets/other", inside],
+        &["create", "pods", "--subresource=exec", inside],
+    ];
+    for permission in forbidden {
+        assert!(can_i(cluster, permission).is_err(), "{permission:?}");
+    }
+    let dashboard = cluster.get("/api/v1/namespaces/firebreak/configmaps/firebreak-dashboard");
+    let shipped = std::fs::read_to_string(path("manifests/monitoring/dashboard.json")).unwrap();
+    assert_eq!(dashboard["data"]["firebreak.json"], shipped);
+    let deployment = cluster.get("/apis/apps/v1/namespaces/firebreak/deployments/firebreak");
+    let mount = &deployment["spec"]["template"]["spec"]["containers"][0]["volumeMounts"][1];
+    let config = cluster.get("/api/v1/namespaces/firebreak/configmaps/firebreak");
+    let setting = format!("record: {}", mount["mountPath"].as_str().unwrap());
+    assert!(config.to_string().contains(&setting), "{config}");
+}
+
+pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluster) {
+    let chart = path("manifests/chart");
+    run_helm(cluster, &["lint", "--strict", &chart]);
+    assert_chart_matches_manifest(cluster);
+    assert_run_values_match_manifests(cluster);
+    assert_rbac_values_apply(cluster);
+    crate::manifests::recommended::check_chart(cluster);
+
+    let namespace_flag = "--namespace=firebreak";
+    remove(cluster);
+    let before = all_objects(cluster);
+    let guarded = "--set=webhooks.guardDeletions=true";
+    let installed = run_helm(
+        cluster,
+        &["install", "firebreak", &chart, namespace_flag, "--create-namespace", guarded],
+    );
+    assert!(installed.contains("firebreak init policy"), "{installed}");
+    let old = "--set=webhooks.matchConditions=false";
+    let upgraded =
+        run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, guarded, old]);
+    // A new draft would put the policies back into Audit mode.
+    assert!(!upgraded.contains("firebreak init policy"), "{upgraded}");
+    run_helm(
+        cluster,
+        &[
+            "upgrade",
+            "firebreak",
+            &chart,
+            namespace_flag,
+            "--set=accounts.tools={system:serviceaccount:a:b}",
+        ],
+    );
+    let configuration = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).json();
+    assert_eq!(configuration["metadata"]["ownerReferences"][0]["name"], "firebreak");
+    assert!(configuration.to_string().contains("not-the-books-of-a-tool-of-yours"));
+    let error = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"]).fails();
+    assert!(error.contains("NotFound"), "{error}");
+    check_optional_values(cluster, &chart);
+    crate::manifests::recommended::check_upgrades(cluster, &chart);
+    wait_crds_listable(cluster);
+    run_helm(cluster, &["uninstall", "firebreak", namespace_flag, "--wait"]);
+    cluster.delete_namespace("firebreak");
+    assert_eq!(all_objects(cluster), before);
+}

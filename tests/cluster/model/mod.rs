@@ -1,0 +1,3 @@
+//! The inventory and the assessment.
+
+pub(crate) mod long;

@@ -1,0 +1,3 @@
+//! Upgrades from the releases.
+
+pub(crate) mod upgrade;

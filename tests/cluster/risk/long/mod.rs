@@ -1,0 +1,4 @@
+//! Tests that CI leaves out.
+
+pub(crate) mod node_loss;
+pub(crate) mod risks;

@@ -1,0 +1,4 @@
+//! Risks and drains.
+
+pub(crate) mod long;
+pub(crate) mod upgrade_nodes;

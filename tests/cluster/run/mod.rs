@@ -1,0 +1,10 @@
+//! Experiments and drills.
+
+pub(crate) mod aborts;
+pub(crate) mod databases;
+pub(crate) mod evidence;
+pub(crate) mod native_faults;
+pub(crate) mod restores;
+pub(crate) mod scheduling;
+pub(crate) mod suites;
+pub(crate) mod tool_failures;

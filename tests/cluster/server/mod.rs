@@ -1,0 +1,4 @@
+//! Webhooks, controllers and probes.
+
+pub(crate) mod audits;
+pub(crate) mod history;

@@ -1,0 +1,3 @@
+//! Code that knows no database.
+
+pub(crate) mod calendar;

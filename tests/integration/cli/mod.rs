@@ -1,0 +1,37 @@
+//! Tests of the command line.
+
+mod agreement;
+mod assurance;
+pub(crate) mod authoring;
+mod backup_evidence;
+pub(crate) mod backup_freshness;
+pub(crate) mod backups;
+pub(crate) mod commands;
+pub(crate) mod connections;
+pub(crate) mod console;
+pub(crate) mod deployers;
+mod drills;
+mod fleet;
+mod formats;
+mod gitops;
+pub(crate) mod inputs;
+pub(crate) mod live_cluster;
+pub(crate) mod manifest_files;
+pub(crate) mod pipelines;
+pub(crate) mod plugin;
+pub(crate) mod policy_mistakes;
+pub(crate) mod policy_review;
+pub(crate) mod policy_tests;
+pub(crate) mod profiles;
+mod pseudonyms;
+mod honest_reports;
+mod reports;
+pub(crate) mod repository;
+pub(crate) mod runs;
+pub(crate) mod sanctioned;
+pub(crate) mod schedule;
+mod shared_flags;
+mod suites;
+pub(crate) mod teams;
+mod vocabulary;
+pub(crate) mod without_cluster;

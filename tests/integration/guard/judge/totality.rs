@@ -1,0 +1,97 @@
+//! The judge is total and pure: every request gets a verdict, and always the same one.
+
+use firebreak::cli::examples::{self, now};
+use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::inventory::{Inventory, Origin};
+use firebreak::judge::{Decision, judge};
+use firebreak::object::Object;
+use firebreak::policy::PolicySet;
+use firebreak::request::{Request, User};
+use firebreak::webhook::review;
+use serde_json::Value;
+
+use crate::support::mangle::{collect_paths, odd_values};
+use crate::support::source::source;
+
+fn world() -> Inventory {
+    let objects: Vec<Object> =
+        examples::world().unwrap().into_iter().map(|manifest| manifest.object).collect();
+    Inventory::from_objects(&objects, Origin::Recorded)
+}
+
+fn policies(name: &str) -> PolicySet {
+    let text = source(&format!("policies/{name}.yaml")).text;
+    let reading = ManifestReader::default().read_text(name, &text);
+    let objects: Vec<Object> =
+        reading.manifests.into_iter().map(|manifest| manifest.object).collect();
+    PolicySet::compile(&objects).unwrap()
+}
+
+/// Returns the requests of all examples.
+fn requests() -> Vec<Request> {
+    let examples = examples::examples().unwrap();
+    let request = |example: &examples::Example| {
+        let body = serde_json::to_vec(&example.review).unwrap();
+        review::read(&body).unwrap().1
+    };
+    examples.iter().map(request).collect()
+}
+
+#[test]
+fn malformed_object_gets_a_deterministic_verdict() {
+    let inventory = world();
+    let policies = policies("strict");
+    let mut denied = 0;
+    for request in requests() {
+        let Some(object) = &request.object else {
+            continue;
+        };
+        let mut paths = Vec::new();
+        collect_paths(object.value(), "", &mut paths);
+        for path in paths.iter().filter(|path| path.starts_with("/spec")) {
+            for oddity in odd_values() {
+                let mut value = object.value().clone();
+                *value.pointer_mut(path).unwrap() = oddity;
+                let request = Request::create(Object::new(value).unwrap(), User::default());
+                let verdict = judge(&inventory, &policies, &request, now());
+                let again = judge(&inventory, &policies, &request, now());
+                assert_eq!(verdict, again, "{path}");
+                assert!(!verdict.explain().is_empty());
+                denied += usize::from(verdict.decision == Decision::Deny);
+            }
+        }
+    }
+    assert!(denied > 10_000, "{denied}");
+}
+
+#[test]
+fn request_without_an_object_passes() {
+    let inventory = world();
+    let policies = policies("default");
+    for mut request in requests() {
+        request.object = None;
+        request.old_object = None;
+        let verdict = judge(&inventory, &policies, &request, now());
+        assert_eq!(verdict.decision, Decision::Allow);
+        assert!(verdict.passed.is_some());
+    }
+}
+
+#[test]
+fn malformed_status_gets_a_verdict() {
+    let inventory = world();
+    let policies = policies("default");
+    for request in requests() {
+        for oddity in odd_values() {
+            let mut request = request.clone();
+            let Some(object) = &request.object else {
+                continue;
+            };
+            let mut value = object.value().clone();
+            value["status"] = Value::from_iter([("experiment", oddity)]);
+            request.object = Object::new(value).ok();
+            let verdict = judge(&inventory, &policies, &request, now());
+            assert!(!verdict.explain().is_empty());
+        }
+    }
+}

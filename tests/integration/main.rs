@@ -1,0 +1,35 @@
+//! The integration tests: one binary, with one module for each area and one for the quick tier.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    reason = "tests panic on the first unexpected result"
+)]
+#![allow(clippy::disallowed_methods, reason = "tests read files and run the binary")]
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_fields,
+    reason = "tests use the public reasons, as callers of the library do"
+)]
+
+#[path = "../support/mod.rs"]
+mod support;
+#[path = "../quick/mod.rs"]
+mod quick;
+
+mod base;
+mod api;
+mod cel;
+mod chaos;
+mod model;
+mod guard;
+mod backup;
+mod run;
+mod risk;
+mod cluster;
+mod server;
+mod cli;
+mod docs;
+mod manifests;
+mod releases;

@@ -1,0 +1,4 @@
+//! Risks and drains.
+
+pub(crate) mod brute_force;
+pub(crate) mod cases;

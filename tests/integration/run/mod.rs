@@ -1,0 +1,6 @@
+//! Experiments and drills: validation, the library and the state machine.
+
+pub(crate) mod experiments;
+mod restore;
+pub(crate) mod state_machine;
+pub(crate) mod validation;

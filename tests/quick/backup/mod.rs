@@ -1,0 +1,3 @@
+//! Default backups.
+
+pub(crate) mod spec;

@@ -1,0 +1,3 @@
+//! What knows no database.
+
+pub(crate) mod yaml;

@@ -1,0 +1,199 @@
+//! Inventories inferred from the custom resources of the PostgreSQL operators, including malformed
+//! ones.
+
+use std::collections::BTreeSet;
+
+use firebreak::inventory::{Inventory, Origin, Writer};
+use firebreak::object::Object;
+use serde_json::{Value, json};
+
+use crate::quick::guard::judge::spec::{objects, sections};
+use crate::quick::model::inventory::clusters::{
+    database, group, manifests, names, recorded, to_objects, writers,
+};
+use crate::support::mangle::{collect_paths, odd_values};
+use crate::support::source;
+
+/// Lists every database and workload with its number of members.
+fn groups(inventory: &Inventory) -> Vec<String> {
+    let groups = inventory.groups().map(|(_, group)| group);
+    groups.map(|group| format!("{group}: {}", group.members.len())).collect()
+}
+
+fn percona(spec: &Value) -> Vec<Value> {
+    vec![json!({"apiVersion": "pgv2.percona.com/v2", "kind": "PerconaPGCluster",
+        "metadata": {"name": "c", "namespace": "db"}, "spec": spec})]
+}
+
+fn crunchy(spec: &Value) -> Vec<Value> {
+    vec![json!({"apiVersion": "postgres-operator.crunchydata.com/v1", "kind": "PostgresCluster",
+        "metadata": {"name": "c", "namespace": "db"}, "spec": spec})]
+}
+
+fn zalando(spec: &Value) -> Vec<Value> {
+    vec![json!({"apiVersion": "acid.zalan.do/v1", "kind": "postgresql",
+        "metadata": {"name": "c", "namespace": "db"}, "spec": spec})]
+}
+
+#[test]
+fn members_and_auxiliary_workloads_are_inferred_per_operator() {
+    let repos = json!({"pgbackrest": {"repos": [{"name": "repo1"}]}});
+    let sets = json!([{"name": "a", "replicas": 2}, {"name": "b"}]);
+    let spec = json!({"instances": sets, "backups": repos});
+    assert_eq!(
+        groups(&manifests(percona(&spec))),
+        [
+            "Deployment db/c-pgbouncer: 1",
+            "PerconaPGCluster db/c: 3",
+            "StatefulSet db/c-repo-host: 1",
+        ]
+    );
+    assert_eq!(
+        groups(&manifests(crunchy(&spec))),
+        ["PostgresCluster db/c: 3", "StatefulSet db/c-repo-host: 1"]
+    );
+    let proxied = json!({"instances": sets, "proxy": {"pgBouncer": {"replicas": 2}}});
+    assert_eq!(
+        groups(&manifests(crunchy(&proxied))),
+        ["Deployment db/c-pgbouncer: 2", "PostgresCluster db/c: 3"]
+    );
+    let pooled = json!({"numberOfInstances": 2, "enableConnectionPooler": true,
+        "enableReplicaConnectionPooler": true, "connectionPooler": {"numberOfInstances": 3}});
+    assert_eq!(
+        groups(&manifests(zalando(&pooled))),
+        ["Deployment db/c-pooler: 3", "Deployment db/c-pooler-repl: 3", "postgresql db/c: 2",]
+    );
+}
+
+#[test]
+fn paused_cluster_has_no_pods_and_keeps_its_size() {
+    let sets = json!([{"replicas": 3}]);
+    let off = [
+        manifests(percona(&json!({"instances": sets, "pause": true}))),
+        manifests(crunchy(&json!({"instances": sets, "shutdown": true}))),
+    ];
+    for inventory in &off {
+        let (_, group) = inventory.groups().next().unwrap();
+        assert_eq!((group.members.len(), group.size), (0, 3), "{group}");
+        assert!(group.database.as_ref().unwrap().paused, "{group}");
+    }
+    let none = manifests(zalando(&json!({"numberOfInstances": 0})));
+    assert_eq!(groups(&none), ["postgresql db/c: 0"]);
+}
+
+#[test]
+fn first_inferred_member_has_the_operators_leader_label() {
+    let spec = json!({"instances": [{"replicas": 2}], "numberOfInstances": 2});
+    let role = "postgres-operator.crunchydata.com/role";
+    for (objects, name, label, role_value) in [
+        (percona(&spec), "PerconaPGCluster db/c", role, "primary"),
+        (crunchy(&spec), "PostgresCluster db/c", role, "master"),
+        (zalando(&spec), "postgresql db/c", "spilo-role", "master"),
+    ] {
+        let inventory = manifests(objects);
+        let found = database(&inventory, name);
+        assert_eq!(found.standbys.len(), 1, "{name}");
+        let leader = inventory.find_pod("db", writers(&inventory, name)[0]);
+        assert_eq!(inventory.pod(leader.unwrap()).label(label), role_value);
+    }
+}
+
+/// Builds three members with these labels, the first labelled as the leader. `serving` gives the
+/// readiness of each.
+fn members(labels: &Value, role: &str, leader: &str, serving: [bool; 3]) -> Vec<Value> {
+    let member = |(index, serves): (usize, bool)| {
+        let mut labels = labels.clone();
+        labels[role] = json!(if index == 0 { leader } else { "replica" });
+        let ready = if serves { "True" } else { "False" };
+        json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": format!("c-{index}"), "namespace": "db", "labels": labels},
+            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]}})
+    };
+    serving.into_iter().enumerate().map(member).collect()
+}
+
+#[test]
+fn primary_is_unknown_if_leader_is_unready_and_a_replica_is_ready() {
+    let spilo = json!({"application": "spilo", "cluster-name": "c"});
+    let cnpg = json!({"cnpg.io/cluster": "c", "cnpg.io/podRole": "instance"});
+    for (labels, (role_label, primary), name) in [
+        (spilo, ("spilo-role", "master"), "postgresql db/c"),
+        (cnpg, ("cnpg.io/instanceRole", "primary"), "Cluster db/c"),
+    ] {
+        let is_known = |serving| {
+            let inventory = recorded(&to_objects(members(&labels, role_label, primary, serving)));
+            matches!(database(&inventory, name).writer, Writer::Known(_))
+        };
+        assert!(is_known([true, true, false]), "{name}");
+        assert!(!is_known([false, true, false]), "{name}");
+        // No other member is ready, so none can have taken over.
+        assert!(is_known([false; 3]), "{name}");
+    }
+}
+
+#[test]
+fn recorded_members_are_not_inferred_again() {
+    let mut objects = crunchy(&json!({"instances": [{"name": "00", "replicas": 2}]}));
+    let labels = json!({"postgres-operator.crunchydata.com/cluster": "c",
+        "postgres-operator.crunchydata.com/data": "postgres"});
+    objects.push(json!({"apiVersion": "v1", "kind": "Pod",
+        "metadata": {"name": "c-00-wxyz-0", "namespace": "db", "labels": labels}}));
+    let inventory = manifests(objects);
+    let group = group(&inventory, "PostgresCluster db/c");
+    assert_eq!(names(&inventory, &group.members), ["c-00-wxyz-0"]);
+    assert_eq!(group.size, 2);
+}
+
+#[test]
+fn size_falls_back_to_the_pod_count() {
+    for odd in [json!({}), json!({"instances": {}}), json!({"instances": []}), json!(7)] {
+        let inventory = manifests(crunchy(&odd));
+        assert_eq!(group(&inventory, "PostgresCluster db/c").size, 0, "{odd}");
+    }
+    let inventory = manifests(crunchy(&json!({"instances": [7, {"replicas": "x"}, null]})));
+    assert_eq!(group(&inventory, "PostgresCluster db/c").size, 3);
+}
+
+/// Returns every object in the `yaml world` blocks of `tests/spec/databases`.
+fn spec_objects() -> Vec<Object> {
+    let root = source::root().join("tests/spec/databases");
+    let mut found: Vec<Object> = Vec::new();
+    for entry in std::fs::read_dir(root).unwrap() {
+        let path = entry.unwrap().path();
+        let text = std::fs::read_to_string(&path).unwrap();
+        let blocks = sections(&text).into_iter().flat_map(|it| it.blocks);
+        for block in blocks.filter(|block| block.info.starts_with("yaml world")) {
+            found.extend(objects(&text[block.range], &path.display().to_string()));
+        }
+    }
+    found
+}
+
+#[test]
+fn malformed_resources_still_produce_an_inventory() {
+    const PATH_PREFIXES: [&str; 3] = ["/spec", "/status", "/metadata/"];
+    let oddities = odd_values();
+    let mut seen = BTreeSet::new();
+    let mut group_count = 0;
+    for object in spec_objects() {
+        let mut paths = Vec::new();
+        collect_paths(object.value(), "", &mut paths);
+        paths.retain(|path| PATH_PREFIXES.iter().any(|top| path.starts_with(top)));
+        paths.retain(|path| seen.insert((object.reference().kind.clone(), path.clone())));
+        for (path, oddity) in
+            paths.iter().flat_map(|path| oddities.iter().map(move |odd| (path, odd)))
+        {
+            let mut value = object.value().clone();
+            *value.pointer_mut(path).unwrap() = oddity.clone();
+            // Skip mutations that leave the object without a valid name.
+            let Ok(mangled) = Object::new(value) else {
+                continue;
+            };
+            for origin in [Origin::Recorded, Origin::Manifests] {
+                let inventory = Inventory::from_objects(std::slice::from_ref(&mangled), origin);
+                group_count += inventory.groups().len();
+            }
+        }
+    }
+    assert!(group_count > 1_000, "{group_count}");
+}

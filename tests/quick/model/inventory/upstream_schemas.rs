@@ -1,0 +1,166 @@
+//! The custom resources in the test worlds hold only what an API server would store, according to
+//! the CRDs that the database operators publish.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use firebreak::inventory::families;
+use firebreak::object::Object;
+use firebreak::yaml;
+use serde_json::{Value, json};
+
+use crate::quick::guard::judge::spec::{OFF_SCHEMA_WORLD, files, objects, sections};
+use crate::support::source::root;
+use crate::support::upstream;
+
+/// Schemas by API group, kind and version.
+pub(crate) type Schemas = BTreeMap<[String; 3], Value>;
+
+fn entries(directory: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(directory).unwrap();
+    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
+    paths.retain(|it| it.extension().is_none_or(|extension| extension != "md"));
+    paths.sort();
+    paths
+}
+
+/// Reads the CRDs of all database operators. Of two releases, the current one is read last.
+pub(crate) fn crds() -> Vec<Value> {
+    let mut directories = entries(&upstream::require());
+    directories.retain(|it| {
+        let name = it.file_name().unwrap().to_string_lossy();
+        name.ends_with("-operator") || ["cloudnative-pg", "plugin-barman-cloud"].contains(&&*name)
+    });
+    directories
+        .iter()
+        .flat_map(|directory| entries(&directory.join("crds")))
+        .flat_map(|path| yaml::read(&fs::read_to_string(path).unwrap(), usize::MAX))
+        .map(|document| document.unwrap().value)
+        .collect()
+}
+
+pub(crate) fn schemas() -> Schemas {
+    let mut schemas = Schemas::new();
+    for crd in crds() {
+        let spec = &crd["spec"];
+        for version in spec["versions"].as_array().into_iter().flatten() {
+            let key = [&spec["group"], &spec["names"]["kind"], &version["name"]];
+            let key = key.map(|it| it.as_str().unwrap().to_owned());
+            schemas.insert(key, version["schema"]["openAPIV3Schema"].clone());
+        }
+    }
+    schemas
+}
+
+/// Returns the fields that an API server would prune or reject. Worlds may omit required fields.
+fn violations(schema: &Value, value: &Value, path: &str) -> Vec<String> {
+    let has_type = match schema["type"].as_str() {
+        Some("object") => value.is_object(),
+        Some("array") => value.is_array(),
+        Some("string") => value.is_string(),
+        Some("boolean") => value.is_boolean(),
+        Some("integer") => value.is_i64(),
+        Some("number") => value.is_number(),
+        _ => true,
+    };
+    let is_listed = schema["enum"].as_array().is_none_or(|it| it.contains(value));
+    if !(value.is_null() || has_type && is_listed) {
+        return vec![format!("{path} cannot be {value}")];
+    }
+    let mut found = Vec::new();
+    for item in value.as_array().into_iter().flatten() {
+        found.extend(violations(&schema["items"], item, &format!("{path}[]")));
+    }
+    for (key, field) in value.as_object().into_iter().flatten() {
+        let path = format!("{path}.{key}");
+        let declared = schema["properties"].get(key);
+        match declared.or(schema.get("additionalProperties")) {
+            _ if [".apiVersion", ".kind", ".metadata"].contains(&path.as_str()) => {}
+            Some(inner) => found.extend(violations(inner, field, &path)),
+            None if schema["x-kubernetes-preserve-unknown-fields"] == true => {}
+            None => found.push(format!("{path} would be pruned")),
+        }
+    }
+    found
+}
+
+/// Returns how an object differs from one in a cluster, or `None` if it belongs to no operator.
+pub(crate) fn problems(schemas: &Schemas, object: &Object) -> Option<Vec<String>> {
+    let it = object.reference();
+    let mut versions = schemas.keys();
+    versions.find(|[group, kind, _]| object.is(group, kind))?;
+    let mut found = match schemas.get(&[&it.group, &it.kind, &it.version].map(String::clone)) {
+        Some(schema) => violations(schema, object.value(), ""),
+        None => vec![format!("the CRD has no version {}", it.version)],
+    };
+    let is_database = families().any(|family| object.is(family.group, family.kind));
+    if is_database && object.generation().is_none() {
+        found.push("metadata.generation is not set".to_owned());
+    }
+    Some(found.iter().map(|text| format!("{it}: {text}")).collect())
+}
+
+/// Returns the location and objects of each world, and whether it is marked as off-schema.
+fn worlds() -> Vec<(String, Vec<Object>, bool)> {
+    let mut worlds = Vec::new();
+    for path in files(&root().join("tests/spec/databases")) {
+        let text = fs::read_to_string(&path).unwrap();
+        let blocks = sections(&text).into_iter().flat_map(|it| it.blocks);
+        for block in blocks.filter(|it| it.info.starts_with("yaml world")) {
+            let line = text[..block.range.start].lines().count();
+            let location = format!("{}:{line}", path.display());
+            let objects = objects(&text[block.range], &location);
+            worlds.push((location, objects, block.info == OFF_SCHEMA_WORLD));
+        }
+    }
+    for directory in ["examples/world", "tests/data/worlds", "tests/data/experiments/world"] {
+        for path in entries(&root().join(directory)) {
+            let text = fs::read_to_string(&path).unwrap();
+            let documents = yaml::read(&text, usize::MAX).into_iter();
+            let values = documents.map(|it| it.unwrap().value).flat_map(|value| {
+                let items = value["items"].as_array().cloned();
+                items.unwrap_or_else(|| vec![value])
+            });
+            let objects = values.map(|it| Object::new(it).unwrap()).collect();
+            worlds.push((path.display().to_string(), objects, false));
+        }
+    }
+    worlds
+}
+
+#[test]
+#[ignore = "needs upstream"]
+fn custom_resources_in_worlds_fit_their_crds() {
+    let schemas = schemas();
+    for family in families() {
+        let mut known = schemas.keys();
+        let has_crd = known.any(|[group, kind, _]| group == family.group && kind == family.kind);
+        assert!(has_crd, "no CRD for {}", family.kind);
+    }
+    let mut checked = 0;
+    let mut failures = Vec::new();
+    for (location, objects, is_off_schema) in worlds() {
+        let found: Vec<_> = objects.iter().filter_map(|it| problems(&schemas, it)).collect();
+        checked += found.len();
+        match (is_off_schema, found.concat().as_slice()) {
+            (true, []) => failures.push(format!("{location}: is marked as off-schema, but fits")),
+            (true, _) => {}
+            (false, found) => failures.extend(found.iter().map(|it| format!("{location}: {it}"))),
+        }
+    }
+    println!("checked {checked} custom resources");
+    assert!(checked > 400, "only {checked} custom resources were found");
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn pruned_fields_and_wrong_types_are_violations() {
+    let schema = json!({"properties": {
+        "spec": {"x-kubernetes-preserve-unknown-fields": true},
+        "status": {"properties": {"sizes": {"type": "array", "items": {"type": "integer"}}}}}});
+    let value = json!({"spec": {"any": 1}, "status": {"observedGeneration": 1, "sizes": [1, "2"]}});
+    let expected =
+        [".status.observedGeneration would be pruned", ".status.sizes[] cannot be \"2\""];
+    assert_eq!(violations(&schema, &value, ""), expected);
+}
