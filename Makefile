@@ -1,4 +1,4 @@
-# Run `make` to list the targets.
+# `make` lists the targets that are described after `##`. `make help-all` adds those with `###`.
 .DEFAULT_GOAL := help
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -8,11 +8,16 @@ SECONDS ?= 60
 OUT ?= target/image
 ARCH ?= $(shell uname -m)
 
-# Every target that `help` lists is phony.
-.PHONY: $(shell sed -nE 's/^([a-z0-9-]+):.*## .*/\1/p' $(firstword $(MAKEFILE_LIST)))
+include tests/benches/targets.mk
 
-help: ## list the targets
-	@sed -nE 's/^([a-z0-9-]+):.*## (.*)/  \1\t\2/p' $(firstword $(MAKEFILE_LIST)) | expand -t 26
+# Every target that has a description is phony.
+.PHONY: $(shell sed -nE 's/^([a-z0-9-]+):.*## .*/\1/p' $(MAKEFILE_LIST))
+
+help: ### list the main targets
+	@sed -nE 's/^([a-z0-9-]+):.* ## (.*)/  \1\t\2/p' $(MAKEFILE_LIST) | expand -t 26
+
+help-all: ## list all targets, such as single benchmarks and the parts of test-long
+	@sed -nE 's/^([a-z0-9-]+):.*## (.*)/  \1\t\2/p' $(MAKEFILE_LIST) | expand -t 26
 
 build: ## build the release binary
 	cargo build --locked --release
@@ -21,7 +26,7 @@ build: ## build the release binary
 # Without musl-gcc, the system compiler builds the C code of the crypto library for musl. Packing the relocations saves
 # megabytes; older linkers only warn about that flag. A single codegen unit saves another, but needs 6 GB and uses one core.
 binary: triple := $(ARCH)-unknown-linux-musl
-binary: ## build the static binary into OUT (target/image); ARCH selects the architecture
+binary: ### build the static binary into OUT (target/image); ARCH selects the architecture
 	rustup target add $(triple)
 	home="$${CARGO_HOME:-$$HOME/.cargo}"; \
 	export SOURCE_DATE_EPOCH=0; \
@@ -57,13 +62,13 @@ test: ## test the main job and the core in a few minutes, with the build of `car
 test-full: ## run the unit and integration tests, and the cluster tests of the invariants and the main features
 	@FIREBREAK_TIER=short FIREBREAK_CASES="$${FIREBREAK_CASES:-$(QUICK_CASES)}" tests/runner layout unit integration cluster
 
-test-fast: ## run the unit and integration tests that are quick, and need no database or upstream data
-	@FIREBREAK_CASES=$(QUICK_CASES) tests/runner --fast layout unit integration
+test-fast: ### run the unit and integration tests of CI that need no other program and no upstream data
+	@FIREBREAK_TIER=short FIREBREAK_CASES=$(QUICK_CASES) tests/runner --fast layout unit integration
 
 test-layout: ## run the tests of the architecture and the documentation's links, without compiling firebreak
 	@tests/runner layout
 
-test-build: ## compile the tests of `make test-full`
+test-build: ### compile the tests of `make test-full`
 	@tests/runner --build-only layout unit integration cluster
 
 LONG_PARTS := test-long-cases test-long-cluster test-long-node test-long-kills test-long-upgrades fuzz
@@ -72,38 +77,41 @@ test-long: ## run all parts of the long tier, even after one has failed
 	@failed=; for part in $(LONG_PARTS); do $(MAKE) $$part || failed+=" $$part"; done; \
 	echo "The long tier has run: $(LONG_PARTS). Failed:$${failed:- none}."; [ -z "$$failed" ]
 
-test-long-cases: ## run the integration tests with their full number of random cases
+test-long-cases: ### run the integration tests with their full number of random cases
 	@FIREBREAK_TIER=long tests/runner integration
 
-test-long-cluster: ## run the cluster tests that `make test-full` leaves out
+test-long-cluster: ### run the cluster tests with `long` in their path
 	@FIREBREAK_TIER=long tests/runner cluster
 
-test-long-node: ## run the end-to-end tests that CI leaves out, except for kills and upgrades
+test-long-node: ### run the end-to-end tests that CI leaves out, except for kills and upgrades
 	@tests/runner --build-only integration
 	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short and not upgrade' --ignore test_kills.py"
 
-test-long-kills: ## kill the members of real databases on the real node, and compare what happens with the verdicts
+test-long-kills: ### kill the members of real databases on the real node, and compare what happens with the verdicts
 	@tests/runner --build-only integration
 	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short' test_kills.py"
 
-test-long-upgrades: ## upgrade from and roll back to each release on the real node; RELEASES selects some
+test-long-upgrades: ### upgrade from and roll back to each release on the real node; RELEASES selects some
 	@tests/runner --build-only integration
 	for release in $(RELEASES); do \
 	  FIREBREAK_RELEASED_COMMIT=$$release FIREBREAK_RELEASED_PROGRAM= FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m upgrade"; \
 	done
 
+test-release: ## run the fixed set of tests on real systems that a release needs; RESUME=1 continues
+	tests/release
+
 conformance: ## run the scenarios with the real tools (see docs/development/conformance.md); TOOL or TESTS selects some, and RESUME=1 continues
 	tests/e2e/python -m pytest conformance $(TESTS)
 
-test-cluster: ## run the tests that use a real control plane, which is built with Go on first use
+test-cluster: ### run the tests that use a real control plane, which is built with Go on first use
 	FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster
 
-test-cluster-versions: ## run the cluster tests on the oldest and newest supported Kubernetes
+test-cluster-versions: ### run the cluster tests on the oldest and newest supported Kubernetes
 	for version in v1.30.14 v1.36.3; do \
 	  FIREBREAK_KUBERNETES=$$version FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster; \
 	done
 
-test-image: binary ## run the cluster tests with the static binary
+test-image: binary ### run the cluster tests with the static binary
 	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster
 
 e2e: ## run the end-to-end tests on a real node with real databases (needs root and Linux); TESTS selects some
@@ -116,7 +124,7 @@ else
 	cargo test --locked --test cluster -- playground
 endif
 
-dashboard: ## start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
+dashboard: ### start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
 # Python's linters run in tests/e2e, which has their settings.
@@ -132,20 +140,20 @@ lint: rustdoc ## check formatting, lints, rustdoc, licenses and duplicate depend
 	cargo clippy --locked --workspace --all-targets -- -D warnings
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check bans licenses sources
 
-rustdoc: ## check the doc comments, and describe the API for `make compat`
+rustdoc: ### check the doc comments, and describe the API for `make compat`
 	.ci/release/rustdoc . "$(RUSTDOC_JSON)" -D warnings
 
 compat: compat-api ## check compatibility with the releases
 	cargo test --locked --test main -- compat:: released::
 
-compat-api: rustdoc ## check only the Rust API: compare it with the last release's, and compile the tests of all releases against it
+compat-api: rustdoc ### check only the Rust API: compare it with the last release's, and compile the tests of all releases against it
 	.ci/release/semver "$(RUSTDOC_JSON)"
 	python3 .ci/release/released_tests.py
 
-advisories: ## check the dependencies against the RustSec advisory database (needs network access)
+advisories: ### check the dependencies against the RustSec advisory database (needs network access)
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check advisories
 
-soak: ## run the property, restart, endurance and schedule tests at length (see docs/development/testing.md)
+soak: ### run the property, restart, endurance and schedule tests at length (see docs/development/testing.md)
 	export FIREBREAK_CASES="$${FIREBREAK_CASES:-1000000}"; \
 	export FIREBREAK_SEED="$${FIREBREAK_SEED:-$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')}"; \
 	echo "FIREBREAK_CASES=$$FIREBREAK_CASES FIREBREAK_SEED=$$FIREBREAK_SEED"; \
@@ -175,78 +183,11 @@ fuzz: ## fuzz each parser for SECONDS (60); TARGET selects one (needs a C++ comp
 	  -artifact_prefix=$(TARGET_DIR)/fuzz-corpus/$(target)- \
 	  -dict=$(firstword $(wildcard tests/fuzz/$(target).dict) tests/fuzz/objects.dict) -max_len=72000 -timeout=10 -max_total_time=$(SECONDS);)
 
-bench: ## benchmark readers, verdicts and rules
-	cargo bench --locked --bench judge --bench readers --bench rules
-
-bench-check: binary ## compare the CPU time of check with conftest's on 10,000 objects (needs conftest)
-	tests/benches/conftest/run "$(OUT)/firebreak"
-
-bench-overlays: ## time check on 200 kustomize overlays, with one CPU and with two (needs kustomize or kubectl)
-	cargo build --locked --release
-	tests/benches/overlays "$${CARGO_TARGET_DIR:-target}/release/firebreak"
-
-bench-scale: ## measure how verdict time scales, draw it into target/performance, and measure memory at 150,000 pods
-	cargo bench --locked --bench scale -- $(TARGET_DIR)/performance
-	cargo bench --locked --bench memory
-	cargo bench --locked --bench memory -- 150000
-
-bench-webhook: ## measure webhook throughput, memory, startup time and admission latency
-	cargo bench --locked --bench webhook --bench memory
-	cargo test --locked --release --test cluster -- startup
-	cargo test --locked --release --test cluster -- latency
-
-bench-deletions: ## measure the guard on deletions: its memory, its verdicts and the deletion of a namespace
-	cargo bench --locked --bench deletions
-	cargo test --locked --release --test cluster -- namespace-deletion
-	cargo test --locked --release --test cluster -- database-records
-
-bench-drain: ## time the drain of a node with 100 pods, with firebreak and without
-	cargo test --locked --release --test cluster -- node-drain
-
-bench-churn: binary ## measure a replica while 200 pods change each second, at 10,000 and 100,000 pods (needs Linux and openssl)
-	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" tests/e2e/python bench_churn.py
-
-bench-opa: binary ## compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa and wrk)
-	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster -- opa
-
-bench-console: ## measure the console's pages and verdicts with 10,000 pods, 500 databases and 5,000 runs
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_console.py
-
-bench-risks: ## time risks, databases and backups for 500 and 5,000 databases
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_risks.py
-
-bench-repository: ## time check on one file among 10,000, and on ten times the overlays (needs kustomize or kubectl)
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_repository.py
-
-bench-released: ## compare the CPU time of verdicts with that of the last release
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$(TARGET_DIR)/release/firebreak" tests/e2e/python bench_released.py "$$(.ci/release/released-binary)"
-
-bench-fleet: ## compare 20 clusters whose API servers answer after 200 ms with one
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_fleet.py
-
-bench-build: ## build the static binary from scratch, print the CPU time, and fail if it exceeds 50 MB
-	rm -rf target/static
-	time $(MAKE) binary OUT=target/measured
-	bytes=$$(stat --format %s target/measured/firebreak); \
-	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 50000000 ]
-
-profile: ## profile one verdict (needs valgrind)
-	cargo build --locked --release --config profile.release.package.firebreak.strip=false
-	built="$${CARGO_TARGET_DIR:-target}"; \
-	valgrind --tool=callgrind --callgrind-out-file="$$built/verdict.callgrind" --toggle-collect='firebreak::judge::judge' \
-	  "$$built/release/firebreak" check examples/allowed/api-latency.yaml --world examples/world; \
-	callgrind_annotate --inclusive=yes "$$built/verdict.callgrind" | grep -F 'firebreak::' | head -n 40 || true
-
 docs: site = $${CARGO_TARGET_DIR:-target}/site
 docs: ## build the documentation site into target/site, and check its links
 	tools=$$(.ci/tools mdbook hyperlink); PATH="$$tools:$$PATH" .ci/site "$(site)"
 
-screenshots: ## regenerate the report of a real failover, and the screenshots of the docs (needs root, Linux and Chromium)
+screenshots: ### regenerate the report of a real failover, and the screenshots of the docs (needs root, Linux and Chromium)
 	$(MAKE) e2e TESTS="test_failover.py -m short"
 	cp "$${CARGO_TARGET_DIR:-target}/failover-report.html" docs/images/
 	tests/e2e/python screenshots.py
@@ -262,14 +203,14 @@ release: OUT := target/release-files
 release: ## build the release files into OUT (target/release-files); IMAGE and PROGRAMS name prebuilt inputs
 	.ci/release/files "$(OUT)" $(PROGRAMS)
 
-reproducible: ## build the static binary and its image in two directories, and fail if the results differ
+reproducible: ### build the static binary and its image in two directories, and fail if the results differ
 	.ci/release/reproducible
 
-released: ## record the current interfaces as a compatibility baseline
+released: ### record the current interfaces as a compatibility baseline
 	RELEASED=$$(git rev-parse --short=8 HEAD) cargo test --locked --test main -- compat:: released::
 	git rev-parse HEAD >tests/data/released/commit
 
-released-binary: ## build the optimized binary of the last release once, for benchmarks, and print its path
+released-binary: ### build the optimized binary of the last release once, for benchmarks, and print its path
 	@.ci/release/released-binary
 
 clean: ## remove build output

@@ -273,7 +273,7 @@ pub(crate) fn words(line: &str) -> Vec<String> {
 
 fn check_make_target(target: &str) -> Result<(), String> {
     let rule = format!("{target}:");
-    let makefile = source("Makefile").text;
+    let makefile = source("Makefile").text + &source("tests/benches/targets.mk").text;
     let found = target.contains('=') || makefile.lines().any(|line| line.starts_with(&rule));
     found.then_some(()).ok_or_else(|| format!("`make {target}`: the Makefile has no such target"))
 }

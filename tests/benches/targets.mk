@@ -1,0 +1,68 @@
+# The benchmarks. The Makefile includes this file, so paths start at the root of the project.
+
+bench: ## benchmark readers, verdicts and rules
+	cargo bench --locked --bench judge --bench readers --bench rules
+
+bench-check: binary ### compare the CPU time of check with conftest's on 10,000 objects (needs conftest)
+	tests/benches/conftest/run "$(OUT)/firebreak"
+
+bench-overlays: ### time check on 200 kustomize overlays, with one CPU and with two (needs kustomize or kubectl)
+	cargo build --locked --release
+	tests/benches/overlays "$${CARGO_TARGET_DIR:-target}/release/firebreak"
+
+bench-scale: ### measure how verdict time scales, draw it into target/performance, and measure memory at 150,000 pods
+	cargo bench --locked --bench scale -- $(TARGET_DIR)/performance
+	cargo bench --locked --bench memory
+	cargo bench --locked --bench memory -- 150000
+
+bench-webhook: ### measure webhook throughput, memory, startup time and admission latency
+	cargo bench --locked --bench webhook --bench memory
+	cargo test --locked --release --test cluster -- startup
+	cargo test --locked --release --test cluster -- latency
+
+bench-deletions: ### measure the guard on deletions: its memory, its verdicts and the deletion of a namespace
+	cargo bench --locked --bench deletions
+	cargo test --locked --release --test cluster -- namespace-deletion
+	cargo test --locked --release --test cluster -- database-records
+
+bench-drain: ### time the drain of a node with 100 pods, with firebreak and without
+	cargo test --locked --release --test cluster -- node-drain
+
+bench-churn: binary ### measure a replica while 200 pods change each second, at 10,000 and 100,000 pods (needs Linux and openssl)
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" tests/e2e/python bench_churn.py
+
+bench-opa: binary ### compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa and wrk)
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster -- opa
+
+bench-console: ### measure the console's pages and verdicts with 10,000 pods, 500 databases and 5,000 runs
+	cargo build --locked --release
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_console.py
+
+bench-risks: ### time risks, databases and backups for 500 and 5,000 databases
+	cargo build --locked --release
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_risks.py
+
+bench-repository: ### time check on one file among 10,000, and on ten times the overlays (needs kustomize or kubectl)
+	cargo build --locked --release
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_repository.py
+
+bench-released: ### compare the CPU time of verdicts with that of the last release
+	cargo build --locked --release
+	FIREBREAK_PROGRAM="$(TARGET_DIR)/release/firebreak" tests/e2e/python bench_released.py "$$(.ci/release/released-binary)"
+
+bench-fleet: ### compare 20 clusters whose API servers answer after 200 ms with one
+	cargo build --locked --release
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_fleet.py
+
+bench-build: ### build the static binary from scratch, print the CPU time, and fail if it exceeds 50 MB
+	rm -rf target/static
+	time $(MAKE) binary OUT=target/measured
+	bytes=$$(stat --format %s target/measured/firebreak); \
+	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 50000000 ]
+
+profile: ### profile one verdict (needs valgrind)
+	cargo build --locked --release --config profile.release.package.firebreak.strip=false
+	built="$${CARGO_TARGET_DIR:-target}"; \
+	valgrind --tool=callgrind --callgrind-out-file="$$built/verdict.callgrind" --toggle-collect='firebreak::judge::judge' \
+	  "$$built/release/firebreak" check examples/allowed/api-latency.yaml --world examples/world; \
+	callgrind_annotate --inclusive=yes "$$built/verdict.callgrind" | grep -F 'firebreak::' | head -n 40 || true
