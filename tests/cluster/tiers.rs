@@ -1,65 +1,8 @@
-//! Assigns the cluster tests to the tiers that `FIREBREAK_TIER` selects.
-
-/// Name prefixes of the tests that `FIREBREAK_TIER=short` leaves to `FIREBREAK_TIER=long`.
-const LONG_TESTS: &[&str] = &[
-    "backup::long::backup_lifecycle::",
-    "backup::backup_objects::backup_objects",
-    "backup::backup_objects::unprotected",
-    "backup::backups::ambiguous",
-    "backup::backups::dry_run",
-    "backup::backups::mutating_webhook",
-    "harness::long::",
-    "cluster::long::client_auth::",
-    "guard::controllers::experiment_is_not",
-    "guard::controllers::failed_authorization",
-    "guard::controllers::only_declared",
-    "guard::controllers::operators_delete",
-    "guard::controllers::repeated_denials",
-    "guard::controllers::tenant_with",
-    "guard::deletions::claim_stays",
-    "cli::long::doctor::",
-    "guard::drains::exemption_of_a_run",
-    "guard::end_to_end::admitted_chaos",
-    "backup::long::gitops::",
-    "manifests::install::chart_matches",
-    "manifests::install::overlays",
-    "manifests::install::service_account",
-    "manifests::install::single_manifest",
-    "manifests::install::webhooks_are",
-    "run::native_faults::stress_pod",
-    "risk::long::node_loss::",
-    "guard::long::peers::",
-    "playground::",
-    "api::long::policy_forms::",
-    "model::long::profiles::",
-    "docs::long::quick_start::",
-    "guard::reservations::dry_runs",
-    "guard::reservations::orphaned",
-    "manifests::long::roles::",
-    "run::scheduling::emergency_stop",
-    "docs::long::set_up::",
-    "backup::long::storage::",
-    "run::suites::failures_stop",
-    "run::suites::suite_whose_runs",
-    "run::suites::thirty_databases",
-    "cli::long::fleet::",
-    "risk::long::risks::",
-    "cli::long::version::",
-];
-
-/// Name prefixes of the tests that are in both tiers, with less load in the short one. Each
-/// either calls [`by_tier`], or uses a temporary cluster, which has stub CRDs in the short tier.
-const SCALED_TESTS: &[&str] = &[
-    "guard::agreement::",
-    "manifests::confinement::",
-    "guard::deletions::",
-    "guard::maintenance::concurrent",
-    "manifests::rbac::only_the_lease",
-    "guard::reservations::concurrent_creations",
-    "cluster::restarts::",
-    "run::suites::suite_acts_for",
-    "releases::upgrade::",
-];
+//! The tiers that `FIREBREAK_TIER` selects. A test is in the long tier if its path has the module
+//! `long`, and otherwise in the short one.
+//!
+//! To be in both, a test is re-exported from the module `long` of its file. It then calls
+//! [`by_tier`], or uses a temporary cluster, which has stub CRDs in the short tier.
 
 /// Returns `short` in the short tier, and otherwise `full`.
 pub(crate) fn by_tier<T>(short: T, full: T) -> T {
@@ -67,14 +10,14 @@ pub(crate) fn by_tier<T>(short: T, full: T) -> T {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Tier {
+enum Tier {
     Short,
     Long,
 }
 
 impl Tier {
     /// Returns the tier that is selected, or `None` for all tests at their full load.
-    pub(crate) fn selected() -> Option<Self> {
+    fn selected() -> Option<Self> {
         match std::env::var("FIREBREAK_TIER").as_deref() {
             Ok("all") | Err(_) => None,
             Ok("short") => Some(Self::Short),
@@ -82,9 +25,14 @@ impl Tier {
             Ok(other) => panic!("FIREBREAK_TIER is {other:?}, expected short, long or all"),
         }
     }
+}
 
-    pub(crate) fn has(self, test: &str) -> bool {
-        let is_in = |prefixes: &[&str]| prefixes.iter().any(|prefix| test.starts_with(prefix));
-        is_in(SCALED_TESTS) || is_in(LONG_TESTS) == (self == Self::Long)
+/// Whether `test` is in the selected tier. `all` has the names of all tests.
+pub(crate) fn is_in_selected_tier(test: &str, all: &[&str]) -> bool {
+    let is_long = test.contains("::long::");
+    match Tier::selected() {
+        Some(tier) => is_long == (tier == Tier::Long),
+        // A test that is in both tiers runs once.
+        None => !is_long || !all.contains(&test.replace("::long::", "::").as_str()),
     }
 }

@@ -162,3 +162,11 @@ pub(crate) fn no_review_is_lost_during_ca_rotation(cluster: &TestCluster) {
     guarded.wait_synced();
     cluster.finish_load(load, min_reviews()).assert_correct();
 }
+
+/// The long tier runs the re-exported tests again, at their full load.
+pub(crate) mod long {
+    pub(crate) use super::{
+        no_review_is_lost_during_ca_rotation,
+        no_review_is_lost_while_replicas_and_certs_are_replaced,
+    };
+}

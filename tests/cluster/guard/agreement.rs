@@ -111,3 +111,8 @@ fn mismatch(
 fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
+
+/// The long tier runs the re-exported tests again, at their full load.
+pub(crate) mod long {
+    pub(crate) use super::api_server_and_cli_agree_on_every_example;
+}

@@ -289,10 +289,6 @@ fn describe(output: &Output) -> String {
     format!("{}\n{out}{err}", output.status)
 }
 
-pub(crate) fn library_runs_and_example_database_recovers_from_pod_deletion(cluster: &TestCluster) {
-    cluster.with_temporary_cluster(exercise_playground);
-}
-
 fn exercise_playground(cluster: &TestCluster) {
     let experiments = of_kind("SanctionedExperiment").into_iter();
     let experiments: Vec<Value> = experiments.map(library::shorten).collect();
@@ -323,4 +319,14 @@ fn allow_concurrent_runs(cluster: &TestCluster) {
     let limits = json!({"spec": {"limits": {"maxConcurrent": null}}});
     let patched = cluster.request("PATCH", path, Some(&limits));
     patched.expect("the library's policy should be patched");
+}
+
+pub(crate) mod long {
+    use super::*;
+
+    pub(crate) fn library_runs_and_example_database_recovers_from_pod_deletion(
+        cluster: &TestCluster,
+    ) {
+        cluster.with_temporary_cluster(exercise_playground);
+    }
 }

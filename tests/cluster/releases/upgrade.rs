@@ -144,3 +144,8 @@ fn upgrade_from(cluster: &TestCluster, manifest: &str) {
     drop(runs);
     remove(cluster);
 }
+
+/// The long tier runs the re-exported tests again, at their full load.
+pub(crate) mod long {
+    pub(crate) use super::user_objects_stay_in_effect_after_upgrade;
+}

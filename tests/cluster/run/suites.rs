@@ -113,42 +113,6 @@ fn idle_requests(cluster: &TestCluster) -> Vec<String> {
         .collect()
 }
 
-pub(crate) fn thirty_databases_climb_through_a_change_of_leader(cluster: &TestCluster) {
-    cluster.with_temporary_cluster(|cluster| {
-        let mut fixture = RunFixture::start(cluster, 2, None);
-        allow_suites(cluster);
-        // Without its blackout, this namespace would come first.
-        create_databases(cluster, "closed", 0..10);
-        create_databases(cluster, "open", 10..30);
-        let opens = Timestamp::from_second(Timestamp::now().as_second() + 60).unwrap();
-        let mut closed = policy("closed", &json!({"minHealthy": 2}));
-        closed["spec"]["windows"] = json!({"blackouts": [{"name": "freeze", "from": "2026-01-01T00:00:00Z", "to": opens.to_string()}]});
-        create(cluster, &closed);
-        create(cluster, &suite(&json!({"maxOpenRuns": MAX_OPEN_RUNS}), &json!({})));
-
-        until("ten runs have started", || ensure(fixture.watcher.all().len() >= 10, "fewer"));
-        let leader = fixture.guarded.guards.leader();
-        fixture.guarded.guards.all[leader].take_down();
-        wait_for(cluster, &json!({"proven": 30, "due": 0, "openRuns": 0}));
-
-        let runs: Vec<Value> = fixture.watcher.all().into_values().map(|history| history.run).collect();
-        assert_orderly(&runs, opens);
-        let deleted: BTreeSet<String> = cluster.audit_events().into_iter()
-            .filter(|request| request.user == ACCOUNT && request.verb == "delete" && request.resource == "pods" && !request.dry_run)
-            .map(|request| request.uid)
-            .collect();
-        assert_eq!(deleted.len(), 60);
-        wait_for_count(cluster, "experimentruns", 50);
-        assert_eq!(archived_runs(cluster).len(), runs.len());
-        let mut requests = idle_requests(cluster);
-        // The sweep and the audit list other kinds, on timers of their own.
-        requests.retain(|request| request.contains("experiment"));
-        assert!(requests.is_empty(), "{requests:?}");
-        let table = kubectl(cluster, "get suites").split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(table.contains("PROVEN DUE FAILING CANNOT-RUN OVERDUE STATE REASONS AGE estate 30 30 0 0 0 0 Active"), "{table}");
-    });
-}
-
 /// Asserts that no step was early, doubled or outside its window, and that the runs were paced.
 fn assert_orderly(runs: &[Value], opens: Timestamp) {
     let time = |run: &Value, path| text(run, path).parse::<Timestamp>().unwrap().as_second();
@@ -184,81 +148,6 @@ fn assert_orderly(runs: &[Value], opens: Timestamp) {
         }
         assert_eq!(passed, 2);
     }
-}
-
-pub(crate) fn failures_stop_a_database_and_then_the_suite(cluster: &TestCluster) {
-    cluster.with_temporary_cluster(|cluster| {
-        let fixture = RunFixture::start(cluster, 1, None);
-        let receiver = Receiver::start(cluster, "never busy");
-        allow_suites(cluster);
-        kubectl(cluster, &format!("create secret generic firebreak-notifications -n firebreak --from-literal=url={}/slack", receiver.url));
-        create(cluster, &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute", "metadata": {"name": "team"},
-            "spec": {"format": "Slack", "url": {"key": "url"}, "events": ["ScheduleStopped"]}}));
-        create_databases(cluster, "broken", 0..2);
-        create_databases(cluster, "sound", 2..3);
-        // Deleted pods do not come back.
-        kubectl(cluster, "label namespace broken pod-security.kubernetes.io/enforce=restricted");
-        create(cluster, &suite(&json!({"stopAfterFailures": 2}), &json!({"recovery": {"deadline": "20s", "poll": "10s"}})));
-
-        let status = wait_for(cluster, &json!({"failing": 2, "due": 1, "state": "StoppedAfterFailures", "summary": "2 RecoveryDeadlineExceeded"}));
-        let failed = format!("broken/{}", text(&status, "/databases/0/steps/0/experiment"));
-        for message in [&format!("firebreak resume {failed}"), "broken/pg1 (RecoveryDeadlineExceeded)", "The suite starts no more runs"] {
-            soon(message, || ensure(receiver.requests("/slack", message).len() == 1, "not sent once"));
-        }
-        assert_eq!(fixture.watcher.all().len(), 2);
-
-        // Neither suspending nor editing a failed experiment changes its result.
-        let path = format!("{GROUP}/namespaces/{}", failed.replace('/', "/sanctionedexperiments/"));
-        patch(cluster, &path, &json!({"spec": {"suspend": true, "hypothesis": "edited"}}));
-        soon("the edit is undone", || ensure(cluster.get(&path)["spec"]["hypothesis"] != "edited", "it is not"));
-        sleep(Duration::from_secs(5));
-        wait_for(cluster, &json!({"failing": 2, "state": "StoppedAfterFailures"}));
-        assert_eq!(fixture.watcher.all().len(), 2);
-        patch(cluster, &path, &json!({"spec": {"suspend": false}}));
-
-        kubectl(cluster, "label namespace broken pod-security.kubernetes.io/enforce-");
-        kubectl(cluster, "annotate statefulsets --all -n broken retry=now");
-        cluster.wait_pods_ready("broken", "pg0", 3);
-        let (_, output) = cli(cluster, &["resume", &failed]);
-        assert!(output.contains("resumed"), "{output}");
-        wait_for(cluster, &json!({"proven": 2, "failing": 1, "state": "Active"}));
-        assert_eq!(fixture.watcher.all().keys().filter(|name| name.starts_with("pg1-")).count(), 1);
-
-        // An expired pass is due again, and an EmergencyStop holds it back.
-        cli(cluster, &["stop", "--all", "--reason=test"]);
-        let mut rows = cluster.get(SUITE)["status"]["databases"].take();
-        kubectl(cluster, "delete experimentruns --all -n sound");
-        rows[2]["steps"][0]["passedAt"] = json!("2026-01-01T00:00:00Z");
-        patch(cluster, &format!("{SUITE}/status"), &json!({"status": {"databases": rows}}));
-        wait_for(cluster, &json!({"proven": 1, "summary": "1 EmergencyStop, 1 RecoveryDeadlineExceeded"}));
-        cli(cluster, &["resume"]);
-        wait_for(cluster, &json!({"proven": 2}));
-        assert_eq!(cluster.list(&format!("{GROUP}/namespaces/sound/experimentruns")).len(), 1);
-    });
-}
-
-pub(crate) fn suite_whose_runs_are_skipped_is_overdue_and_says_so(cluster: &TestCluster) {
-    cluster.with_temporary_cluster(|cluster| {
-        let fixture = RunFixture::start(cluster, 1, None);
-        let receiver = Receiver::start(cluster, "never busy");
-        allow_suites(cluster);
-        kubectl(cluster, &format!("create secret generic firebreak-notifications -n firebreak --from-literal=url={}/slack", receiver.url));
-        create(cluster, &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute", "metadata": {"name": "team"},
-            "spec": {"format": "Slack", "url": {"key": "url"}, "events": ["ScheduleStopped"]}}));
-        create_databases(cluster, "shop", 0..1);
-        // No backup exists, so each run is skipped after its pre-flight. The default rest after a run is the whole period.
-        let skipped = json!({"backup": {"maxAge": "1h"}, "minimumInterval": null});
-        create(cluster, &suite(&json!({"every": "10m"}), &skipped));
-
-        wait_for(cluster, &json!({"overdue": 1, "proven": 0, "summary": "1 BackupStale"}));
-        assert!(fixture.watcher.all().len() >= 3);
-        soon("the notification", || ensure(receiver.requests("/slack", "shop/pg0 is overdue").len() == 1, "not sent once"));
-        soon("the metric", || {
-            let text = fixture.guarded.guards.all[0].probe("/metrics").unwrap_or_default();
-            let is_overdue = |line: &str| line.starts_with("firebreak_suite_database{") && line.contains("overdue=\"true\"");
-            ensure(text.lines().any(is_overdue), "it is missing")
-        });
-    });
 }
 
 /// Grants jane one missing permission after another, until she may create the suite.
@@ -413,4 +302,121 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
     );
     println!("peak memory: {} MB", process.peak_memory().unwrap_or_default() * 1024 / 1_000_000);
     println!("{}", kubectl(cluster, "get suites"));
+}
+
+/// The long tier runs the re-exported tests again, at their full load.
+pub(crate) mod long {
+    pub(crate) use super::suite_acts_for_its_author_and_follows_its_selection;
+    use super::*;
+
+    pub(crate) fn thirty_databases_climb_through_a_change_of_leader(cluster: &TestCluster) {
+        cluster.with_temporary_cluster(|cluster| {
+        let mut fixture = RunFixture::start(cluster, 2, None);
+        allow_suites(cluster);
+        // Without its blackout, this namespace would come first.
+        create_databases(cluster, "closed", 0..10);
+        create_databases(cluster, "open", 10..30);
+        let opens = Timestamp::from_second(Timestamp::now().as_second() + 60).unwrap();
+        let mut closed = policy("closed", &json!({"minHealthy": 2}));
+        closed["spec"]["windows"] = json!({"blackouts": [{"name": "freeze", "from": "2026-01-01T00:00:00Z", "to": opens.to_string()}]});
+        create(cluster, &closed);
+        create(cluster, &suite(&json!({"maxOpenRuns": MAX_OPEN_RUNS}), &json!({})));
+
+        until("ten runs have started", || ensure(fixture.watcher.all().len() >= 10, "fewer"));
+        let leader = fixture.guarded.guards.leader();
+        fixture.guarded.guards.all[leader].take_down();
+        wait_for(cluster, &json!({"proven": 30, "due": 0, "openRuns": 0}));
+
+        let runs: Vec<Value> = fixture.watcher.all().into_values().map(|history| history.run).collect();
+        assert_orderly(&runs, opens);
+        let deleted: BTreeSet<String> = cluster.audit_events().into_iter()
+            .filter(|request| request.user == ACCOUNT && request.verb == "delete" && request.resource == "pods" && !request.dry_run)
+            .map(|request| request.uid)
+            .collect();
+        assert_eq!(deleted.len(), 60);
+        wait_for_count(cluster, "experimentruns", 50);
+        assert_eq!(archived_runs(cluster).len(), runs.len());
+        let mut requests = idle_requests(cluster);
+        // The sweep and the audit list other kinds, on timers of their own.
+        requests.retain(|request| request.contains("experiment"));
+        assert!(requests.is_empty(), "{requests:?}");
+        let table = kubectl(cluster, "get suites").split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(table.contains("PROVEN DUE FAILING CANNOT-RUN OVERDUE STATE REASONS AGE estate 30 30 0 0 0 0 Active"), "{table}");
+    });
+    }
+
+    pub(crate) fn failures_stop_a_database_and_then_the_suite(cluster: &TestCluster) {
+        cluster.with_temporary_cluster(|cluster| {
+        let fixture = RunFixture::start(cluster, 1, None);
+        let receiver = Receiver::start(cluster, "never busy");
+        allow_suites(cluster);
+        kubectl(cluster, &format!("create secret generic firebreak-notifications -n firebreak --from-literal=url={}/slack", receiver.url));
+        create(cluster, &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute", "metadata": {"name": "team"},
+            "spec": {"format": "Slack", "url": {"key": "url"}, "events": ["ScheduleStopped"]}}));
+        create_databases(cluster, "broken", 0..2);
+        create_databases(cluster, "sound", 2..3);
+        // Deleted pods do not come back.
+        kubectl(cluster, "label namespace broken pod-security.kubernetes.io/enforce=restricted");
+        create(cluster, &suite(&json!({"stopAfterFailures": 2}), &json!({"recovery": {"deadline": "20s", "poll": "10s"}})));
+
+        let status = wait_for(cluster, &json!({"failing": 2, "due": 1, "state": "StoppedAfterFailures", "summary": "2 RecoveryDeadlineExceeded"}));
+        let failed = format!("broken/{}", text(&status, "/databases/0/steps/0/experiment"));
+        for message in [&format!("firebreak resume {failed}"), "broken/pg1 (RecoveryDeadlineExceeded)", "The suite starts no more runs"] {
+            soon(message, || ensure(receiver.requests("/slack", message).len() == 1, "not sent once"));
+        }
+        assert_eq!(fixture.watcher.all().len(), 2);
+
+        // Neither suspending nor editing a failed experiment changes its result.
+        let path = format!("{GROUP}/namespaces/{}", failed.replace('/', "/sanctionedexperiments/"));
+        patch(cluster, &path, &json!({"spec": {"suspend": true, "hypothesis": "edited"}}));
+        soon("the edit is undone", || ensure(cluster.get(&path)["spec"]["hypothesis"] != "edited", "it is not"));
+        sleep(Duration::from_secs(5));
+        wait_for(cluster, &json!({"failing": 2, "state": "StoppedAfterFailures"}));
+        assert_eq!(fixture.watcher.all().len(), 2);
+        patch(cluster, &path, &json!({"spec": {"suspend": false}}));
+
+        kubectl(cluster, "label namespace broken pod-security.kubernetes.io/enforce-");
+        kubectl(cluster, "annotate statefulsets --all -n broken retry=now");
+        cluster.wait_pods_ready("broken", "pg0", 3);
+        let (_, output) = cli(cluster, &["resume", &failed]);
+        assert!(output.contains("resumed"), "{output}");
+        wait_for(cluster, &json!({"proven": 2, "failing": 1, "state": "Active"}));
+        assert_eq!(fixture.watcher.all().keys().filter(|name| name.starts_with("pg1-")).count(), 1);
+
+        // An expired pass is due again, and an EmergencyStop holds it back.
+        cli(cluster, &["stop", "--all", "--reason=test"]);
+        let mut rows = cluster.get(SUITE)["status"]["databases"].take();
+        kubectl(cluster, "delete experimentruns --all -n sound");
+        rows[2]["steps"][0]["passedAt"] = json!("2026-01-01T00:00:00Z");
+        patch(cluster, &format!("{SUITE}/status"), &json!({"status": {"databases": rows}}));
+        wait_for(cluster, &json!({"proven": 1, "summary": "1 EmergencyStop, 1 RecoveryDeadlineExceeded"}));
+        cli(cluster, &["resume"]);
+        wait_for(cluster, &json!({"proven": 2}));
+        assert_eq!(cluster.list(&format!("{GROUP}/namespaces/sound/experimentruns")).len(), 1);
+    });
+    }
+
+    pub(crate) fn suite_whose_runs_are_skipped_is_overdue_and_says_so(cluster: &TestCluster) {
+        cluster.with_temporary_cluster(|cluster| {
+        let fixture = RunFixture::start(cluster, 1, None);
+        let receiver = Receiver::start(cluster, "never busy");
+        allow_suites(cluster);
+        kubectl(cluster, &format!("create secret generic firebreak-notifications -n firebreak --from-literal=url={}/slack", receiver.url));
+        create(cluster, &json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "NotificationRoute", "metadata": {"name": "team"},
+            "spec": {"format": "Slack", "url": {"key": "url"}, "events": ["ScheduleStopped"]}}));
+        create_databases(cluster, "shop", 0..1);
+        // No backup exists, so each run is skipped after its pre-flight. The default rest after a run is the whole period.
+        let skipped = json!({"backup": {"maxAge": "1h"}, "minimumInterval": null});
+        create(cluster, &suite(&json!({"every": "10m"}), &skipped));
+
+        wait_for(cluster, &json!({"overdue": 1, "proven": 0, "summary": "1 BackupStale"}));
+        assert!(fixture.watcher.all().len() >= 3);
+        soon("the notification", || ensure(receiver.requests("/slack", "shop/pg0 is overdue").len() == 1, "not sent once"));
+        soon("the metric", || {
+            let text = fixture.guarded.guards.all[0].probe("/metrics").unwrap_or_default();
+            let is_overdue = |line: &str| line.starts_with("firebreak_suite_database{") && line.contains("overdue=\"true\"");
+            ensure(text.lines().any(is_overdue), "it is missing")
+        });
+    });
+    }
 }

@@ -1,3 +1,3 @@
 //! The readers of chaos objects.
 
-pub(crate) mod mangled;
+mod long;

@@ -215,42 +215,6 @@ async fn follower_creates_the_certificate_if_no_leader_does() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn no_handshake_fails_during_ca_and_certificate_rotation() {
-    let api = FakeApi::default();
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
-    let now = start_leader(&api, MINUTE);
-    // A second concurrent leader is harmless.
-    start_leader(&api, MINUTE + Duration::from_secs(7));
-    sleep(MINUTE).await;
-    let mut leaves = Vec::new();
-    let mut cas = Vec::new();
-    let mut bundles = vec![ca_bundle(&api, 0)];
-    for _ in 0..(400 * 60 / 3) {
-        sleep(3 * MINUTE).await;
-        let leaf = secret_entry(&api, "tls.crt").unwrap();
-        // A replica may still serve the certificate of three minutes ago, and an API server may
-        // still use the bundle of that time.
-        let before = leaves.last().cloned().unwrap_or_else(|| leaf.clone());
-        let trusted = [ca_bundle(&api, 0), bundles.last().cloned().unwrap()];
-        for (bundle, leaf) in trusted.iter().flat_map(|it| [(it, &leaf), (it, &before)]) {
-            verify(bundle, leaf, now()).unwrap();
-        }
-        if leaves.last() != Some(&leaf) {
-            leaves.push(leaf);
-        }
-        bundles.push(trusted[0].clone());
-        let ca = secret_entry(&api, "ca.crt").unwrap();
-        if cas.last() != Some(&ca) {
-            cas.push(ca);
-        }
-    }
-    assert!(leaves.len() >= 26, "{}", leaves.len());
-    // `ca.crt` takes two values per CA: the CA alone, and together with its predecessor.
-    assert!(cas.len() >= 9, "{}", cas.len());
-    assert!(secret_entry(&api, "next-ca.key").is_none());
-}
-
-#[tokio::test(start_paused = true)]
 async fn new_ca_does_not_sign_until_it_stays_in_the_ca_bundle() {
     let api = FakeApi::default();
     api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
@@ -354,4 +318,44 @@ async fn nothing_is_written_in_steady_state() {
     let before = api.writes().len();
     sleep(10 * HOUR).await;
     assert_eq!(api.writes().len(), before);
+}
+
+mod long {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn no_handshake_fails_during_ca_and_certificate_rotation() {
+        let api = FakeApi::default();
+        api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+        let now = start_leader(&api, MINUTE);
+        // A second concurrent leader is harmless.
+        start_leader(&api, MINUTE + Duration::from_secs(7));
+        sleep(MINUTE).await;
+        let mut leaves = Vec::new();
+        let mut cas = Vec::new();
+        let mut bundles = vec![ca_bundle(&api, 0)];
+        for _ in 0..(400 * 60 / 3) {
+            sleep(3 * MINUTE).await;
+            let leaf = secret_entry(&api, "tls.crt").unwrap();
+            // A replica may still serve the certificate of three minutes ago, and an API server may
+            // still use the bundle of that time.
+            let before = leaves.last().cloned().unwrap_or_else(|| leaf.clone());
+            let trusted = [ca_bundle(&api, 0), bundles.last().cloned().unwrap()];
+            for (bundle, leaf) in trusted.iter().flat_map(|it| [(it, &leaf), (it, &before)]) {
+                verify(bundle, leaf, now()).unwrap();
+            }
+            if leaves.last() != Some(&leaf) {
+                leaves.push(leaf);
+            }
+            bundles.push(trusted[0].clone());
+            let ca = secret_entry(&api, "ca.crt").unwrap();
+            if cas.last() != Some(&ca) {
+                cas.push(ca);
+            }
+        }
+        assert!(leaves.len() >= 26, "{}", leaves.len());
+        // `ca.crt` takes two values per CA: the CA alone, and together with its predecessor.
+        assert!(cas.len() >= 9, "{}", cas.len());
+        assert!(secret_entry(&api, "next-ca.key").is_none());
+    }
 }

@@ -2,3 +2,4 @@
 
 pub(crate) mod brute_force;
 pub(crate) mod cases;
+pub(crate) mod fixes;

@@ -1,10 +1,6 @@
-//! Applies every printed fix to random clusters, lets simple models of the operators and of the
-//! scheduler follow it, and runs `risks` again.
+//! Applies printed fixes to random clusters, with simple models of the operators and of the scheduler.
 //!
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
-
-use std::collections::BTreeSet;
-use std::sync::LazyLock;
 
 use fastrand::Rng;
 use firebreak::object::Object;
@@ -15,7 +11,6 @@ use crate::quick::guard::blast::worst_case::{cases, seeds};
 use crate::quick::model::inventory::upstream_schemas::{problems, schemas};
 use crate::support::command::TempDir;
 
-const SEVERITIES: [&str; 5] = ["Critical", "High", "Medium", "Low", "Unknown"];
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 #[derive(Clone, Copy, PartialEq)]
@@ -27,7 +22,7 @@ enum Kind {
 
 /// One database named `db`, and the nodes around it.
 #[derive(Clone)]
-struct Cluster {
+pub(crate) struct Cluster {
     kind: Kind,
     /// The zone of each node.
     zones: Vec<usize>,
@@ -100,7 +95,7 @@ impl Cluster {
     }
 
     /// Returns the topology key of the required anti-affinity that the members get.
-    fn rule(&self) -> Option<&str> {
+    pub(crate) fn rule(&self) -> Option<&str> {
         let spec = self.spec();
         match self.kind {
             Kind::Postgres => (spec["affinity"]["podAntiAffinityType"] == "required")
@@ -121,7 +116,7 @@ impl Cluster {
 
     /// Starts the new members, and restarts the others in any order. A member stays where it is if
     /// it may. Fails if one has nowhere to go.
-    fn reconcile(&mut self, rng: &mut Rng) -> Result<(), String> {
+    pub(crate) fn reconcile(&mut self, rng: &mut Rng) -> Result<(), String> {
         let mut order: Vec<usize> = (0..self.size()).collect();
         rng.shuffle(&mut order[..self.members.len()]);
         for member in order {
@@ -171,7 +166,7 @@ impl Cluster {
         }
     }
 
-    fn findings(&self) -> Vec<Value> {
+    pub(crate) fn findings(&self) -> Vec<Value> {
         let mut world = World::with_zones(&self.zones);
         match self.kind {
             Kind::Postgres => world.postgres("db", &self.members),
@@ -219,15 +214,8 @@ fn patch(object: &mut Value, change: &Value) {
     }
 }
 
-/// Ranks a finding by its reason. That of a single instance is lowered only until it gets replicas.
-fn severity(finding: &Value) -> usize {
-    static REASONS: LazyLock<Vec<(String, String)>> = LazyLock::new(super::reasons);
-    let (_, severity) = REASONS.iter().find(|(name, _)| finding["reason"] == *name).unwrap();
-    SEVERITIES.iter().position(|name| severity == name).unwrap()
-}
-
 /// Calls `check` with each finding that has changes, all findings, and the cluster with those changes.
-fn for_each_fix(mut check: impl FnMut(&Value, &[Value], Cluster, &mut Rng)) {
+pub(crate) fn for_each_fix(mut check: impl FnMut(&Value, &[Value], Cluster, &mut Rng)) {
     // Each cluster takes a process, and so does each fix.
     for seed in seeds(cases().div_ceil(16).min(2_000)) {
         let rng = &mut Rng::with_seed(seed);
@@ -243,26 +231,6 @@ fn for_each_fix(mut check: impl FnMut(&Value, &[Value], Cluster, &mut Rng)) {
             check(&finding, &before, fixed, rng);
         }
     }
-}
-
-#[test]
-fn every_fix_ends_its_finding_and_brings_none_as_severe() {
-    let mut fixed_reasons = BTreeSet::new();
-    for_each_fix(|finding, before, mut cluster, rng| {
-        assert_eq!(cluster.reconcile(rng), Ok(()), "{finding}");
-        assert_eq!(finding["restartsMembers"], cluster.rule().is_some(), "{finding}");
-        for after in cluster.findings() {
-            // A loss that took all members took their quorum too, and is reported only as the former.
-            let worse = after["reason"].as_str().unwrap().replace("TakesQuorum", "TakesAllMembers");
-            let is_new = before
-                .iter()
-                .all(|other| other["reason"] != after["reason"] && other["reason"] != worse);
-            assert!(after["reason"] != finding["reason"], "not fixed: {finding}");
-            assert!(!is_new || severity(&after) > severity(finding), "{finding}\nbrings {after}");
-        }
-        fixed_reasons.insert(finding["reason"].to_string());
-    });
-    assert!(fixed_reasons.len() >= 10, "only {fixed_reasons:?}");
 }
 
 #[test]

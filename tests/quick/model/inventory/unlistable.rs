@@ -10,23 +10,14 @@ use firebreak::policy::{PolicySet, Reason};
 use firebreak::request::{Operation, Request, User};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::facts::{example_world, policies, requests, watched_cluster};
+use crate::quick::model::inventory::facts::{example_world, policies, watched_cluster};
 
 const LIST_ERROR: &str = "pods is forbidden";
 
-fn with_unlistable(cluster: &ClusterCache, group: &str, kind: &str) -> Inventory {
+pub(crate) fn with_unlistable(cluster: &ClusterCache, group: &str, kind: &str) -> Inventory {
     let mut cluster = cluster.clone();
     cluster.set_list_error(group, kind, Some(LIST_ERROR.to_owned()));
     cluster.inventory()
-}
-
-/// Ranks a decision by strictness.
-fn rank(decision: Decision) -> u8 {
-    match decision {
-        Decision::Allow => 0,
-        Decision::Warn => 1,
-        Decision::Deny => 2,
-    }
 }
 
 fn chaos(selector: &Value) -> Request {
@@ -38,7 +29,7 @@ fn chaos(selector: &Value) -> Request {
     Request::create(Object::new(chaos).unwrap(), User::named("engineer"))
 }
 
-fn policy(limits: &Value) -> PolicySet {
+pub(crate) fn policy(limits: &Value) -> PolicySet {
     let policy = json!({
         "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": limits}
@@ -97,36 +88,6 @@ fn unlistable_kind_never_blocks_the_eviction_of_a_healthy_replica() {
             .iter()
             .any(|warning| warning.contains("firebreak doctor"))
     );
-}
-
-#[test]
-fn unlistable_kind_never_makes_a_verdict_more_permissive() {
-    let cluster = watched_cluster(&example_world());
-    let known = cluster.inventory();
-    let mut requests = requests();
-    // An eviction would otherwise be retried for ever.
-    requests.retain(|(_, request)| request.subresource != "eviction");
-    let sets = [
-        policies(),
-        policy(&json!({"respectBudgets": true})),
-        policy(&json!({"database": {"backup": {"maxAge": "26h"}}})),
-    ];
-    let decide = |inventory: &Inventory, set: &PolicySet, request: &Request| {
-        rank(judge(inventory, set, request, examples::now()).decision)
-    };
-    let ranks: Vec<Vec<u8>> = sets
-        .iter()
-        .map(|set| requests.iter().map(|it| decide(&known, set, &it.1)).collect())
-        .collect();
-    for kind in watched_kinds() {
-        let unknown = with_unlistable(&cluster, kind.group, kind.kind);
-        for (set, ranks) in sets.iter().zip(&ranks) {
-            for ((file, request), rank) in requests.iter().zip(ranks) {
-                let found = decide(&unknown, set, request);
-                assert!(found >= *rank, "{file} without {kind:?}");
-            }
-        }
-    }
 }
 
 #[test]

@@ -1,0 +1,3 @@
+//! Tests that CI leaves out.
+
+mod mangled;

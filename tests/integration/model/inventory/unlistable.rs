@@ -1,0 +1,50 @@
+//! Judges every example with each kind in turn being one that firebreak cannot list.
+
+use firebreak::cli::examples;
+use firebreak::inventory::{Inventory, watched_kinds};
+use firebreak::judge::{Decision, judge};
+use firebreak::policy::PolicySet;
+use firebreak::request::Request;
+use serde_json::json;
+
+use crate::quick::model::inventory::facts::{example_world, policies, requests, watched_cluster};
+use crate::quick::model::inventory::unlistable::{policy, with_unlistable};
+
+/// Ranks a decision by strictness.
+fn rank(decision: Decision) -> u8 {
+    match decision {
+        Decision::Allow => 0,
+        Decision::Warn => 1,
+        Decision::Deny => 2,
+    }
+}
+
+#[test]
+fn unlistable_kind_never_makes_a_verdict_more_permissive() {
+    let cluster = watched_cluster(&example_world());
+    let known = cluster.inventory();
+    let mut requests = requests();
+    // An eviction would otherwise be retried for ever.
+    requests.retain(|(_, request)| request.subresource != "eviction");
+    let sets = [
+        policies(),
+        policy(&json!({"respectBudgets": true})),
+        policy(&json!({"database": {"backup": {"maxAge": "26h"}}})),
+    ];
+    let decide = |inventory: &Inventory, set: &PolicySet, request: &Request| {
+        rank(judge(inventory, set, request, examples::now()).decision)
+    };
+    let ranks: Vec<Vec<u8>> = sets
+        .iter()
+        .map(|set| requests.iter().map(|it| decide(&known, set, &it.1)).collect())
+        .collect();
+    for kind in watched_kinds() {
+        let unknown = with_unlistable(&cluster, kind.group, kind.kind);
+        for (set, ranks) in sets.iter().zip(&ranks) {
+            for ((file, request), rank) in requests.iter().zip(ranks) {
+                let found = decide(&unknown, set, request);
+                assert!(found >= *rank, "{file} without {kind:?}");
+            }
+        }
+    }
+}
