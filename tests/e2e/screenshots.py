@@ -9,7 +9,7 @@ from typing import Literal
 
 from playwright.sync_api import Page
 
-from bench_console import world
+from benchmarks.console import world
 from harness.console import DEMO_PAGES, FLEET_PAGES, PAGES, launched, opened, served, visit
 from harness.system import REPOSITORY
 

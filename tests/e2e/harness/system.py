@@ -12,6 +12,7 @@ from typing import TypeVar
 
 E2E = Path(__file__).resolve().parents[1]
 REPOSITORY = E2E.parents[1]
+CONFORMANCE = REPOSITORY / "tests/conformance"
 CACHE = Path.home() / ".cache/firebreak/e2e"
 
 T = TypeVar("T")

@@ -5,7 +5,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from bench_risks import CNPG, cpu_seconds
+from benchmarks.risks import CNPG, cpu_seconds
 from harness.node import Object
 from harness.programs import current
 

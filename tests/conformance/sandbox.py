@@ -48,7 +48,7 @@ class Workload:
 
 PG = Workload("StatefulSet", "pg", 3, ("manifests/postgres.yaml", "manifests/pg-client.yaml"))
 GALERA = Workload("StatefulSet", "galera", 3, ("manifests/galera.yaml", "manifests/galera-client.yaml"), "galera-0")
-WEB = Workload("Deployment", "web", 3, ("conformance/web.yaml",))
+WEB = Workload("Deployment", "web", 3, ("../conformance/web.yaml",))
 WIDE = Workload("Deployment", "web", 18, WEB.manifests)
 
 

@@ -13,7 +13,7 @@ from harness import client, enforcer
 from harness.node import Object
 from harness.results import Results
 from harness.runs import outcome
-from harness.system import E2E, REPOSITORY, until
+from harness.system import CONFORMANCE, REPOSITORY, until
 
 pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, CHAOS_MESH)
 
@@ -212,7 +212,7 @@ def test_chaos_mesh_kill_fails_max_no_primary_and_closes_despite_its_finalizer(
     spec = documents(REPOSITORY / "manifests/experiments/c02-primary-pod-kill.yaml")[0]["spec"]
     del spec["backup"]
     spec["safety"]["maxNoPrimary"] = "2s"
-    refusal = f"--filename={E2E}/conformance/kept-finalizer.yaml"
+    refusal = f"--filename={CONFORMANCE}/kept-finalizer.yaml"
     estate.cluster.kubectl("apply", refusal)
     try:
         with estate.clients("pg-eu"):

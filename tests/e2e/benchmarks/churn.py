@@ -22,8 +22,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from bench_console import workload
-from bench_risks import CHAOS, world
+from benchmarks.console import workload
+from benchmarks.risks import CHAOS, world
 from harness.fleet import kubeconfig
 from harness.node import Object
 from harness.programs import current

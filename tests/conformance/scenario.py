@@ -12,7 +12,7 @@ from conformance.checks import CHECKS
 from conformance.cluster import ARGO, LITMUS, Cluster
 from conformance.sandbox import Sandbox, Workload, documents
 from harness.node import Object
-from harness.system import E2E, REPOSITORY
+from harness.system import CONFORMANCE, REPOSITORY
 
 
 class Isolation(IntEnum):
@@ -88,4 +88,4 @@ class Scenario:
         if LITMUS in self.tools:
             box.prepare_litmus()
         if ARGO in self.tools:
-            box.apply(*documents(E2E / "conformance/argo-rbac.yaml"))
+            box.apply(*documents(CONFORMANCE / "argo-rbac.yaml"))

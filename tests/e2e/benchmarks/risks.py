@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from pathlib import Path
 
-from bench_console import workload
+from benchmarks.console import workload
 from harness.node import Object
 from harness.programs import current
 

@@ -13,7 +13,7 @@ from conformance.sandbox import CANCELLED
 from conformance.scenario import Isolation, Outcome, Scenario
 from conformance.selection import Selection, tools_of
 from harness import programs
-from harness.system import E2E, REPOSITORY
+from harness.system import CONFORMANCE, E2E, REPOSITORY
 
 JOBS = int(os.environ.get("CONFORMANCE_JOBS", "3"))
 TOOLS = set(os.environ.get("TOOL", "").replace(",", " ").split())
@@ -23,7 +23,7 @@ def fingerprint() -> str:
     """Returns a digest of the binary, of what installs it, and of the tests."""
     files = [programs.current(), *(REPOSITORY / "manifests").rglob("*"), *(REPOSITORY / "policies").rglob("*")]
     digest = hashlib.sha256()
-    for file in sorted([*files, REPOSITORY / "docs/reference/security.md", *E2E.rglob("*")]):
+    for file in sorted([*files, REPOSITORY / "docs/reference/security.md", *E2E.rglob("*"), *CONFORMANCE.rglob("*")]):
         if file.is_file():
             digest.update(hashlib.sha256(file.read_bytes()).digest())
     return digest.hexdigest()

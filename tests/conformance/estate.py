@@ -12,7 +12,7 @@ from conformance.sandbox import CONNECTIONS, LABEL, SECOND_CLIENT_ROWS, Sandbox,
 from conformance.witness import Witness
 from harness import client
 from harness.node import Node, Object
-from harness.system import E2E, until
+from harness.system import CONFORMANCE, E2E, until
 
 NAMESPACE = "databases"
 CLUSTERS = "clusters.postgresql.cnpg.io"
@@ -28,7 +28,7 @@ class Estate(Sandbox):
         self.node = node
         self.namespace = NAMESPACE
         self.witness = Witness(cluster.audit, NAMESPACE, "")
-        self.objects = documents(E2E / "conformance/estate.yaml")
+        self.objects = documents(CONFORMANCE / "estate.yaml")
         self.databases = [it["metadata"]["name"] for it in self.objects if it["kind"] == "Cluster"]
 
     def deploy(self, workload: Workload) -> None:

@@ -9,7 +9,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bench_risks import CHAOS, NOW, cpu_seconds, world
+from benchmarks.risks import CHAOS, NOW, cpu_seconds, world
 from harness.programs import current
 
 VERDICTS = 10_000

@@ -1,4 +1,7 @@
-"""Fixtures. All tests share one node, and leave its databases healthy."""
+"""A pytest plugin with the fixtures of the end-to-end and conformance tests.
+
+All tests of a run share one node, and leave its databases healthy.
+"""
 
 import shutil
 import tempfile

@@ -16,14 +16,14 @@ from conformance.conftest import path_from
 from harness import workers
 from harness.node import Node, Object
 from harness.results import Results
-from harness.system import E2E, REPOSITORY, run, until
+from harness.system import CONFORMANCE, REPOSITORY, run, until
 
 pytestmark = [pytest.mark.tools(CLOUDNATIVE_PG), pytest.mark.unit("advice")]
 
-MANIFESTS = E2E / "conformance/advice.yaml"
+MANIFESTS = CONFORMANCE / "advice.yaml"
 CLUSTER = "clusters.postgresql.cnpg.io/orders"
 POSTGRES_USER = 26
-POOLER = E2E / "conformance/advice-pooler.yaml"
+POOLER = CONFORMANCE / "advice-pooler.yaml"
 POOLER_PODS = "cnpg.io/poolerName=orders-pooler"
 
 

@@ -12,7 +12,7 @@ import yaml
 from harness import client, conda
 from harness.node import Node, Object
 from harness.system import run, until
-from kills.layout import HERE, USER, Layout, crd
+from long.kills.layout import HERE, USER, Layout, crd
 
 # Seconds after a fault in which writes prove nothing. MongoDB's primary takes 10 to notice that it has no majority.
 SETTLE = 15

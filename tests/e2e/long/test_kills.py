@@ -13,8 +13,8 @@ from harness.firebreak import Firebreak
 from harness.node import Node, Object
 from harness.results import Results
 from harness.system import E2E, run
-from kills.database import Database
-from kills.layout import LAYOUTS, manifest
+from long.kills.database import Database
+from long.kills.layout import LAYOUTS, manifest
 
 # A longer gap between writes is a stall, in seconds. Patroni checks its standbys every 2, and wal_sender_timeout is 60.
 STALL = 20

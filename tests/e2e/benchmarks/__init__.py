@@ -1,0 +1,1 @@
+"""Benchmarks of the binary. Each module is a script: `tests/e2e/python -m benchmarks.NAME`."""

@@ -1,0 +1,1 @@
+"""The end-to-end tests that CI leaves out."""
