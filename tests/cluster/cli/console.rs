@@ -1,4 +1,4 @@
-//! Runs the browser tests of `tests/e2e/test_console_cluster.py` against a guarded cluster.
+//! Runs the browser tests of `test_console_cluster.py` against a guarded cluster.
 
 use std::path::Path;
 use std::process::Command;
@@ -24,7 +24,7 @@ pub(crate) fn every_page_and_action_works_in_a_browser(cluster: &TestCluster) {
         "hypothesis": "<b id=injected>it recovers</b><img src=x onerror=alert(1)>"});
     runs.create_experiment(GUARDED_NAMESPACE, "browsed", &spec);
     let output = Command::new(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/e2e/python"))
-        .args(["-m", "pytest", "test_console_cluster.py"])
+        .args(["-m", "pytest", "../cluster/cli/test_console_cluster.py"])
         .env("FIREBREAK_PROGRAM", firebreak())
         .env("FIREBREAK_TEST_KUBECONFIG", cluster.kubeconfig())
         .env("FIREBREAK_TEST_KUBECTL", cluster.control_plane().binary("kubectl"))
