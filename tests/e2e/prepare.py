@@ -1,4 +1,4 @@
-"""Downloads and builds what the short tests need, so that this does not compete with tests that have timeouts."""
+"""Downloads and builds what the tests of CI need, so that this does not compete with tests that have timeouts."""
 
 from harness import debian, images, programs
 from harness.node import unsupported

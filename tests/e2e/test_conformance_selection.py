@@ -7,8 +7,6 @@ import pytest
 from conformance.selection import Selection
 from harness.system import attempt
 
-pytestmark = pytest.mark.short
-
 TESTS = """
 import pathlib, pytest
 

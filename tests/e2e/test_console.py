@@ -9,8 +9,6 @@ from playwright.sync_api import Page, expect
 from harness.console import DEMO_PAGES, FLEET_PAGES, PAGES, served, visit
 from harness.fleet import ApiServer, kubeconfig, load
 
-pytestmark = pytest.mark.short
-
 RUNS = ["orders/orders-failover-47", "catalog/catalog-partition-47", "orders/orders-restore-47"]
 WORLD = ["examples/world", "src/report/assets/demo/history.yaml", "tests/data/hostile-history.yaml"]
 

@@ -1,4 +1,4 @@
-"""A database loses its primary, or a member."""
+"""A database loses its primary."""
 
 import re
 
@@ -7,23 +7,22 @@ import pytest
 from harness import programs
 from harness.client import Client
 from harness.firebreak import Firebreak
-from harness.galera import Galera
-from harness.node import Node
 from harness.postgres import Postgres
 from harness.results import Results
 from harness.runs import outcome, target
-from harness.system import until
 
 # Interval of the experiments' write probes, in seconds.
 PROBE_INTERVAL = 1
 
 
-@pytest.mark.parametrize(
-    "enforced",
-    [pytest.param(False, id="unenforced", marks=pytest.mark.short), pytest.param(True, id="enforced")],
-    indirect=True,
-)
+@pytest.mark.parametrize("enforced", [pytest.param(False, id="unenforced")], indirect=True)
 def test_primary_failover_reports_the_downtime_that_the_client_saw(
+    firebreak: Firebreak, postgres: Postgres, client: Client, enforced: bool, results: Results
+) -> None:
+    check_primary_failover(firebreak, postgres, client, enforced, results)
+
+
+def check_primary_failover(
     firebreak: Firebreak, postgres: Postgres, client: Client, enforced: bool, results: Results
 ) -> None:
     postgres.back_up()
@@ -57,62 +56,3 @@ def test_primary_failover_reports_the_downtime_that_the_client_saw(
     assert re.search(f'{postgres.primary()}: Ready, [^"]*Primary"', report)
     [writes] = status["series"]["probes"]
     assert sum(writes["failed"]) >= metrics["failedRequests"] > 0
-
-
-def test_asynchronous_failover_counts_the_lost_rows_and_stops_chaos(
-    node: Node, firebreak: Firebreak, postgres: Postgres, client: Client, results: Results
-) -> None:
-    primary, start = postgres.primary(), client.next_write()
-    earlier, _ = postgres.probe_rows()
-
-    run = firebreak.start("primary-is-killed")
-    # Let some rows reach the standbys first, so that the count must tell them from the lost ones.
-    until("the probe to write", lambda: len(postgres.probe_rows()[0] - earlier) >= 3)
-    with postgres.replication_dropped():
-        until("a failover", lambda: run.status()["phase"] == "Closed" or postgres.primary() != primary)
-    status = run.close()
-
-    try:
-        committed, stored = postgres.probe_rows()
-        lost = committed - earlier - stored
-        reported = re.search(r"rows lost: (\d+)", status["message"])
-        assert reported, status["message"]
-        stops = node.get("emergencystops")["items"]
-        seen = client.since(start)
-        results.add(
-            "Asynchronous failover, standbys cut off",
-            f"{outcome(status)}; {reported[1]} probe rows lost; {len(stops)} EmergencyStop",
-            f"{len(lost)} of {len(committed - earlier)} probe rows lost; the client: {seen}",
-        )
-        assert status["outcome"] == "Failed"
-        assert int(reported[1]) == len(lost) > 0
-        assert seen.lost > 0
-        [stop] = stops
-        assert run.name in stop["metadata"]["name"]
-        assert stop["spec"]["scope"]["database"]["name"] == "pg"
-        postgres.wait_healthy()
-        assert outcome(firebreak.start("standby-dies").close()) == "Skipped (EmergencyStop)"
-    finally:
-        node.kubectl("delete", "emergencystops", "--all")
-
-
-def test_killed_galera_member_rejoins_without_losing_writes(node: Node, firebreak: Firebreak, results: Results) -> None:
-    galera = Galera(node)
-    try:
-        galera.wait_healthy()
-        client = Client(node, galera)
-        before, start = galera.members(), client.next_write()
-
-        status = firebreak.start("galera-member-is-killed").close()
-
-        assert outcome(status) == "Passed (Recovered)"
-        size, after, seen, metrics = galera.size(), galera.members(), client.since(start), status["metrics"]
-        results.add(
-            "Galera member killed",
-            f"{outcome(status)}; downtime {metrics['downtimeSeconds']:.1f} s; {metrics['dataLossBytes']} bytes lost",
-            f"cluster size {size} afterwards; {seen}",
-        )
-        assert [name for name in before if before[name] != after[name]] == [target(status)]
-        assert (size, metrics["dataLossBytes"], seen.lost) == (3, 0, 0)
-    finally:
-        node.kubectl("delete", "--namespace=shop", "--ignore-not-found", "statefulset/galera", "pod/galera-client")

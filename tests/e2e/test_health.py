@@ -9,7 +9,6 @@ from harness.results import Results
 from harness.runs import outcome
 
 
-@pytest.mark.short
 @pytest.mark.parametrize("enforced", [pytest.param(False, id="unenforced")], indirect=True)
 def test_run_is_skipped_when_ready_standbys_do_not_replicate(
     firebreak: Firebreak, postgres: Postgres, client: Client, results: Results

@@ -14,10 +14,9 @@ import pytest
 
 from harness.system import REPOSITORY, attempt, run
 
-pytestmark = [
-    pytest.mark.short,
-    pytest.mark.skipif(sys.platform != "linux" or not shutil.which("go"), reason="the image needs Linux and Go"),
-]
+pytestmark = pytest.mark.skipif(
+    sys.platform != "linux" or not shutil.which("go"), reason="the image needs Linux and Go"
+)
 SCRIPT = REPOSITORY / ".ci/release/image"
 # Any binary will do.
 BINARY = Path("/bin/true")

@@ -1,53 +1,28 @@
-"""The installation commands of the README, the quick start and a release, exactly as the pages show them.
+"""The commands of the quick start, exactly as the page shows them.
 
 There is no database operator here, so PostgreSQL under Patroni stands in for the quick start's database.
-`conformance/test_quick_start_page.py` runs the whole page with CloudNativePG.
+`tests/conformance/test_quick_start_page.py` runs the whole page with CloudNativePG.
 """
 
 import json
 import re
 import shutil
-from collections.abc import Iterator
 
 import pytest
 import yaml
 
-from harness import registry
-from harness.firebreak import Firebreak
 from harness.node import Node
 from harness.postgres import Postgres
 from harness.reader import Command, Reader, commands
 from harness.results import Results
 from harness.runs import outcome, target
-from harness.system import E2E, until
+from harness.system import E2E
 
 pytestmark = pytest.mark.skipif(not shutil.which("skopeo"), reason="needs skopeo (apt-get install skopeo)")
 
 QUICK_START = "docs/quick-start.md"
-INSTALL = "docs/install.md"
-WEBHOOKS = "mutatingwebhookconfigurations,validatingwebhookconfigurations"
-# Commands of the README that need no cluster. `tests/integration/docs/readme.rs` checks them.
-OFFLINE = ("cargo run -- demo", "make test")
 # Commands of the quick start that need CloudNativePG.
 NEEDS_OPERATOR = re.compile(r"cluster orders|psql")
-
-
-@pytest.fixture(scope="module")
-def _registry(node: Node) -> None:
-    registry.start(node)
-
-
-@pytest.fixture
-def reader(
-    node: Node, uninstalled: Firebreak, _registry: None, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Reader]:
-    home = tmp_path_factory.mktemp("reader")
-    yield Reader(node, home)
-    if node.kubectl("get", "crd", "experimentruns.firebreak.dev", "--ignore-not-found"):
-        node.kubectl("delete", "sanctionedexperiments,experimentruns", "--all", "--namespace=shop")
-    uninstalled.uninstall()
-    node.kubectl("label", "namespace", "shop", "firebreak.dev/runs-")
-    shutil.rmtree(home)
 
 
 def images(node: Node) -> set[str]:
@@ -84,7 +59,6 @@ def protect_and_fail_over(node: Node, postgres: Postgres, reader: Reader) -> Non
     assert primary in (reader.clone / "failover.html").read_text()
 
 
-@pytest.mark.short
 def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, results: Results) -> None:
     # The page shows a cluster without a database.
     printed = reader.follow([Command(command.line) for command in commands(QUICK_START, last="Install")])
@@ -113,51 +87,3 @@ def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, resul
         " | sed -E '/primaryInRuns|writeStalls|teams:|drains:/d; /deletions:/,/keepVolumes:/d' | kubectl apply -f -"
     )
     reader.follow([Command(remove_new_fields), Command(doctor)])
-
-
-def test_helm_uninstall_ends_a_run_and_keeps_policies(
-    node: Node, uninstalled: Firebreak, postgres: Postgres, reader: Reader, results: Results
-) -> None:
-    reader.follow(commands(QUICK_START, "Build", "Build"))
-    helm, *protect = commands(INSTALL, "With Helm", "Enforce")
-    reader.follow([helm, Command("kubectl label namespace shop firebreak.dev/runs=enabled"), *protect[:2]])
-    policies = {policy["metadata"]["uid"] for policy in node.get("blastradiuspolicies")["items"]}
-    run = uninstalled.start("standby-is-cut-off-for-long")
-    run.reach("Active")
-    assert node.get("networkpolicies", "--namespace=shop")["items"]
-
-    reader.follow(commands(INSTALL, "Uninstall", "Uninstall"))
-    [stored] = node.get("experimentruns", "--namespace=shop")["items"]
-    assert outcome(stored["status"]) == "Aborted (EmergencyStop)"
-    assert "finalizers" not in stored["metadata"]
-    assert not node.get("networkpolicies", "--namespace=shop")["items"]
-    kinds = f"clusterroles,emergencystops,jobs,rolebindings,{WEBHOOKS}"
-    until("the rest to go", lambda: "firebreak" not in node.kubectl("get", kinds, "--all-namespaces", "--output=name"))
-
-    reader.follow([helm, *protect[2:]])
-    assert {policy["metadata"]["uid"] for policy in node.get("blastradiuspolicies")["items"]} == policies
-    results.add("`helm uninstall` during a partition", "Aborted", f"no fault is left; {len(policies)} policies stay")
-
-
-def test_readme_installs_firebreak(node: Node, reader: Reader, results: Results) -> None:
-    reader.follow([command for command in commands("README.md") if not command.line.startswith(OFFLINE)])
-    [image] = images(node)
-    assert image.startswith(f"{reader.registry}/firebreak:")
-    assert node.get("blastradiuspolicies")["items"]
-
-    # The webhooks must not outlive the namespace, which Helm has created.
-    until("an owner", lambda: all("ownerReferences" in item["metadata"] for item in node.get(WEBHOOKS)["items"]))
-    node.kubectl("delete", "namespace", "firebreak")
-    until("the webhooks to go", lambda: not node.get(WEBHOOKS)["items"])
-    node.kubectl("delete", "--ignore-not-found", "--kustomize=overlays/recommended")
-    results.add("README", "`doctor` exits with 0", f"{len(reader.typed)} commands behaved as documented")
-
-
-def test_release_files_pass_the_quick_start(node: Node, postgres: Postgres, reader: Reader, results: Results) -> None:
-    reader.follow(commands("docs/development/releasing.md", "3. Build", "3. Build"))
-    reader.follow(commands(INSTALL, "From release files", "From release files"), "target/release-files")
-    reader.follow(commands(INSTALL, "With Helm", "With Helm")[1:])
-    protect_and_fail_over(node, postgres, reader)
-    digest = (reader.clone / "target/digest").read_text()
-    assert images(node) == {f"{reader.registry}/firebreak@{digest}"}
-    results.add("Quick start from `make release`", "Passed (Recovered)", "the pods run the pushed image, by digest")

@@ -14,8 +14,6 @@ import pytest
 
 from harness.system import REPOSITORY, attempt, run
 
-pytestmark = pytest.mark.short
-
 FILES = {
     "Cargo.toml": """
         [package]

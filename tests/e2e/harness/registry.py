@@ -11,7 +11,10 @@ ADDRESS = "127.0.0.1:5000"
 
 
 def start(node: Node) -> None:
-    """Starts the registry, which ends with the node."""
-    shutil.copy(debian.root("registry") / "usr/bin" / DAEMON, node.path("/usr/local/bin"))
+    """Starts the registry, unless an earlier test has. It ends with the node."""
+    binary = node.path(f"/usr/local/bin/{DAEMON}")
+    if binary.exists():
+        return
+    shutil.copy(debian.root("registry") / "usr/bin" / DAEMON, binary)
     node.start(DAEMON)
     until("the registry", lambda: node.run("busybox", "wget", "-qO-", f"http://{ADDRESS}/v2/"))
