@@ -1,6 +1,5 @@
 """Selects the cluster, and runs the scenarios that can share it side by side."""
 
-import hashlib
 import os
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -11,29 +10,17 @@ import pytest
 from conformance.cluster import Cluster, of_kubeconfig, of_node
 from conformance.sandbox import CANCELLED
 from conformance.scenario import Isolation, Outcome, Scenario
-from conformance.selection import Selection, tools_of
+from conformance.selection import PLUGIN, Selection, fingerprint, is_resuming, tools_of
 from harness import programs
-from harness.system import CONFORMANCE, E2E, REPOSITORY
+from harness.system import REPOSITORY
 
 JOBS = int(os.environ.get("CONFORMANCE_JOBS", "3"))
 TOOLS = set(os.environ.get("TOOL", "").replace(",", " ").split())
 
 
-def fingerprint() -> str:
-    """Returns a digest of the binary, of what installs it, and of the tests."""
-    files = [programs.current(), *(REPOSITORY / "manifests").rglob("*"), *(REPOSITORY / "policies").rglob("*")]
-    digest = hashlib.sha256()
-    for file in sorted([*files, REPOSITORY / "docs/reference/security.md", *E2E.rglob("*"), *CONFORMANCE.rglob("*")]):
-        if file.is_file():
-            digest.update(hashlib.sha256(file.read_bytes()).digest())
-    return digest.hexdigest()
-
-
 def pytest_configure(config: pytest.Config) -> None:
-    if (resume := os.environ.get("RESUME", "")) not in ("", "0", "1"):
-        raise pytest.UsageError(f"RESUME is {resume!r}, expected 1 or 0")
     record = programs.TARGET / "conformance-passed.json"
-    config.pluginmanager.register(Selection(TOOLS, resume == "1", record, fingerprint))
+    config.pluginmanager.register(Selection(TOOLS, is_resuming(), record, fingerprint), PLUGIN)
 
 
 def path_from(variable: str) -> Path | None:

@@ -1,0 +1,1 @@
+"""The fixed set of tests that `make test-release` runs. See docs/development/releasing.md."""
