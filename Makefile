@@ -85,11 +85,11 @@ test-long-cluster: ### run the cluster tests with `long` in their path
 
 test-long-node: ### run the end-to-end tests that CI leaves out, except for kills and upgrades
 	@tests/runner --build-only integration
-	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short and not upgrade' --ignore test_kills.py"
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="long -m 'not upgrade' --ignore long/test_kills.py"
 
 test-long-kills: ### kill the members of real databases on the real node, and compare what happens with the verdicts
 	@tests/runner --build-only integration
-	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m 'not short' test_kills.py"
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS=long/test_kills.py
 
 test-long-upgrades: ### upgrade from and roll back to each release on the real node; RELEASES selects some
 	@tests/runner --build-only integration
@@ -97,11 +97,11 @@ test-long-upgrades: ### upgrade from and roll back to each release on the real n
 	  FIREBREAK_RELEASED_COMMIT=$$release FIREBREAK_RELEASED_PROGRAM= FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m upgrade"; \
 	done
 
-test-release: ## run the fixed set of tests on real systems that a release needs; RESUME=1 continues
-	tests/release
+test-release: ## run the fixed set of tests on real systems that a release needs; ONLY selects some, and RESUME=1 continues
+	tests/e2e/python -m release_set $(ONLY)
 
 conformance: ## run the scenarios with the real tools (see docs/development/conformance.md); TOOL or TESTS selects some, and RESUME=1 continues
-	tests/e2e/python -m pytest conformance $(TESTS)
+	tests/e2e/python -m pytest ../conformance $(TESTS)
 
 test-cluster: ### run the tests that use a real control plane, which is built with Go on first use
 	FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster
@@ -127,8 +127,8 @@ endif
 dashboard: ### start the playground with Prometheus and the alerts, for your Grafana (needs Debian's prometheus)
 	cargo test --locked --test cluster -- dashboard
 
-# Python's linters run in tests/e2e, which has their settings.
-PYTHON_SOURCES := --config pyproject.toml . ../../.ci
+# Python's linters run in tests/e2e.
+PYTHON_SOURCES := --config ../pyproject.toml . ../cluster ../conformance ../../.ci
 RUSTDOC_JSON := $(TARGET_DIR)/semver/current.json
 
 lint: rustdoc ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
@@ -188,7 +188,7 @@ docs: ## build the documentation site into target/site, and check its links
 	tools=$$(.ci/tools mdbook hyperlink); PATH="$$tools:$$PATH" .ci/site "$(site)"
 
 screenshots: ### regenerate the report of a real failover, and the screenshots of the docs (needs root, Linux and Chromium)
-	$(MAKE) e2e TESTS="test_failover.py -m short"
+	$(MAKE) e2e TESTS=test_failover.py
 	cp "$${CARGO_TARGET_DIR:-target}/failover-report.html" docs/images/
 	tests/e2e/python screenshots.py
 

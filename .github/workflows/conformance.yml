@@ -41,7 +41,7 @@ jobs:
           cp tests/e2e/node/audit-policy.yaml /tmp/conformance/audit/
           # The API server keeps the owner and the mode of a log that exists.
           touch /tmp/conformance/audit/audit.log
-          kind create cluster --config tests/e2e/conformance/kind.yaml --wait 5m
+          kind create cluster --config tests/conformance/kind.yaml --wait 5m
           kind load docker-image firebreak:conformance
           for archive in /tmp/conformance/images/*.tar; do kind load image-archive "$archive"; done
       - name: Install Chaos Mesh

@@ -29,30 +29,30 @@ bench-drain: ### time the drain of a node with 100 pods, with firebreak and with
 	cargo test --locked --release --test cluster -- node-drain
 
 bench-churn: binary ### measure a replica while 200 pods change each second, at 10,000 and 100,000 pods (needs Linux and openssl)
-	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" tests/e2e/python bench_churn.py
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" tests/e2e/python -m benchmarks.churn
 
 bench-opa: binary ### compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa and wrk)
 	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster -- opa
 
 bench-console: ### measure the console's pages and verdicts with 10,000 pods, 500 databases and 5,000 runs
 	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_console.py
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.console
 
 bench-risks: ### time risks, databases and backups for 500 and 5,000 databases
 	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_risks.py
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.risks
 
 bench-repository: ### time check on one file among 10,000, and on ten times the overlays (needs kustomize or kubectl)
 	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_repository.py
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.repository
 
 bench-released: ### compare the CPU time of verdicts with that of the last release
 	cargo build --locked --release
-	FIREBREAK_PROGRAM="$(TARGET_DIR)/release/firebreak" tests/e2e/python bench_released.py "$$(.ci/release/released-binary)"
+	FIREBREAK_PROGRAM="$(TARGET_DIR)/release/firebreak" tests/e2e/python -m benchmarks.released "$$(.ci/release/released-binary)"
 
 bench-fleet: ### compare 20 clusters whose API servers answer after 200 ms with one
 	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python bench_fleet.py
+	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.fleet
 
 bench-build: ### build the static binary from scratch, print the CPU time, and fail if it exceeds 50 MB
 	rm -rf target/static
