@@ -1,7 +1,7 @@
 //! Runs the prober against servers on loopback: small fakes, and real databases.
 
 mod databases;
-pub(super) mod engines;
+pub(crate) mod engines;
 mod kubernetes;
 mod relay;
 mod replication;
