@@ -15,6 +15,7 @@ mod embedded;
 mod fuzz_targets;
 mod old_names;
 mod site;
+mod tiers;
 #[path = "../support/source.rs"]
 mod source;
 
