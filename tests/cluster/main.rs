@@ -54,7 +54,6 @@ mod backup;
 mod run;
 mod admit;
 mod risk;
-mod supervise;
 mod cluster;
 mod server;
 mod cli;
@@ -187,12 +186,12 @@ const TESTS: &[Test] = tests! {
     guard::drains::long: exemption_of_a_run_covers_its_deletions_and_no_others;
     run::scheduling::long: emergency_stop_aborts_active_runs_and_skips_new_ones;
     run::scheduling: new_leader_does_not_inject_again;
-    supervise::stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
+    run::supervise::stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
         stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down;
-    supervise::syncs: sync_is_admitted_and_restarts_no_chaos,
+    run::supervise::syncs: sync_is_admitted_and_restarts_no_chaos,
         sync_needs_consent_and_no_webhook_for_what_is_unchanged;
-    supervise::tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
-    supervise::breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
+    run::supervise::tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
+    run::supervise::breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
     run::native_faults::long: stress_pod_runs_on_the_pinned_node_and_is_removed;
     run::native_faults: stop_reverts_a_scale_down_while_firebreak_is_down;
     run::suites::long: thirty_databases_climb_through_a_change_of_leader,

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use crate::harness::audit::ACCOUNT;
 use crate::harness::replicas::ReplicaSettings;
 use crate::harness::{TestCluster, until};
-use crate::supervise::stops::cli;
+use crate::run::supervise::stops::cli;
 use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster, PODS};
 use crate::support::operators::OPERATORS;
 use crate::support::run_history::{RunHistory, RunWatcher};

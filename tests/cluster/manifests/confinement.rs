@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::harness::access::write_file;
 use crate::harness::{Kubectl, KubectlOutput, TestCluster, until};
 use crate::manifests::install::can_i;
-use crate::supervise::stops::cli;
+use crate::run::supervise::stops::cli;
 use crate::support::installation::{INSTALL, path};
 
 const WRITES: &str = include_str!("../../data/confinement.yaml");

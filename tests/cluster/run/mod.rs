@@ -7,4 +7,5 @@ pub(crate) mod native_faults;
 pub(crate) mod restores;
 pub(crate) mod scheduling;
 pub(crate) mod suites;
+pub(crate) mod supervise;
 pub(crate) mod tool_failures;

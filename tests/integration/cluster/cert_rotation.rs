@@ -18,7 +18,7 @@ use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use crate::cluster::leader::clock;
+use crate::server::leader::clock;
 use crate::support::fake_api::FakeApi;
 use crate::support::tls_client::TestCa;
 

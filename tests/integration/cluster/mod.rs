@@ -1,8 +1,7 @@
-//! Settings, watches, leader election, TLS and telemetry.
+//! Settings, watches, TLS and telemetry.
 
 pub(crate) mod cert_rotation;
 pub(crate) mod configuration;
-pub(crate) mod leader;
 pub(crate) mod metrics;
 pub(crate) mod tls;
 pub(crate) mod traces;

@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 use tokio::time::sleep;
 
-use crate::cluster::leader::clock;
+use crate::server::leader::clock;
 use crate::support::fake_api::FakeApi;
 
 /// Audit interval.

@@ -7,7 +7,7 @@ use crate::harness::TestCluster;
 use crate::harness::audit::ACCOUNT;
 use crate::harness::replicas::ReplicaSettings;
 use crate::manifests::install::can_i;
-use crate::supervise::stops::{apply_stop, cli, reported_states, wait_status};
+use crate::run::supervise::stops::{apply_stop, cli, reported_states, wait_status};
 use crate::support::foreign_chaos::{ForeignChaos, NAMESPACE};
 use crate::support::guarded::GuardedCluster;
 use crate::support::sandbox::{PAUSE, Sandbox, annotation, ensure, soon};

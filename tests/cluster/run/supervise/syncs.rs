@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::harness::replicas::ReplicaSettings;
 use crate::harness::webhook::webhook_configurations;
 use crate::harness::{KubectlOutput, TestCluster};
-use crate::supervise::stops::cli;
+use crate::run::supervise::stops::cli;
 use crate::support::guarded::{GUARDED_NAMESPACE as OWN, GuardedCluster};
 use crate::support::sandbox::{PAUSE, Sandbox, annotation, ensure, path_of, policy, soon};
 
