@@ -2,7 +2,7 @@
 //! this, cargo notices only changes to the files that were there at the last build.
 
 const EMBEDDED_DIRECTORIES: [&str; 4] =
-    ["examples", "manifests/experiments", "profiles", "src/report/assets"];
+    ["examples", "manifests/experiments", "profiles", "src/cli/report/assets"];
 
 fn main() {
     for directory in EMBEDDED_DIRECTORIES {

@@ -6,14 +6,15 @@
 //! The library's API is its core, which is pure: it does no I/O and takes the time as an argument.
 //!
 //! - [`fault::read`] parses a chaos object into an experiment.
-//! - [`blast::measure`] computes the experiment's worst case against an [`inventory`].
-//! - [`policy::evaluate`] compares that with policies.
-//! - [`judge::judge`] does all three, and returns the verdict on a chaos object.
+//! - [`guard::blast::measure`] computes the experiment's worst case against an [`inventory`].
+//! - [`guard::policy::evaluate`] compares that with policies.
+//! - [`guard::judge::judge`] does all three, and returns the verdict on a chaos object.
 //! - [`backup::inject`] computes the backup defaults that a database lacks.
 //! - [`run::advance()`] computes the next step of an experiment run.
 //!
-//! The modules from [`config`] to [`cli`] make up the `firebreak` binary. They are public for its
-//! tests and benchmarks. Each module uses only those that are declared before it.
+//! [`config`], [`k8s`], [`tls`], [`telemetry`], [`probe`], [`webhook`], [`controller`],
+//! [`manifests`], [`server`] and [`cli`] make up the `firebreak` binary. They are public for its
+//! tests and benchmarks.
 //!
 //! # Example
 //!
@@ -54,56 +55,27 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+// The directories of `src`. Each uses only those that are declared before it.
+
 // The core: no I/O and no clock.
-pub mod object;
-pub mod selector;
-pub mod selector_text;
-mod glob;
-pub mod request;
-mod shell;
-mod gitops;
-mod identity;
-pub mod calendar;
-pub mod yaml;
-pub mod pseudonymize;
-mod operators;
-pub mod fault;
+mod base;
 pub mod cel;
-pub mod inventory;
-mod assessment;
-pub mod blast;
-pub mod policy;
-pub mod judge;
-mod deletion;
+mod chaos;
+mod api;
+mod model;
+mod guard;
 pub mod backup;
-pub mod ledger;
 pub mod run;
 mod risk;
-mod supervise;
 mod admit;
+mod operators;
 // The shell: the cluster and the network.
-pub mod config;
-pub mod k8s;
-pub mod tls;
-pub mod telemetry;
-pub mod probe;
-mod listener;
-mod recording;
-pub mod webhook;
-pub mod controller;
-pub mod manifests;
+mod cluster;
 pub mod server;
 // The tools: files and the terminal.
-mod terminal;
-mod inputs;
-mod report;
-mod review;
-mod policy_test;
-mod operate;
-mod doctor;
-mod console;
 pub mod cli;
 
 mod compat;
 
+pub use crate::compat::modules::*;
 pub use crate::compat::root_paths::root::*;

@@ -7,15 +7,16 @@ use serde_json::Value;
 
 use super::own_object;
 use super::view::View;
-use crate::fault::Permission;
-use crate::object::Object;
-use crate::policy::{self, spec::GROUP};
-use crate::request::Request;
+use crate::api::experiment::native::{NativeSpec, PodRemoval};
+use crate::api::experiment::probe::{HttpAuth, ProbeSpec};
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::api::policy::GROUP;
+use crate::base::object::Object;
+use crate::base::request::Request;
+use crate::chaos::Permission;
+use crate::guard::policy;
 use crate::run::logins;
 use crate::run::sanctioned::KIND;
-use crate::run::spec::native::{NativeSpec, PodRemoval};
-use crate::run::spec::probe::{HttpAuth, ProbeSpec};
-use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::sql_endpoint::{CaSource, SqlEndpoint};
 
 /// Fields that decide what a drill reads, and what it does with that.

@@ -7,15 +7,15 @@ use jiff::Timestamp;
 
 use super::policy_preview::preview_policies;
 use super::{Context, Ruling, admit};
-use crate::inventory::{Group, GroupId, Inventory, is_audited, may_inject};
-use crate::judge::{self, Verdict, partition_owned, without_status};
-use crate::object::Object;
-use crate::policy::spec::GROUP;
-use crate::policy::{Enforcement, PolicySet, ReasonCode, Violation};
-use crate::request::{Request, User};
+use crate::api::policy::GROUP;
+use crate::base::object::Object;
+use crate::base::request::{Request, User};
+use crate::guard::judge::{self, Verdict, partition_owned, without_status};
+use crate::guard::policy::{Enforcement, PolicySet, ReasonCode, Violation};
+use crate::model::inventory::{Group, GroupId, Inventory, is_audited, may_inject};
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
-use crate::{backup, fault};
+use crate::{backup, chaos};
 
 /// Inputs for judging existing objects.
 #[derive(Debug, Clone, Copy)]
@@ -47,7 +47,7 @@ pub fn select_chaos<T>(
     as_object: impl Fn(&T) -> &Object,
     inventory: &Inventory,
 ) -> Vec<T> {
-    let has_parent = |it: &Object| it.label(RUN_UID_LABEL).is_some() || fault::is_internal(it);
+    let has_parent = |it: &Object| it.label(RUN_UID_LABEL).is_some() || chaos::is_internal(it);
     let is_candidate = |it: &Object| {
         !it.is_terminating()
             && !has_parent(it)

@@ -1,15 +1,15 @@
 //! Validates firebreak's own kinds other than policies, Exemptions and experiments.
 
+use crate::api::crds::own_kinds;
+use crate::api::notification::is_secret_key;
+use crate::api::policy::{GROUP, POLICY, VERSION};
 use crate::backup::{self, Defaults};
-use crate::inventory::{Inventory, Profile};
-use crate::judge::{Verdict, compilation_verdict};
-use crate::object::{Object, ObjectRef, Unreadable};
-use crate::policy::spec::crds::own_kinds;
-use crate::policy::spec::{GROUP, POLICY, VERSION};
-use crate::policy::{PolicyError, did_you_mean, nearest, profile_errors, schema_errors};
-use crate::request::Request;
-use crate::run::spec::notification::is_secret_key;
-use crate::selector_text::is_dns_label;
+use crate::base::object::{Object, ObjectRef, Unreadable};
+use crate::base::request::Request;
+use crate::base::selector_text::is_dns_label;
+use crate::guard::judge::{Verdict, compilation_verdict};
+use crate::guard::policy::{PolicyError, did_you_mean, nearest, profile_errors, schema_errors};
+use crate::model::inventory::{Inventory, Profile};
 
 /// Fields of a NotificationRoute that refer to a Secret.
 const SECRET_FIELDS: [&str; 3] = ["url", "signingKey", "ca"];

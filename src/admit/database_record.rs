@@ -8,19 +8,19 @@ use serde_json::{Value, json};
 
 use super::deletion_record;
 use super::view::View;
-use crate::assessment::Assessment;
-use crate::deletion;
-use crate::deletion::confirmation::{CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
-use crate::inventory::{
+use crate::api::common::values::Rfc3339Time;
+use crate::api::history::database_record::{DatabaseRecord, RecordedVolume};
+use crate::api::history::deletion::RecordedBackup;
+use crate::base::object::Object;
+use crate::guard::deletion;
+use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
+use crate::model::assessment::Assessment;
+use crate::model::inventory::{
     DatabaseData, DatabaseIdentity, Group, GroupId, Inventory, SharedStr, Writer,
 };
-use crate::object::Object;
 use crate::operators::{cnpg, crunchy};
-use crate::policy::spec::values::Rfc3339Time;
 use crate::run::restore::fields::{merged, pick};
 use crate::run::restore::portable;
-use crate::run::spec::database_record::{DatabaseRecord, RecordedVolume};
-use crate::run::spec::deletion::RecordedBackup;
 
 /// The labels with which CloudNativePG and Crunchy tie claims and pods to a member.
 const MEMBER_LABELS: [&str; 2] =
@@ -48,7 +48,7 @@ impl<'v> Recordable<'v> {
     /// Returns those that may have changed, by their UIDs.
     pub(crate) fn changed(
         view: &'v View,
-        since: &crate::inventory::Revision,
+        since: &crate::model::inventory::Revision,
     ) -> BTreeMap<&'v str, Self> {
         let inventory = &*view.inventory;
         let mut all = BTreeMap::new();
@@ -119,7 +119,7 @@ impl<'v> Recordable<'v> {
     }
 
     pub(crate) fn has_all_members(&self) -> bool {
-        crate::assessment::Health::of(self.inventory, self.group)
+        crate::model::assessment::Health::of(self.inventory, self.group)
             .is_some_and(|health| !health.lacks_members())
     }
 

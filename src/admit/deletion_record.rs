@@ -6,16 +6,18 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::view::View;
-use crate::assessment::Assessment;
-use crate::deletion::confirmation::Confirmation;
-use crate::deletion::{self, DataLoss, Effect};
-use crate::inventory::{BackupSource, BackupStore, Definition, Group, Inventory, RestorePoint};
-use crate::judge::Verdict;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::history::deletion::{DeletionRecord, RecordedBackup};
+use crate::base::request::{Operation, Request};
+use crate::guard::deletion::confirmation::Confirmation;
+use crate::guard::deletion::{self, DataLoss, Effect};
+use crate::guard::judge::Verdict;
+use crate::model::assessment::Assessment;
+use crate::model::inventory::{
+    BackupSource, BackupStore, Definition, Group, Inventory, RestorePoint,
+};
 use crate::operators::DatabaseOperator;
-use crate::policy::spec::values::Rfc3339Time;
-use crate::request::{Operation, Request};
 use crate::run::restore::recipe;
-use crate::run::spec::deletion::{DeletionRecord, RecordedBackup};
 
 /// Returns a record for each database that a request removes or damages, protected or not.
 pub(crate) fn records(

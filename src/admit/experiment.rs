@@ -8,17 +8,19 @@ use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles};
 use super::policy_preview::{PreviewContext, holds_at_run_time};
 use super::reach::unwilling_namespace;
 use super::{Context, Gap, Occasion, Ruling};
+use crate::api::experiment::restore::RestoreSpec;
+use crate::api::experiment::sanctioned::TargetRole;
 use crate::backup::truncate_warning;
-use crate::fault::ReferencedObjects;
-use crate::judge::{ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations};
-use crate::object::Object;
-use crate::policy::{Enforcement, ReasonCode, Violation, consent_remedy};
-use crate::request::Request;
+use crate::base::object::Object;
+use crate::base::request::Request;
+use crate::chaos::ReferencedObjects;
+use crate::guard::judge::{
+    ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations,
+};
+use crate::guard::policy::{Enforcement, ReasonCode, Violation, consent_remedy};
 use crate::run::logins;
 use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
-use crate::run::spec::restore::RestoreSpec;
-use crate::run::spec::sanctioned::TargetRole;
 
 /// Maximum number of possible runs that are judged during admission, which has a deadline.
 const MAX_RUNS_ON_APPLY: usize = 32;

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::judge::Verdict;
-use crate::policy::spec::values::Rfc3339Time;
-use crate::policy::spec::{EXEMPTION, GROUP};
-use crate::policy::{Exemption, PolicySet, Violation};
-use crate::request::Request;
-use crate::run::spec::intervention::Intervention;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::history::intervention::Intervention;
+use crate::api::policy::{EXEMPTION, GROUP};
+use crate::base::request::Request;
+use crate::guard::judge::Verdict;
+use crate::guard::policy::{Exemption, PolicySet, Violation};
 use crate::run::state::STOP_REASON;
-use crate::supervise::stop::STOPPED_BY;
+use crate::run::supervise::stop::STOPPED_BY;
 
 const MAX_TEXT_BYTES: usize = 1_024;
 

@@ -19,15 +19,16 @@ pub(crate) mod suite;
 
 use jiff::Timestamp;
 
-use crate::inventory::{Inventory, PROFILE};
-use crate::judge::{Decision, Verdict, judge, judge_again};
-use crate::object::Object;
-use crate::policy::spec::{EXEMPTION, GROUP, POLICY};
-use crate::policy::{PolicySet, has_unlisted_targets, lint, schema_errors};
-use crate::request::{Operation, Request};
+use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::backup;
+use crate::base::object::Object;
+use crate::base::request::{Operation, Request};
+use crate::guard::deletion;
+use crate::guard::judge::{Decision, Verdict, judge, judge_again};
+use crate::guard::policy::{PolicySet, has_unlisted_targets, lint, schema_errors};
+use crate::model::inventory::{Inventory, PROFILE};
 use crate::run::restore::warnings::installed_account;
 use crate::run::sanctioned;
-use crate::{backup, deletion};
 use configuration::validated;
 
 /// Why a verdict is asked for.

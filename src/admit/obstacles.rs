@@ -1,17 +1,17 @@
 //! Finds what keeps every run of an experiment from injecting its fault until a user acts. A target
 //! that is only recovering has no obstacles.
 
-use crate::assessment::Assessment;
-use crate::fault::FaultTarget;
-use crate::inventory::{Group, Inventory, ROLE_LABEL, TrafficDirection, Writer, families};
-use crate::object::Object;
-use crate::policy::ineffective;
+use crate::api::experiment::native::{NativeSpec, PartitionDirection, PodRemoval};
+use crate::api::experiment::sanctioned::TargetRole;
+use crate::base::object::Object;
+use crate::chaos::FaultTarget;
+use crate::guard::policy::ineffective;
+use crate::model::assessment::Assessment;
+use crate::model::inventory::{Group, Inventory, ROLE_LABEL, TrafficDirection, Writer, families};
 use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
 use crate::run::pin::{self, PinError, RunRef, Victim};
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::selection::{Selection, as_victims, cached_members};
-use crate::run::spec::native::{NativeSpec, PartitionDirection, PodRemoval};
-use crate::run::spec::sanctioned::TargetRole;
 use crate::run::target::{find, min_healthy};
 
 /// A cause for which an experiment cannot run.

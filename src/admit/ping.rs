@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use crate::inventory::Inventory;
-use crate::judge::{Verdict, policy_independent};
-use crate::policy::ReasonCode;
-use crate::request::Request;
+use crate::base::request::Request;
+use crate::guard::judge::{Verdict, policy_independent};
+use crate::guard::policy::ReasonCode;
+use crate::model::inventory::Inventory;
 
 /// Annotation that makes the webhook deny a dry run.
 pub(crate) const ANNOTATION: &str = "firebreak.dev/ping";

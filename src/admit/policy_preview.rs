@@ -7,18 +7,18 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles, pin_preview};
-use crate::inventory::Inventory;
-use crate::judge::{Verdict, applied_policies, judge, judge_without_object};
-use crate::object::Object;
-use crate::policy::{PolicySet, ReasonCode, Violation};
-use crate::request::{Request, User};
+use crate::api::experiment::native::NativeSpec;
+use crate::api::experiment::sanctioned::PreRunBackup;
+use crate::base::object::Object;
+use crate::base::request::{Request, User};
+use crate::guard::judge::{Verdict, applied_policies, judge, judge_without_object};
+use crate::guard::policy::{PolicySet, ReasonCode, Violation};
+use crate::model::inventory::Inventory;
 use crate::run::native;
 use crate::run::observed::TargetingError;
 use crate::run::pin::Victim;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::selection::{Selection, as_victims, cached_members};
-use crate::run::spec::native::NativeSpec;
-use crate::run::spec::sanctioned::PreRunBackup;
 use crate::run::target::find;
 
 const NO_TEMPLATE: &str = "the experiment has no chaos object";

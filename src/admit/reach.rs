@@ -7,11 +7,11 @@ use jiff::Timestamp;
 use super::access::remote_namespaces;
 use super::view::View;
 use super::{Context, admit};
-use crate::inventory::{GroupId, Inventory};
-use crate::object::Object;
-use crate::policy::{self, PolicySet};
-use crate::request::{Request, User};
-use crate::run::spec::sanctioned::SanctionedExperimentSpec;
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::base::object::Object;
+use crate::base::request::{Request, User};
+use crate::guard::policy::{self, PolicySet};
+use crate::model::inventory::{GroupId, Inventory};
 use crate::run::target;
 
 /// Returns the databases and workloads that a run of an experiment can hit. A fault on a node may land

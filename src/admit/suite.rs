@@ -9,18 +9,18 @@ use super::configuration::validated;
 use super::obstacles::obstacles;
 use super::windows::closed_windows;
 use super::{Context, Gap, Occasion, Ruling, experiment};
-use crate::assessment::Assessment;
+use crate::api::experiment::suite::{ExperimentSuiteStatus, ProofState};
+use crate::api::policy::GROUP;
 use crate::backup::truncate_warning;
-use crate::calendar::duration::format_duration;
-use crate::fault::Permission;
-use crate::inventory::{Group, Inventory};
-use crate::judge::{ImpactSummary, Verdict};
-use crate::object::Object;
-use crate::policy::spec::GROUP;
-use crate::policy::{Enforcement, PolicySet, Violation};
-use crate::request::{Request, User};
+use crate::base::calendar::duration::format_duration;
+use crate::base::object::Object;
+use crate::base::request::{Request, User};
+use crate::chaos::Permission;
+use crate::guard::judge::{ImpactSummary, Verdict};
+use crate::guard::policy::{Enforcement, PolicySet, Violation};
+use crate::model::assessment::Assessment;
+use crate::model::inventory::{Group, Inventory};
 use crate::run::sanctioned::CompiledExperiment;
-use crate::run::spec::suite::{ExperimentSuiteStatus, ProofState};
 use crate::run::suite::experiments::{SAMPLE_NAME, SAMPLE_NAMESPACE};
 use crate::run::suite::progress::{Cause, Observed, Planner, RunGate};
 use crate::run::suite::{Suite, join_errors};
@@ -107,7 +107,7 @@ impl StepJudge<'_> {
                     verdict.warnings.push(warning);
                 }
             }
-            let forecast = crate::policy::read(&experiment)
+            let forecast = crate::guard::policy::read(&experiment)
                 .ok()
                 .and_then(|spec| forecast::warning(&experiment, &spec, self.context.inventory));
             verdict.warnings.extend(

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use super::{Context, Occasion, admit};
-use crate::inventory::Inventory;
-use crate::judge::{Decision, Verdict};
-use crate::ledger::{Reservation, with_reservations};
-use crate::policy::PolicySet;
-use crate::request::Request;
+use crate::base::request::Request;
+use crate::guard::judge::{Decision, Verdict};
+use crate::guard::ledger::{Reservation, with_reservations};
+use crate::guard::policy::PolicySet;
+use crate::model::inventory::Inventory;
 
 /// Snapshot of the cluster state and the policies.
 #[derive(Debug, Clone)]

@@ -3,9 +3,9 @@
 
 use jiff::Timestamp;
 
-use crate::inventory::Inventory;
-use crate::policy::{self, ClosedWindow, PolicySet, Requester};
-use crate::request::User;
+use crate::base::request::User;
+use crate::guard::policy::{self, ClosedWindow, PolicySet, Requester};
+use crate::model::inventory::Inventory;
 use crate::run::sanctioned::CompiledExperiment;
 use crate::run::target;
 

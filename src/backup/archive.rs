@@ -3,10 +3,10 @@
 use super::context::ClusterLookup;
 use super::injection::Injection;
 use super::record::Record;
-use crate::inventory::{changes_archive, other_archive_writer, starts_archiving};
-use crate::object::Object;
+use crate::base::object::Object;
+use crate::base::request::Request;
+use crate::model::inventory::{changes_archive, other_archive_writer, starts_archiving};
 use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
-use crate::request::Request;
 
 /// Adds the warnings about a database as it will be stored, with the patch of `injection`.
 pub(super) fn warn(request: &Request, cluster: &dyn ClusterLookup, injection: &mut Injection) {

@@ -9,8 +9,8 @@ use std::time::Duration;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use super::spec::ScheduleSpec;
-use crate::calendar::{Dialect, Schedule};
+use crate::api::backup_defaults::ScheduleSpec;
+use crate::base::calendar::{Dialect, Schedule};
 
 /// The cron syntax that an operator accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

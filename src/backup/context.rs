@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::schema::Schema;
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// Existence and keys of a Secret. Never holds its values.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -11,14 +11,14 @@ use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
 use super::dialect::{self, Dialect};
-use super::spec::BackupDefaultsSpec;
 use super::validate::validate_spec;
-use crate::object::{Field, Object, ObjectRef, Unreadable};
-use crate::policy;
-use crate::policy::spec::GROUP;
-use crate::policy::spec::added::{CA_KEY, CaKey};
-use crate::selector::{LabelSelector, Operator, Requirement};
-use crate::selector_text::read_namespaces;
+use crate::api::backup_defaults::BackupDefaultsSpec;
+use crate::api::common::added::{CA_KEY, CaKey};
+use crate::api::policy::GROUP;
+use crate::base::object::{Field, Object, ObjectRef, Unreadable};
+use crate::base::selector::{LabelSelector, Operator, Requirement};
+use crate::base::selector_text::read_namespaces;
+use crate::guard::policy;
 
 /// Kind of BackupDefaults objects.
 pub const KIND: &str = "BackupDefaults";
@@ -334,7 +334,7 @@ fn parse_kind(field: &Field<'_>) -> Result<KindSelector, Unreadable> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::selector_text::parse;
+    use crate::base::selector_text::parse;
 
     #[test]
     fn namespace_labels_are_read() {

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::merge::{Patch, applied, difference};
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// Maximum length of a warning in bytes, so that no client truncates it.
 pub const MAX_WARNING_LEN: usize = 255;

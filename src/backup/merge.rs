@@ -19,7 +19,7 @@ pub(super) struct Additions(BTreeMap<Vec<String>, Value>);
 
 /// Path at which nothing can be added, because a parent field is not a map.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct InvalidParent(pub(super) String);
+pub(super) struct InvalidParent(pub(crate) String);
 
 impl Additions {
     pub(super) fn add(&mut self, path: &[&str], value: Value) {

@@ -22,7 +22,6 @@ mod record;
 mod stamp;
 mod skip;
 mod schema;
-pub mod spec;
 
 pub(crate) use cadence::hash as stable_hash;
 pub(crate) use context::PREREQUISITES_MET;
@@ -39,6 +38,7 @@ pub(crate) use stamp::assign_provisional_identity;
 
 use serde_json::Value;
 
+use crate::api::backup_defaults::OnUpdate;
 pub use dialect::{Companions, is_companion_name};
 use dialect::{Dialect, DialectContext, Proposal};
 pub(crate) use dialect::{
@@ -47,12 +47,12 @@ pub(crate) use dialect::{
 use merge::Additions;
 pub(crate) use pending::{may_pass, pending_reason, without_outcome};
 use record::Record;
-use spec::OnUpdate;
 
-use crate::object::Object;
+use crate::base::object::Object;
+use crate::base::request::{Operation, Request, User};
 use crate::operators::{cnpg, mariadb};
-use crate::request::{Operation, Request, User};
 
+pub use crate::compat::api_paths::backup::*;
 pub use crate::compat::core_paths::backup::*;
 
 /// A database kind that supports backup injection.

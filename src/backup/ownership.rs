@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 
 use super::merge::{is_blank, is_superset, is_within};
 use super::record::{ANNOTATION, Record};
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// Annotation in which client-side `kubectl apply` stores the manifest.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";

@@ -4,8 +4,8 @@ use super::record::Record;
 use super::{
     BackupSkip, BackupSkipReason, DatabaseKind, Defaults, InjectionContext, inject, kinds,
 };
-use crate::object::Object;
-use crate::request::{Operation, Request, User};
+use crate::base::object::Object;
+use crate::base::request::{Operation, Request, User};
 
 /// Whether a reason for skipping a database can end without a change to the database itself.
 pub(crate) fn may_pass(reason: BackupSkipReason) -> bool {

@@ -16,8 +16,8 @@ use super::record::{ANNOTATION, Record};
 use super::schema::Schema;
 use super::skip::opt_out_reason;
 use super::{matching_defaults, schema_violations};
-use crate::object::{Field, Object};
-use crate::request::Request;
+use crate::base::object::{Field, Object};
+use crate::base::request::Request;
 
 /// The backup image of the Percona operators for MySQL and MongoDB.
 const IMAGE: &str = "/spec/backup/image";

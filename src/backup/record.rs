@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::defaults::CompiledDefaults;
 use super::merge::{self, Additions};
 use super::stamp::PLACEHOLDER;
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// Annotation that records which fields were injected, and by which BackupDefaults.
 pub const ANNOTATION: &str = "firebreak.dev/backup-injected";

@@ -4,8 +4,8 @@ use super::context::InjectionContext;
 use super::defaults::opts_out;
 use super::dialect::{self, Dialect};
 use super::injection::{BackupSkip, BackupSkipReason};
-use crate::object::Object;
-use crate::request::{Request, matches_glob};
+use crate::base::object::Object;
+use crate::base::request::{Request, matches_glob};
 
 /// Returns why a request must pass unmodified: no fields are injected, restored or removed.
 pub(super) fn bypass_reason(

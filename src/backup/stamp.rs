@@ -15,8 +15,8 @@ use super::injection::{BackupSkip, BackupSkipReason, Injection};
 use super::merge::replace_text;
 use super::ownership;
 use super::record::{ANNOTATION, Record};
-use crate::object::Object;
-use crate::request::{Operation, Request};
+use crate::base::object::Object;
+use crate::base::request::{Operation, Request};
 
 /// Stamp of a database that has no UID, in a dry run or a preview of a manifest.
 pub(super) const PLACEHOLDER: &str = "YYYYMMDD-xxxxxxxx";

@@ -1,8 +1,8 @@
 //! Validation of BackupDefaults beyond what deserialization checks.
 
 use super::dialect::{self, Dialect};
-use super::spec::{BackupDefaultsSpec, ScheduleSpec};
-use crate::object::{Field, Unreadable};
+use crate::api::backup_defaults::{BackupDefaultsSpec, ScheduleSpec};
+use crate::base::object::{Field, Unreadable};
 
 /// Returns all validation errors of `spec`. `root` is its field in the object, and `dialects` are
 /// the kinds that it names explicitly.
@@ -163,7 +163,7 @@ mod tests {
 
     use super::*;
     use crate::backup::{Defaults, KIND};
-    use crate::object::Object;
+    use crate::base::object::Object;
 
     #[test]
     fn schedule_name_is_up_to_32_lowercase_characters() {

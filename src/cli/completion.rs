@@ -9,16 +9,16 @@ use std::time::Duration;
 use clap::{Arg, Command};
 
 use super::flags::{CommandLine, context_names, flag_value, strip_flag};
-use crate::inputs::cluster::ClusterArgs;
-use crate::inventory::{Inventory, Origin};
-use crate::k8s::chaos;
-use crate::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
-use crate::k8s::stored_runs::{RUN_KIND, firebreak_ref};
-use crate::object::{Object, ObjectRef};
-use crate::policy::spec::POLICY;
+use crate::api::policy::POLICY;
+use crate::base::object::{Object, ObjectRef};
+use crate::cli::inputs::cluster::ClusterArgs;
+use crate::cli::terminal::sanitize::redirect_diagnostics;
+use crate::cluster::k8s::chaos;
+use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::cluster::k8s::stored_runs::{RUN_KIND, firebreak_ref};
+use crate::model::inventory::{Inventory, Origin};
 use crate::run::sanctioned::KIND;
-use crate::supervise::existing::ExistingChaos;
-use crate::terminal::sanitize::redirect_diagnostics;
+use crate::run::supervise::existing::ExistingChaos;
 
 /// Time after which a cluster is given up, and nothing is offered.
 const TIMEOUT: Duration = Duration::from_secs(2);

@@ -7,13 +7,14 @@ use std::path::{Path, PathBuf};
 use clap::error::{ContextKind, ContextValue};
 use clap::{Arg, ArgAction, Command};
 
-use crate::k8s::client::context_configs;
-use crate::policy::{did_you_mean, nearest};
-use crate::report::formats::arguments::VerdictFormat;
-use crate::report::risks::RisksFormat;
-use crate::report::{formats, runs};
-use crate::terminal::Format;
-use crate::terminal::output::{TableFormat, format_parser};
+use crate::cli::commands::report;
+use crate::cli::commands::risks::RisksFormat;
+use crate::cli::report::formats;
+use crate::cli::report::formats::arguments::VerdictFormat;
+use crate::cli::terminal::Format;
+use crate::cli::terminal::output::{TableFormat, format_parser};
+use crate::cluster::k8s::client::context_configs;
+use crate::guard::policy::{did_you_mean, nearest};
 
 /// Subcommands that cover all namespaces unless `-n` names one. `status` declares its own `-A`.
 const ACROSS_NAMESPACES: [&str; 12] = [
@@ -64,7 +65,7 @@ fn with_shared_formats(command: Command) -> Command {
         format_parser::<RisksFormat>(),
         format_parser::<VerdictFormat>(),
         format_parser::<formats::ReportFormat>(),
-        format_parser::<runs::ReportFormat>(),
+        format_parser::<report::ReportFormat>(),
     ];
     command.mut_subcommands(with_shared_formats).mut_args(|arg| {
         let parsed = arg.get_value_parser().type_id();

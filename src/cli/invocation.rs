@@ -15,8 +15,8 @@ use clap_complete::Shell;
 use super::completion::Completion;
 use super::flags::{CommandLine, with_shared_flags};
 use super::{Cli, with_grouped_help};
-use crate::terminal::Outcome;
-use crate::terminal::sanitize::print_diagnostic;
+use crate::cli::terminal::Outcome;
+use crate::cli::terminal::sanitize::print_diagnostic;
 
 /// File name under which kubectl finds the plugin.
 const PLUGIN: &str = "kubectl-firebreak";

@@ -7,38 +7,14 @@
     reason = "the CLI is the I/O layer, so it may use files and the clock"
 )]
 
+pub(crate) mod terminal;
+pub mod inputs;
+pub mod report;
+pub(crate) mod operate;
+pub(crate) mod commands;
 mod flags;
 mod completion;
 pub mod invocation;
-mod own_kinds;
-mod merge;
-mod removals;
-mod earlier_violations;
-mod gate;
-mod undeployed;
-mod verdicts;
-mod weakened;
-// Subcommands.
-pub mod check;
-pub mod audit;
-pub mod plan;
-mod init;
-mod exempt;
-mod schema;
-pub mod replay;
-pub mod demo;
-pub mod serve;
-mod denials;
-mod notify;
-pub mod schedule;
-pub mod dr;
-pub mod snapshot;
-pub mod hash_names;
-pub mod kinds;
-pub mod rules;
-pub mod crds;
-pub mod manifests;
-mod version;
 
 use std::fmt::Write as _;
 use std::io::Write;
@@ -46,44 +22,49 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 
-use crate::console::UiArgs;
-use crate::doctor::DoctorArgs;
-use crate::inputs::fleet::InFleet;
-use crate::inputs::project::InProject;
-use crate::operate::runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
-use crate::operate::status::StatusArgs;
-use crate::policy_test::TestArgs;
-use crate::report::databases::DatabasesArgs;
-use crate::report::freshness::BackupsArgs;
-use crate::report::risks::RisksArgs;
-use crate::report::runs::ReportArgs;
-use crate::review::ReviewArgs;
-use crate::terminal::is_broken_pipe;
-use crate::terminal::output::YamlWriter;
-use crate::terminal::sanitize::print_diagnostic;
-use audit::AuditArgs;
-use check::CheckArgs;
-use demo::DemoArgs;
-use denials::DenialsArgs;
-use dr::DrArgs;
-use exempt::ExemptArgs;
-use hash_names::HashNamesArgs;
-use init::InitArgs;
+use crate::cli::commands::backups::BackupsArgs;
+use crate::cli::commands::databases::DatabasesArgs;
+use crate::cli::commands::doctor::DoctorArgs;
+use crate::cli::commands::report::ReportArgs;
+use crate::cli::commands::review::ReviewArgs;
+use crate::cli::commands::risks::RisksArgs;
+use crate::cli::commands::status::StatusArgs;
+use crate::cli::commands::test::TestArgs;
+use crate::cli::commands::ui::UiArgs;
+use crate::cli::inputs::fleet::InFleet;
+use crate::cli::inputs::project::InProject;
+use crate::cli::operate::runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
+use crate::cli::terminal::is_broken_pipe;
+use crate::cli::terminal::output::YamlWriter;
+use crate::cli::terminal::sanitize::print_diagnostic;
+use commands::audit::AuditArgs;
+use commands::check::CheckArgs;
+use commands::demo::DemoArgs;
+use commands::denials::DenialsArgs;
+use commands::dr::DrArgs;
+use commands::exempt::ExemptArgs;
+use commands::hash_names::HashNamesArgs;
+use commands::init::InitArgs;
+use commands::kinds::KindsArgs;
+use commands::manifests::ManifestsArgs;
+use commands::notify::NotifyArgs;
+use commands::plan::PlanArgs;
+use commands::replay::ReplayArgs;
+use commands::rules::RulesArgs;
+use commands::schedule::ScheduleArgs;
+use commands::schema::SchemaArgs;
+use commands::serve::ServeArgs;
+use commands::snapshot::SnapshotArgs;
+use commands::version::VersionArgs;
 use invocation::{CompletionsArgs, Invocation, ManArgs};
-use kinds::KindsArgs;
-use manifests::ManifestsArgs;
-use notify::NotifyArgs;
-use plan::PlanArgs;
-use replay::ReplayArgs;
-use rules::RulesArgs;
-use schedule::ScheduleArgs;
-use schema::SchemaArgs;
-use serve::ServeArgs;
-use snapshot::SnapshotArgs;
-use version::VersionArgs;
+
+pub use commands::{
+    audit, check, crds, demo, dr, hash_names, kinds, manifests, plan, replay, rules, schedule,
+    serve, snapshot,
+};
+pub use terminal::{Format, Outcome};
 
 pub use crate::compat::cli_paths::cli::*;
-pub use crate::terminal::{Format, Outcome};
 
 /// Keeps your own tools from taking down your databases on Kubernetes
 #[derive(Debug, Parser)]
@@ -137,7 +118,7 @@ enum Command {
     ///
     /// Runs with your own permissions. Shows its plan and asks first, and can be run again after an interruption. Exits
     /// with 1 if something has to be done first.
-    Undelete(crate::operate::undelete::UndeleteArgs),
+    Undelete(crate::cli::commands::undelete::UndeleteArgs),
     /// Write JSON Schemas for editors and kubeconform
     Schema(SchemaArgs),
     /// Show what firebreak does, on a made-up shop
@@ -341,7 +322,7 @@ fn dispatch(command: &Command, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         Command::Snapshot(snapshot) => snapshot.run(out),
         Command::Replay(replay) => replay.run(out),
         Command::HashNames(hash_names) => hash_names.run(out),
-        Command::Crds => crds::run(out),
+        Command::Crds => commands::crds::run(out),
         Command::Manifests(manifests) => manifests.run(out),
         Command::Version(version) if version.args.client => version.args.run(out),
         Command::Version(version) => version.run(VersionArgs::run, out),

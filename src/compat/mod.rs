@@ -1,6 +1,7 @@
-//! Deprecated aliases that keep the public paths of release 0.1.0 working.
+//! The public paths that differ from the directories of `src`, and the deprecated aliases that keep
+//! the paths of release 0.1.0 working.
 //!
-//! A module with old names re-exports them from here in one line. New code must not use them.
+//! A module with such names re-exports them from here in one line. New code must not use them.
 //! `make compat` checks that none is missing.
 
 #![allow(
@@ -26,7 +27,9 @@ macro_rules! aliases {
 
 mod methods;
 mod verdicts;
+pub(crate) mod api_paths;
 pub(crate) mod cli_paths;
 pub(crate) mod core_paths;
+pub(crate) mod modules;
 pub(crate) mod root_paths;
 pub(crate) mod server_paths;

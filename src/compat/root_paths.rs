@@ -4,16 +4,12 @@ aliases! {
     root {
         pub mod hashed {
             deprecated! {
-                pub use crate::pseudonymize::{PseudonymizedObject as Hashed,
-                    Pseudonymizer as Hashing};
+                pub use crate::base::pseudonymize::{PseudonymizedObject as Hashed, Pseudonymizer as Hashing};
             }
         }
         pub mod schedule {
             deprecated! {
-                pub use crate::ledger::{Ledger, TENTATIVE_TIMEOUT as PATIENCE, Reservation, State,
-                    pod_health as healthy_of, ledgers_for_groups as ledgers_about,
-                    ledgers_for_verdict as ledgers_of, with_reservations as promised,
-                    build_reservation as reservation, settle};
+                pub use crate::guard::ledger::{Ledger, TENTATIVE_TIMEOUT as PATIENCE, Reservation, State, pod_health as healthy_of, ledgers_for_groups as ledgers_about, ledgers_for_verdict as ledgers_of, with_reservations as promised, build_reservation as reservation, settle};
                 pub use crate::run::{Step, advance::advance, crds};
                 pub mod advance {
                     deprecated! {
@@ -54,7 +50,7 @@ aliases! {
                             RUN_UID_LABEL as RUN_UID, Victim, experiment, kinds,
                             candidate_pods as meant, template_object as object,
                             target_count as wanted};
-                        pub fn pinned(template: &crate::object::Object, victims: &[crate::run::pin::Victim<'_>], run: crate::run::pin::RunRef<'_>, (inventory, referenced): (&crate::inventory::Inventory, &crate::fault::ReferencedObjects)) -> Result<crate::object::Object, crate::run::pin::PinError> { crate::run::pin::pin_template(template, victims, run, inventory, referenced) }
+                        pub fn pinned(template: &crate::base::object::Object, victims: &[crate::run::pin::Victim<'_>], run: crate::run::pin::RunRef<'_>, (inventory, referenced): (&crate::model::inventory::Inventory, &crate::chaos::ReferencedObjects)) -> Result<crate::base::object::Object, crate::run::pin::PinError> { crate::run::pin::pin_template(template, victims, run, inventory, referenced) }
                     }
                 }
                 pub mod plan {
@@ -75,75 +71,53 @@ aliases! {
                 }
                 pub mod spec {
                     deprecated! {
-                        pub use crate::ledger::State as StateWord;
-                        pub use crate::ledger::spec::{BlastLedger, BlastLedgerSpec, HolderSpec,
-                            ReservationSpec};
+                        pub use crate::guard::ledger::State as StateWord;
+                        pub use crate::api::ledger::{BlastLedger, BlastLedgerSpec, HolderSpec, ReservationSpec};
                         pub use crate::run::crds;
-                        pub use crate::run::spec::{EmergencyStop, ExperimentRun,
-                            SanctionedExperiment};
+                        pub use crate::api::stop::EmergencyStop;
+                        pub use crate::api::experiment::{ExperimentRun, SanctionedExperiment};
                         pub mod ledger {
                             deprecated! {
-                                pub use crate::ledger::State as StateWord;
-                                pub use crate::ledger::spec::{BlastLedger, BlastLedgerSpec,
-                                    HolderSpec, ReservationSpec};
+                                pub use crate::guard::ledger::State as StateWord;
+                                pub use crate::api::ledger::{BlastLedger, BlastLedgerSpec, HolderSpec, ReservationSpec};
                             }
                         }
                         pub mod native {
                             deprecated! {
-                                pub use
-                                    crate::run::spec::native::{PartitionDirection as DirectionWord,
-                                    DrainSpec, NativeSpec, PartitionSpec, PodDeleteSpec,
-                                    PodRemoval as RemovalWord, ScaleSpec, StressSpec};
+                                pub use crate::api::experiment::native::{PartitionDirection as DirectionWord, DrainSpec, NativeSpec, PartitionSpec, PodDeleteSpec, PodRemoval as RemovalWord, ScaleSpec, StressSpec};
                             }
                         }
                         pub mod probe {
                             deprecated! {
-                                pub use crate::run::spec::probe::{BreakerSpec, ConditionProbeSpec,
-                                    SqlEngine as EngineWord, ExecSpec, HttpSpec, ProbeSpec,
-                                    QuerySpec, SqlSpec, SqlProbeMode as SqlWord, TcpSpec,
-                                    SqlTlsMode as TlsWord};
+                                pub use crate::api::experiment::probe::{BreakerSpec, ConditionProbeSpec, SqlEngine as EngineWord, ExecSpec, HttpSpec, ProbeSpec, QuerySpec, SqlSpec, SqlProbeMode as SqlWord, TcpSpec, SqlTlsMode as TlsWord};
                             }
                         }
                         pub mod recovery {
                             deprecated! {
-                                pub use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus,
-                                    ResilienceMetrics, WorstObservedStatus as WorstStatus};
+                                pub use crate::api::experiment::recovery::{BoundsStatus, RecoveryStatus, ResilienceMetrics, WorstObservedStatus as WorstStatus};
                             }
                         }
                         pub mod run {
                             deprecated! {
-                                pub use crate::run::spec::ExperimentRun;
-                                pub use crate::run::spec::run::ExperimentRunSpec;
+                                pub use crate::api::experiment::ExperimentRun;
+                                pub use crate::api::experiment::run::ExperimentRunSpec;
                             }
                         }
                         pub mod sanctioned {
                             deprecated! {
-                                pub use crate::run::spec::SanctionedExperiment;
-                                pub use
-                                    crate::run::spec::sanctioned::{ApprovalPolicy as ApprovalWord,
-                                    BackupSpec, PreRunBackup as BackupWord,
-                                    RecoveryStart as ClockWord,
-                                    ConcurrencyPolicy as ConcurrencyWord, HistorySpec,
-                                    PreflightSpec, RecoverySpec, SafetySpec,
-                                    SanctionedExperimentSpec, SanctionedExperimentStatus,
-                                    SkipStatus, SubjectSpec, TargetRole as TargetsWord, TickSpec};
+                                pub use crate::api::experiment::SanctionedExperiment;
+                                pub use crate::api::experiment::sanctioned::{ApprovalPolicy as ApprovalWord, BackupSpec, PreRunBackup as BackupWord, RecoveryStart as ClockWord, ConcurrencyPolicy as ConcurrencyWord, HistorySpec, PreflightSpec, RecoverySpec, SafetySpec, SanctionedExperimentSpec, SanctionedExperimentStatus, SkipStatus, SubjectSpec, TargetRole as TargetsWord, TickSpec};
                             }
                         }
                         pub mod status {
                             deprecated! {
-                                pub use crate::run::spec::status::{RunBackupStatus as BackupTaken,
-                                    BreachStatus, ChaosObject, CheckStatus, ExperimentRunStatus,
-                                    TimelineEntry as Happening, MemberStatus,
-                                    RunOutcome as OutcomeWord, RunPhase as PhaseWord, PinnedPod,
-                                    CheckOutcome as ResultWord, RevertStatus, UndoStatus,
-                                    UndoAction as UndoWord, WatchStatus};
+                                pub use crate::api::experiment::status::{RunBackupStatus as BackupTaken, BreachStatus, ChaosObject, CheckStatus, ExperimentRunStatus, TimelineEntry as Happening, MemberStatus, RunOutcome as OutcomeWord, RunPhase as PhaseWord, PinnedPod, CheckOutcome as ResultWord, RevertStatus, UndoStatus, UndoAction as UndoWord, WatchStatus};
                             }
                         }
                         pub mod stop {
                             deprecated! {
-                                pub use crate::run::spec::EmergencyStop;
-                                pub use crate::run::spec::stop::{EmergencyStopSpec,
-                                    EmergencyStopStatus, ScopeSpec};
+                                pub use crate::api::stop::EmergencyStop;
+                                pub use crate::api::stop::{EmergencyStopSpec, EmergencyStopStatus, ScopeSpec};
                             }
                         }
                     }
@@ -157,7 +131,7 @@ aliases! {
                 pub mod tool {
                     deprecated! {
                         pub use crate::run::tool::{force, jobs, stop};
-                        pub fn sighting(object: &crate::object::Object, (run_uid, fence): (&str, Option<&str>)) -> crate::run::observed::ChaosObjectState { crate::run::tool::object_state(object, run_uid, fence) }
+                        pub fn sighting(object: &crate::base::object::Object, (run_uid, fence): (&str, Option<&str>)) -> crate::run::observed::ChaosObjectState { crate::run::tool::object_state(object, run_uid, fence) }
                     }
                 }
             }

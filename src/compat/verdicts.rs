@@ -5,14 +5,14 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use crate::admit::{Context, Occasion, admit, own_object};
-use crate::inventory::Inventory;
-use crate::judge::Verdict;
-use crate::k8s::Clock;
-use crate::k8s::backup_cache::BackupCache;
-use crate::k8s::view::ViewSource;
-use crate::object::Object;
-use crate::policy::PolicySet;
-use crate::request::Request;
+use crate::base::object::Object;
+use crate::base::request::Request;
+use crate::cluster::k8s::Clock;
+use crate::cluster::k8s::backup_cache::BackupCache;
+use crate::cluster::k8s::view::ViewSource;
+use crate::guard::judge::Verdict;
+use crate::guard::policy::PolicySet;
+use crate::model::inventory::Inventory;
 use crate::run::sanctioned;
 
 fn writes(request: &Request, kind: &str) -> bool {

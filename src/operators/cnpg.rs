@@ -7,7 +7,7 @@ use super::{
     BackupResource, ClaimDeletion, Completion, DataFacts, DatabaseOperator, DefaultLogin,
     FactSources, LogicalDatabase, LoginNames, ProxyLabels, SqlDefaults, name_in,
 };
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// API group of its resources.
 pub(crate) const GROUP: &str = "postgresql.cnpg.io";

@@ -7,7 +7,7 @@ use super::{
     BackupResource, ClaimDeletion, Completion, DataFacts, DatabaseOperator, FactSources,
     LogicalDatabase, RestoreResource,
 };
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// API group and kind of the object that schedules backups.
 pub(crate) const SCHEDULE: (&str, &str) = (OPERATOR.group, "PhysicalBackup");

@@ -14,7 +14,7 @@ mod zalando;
 
 use serde_json::Value;
 
-use crate::object::Object;
+use crate::base::object::Object;
 pub(crate) use data::{ClaimDeletion, LogicalDatabase};
 use data::{DataFacts, RestoreResource};
 pub(crate) use settings::{BudgetSetting, Settings, SpreadSetting, values_at};

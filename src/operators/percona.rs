@@ -7,7 +7,7 @@ use super::{
     BackupResource, ClaimDeletion, Completion, DataFacts, DatabaseOperator, DefaultLogin,
     FactSources, LoginNames, ProxyLabels, RestoreResource, SqlDefaults, crunchy, name_in,
 };
-use crate::object::Object;
+use crate::base::object::Object;
 
 const PROXIES: Option<ProxyLabels> = Some(ProxyLabels {
     database: "app.kubernetes.io/instance",

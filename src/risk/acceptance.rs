@@ -6,9 +6,9 @@ use jiff::Timestamp;
 
 use super::Reason;
 use super::finding::{Finding, Findings};
-use crate::inventory::{ACCEPT_RISK, Group, Inventory};
-use crate::policy::accepted_risks::annotated;
-pub(crate) use crate::policy::accepted_risks::{Acceptance, AcceptedRisk, is_accepted};
+use crate::guard::policy::accepted_risks::annotated;
+pub(crate) use crate::guard::policy::accepted_risks::{Acceptance, AcceptedRisk, is_accepted};
+use crate::model::inventory::{ACCEPT_RISK, Group, Inventory};
 
 impl AcceptedRisk {
     /// Accepts a finding of a database, if it is one of those meant.

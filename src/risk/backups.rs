@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use super::finding::{Findings, Proof};
 use super::{Domain, Limits, Reason, Severity, Subject};
-use crate::assessment::{
+use crate::base::calendar::{format_age, format_duration};
+use crate::guard::deletion::confirmation::{CONFIRM, Confirmation};
+use crate::guard::deletion::{self, Effect};
+use crate::model::assessment::{
     Assessment, Loss, NoBackup, Placement, Plan, Problem, Thresholds, age_of, gap_beyond, is_cache,
 };
-use crate::calendar::{format_age, format_duration};
-use crate::deletion::confirmation::{CONFIRM, Confirmation};
-use crate::deletion::{self, Effect};
-use crate::inventory::{BackupLink, Definition, Group, PlannedBackup, PodId};
+use crate::model::inventory::{BackupLink, Definition, Group, PlannedBackup, PodId};
 use crate::operators::Settings;
 
 const REPAIR_SCHEDULE: &str = "resume its backup schedule, or add one that uses its store";

@@ -6,8 +6,8 @@ use super::finding::{Findings, Proof};
 use super::fix::Need;
 use super::loss::Harm;
 use super::{Reason, Subject, healthy};
-use crate::fault::Mode;
-use crate::inventory::{DisruptionBudget, GroupId, Inventory, PodId};
+use crate::chaos::Mode;
+use crate::model::inventory::{DisruptionBudget, GroupId, Inventory, PodId};
 
 /// Returns the budgets that select members of each database.
 pub(super) fn by_database(inventory: &Inventory) -> BTreeMap<GroupId, Vec<&DisruptionBudget>> {

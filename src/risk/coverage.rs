@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::inventory::{GroupId, Inventory, Writer};
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::api::history::ReportedRun;
+use crate::model::inventory::{GroupId, Inventory, Writer};
 use crate::run::history::RESTORE;
-use crate::run::spec::history::ReportedRun;
-use crate::run::spec::sanctioned::SanctionedExperimentSpec;
 use crate::run::target;
 
 /// A kind of fault, by what it shows about a database.

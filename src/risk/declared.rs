@@ -2,8 +2,8 @@
 
 use super::finding::{Finding, Findings};
 use super::{Limits, Reason, Severity, acceptance, backups, volumes};
-use crate::assessment::{Plan, is_cache, needs_backup, plan_of_tools};
-use crate::inventory::{ACCEPT_RISK, Declared, GroupId, Inventory};
+use crate::model::assessment::{Plan, is_cache, needs_backup, plan_of_tools};
+use crate::model::inventory::{ACCEPT_RISK, Declared, GroupId, Inventory};
 
 /// Returns the findings of a declared database. Their `group` has no meaning.
 pub(crate) fn assess_declared(

@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::finding::Findings;
 use super::{Domain, Reason, Subject};
-use crate::inventory::{Dependency, DependencyRole, Inventory, NodeId, PodId, SoleWriter, Writer};
+use crate::model::inventory::{
+    Dependency, DependencyRole, Inventory, NodeId, PodId, SoleWriter, Writer,
+};
 
 const DOMAINS: [Domain; 2] = [Domain::Node, Domain::Zone];
 /// Number of nodes or zones that are examined for each dependency of a database.

@@ -3,9 +3,9 @@
 use super::coverage::{Coverage, FaultKind};
 use super::finding::{Findings, Proof};
 use super::{Limits, Reason, Subject};
-use crate::assessment::age_of;
-use crate::run::spec::sanctioned::TargetRole;
-use crate::run::spec::status::RunOutcome;
+use crate::api::experiment::sanctioned::TargetRole;
+use crate::api::experiment::status::RunOutcome;
+use crate::model::assessment::age_of;
 
 const SCHEDULE: &str = "schedule these faults; `firebreak init suite` prints a suite to start with";
 

@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 use super::acceptance::Acceptance;
 use super::fix::{Need, Remedy};
 use super::{Reason, Severity};
-use crate::inventory::{Group, GroupId};
-use crate::policy::spec::{GROUP, VERSION};
+use crate::api::experiment::sanctioned::TargetRole;
+use crate::api::policy::{GROUP, VERSION};
+use crate::model::inventory::{Group, GroupId};
 use crate::run::sanctioned::{KIND, MAX_NAME_LEN};
-use crate::run::spec::sanctioned::TargetRole;
 
 /// The experiment for a real weakness causes the outage that the finding warns of.
 const SAFELY: &str = "in staging first";

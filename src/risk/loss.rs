@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::{Reason, Subject};
-use crate::blast::{Impact, StallCause, measure_outage};
-use crate::fault::Mode;
-use crate::inventory::{Inventory, Node, PodId, Writer};
+use crate::chaos::Mode;
+use crate::guard::blast::{Impact, StallCause, measure_outage};
+use crate::model::inventory::{Inventory, Node, PodId, Writer};
 
 /// A kind of failure domain, the smallest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

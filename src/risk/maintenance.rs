@@ -3,7 +3,7 @@
 use super::dependencies::left_after;
 use super::scheduler::{Moves, Scheduler};
 use super::{Domain, Subject, distinct, healthy};
-use crate::inventory::{DependencyRole, GroupId, Inventory, NodeId, PodId, SoleWriter};
+use crate::model::inventory::{DependencyRole, GroupId, Inventory, NodeId, PodId, SoleWriter};
 
 /// Whether a database keeps serving, worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

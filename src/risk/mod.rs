@@ -28,11 +28,11 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::assessment::{DEFAULT_BACKUP_MAX_AGE, Health};
-use crate::inventory::{Database, Group, GroupId, Inventory, PodId, Writer};
+use crate::api::history::ReportedRun;
+pub(crate) use crate::guard::policy::accepted_risks::reason::{Reason, Severity, Topic};
+use crate::model::assessment::{DEFAULT_BACKUP_MAX_AGE, Health};
+use crate::model::inventory::{Database, Group, GroupId, Inventory, PodId, Writer};
 use crate::operators::{DatabaseOperator, Settings};
-pub(crate) use crate::policy::accepted_risks::reason::{Reason, Severity, Topic};
-use crate::run::spec::history::ReportedRun;
 pub(crate) use acceptance::{AcceptedRisk, is_accepted};
 pub(crate) use coverage::Coverage;
 pub(crate) use declared::assess_declared;

@@ -8,9 +8,9 @@ use super::finding::{Findings, Proof};
 use super::fix::Need;
 use super::loss::{Domain, Harm, Loss};
 use super::{Reason, Severity, Subject, healthy};
-use crate::inventory::{CommitWait, GroupId, Inventory, PodId, SYNCHRONOUS, Writer};
+use crate::api::experiment::sanctioned::TargetRole;
+use crate::model::inventory::{CommitWait, GroupId, Inventory, PodId, SYNCHRONOUS, Writer};
 use crate::operators::{cnpg, values_at};
-use crate::run::spec::sanctioned::TargetRole;
 
 const ENABLE_FAILOVER: &str = "enable automatic failover, or use an operator that has it";
 

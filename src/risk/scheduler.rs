@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Domain;
-use crate::inventory::{Amounts, Inventory, NodeId, Pod, PodId};
+use crate::model::inventory::{Amounts, Inventory, NodeId, Pod, PodId};
 
 pub(super) struct Scheduler<'i> {
     inventory: &'i Inventory,

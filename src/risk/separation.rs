@@ -1,7 +1,7 @@
 //! Whether the scheduler has to keep the members of a database apart.
 
 use super::{Domain, Subject};
-use crate::inventory::{Pod, PodId, SpreadRule};
+use crate::model::inventory::{Pod, PodId, SpreadRule};
 
 /// With members spread evenly over this many zones, a majority survives the loss of one.
 const ENOUGH_ZONES: usize = 3;

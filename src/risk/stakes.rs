@@ -6,8 +6,8 @@ use jiff::Timestamp;
 
 use super::finding::Findings;
 use super::{Domain, Reason, Severity, Subject, Topic};
-use crate::assessment::{Assessment, is_cache};
-use crate::inventory::Inventory;
+use crate::model::assessment::{Assessment, is_cache};
+use crate::model::inventory::Inventory;
 
 /// The findings that say that a backup may not be there when it is needed.
 const BACKUP_DOUBTS: [Reason; 5] = [

@@ -2,8 +2,8 @@
 
 use super::finding::Findings;
 use super::{Reason, Severity, Subject};
-use crate::assessment::{VolumeHazard, is_cache, volume_hazard};
-use crate::inventory::ClaimState;
+use crate::model::assessment::{VolumeHazard, is_cache, volume_hazard};
+use crate::model::inventory::ClaimState;
 
 pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
     let inventory = subject.inventory;

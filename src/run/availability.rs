@@ -3,10 +3,10 @@
 
 use jiff::Timestamp;
 
-use super::spec::run::ExperimentRunSpec;
-use super::spec::status::{CheckOutcome, CheckStatus, ExperimentRunStatus};
-use crate::policy::spec::condition::Condition;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::condition::Condition;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::run::ExperimentRunSpec;
+use crate::api::experiment::status::{CheckOutcome, CheckStatus, ExperimentRunStatus};
 
 /// The remark that accompanies the outcome.
 pub(crate) const NOT_MEASURED: &str = "availability not measured";

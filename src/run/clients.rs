@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::replication::FaultEffect;
-use super::spec::clients::{ClientsStatus, ObjectivesSpec};
-use crate::calendar::{format_duration, format_measured};
+use crate::api::experiment::clients::{ClientsStatus, ObjectivesSpec};
+use crate::base::calendar::{format_duration, format_measured};
 
 /// Starvation from which a run mentions it.
 const NOTABLE_STARVATION: Duration = Duration::from_secs(1);

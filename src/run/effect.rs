@@ -1,6 +1,6 @@
 //! Side effects that the state machine of a run requests from the controller. All are idempotent.
 
-use super::spec::status::{ChaosObject, UndoStatus};
+use crate::api::experiment::status::{ChaosObject, UndoStatus};
 
 /// An action to execute after the status that requests it has been stored.
 #[derive(Debug, Clone, PartialEq)]

@@ -1,6 +1,6 @@
 //! The one way to enable runs, probes, drills and suites in a namespace: a label, for which the controller binds a role.
 
-use crate::inventory::{Inventory, Namespace};
+use crate::model::inventory::{Inventory, Namespace};
 
 const RBAC_GROUP: &str = "rbac.authorization.k8s.io";
 const LABEL: &str = "firebreak.dev/runs";

@@ -6,8 +6,8 @@ use std::net::{IpAddr, SocketAddr};
 use serde_json::Value;
 
 use super::observed::ToolState;
-use super::spec::status::PinnedPod;
-use crate::object::Object;
+use crate::api::experiment::status::PinnedPod;
+use crate::base::object::Object;
 
 /// Reasons for which a container waits and will not start by itself soon.
 const START_FAILURES: [&str; 6] = [

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use super::spec::clients::ClientFields;
-use super::spec::sanctioned::{SanctionedExperimentSpec, TargetRole};
 use super::target;
-use crate::calendar::format_duration;
-use crate::inventory::Inventory;
-use crate::object::Object;
+use crate::api::experiment::clients::ClientFields;
+use crate::api::experiment::sanctioned::{SanctionedExperimentSpec, TargetRole};
+use crate::base::calendar::format_duration;
+use crate::base::object::Object;
+use crate::model::inventory::Inventory;
 
 /// CloudNativePG's default for `smartShutdownTimeout`, in seconds.
 const SMART_SHUTDOWN: u64 = 180;

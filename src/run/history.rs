@@ -7,15 +7,15 @@ use jiff::civil::Date;
 use jiff::tz::Offset;
 use serde_json::{Value, json};
 
-use super::spec::history::{DenialRecord, HistoryPageSpec, ReportedRun, RunSummary};
-use super::spec::recovery::RecoveryStatus;
-use super::spec::run::ExperimentRunSpec;
-use super::spec::sanctioned::SanctionedExperimentSpec;
-use super::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use super::{native, pin};
-use crate::fault::{self, Experiment, ReferencedObjects};
-use crate::object::ObjectRef;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::recovery::RecoveryStatus;
+use crate::api::experiment::run::ExperimentRunSpec;
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPhase};
+use crate::api::history::{DenialRecord, HistoryPageSpec, ReportedRun, RunSummary};
+use crate::base::object::ObjectRef;
+use crate::chaos::{self, Experiment, ReferencedObjects};
 
 pub(crate) const HISTORY_PAGE: &str = "HistoryPage";
 /// Annotation of a page with the indexes of its runs that did not measure availability. Unlike a
@@ -284,7 +284,7 @@ pub(super) fn read_experiment(spec: &SanctionedExperimentSpec) -> Option<Experim
     let object = pin::template_object(spec.template.as_ref()?, "unknown", "unknown").ok()?;
     // The readers know only some commands of a Job, and not every kind that they know can be pinned.
     let pinnable = pin::experiment(&object, ReferencedObjects::NONE).ok();
-    pinnable.or_else(|| fault::read(&object, ReferencedObjects::NONE).ok()?)
+    pinnable.or_else(|| chaos::read(&object, ReferencedObjects::NONE).ok()?)
 }
 
 #[cfg(test)]
@@ -297,7 +297,7 @@ mod tests {
         let spec = serde_json::json!({"hypothesis": "it holds",
             "template": {"apiVersion": "batch/v1", "kind": "Job", "spec": {"template": pod}}});
         let action = first_action(&serde_json::from_value(spec).unwrap());
-        assert_eq!(action, Some(fault::Action::ArbitraryCode.name()));
+        assert_eq!(action, Some(chaos::Action::ArbitraryCode.name()));
     }
 
     fn denial(user: &str, name: &str, second: i64) -> DenialRecord {

@@ -4,14 +4,15 @@
 use std::collections::BTreeSet;
 
 use super::restore::warnings::may_read_secret;
-use super::spec::probe::{ProbeSpec, SqlProbeMode, SqlSpec, SqlTlsMode};
-use super::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use super::sql_endpoint::{CaSource, SqlEndpoint};
 use super::target;
-use crate::inventory::Inventory;
-use crate::object::Object;
+use crate::api::experiment::probe::{ProbeSpec, SqlProbeMode, SqlSpec, SqlTlsMode};
+use crate::api::experiment::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
+use crate::api::policy::GROUP;
+use crate::base::object::Object;
+use crate::guard::policy;
+use crate::model::inventory::Inventory;
 use crate::operators::LoginNames;
-use crate::policy::{self, spec::GROUP};
 
 /// Returns the spec of an experiment in `namespace`, with the names of its database filled in.
 pub(crate) fn with_real_names(
@@ -193,7 +194,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::inventory::Origin;
+    use crate::model::inventory::Origin;
 
     /// Returns the database, the Secret and its key of the password that a default probe uses.
     fn login(api_version: &str, kind: &str, spec: &Value) -> [String; 3] {

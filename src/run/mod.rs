@@ -1,7 +1,6 @@
 //! Sanctioned experiments: the state machine of a run, and the ticks that start runs.
 
 pub(crate) mod enabling;
-pub mod spec;
 
 pub(crate) mod availability;
 pub mod effect;
@@ -35,6 +34,9 @@ pub(crate) mod series;
 pub(crate) mod suite;
 
 pub mod advance;
+pub(crate) mod supervise;
 
+pub use crate::api::all_crds as crds;
 pub use advance::{Step, advance};
-pub use spec::crds;
+
+pub use crate::compat::api_paths::run::*;

@@ -5,8 +5,8 @@ use super::availability;
 use super::history::read_experiment;
 use super::plan::Plan;
 use super::restore::network::NOT_IN_FORCE;
-use super::spec::run::ExperimentRunSpec;
-use super::spec::status::{
+use crate::api::experiment::run::ExperimentRunSpec;
+use crate::api::experiment::status::{
     CheckOutcome, CheckStatus, ExperimentRunStatus, RunPhase, TimelineEntry,
 };
 

@@ -2,15 +2,15 @@
 //! judged like any other.
 
 use super::pin::Victim;
-use super::spec::native::NativeSpec;
+use crate::api::common::values::{Count, DurationString};
+use crate::api::experiment::native::NativeSpec;
+use crate::base::object::ObjectRef;
 use crate::cel::functions::approximate_quantity;
-use crate::fault::{
+use crate::chaos::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
     NodeQuery, NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
 };
-use crate::inventory::{Inventory, Node};
-use crate::object::ObjectRef;
-use crate::policy::spec::values::{Count, DurationString};
+use crate::model::inventory::{Inventory, Node};
 
 /// Returns the number of pods that the fault targets, out of `candidates`.
 #[must_use]
@@ -217,14 +217,14 @@ mod tests {
         let node = |name: &str, allocatable: serde_json::Value| {
             let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
                 "status": {"allocatable": allocatable}});
-            crate::object::Object::new(node).unwrap()
+            crate::base::object::Object::new(node).unwrap()
         };
         let nodes = [
             node("large", json!({"cpu": "8", "memory": "16777216Ki"})),
             node("small", json!({"cpu": "1500m", "memory": "512Mi"})),
             node("unsized", json!({})),
         ];
-        let inventory = Inventory::from_objects(&nodes, crate::inventory::Origin::Recorded);
+        let inventory = Inventory::from_objects(&nodes, crate::model::inventory::Origin::Recorded);
         for (cpu, names, expected) in [
             ("1", &["large"][..], (13, 7)),
             ("2", &["large"], (25, 7)),

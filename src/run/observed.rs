@@ -1,12 +1,12 @@
 //! The cluster state that the controller observed for one run at one point in time.
 
-use crate::assessment::MemberCount;
+use crate::model::assessment::MemberCount;
 use std::time::Duration;
 
 use jiff::Timestamp;
 
 use super::replication::ReplicationHealth;
-use super::spec::status::CheckOutcome;
+use crate::api::experiment::status::CheckOutcome;
 
 /// All external state that a run depends on. Anything that could not be observed is marked as such.
 #[derive(Debug, Clone, PartialEq)]
@@ -308,9 +308,9 @@ pub struct SelectedTargets {
     /// Members that the run may hit.
     pub members: Vec<Member>,
     /// Changes to revert afterwards, as stored in `status.undo`.
-    pub undo: Vec<super::spec::status::UndoStatus>,
+    pub undo: Vec<crate::api::experiment::status::UndoStatus>,
     /// The chaos object to create, if the fault needs one.
-    pub object: Option<super::spec::status::ChaosObject>,
+    pub object: Option<crate::api::experiment::status::ChaosObject>,
     /// Token that the chaos object must carry. Generated once per run.
     pub fence: String,
     /// Digest of the policies that allowed the run.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::spec::status::RunOutcome;
+use crate::api::experiment::status::RunOutcome;
 
 /// Abort reasons that are not a failure as long as the fault ends: the abort was intended, or the
 /// recovery deadline can no longer be read.

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use super::spec::sanctioned::{PreRunBackup, RecoveryStart, SanctionedExperimentSpec};
-use super::spec::status::RunPhase;
-use crate::fault::{Action, Effect, Experiment, Fault, Lifetime, Tool};
-use crate::policy::spec::values::DurationString;
+use crate::api::common::values::DurationString;
+use crate::api::experiment::sanctioned::{PreRunBackup, RecoveryStart, SanctionedExperimentSpec};
+use crate::api::experiment::status::RunPhase;
+use crate::chaos::{Action, Effect, Experiment, Fault, Lifetime, Tool};
 
 /// Default timeouts of the phases.
 const PREFLIGHT_TIMEOUT: Duration = Duration::from_mins(2);
@@ -231,9 +231,9 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::super::native;
-    use super::super::spec::native::NativeSpec;
     use super::*;
-    use crate::object::ObjectRef;
+    use crate::api::experiment::native::NativeSpec;
+    use crate::base::object::ObjectRef;
 
     /// Returns the plan of an experiment without faults.
     fn plan(mut spec: Value) -> Plan {

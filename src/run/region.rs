@@ -3,8 +3,8 @@
 //! firebreak only measures. The operator or the run's Job promotes and redirects.
 
 use super::observed::RunSubject;
-use super::spec::sanctioned::SanctionedExperimentSpec;
-use crate::fault::run_job::REPLICA_CLUSTER_ANNOTATION;
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::chaos::run_job::REPLICA_CLUSTER_ANNOTATION;
 
 pub(crate) const REGION_LABEL: &str = "topology.kubernetes.io/region";
 

@@ -7,10 +7,10 @@ use std::collections::BTreeSet;
 use super::observed::{Member, TargetingError, TargetingErrorReason};
 use super::pin::Victim;
 use super::sanctioned::CompiledExperiment;
-use super::spec::sanctioned::TargetRole;
 use super::target::{is_primary, scaled_members};
 use super::{native, pin};
-use crate::inventory::{Group, Inventory, Owner, PodId};
+use crate::api::experiment::sanctioned::TargetRole;
+use crate::model::inventory::{Group, Inventory, Owner, PodId};
 
 /// The members that a run may hit, and how many it needs.
 pub(crate) struct Selection<'a> {

@@ -6,9 +6,9 @@ use std::time::Duration;
 use jiff::{SignedDuration, Timestamp};
 
 use super::observed::RunSubject;
-use super::spec::series::{MemberChange, MemberState, ProbeSeries, RunSeries};
-use super::spec::status::PinnedPod;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::series::{MemberChange, MemberState, ProbeSeries, RunSeries};
+use crate::api::experiment::status::PinnedPod;
 
 const MAX_PROBES: usize = 8;
 const MAX_INTERVALS: usize = 120;

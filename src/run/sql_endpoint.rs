@@ -1,8 +1,8 @@
 //! Resolves an SQL probe to the server and Secrets that it uses. Omitted fields come from
 //! the names that operators give their Services and Secrets by default.
 
-use super::spec::probe::{SqlEngine, SqlProbeMode, SqlSpec, SqlTlsMode};
-use super::spec::sanctioned::SubjectSpec;
+use crate::api::experiment::probe::{SqlEngine, SqlProbeMode, SqlSpec, SqlTlsMode};
+use crate::api::experiment::sanctioned::SubjectSpec;
 use crate::operators::{DATABASE_OPERATORS, DefaultLogin, SqlDefaults};
 
 /// Default Secret keys.
@@ -229,7 +229,7 @@ pub(crate) fn may_serve(engine: &str, protocol: SqlEngine) -> bool {
     } else if has(&["mysql", "mariadb", "percona"]) {
         protocol == SqlEngine::MySQL
     } else {
-        !crate::inventory::engines().contains(&engine)
+        !crate::model::inventory::engines().contains(&engine)
     }
 }
 

@@ -4,8 +4,8 @@ use jiff::Timestamp;
 
 use super::pin::RunRef;
 use super::plan::Plan;
-use super::spec::run::ExperimentRunSpec;
-use super::spec::status::ExperimentRunStatus;
+use crate::api::experiment::run::ExperimentRunSpec;
+use crate::api::experiment::status::ExperimentRunStatus;
 
 /// Finalizer that keeps a run until it is closed.
 pub const FINALIZER: &str = "firebreak.dev/run";

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use super::spec::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
-use super::spec::status::MemberStatus;
-use crate::inventory::{
+use crate::api::experiment::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
+use crate::api::experiment::status::MemberStatus;
+use crate::base::object::Object;
+use crate::guard::policy::{did_you_mean, nearest};
+use crate::model::inventory::{
     ActiveStop, Database, Group, GroupId, Inventory, Owner, PodId, Quorum, StopTarget, Writer,
     names_kind,
 };
-use crate::object::Object;
-use crate::policy::{did_you_mean, nearest};
 
 /// Finds the target of an experiment. `namespace` is the default for a target that names none.
 ///
@@ -199,8 +199,8 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::inventory::Origin;
-    use crate::object::Object;
+    use crate::base::object::Object;
+    use crate::model::inventory::Origin;
 
     fn inventory() -> Inventory {
         let set = |name: &str, replicas: u32| {

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use super::plan::Plan;
-use super::spec::clients::ClientFields;
-use super::spec::probe::SqlProbeMode;
-use super::spec::sanctioned::SanctionedExperimentSpec;
-use crate::policy::spec::values::DurationString;
+use crate::api::common::values::DurationString;
+use crate::api::experiment::clients::ClientFields;
+use crate::api::experiment::probe::SqlProbeMode;
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 
 /// Outage that breaches a probe with its defaults: a quarter of a minute.
 const DEFAULT_OUTAGE_LIMIT: Duration = Duration::from_secs(15);
@@ -39,7 +39,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::object::Object;
+    use crate::base::object::Object;
     use crate::run::native;
 
     #[test]

@@ -3,8 +3,8 @@
 //!
 //! Kubernetes does not expose which pods serve a volume, so storage has to be checked with a probe.
 
-use super::spec::status::PinnedPod;
-use crate::inventory::{GroupId, Inventory};
+use crate::api::experiment::status::PinnedPod;
+use crate::model::inventory::{GroupId, Inventory};
 
 /// Describes an unrelated failure, if there is one. Nodes of pinned pods are ignored, because the
 /// experiment may affect them.
@@ -49,8 +49,8 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::inventory::Origin;
-    use crate::object::Object;
+    use crate::base::object::Object;
+    use crate::model::inventory::Origin;
 
     /// Builds a StatefulSet with one pod per node. `nodes` holds the status of each node's Ready
     /// condition.

@@ -10,7 +10,7 @@ from harness.console import DEMO_PAGES, FLEET_PAGES, PAGES, served, visit
 from harness.fleet import ApiServer, kubeconfig, load
 
 RUNS = ["orders/orders-failover-47", "catalog/catalog-partition-47", "orders/orders-restore-47"]
-WORLD = ["examples/world", "src/report/assets/demo/history.yaml", "tests/data/hostile-history.yaml"]
+WORLD = ["examples/world", "src/cli/report/assets/demo/history.yaml", "tests/data/hostile-history.yaml"]
 
 DENIAL = 'admission webhook "write.policy.firebreak.dev" denied the request'
 CALL_FAILED = 'failed calling webhook "write.policy.firebreak.dev"'

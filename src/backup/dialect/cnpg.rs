@@ -9,11 +9,11 @@ use super::context::{Companions, DialectContext, Proposal};
 use super::object_store::{barman_configuration, is_probed_bucket, object_stores, secret_keys_of};
 use super::percona::SECRET_KEYS;
 use super::{Dialect, Intent, OwnerSettings, has_content};
+use crate::api::backup_defaults::BackupDefaultsSpec;
 use crate::backup::cadence::{CronFields, CronSyntax, by_frequency, retention_window};
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::backup::spec::BackupDefaultsSpec;
-use crate::object::{Field, Object};
+use crate::base::object::{Field, Object};
 
 const GROUP: &str = "postgresql.cnpg.io";
 pub(super) const PLUGIN: &str = crate::operators::cnpg::BARMAN_PLUGIN;

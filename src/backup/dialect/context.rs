@@ -7,16 +7,16 @@ use serde_json::{Map, Value, json};
 use super::Dialect;
 use super::names::{companion_name, is_companion_name};
 use super::release::Release;
+use crate::api::backup_defaults::{MissingSecret, ScheduleSpec};
 use crate::backup::context::{ClusterLookup, SecretState};
 use crate::backup::defaults::CompiledDefaults;
 use crate::backup::injection::{BackupSkip, BackupSkipReason, truncate_warning};
 use crate::backup::merge::Additions;
 use crate::backup::schema::Schema;
-use crate::backup::spec::{MissingSecret, ScheduleSpec};
 use crate::backup::validate::is_path_segment;
 use crate::backup::{cadence, stamp};
-use crate::object::{Field, Object, Unreadable};
-use crate::request::Request;
+use crate::base::object::{Field, Object, Unreadable};
+use crate::base::request::Request;
 
 /// Annotation that overrides `storage.epoch` for one database.
 const BACKUP_PATH_EPOCH_ANNOTATION: &str = "firebreak.dev/backup-epoch";

@@ -10,7 +10,7 @@ use super::{
 use crate::backup::cadence::FIVE_FIELDS;
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::BackupSkip;
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// Annotation that lets the operator continue without `spec.backups`.
 const AUTHORIZE_REMOVAL: &str = "postgres-operator.crunchydata.com/authorizeBackupRemoval";

@@ -6,11 +6,11 @@ use serde_json::{Map, Value, json};
 use super::context::{DialectContext, Proposal};
 use super::names::check_cron_job_name;
 use super::{Dialect, Intent, OwnerSettings, no_caveat, no_companions, no_unsupported_setting};
+use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::FIVE_FIELDS;
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::BackupSkip;
-use crate::backup::spec::ScheduleSpec;
-use crate::object::{Field, Object};
+use crate::base::object::{Field, Object};
 
 /// Key of the Secret that mysqlsh reads as a file.
 pub(super) const SECRET_KEYS: &[&str] = &["credentials"];

@@ -7,12 +7,12 @@ use super::context::{Companions, DialectContext, Proposal};
 use super::percona::SECRET_KEYS;
 use super::release::Release;
 use super::{Dialect, OwnerSettings, RestoreKind, no_caveat, no_conflict, no_unsupported_setting};
+use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::{CronSyntax, FIVE_FIELDS, by_frequency, retention_age};
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::backup::spec::ScheduleSpec;
 use crate::backup::stamp;
-use crate::object::Object;
+use crate::base::object::Object;
 
 const GROUP: &str = "k8s.mariadb.com";
 const KIND: &str = "MariaDB";

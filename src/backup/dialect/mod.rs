@@ -34,8 +34,8 @@ use super::cadence::CronSyntax;
 use super::context::ClusterLookup;
 use super::injection::BackupSkip;
 use super::merge::is_blank;
-use super::spec::BackupDefaultsSpec;
-use crate::object::{Field, Object};
+use crate::api::backup_defaults::BackupDefaultsSpec;
+use crate::base::object::{Field, Object};
 
 /// All operators that support backup injection.
 pub(super) static ALL: &[Dialect] = &[

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use crate::api::backup_defaults::S3Spec;
 use crate::backup::context::ClusterLookup;
 use crate::backup::defaults::CompiledDefaults;
-use crate::backup::spec::S3Spec;
-use crate::object::Object;
+use crate::base::object::Object;
 use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
 pub(super) fn object_stores(cluster: &dyn ClusterLookup, namespace: &str) -> Option<Vec<Object>> {

@@ -6,9 +6,9 @@ use serde_json::{Map, Value, json};
 use super::context::{DialectContext, Proposal};
 use super::release::Release;
 use super::{Intent, OwnerSettings, has_content};
+use crate::api::backup_defaults::BackupDefaultsSpec;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::backup::spec::BackupDefaultsSpec;
-use crate::object::{Field, Object, Unreadable};
+use crate::base::object::{Field, Object, Unreadable};
 
 /// Keys that backup jobs read from the storage Secret.
 pub(super) const SECRET_KEYS: &[&str] = &["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"];

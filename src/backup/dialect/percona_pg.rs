@@ -11,7 +11,7 @@ use super::{
 use crate::backup::cadence::FIVE_FIELDS;
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::BackupSkip;
-use crate::object::Object;
+use crate::base::object::Object;
 
 pub(super) const KIND: &str = "PerconaPGCluster";
 

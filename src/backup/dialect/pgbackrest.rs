@@ -10,7 +10,7 @@ use super::context::{DialectContext, Proposal};
 use super::{Intent, OwnerSettings};
 use crate::backup::cadence::by_frequency;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::object::{Field, Object};
+use crate::base::object::{Field, Object};
 
 /// Builds the `pgbackrest` section with one repository.
 pub(super) fn build_section(

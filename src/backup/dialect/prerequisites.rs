@@ -5,11 +5,11 @@ use serde_json::{Value, json};
 
 use super::object_store::{barman_configuration, is_probed_bucket, object_stores, secret_keys_of};
 use super::{ALL, Dialect, cnpg, crunchy, innodb_cluster, percona, percona_pg, zalando};
+use crate::api::backup_defaults::MissingSecret;
 use crate::backup::context::{ClusterLookup, STORAGE_REACHABLE, SecretState};
 use crate::backup::defaults::CompiledDefaults;
-use crate::backup::spec::MissingSecret;
-use crate::gitops::FIELD_MANAGER;
-use crate::object::Object;
+use crate::base::gitops::FIELD_MANAGER;
+use crate::base::object::Object;
 use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
 /// Annotation of a BackupDefaults that enables the test of its storage.

@@ -13,11 +13,11 @@ use super::{
     paused_reason,
 };
 use super::{has_content, image, percona};
+use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::FIVE_FIELDS;
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::backup::spec::ScheduleSpec;
-use crate::object::Object;
+use crate::base::object::Object;
 
 const KIND: &str = "PerconaServerMySQL";
 

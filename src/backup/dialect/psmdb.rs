@@ -16,11 +16,11 @@ use super::{
     Dialect, RestoreKind, has_state, no_companions, no_unsupported_setting, paused_reason,
 };
 use super::{has_content, image, percona};
+use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::{CronSyntax, FIVE_FIELDS};
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::backup::spec::ScheduleSpec;
-use crate::object::{Field, Object};
+use crate::base::object::{Field, Object};
 
 const KIND: &str = "PerconaServerMongoDB";
 /// First `crVersion` for which the operator honors `retention`.

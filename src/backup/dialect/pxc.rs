@@ -12,11 +12,11 @@ use super::{
     Dialect, RestoreKind, has_state, no_companions, no_unsupported_setting, paused_reason,
 };
 use super::{Intent, OwnerSettings, has_content, image, percona};
+use crate::api::backup_defaults::{BackupDefaultsSpec, ScheduleSpec};
 use crate::backup::cadence::FIVE_FIELDS;
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::backup::spec::{BackupDefaultsSpec, ScheduleSpec};
-use crate::object::{Field, Object};
+use crate::base::object::{Field, Object};
 
 const GROUP: &str = "pxc.percona.com";
 const KIND: &str = "PerconaXtraDBCluster";

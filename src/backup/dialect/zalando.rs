@@ -10,7 +10,7 @@ use super::{
 use crate::backup::cadence::{CronFields, CronSyntax, by_frequency, retention_age};
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
-use crate::object::Object;
+use crate::base::object::Object;
 
 const KIND: &str = "postgresql";
 pub(super) const ENABLE: &str = "enableLogicalBackup";

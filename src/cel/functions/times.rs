@@ -5,7 +5,7 @@ use jiff::civil::DateTime;
 
 use super::elements::display_value;
 use super::{Function, LiteralHandling, function};
-use crate::calendar;
+use crate::base::calendar;
 use crate::cel::budget::{CostBudget, EvalError, EvalResult, eval_error};
 use crate::cel::instant::{CivilTime, Instant};
 use crate::cel::value::Value;

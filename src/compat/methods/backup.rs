@@ -1,7 +1,7 @@
 //! Old methods of the types in `backup`.
 
 use crate::backup::{CompiledDefaults, Defaults, DefaultsError, Schema};
-use crate::object::Object;
+use crate::base::object::Object;
 use serde_json::Value;
 
 impl Defaults {

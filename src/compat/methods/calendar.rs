@@ -1,6 +1,6 @@
 //! Old methods of the types in `calendar`.
 
-use crate::calendar::Schedule;
+use crate::base::calendar::Schedule;
 
 impl Schedule {
     deprecated! {

@@ -1,6 +1,6 @@
 //! Old methods of the types in `config`.
 
-use crate::config::{Setting, SettingType};
+use crate::cluster::config::{Setting, SettingType};
 
 impl SettingType {
     deprecated! {

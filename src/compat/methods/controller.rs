@@ -1,14 +1,14 @@
 //! Old methods of the types in `controller`.
 
-use crate::config::Config;
-use crate::controller::audit::{AuditStatus, Auditor};
-use crate::controller::leader::{LeaderElector, LeaderTask, LeaseConfig};
-use crate::controller::run::Scheduler;
-use crate::k8s::Clock;
-use crate::k8s::backup::Injector;
-use crate::k8s::ledger_store::LedgerStore;
-use crate::k8s::view::ViewSource;
-use crate::listener::ListenerPhase;
+use crate::cluster::config::Config;
+use crate::cluster::k8s::Clock;
+use crate::cluster::k8s::backup::Injector;
+use crate::cluster::k8s::ledger_store::LedgerStore;
+use crate::cluster::k8s::view::ViewSource;
+use crate::server::connections::ListenerPhase;
+use crate::server::controller::audit::{AuditStatus, Auditor};
+use crate::server::controller::leader::{LeaderElector, LeaderTask, LeaseConfig};
+use crate::server::controller::run::Scheduler;
 use kube::Client;
 use std::sync::Arc;
 use tokio::sync::watch;

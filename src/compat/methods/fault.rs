@@ -1,11 +1,11 @@
 //! Old methods of the types in `fault`.
 
-use crate::fault::{
+use crate::base::object::Object;
+use crate::base::request::User;
+use crate::chaos::{
     Accounts, Experiment, Lifetime, Mode, Recurrence, ReferencedObjects, Rule, Spillover, Target,
 };
-use crate::inventory::ContainerPort;
-use crate::object::Object;
-use crate::request::User;
+use crate::model::inventory::ContainerPort;
 use std::time::Duration;
 
 impl Accounts {

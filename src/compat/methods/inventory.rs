@@ -1,10 +1,10 @@
 //! Old methods of the types in `inventory`.
 
-use crate::fault::{NetworkPolicy, Peer, ReferencedObjects, SetGrouping};
-use crate::inventory::{
+use crate::base::object::{Object, ObjectRef};
+use crate::chaos::{NetworkPolicy, Peer, ReferencedObjects, SetGrouping};
+use crate::model::inventory::{
     ActiveExperiment, Candidates, ClusterCache, Inventory, PodId, Traffic, TrimmedObjects,
 };
-use crate::object::{Object, ObjectRef};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! Old methods of the types in `judge`.
 
-use crate::inventory::Inventory;
-use crate::judge::{Assessment, Verdict};
-use crate::policy::{Enforcement, Violation};
+use crate::guard::judge::{Assessment, Verdict};
+use crate::guard::policy::{Enforcement, Violation};
+use crate::model::inventory::Inventory;
 
 impl Assessment {
     deprecated! {

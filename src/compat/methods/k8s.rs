@@ -1,10 +1,10 @@
 //! Old methods of the types in `k8s`.
 
-use crate::inventory::ClusterCache;
-use crate::k8s::backup_cache::BackupCache;
-use crate::k8s::resources::Scope;
-use crate::k8s::watch::Watch;
-use crate::object::Object;
+use crate::base::object::Object;
+use crate::cluster::k8s::backup_cache::BackupCache;
+use crate::cluster::k8s::resources::Scope;
+use crate::cluster::k8s::watch::Watch;
+use crate::model::inventory::ClusterCache;
 
 impl BackupCache {
     deprecated! {

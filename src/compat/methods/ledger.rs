@@ -1,7 +1,7 @@
 //! Old methods of the types in `ledger`.
 
-use crate::ledger::spec::BlastLedgerSpec;
-use crate::ledger::{Ledger, Reservation};
+use crate::api::ledger::BlastLedgerSpec;
+use crate::guard::ledger::{Ledger, Reservation};
 
 impl Ledger {
     deprecated! {

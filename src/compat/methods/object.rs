@@ -1,7 +1,7 @@
 //! Old methods of the types in `object`.
 
-use crate::fault::Unreadable;
-use crate::object::{Field, Object};
+use crate::base::object::{Field, Object};
+use crate::chaos::Unreadable;
 use std::collections::BTreeMap;
 
 impl<'a> Field<'a> {

@@ -2,13 +2,13 @@
 
 #![allow(clippy::disallowed_types, reason = "`Reason` has a deprecated method")]
 
-use crate::blast::BlastRadius;
-use crate::fault::Experiment;
-use crate::inventory::Inventory;
-use crate::policy::rules::{CompiledExpression, MaybeKnown, RuleInputs};
-use crate::policy::spec::condition::Condition;
-use crate::policy::{Reason, Violation};
-use crate::request::Request;
+use crate::api::common::condition::Condition;
+use crate::base::request::Request;
+use crate::chaos::Experiment;
+use crate::guard::blast::BlastRadius;
+use crate::guard::policy::rules::{CompiledExpression, MaybeKnown, RuleInputs};
+use crate::guard::policy::{Reason, Violation};
+use crate::model::inventory::Inventory;
 use jiff::Timestamp;
 use serde_json::Value;
 

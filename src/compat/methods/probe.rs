@@ -1,8 +1,8 @@
 //! Old methods of the types in `probe`.
 
-use crate::probe::{FaultStage, Prober, RunProbes};
+use crate::cluster::telemetry::metrics::probes::ProbeTraffic;
 use crate::run::observed::ProbeResult;
-use crate::telemetry::metrics::probes::ProbeTraffic;
+use crate::server::probes::{FaultStage, Prober, RunProbes};
 use jiff::Timestamp;
 use std::future::Ready;
 

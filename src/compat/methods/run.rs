@@ -1,15 +1,15 @@
 //! Old methods of the types in `run`.
 
-use crate::fault::Experiment;
-use crate::object::ObjectRef;
+use crate::api::experiment::sanctioned::{
+    SanctionedExperimentSpec, SanctionedExperimentStatus, SubjectSpec,
+};
+use crate::api::experiment::status::RunPhase;
+use crate::base::object::ObjectRef;
+use crate::chaos::Experiment;
 use crate::run::disaster::{Scenario, ScenarioFinding, ScenarioList};
 use crate::run::observed::Observation;
 use crate::run::plan::Plan;
 use crate::run::sanctioned::CompiledExperiment;
-use crate::run::spec::sanctioned::{
-    SanctionedExperimentSpec, SanctionedExperimentStatus, SubjectSpec,
-};
-use crate::run::spec::status::RunPhase;
 use crate::run::tick::{TickContext, TickDecision, Timetable};
 use jiff::Timestamp;
 use serde_json::Value;

@@ -1,9 +1,9 @@
 //! Old methods of the types in `server`.
 
-use crate::config::Config;
-use crate::k8s::Clock;
-use crate::server::serve::{Server, ServerDeps};
-use crate::tls::ServingCert;
+use crate::cluster::config::Config;
+use crate::cluster::k8s::Clock;
+use crate::cluster::tls::ServingCert;
+use crate::server::process::serve::{Server, ServerDeps};
 use std::sync::Arc;
 
 impl ServerDeps {

@@ -1,12 +1,14 @@
 //! Old methods of the types in `telemetry`.
 
-use crate::k8s::Task;
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::cluster::k8s::Task;
+use crate::cluster::telemetry::metrics::gauges::RunGaugeInput;
+use crate::cluster::telemetry::metrics::probes::ProbeTraffic;
+use crate::cluster::telemetry::metrics::{
+    ExperimentLabels, ExpositionFormat, Family, Metrics, Sample,
+};
+use crate::cluster::telemetry::traces::{Span, SpanContext, SpanExporter};
 use crate::run::observed::ProbeResult;
-use crate::run::spec::sanctioned::SanctionedExperimentSpec;
-use crate::telemetry::metrics::gauges::RunGaugeInput;
-use crate::telemetry::metrics::probes::ProbeTraffic;
-use crate::telemetry::metrics::{ExperimentLabels, ExpositionFormat, Family, Metrics, Sample};
-use crate::telemetry::traces::{Span, SpanContext, SpanExporter};
 use jiff::Timestamp;
 use std::collections::BTreeSet;
 use std::time::Duration;

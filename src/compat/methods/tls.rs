@@ -1,11 +1,11 @@
 //! Old methods of the types in `tls`.
 
-use crate::tls::ca_bundle::CaBundleInjector;
-use crate::tls::cert_info::CertInfo;
-use crate::tls::cert_pair::CertPair;
-use crate::tls::client_ca::ClientCa;
-use crate::tls::rotation::CertState;
-use crate::tls::{CertError, ServingCert, TlsConnection};
+use crate::cluster::tls::ca_bundle::CaBundleInjector;
+use crate::cluster::tls::cert_info::CertInfo;
+use crate::cluster::tls::cert_pair::CertPair;
+use crate::cluster::tls::client_ca::ClientCa;
+use crate::cluster::tls::rotation::CertState;
+use crate::cluster::tls::{CertError, ServingCert, TlsConnection};
 use jiff::Timestamp;
 use kube::Client;
 use std::io;

@@ -1,20 +1,20 @@
 //! Old methods of the types in `webhook`.
 
 use crate::backup::InjectionContext;
-use crate::config::RecordingConfig;
-use crate::fault::Accounts;
-use crate::judge::Verdict;
-use crate::k8s::backup::{Injector, QuerySource};
-use crate::k8s::backup_cache::BackupCache;
-use crate::ledger::Reservation;
-use crate::listener::ListenerPhase;
-use crate::object::ObjectRef;
-use crate::recording::{RecordedReview, Recorder, ReplayInputs};
-use crate::request::Request;
-use crate::webhook::denials::Denials;
-use crate::webhook::exemption_usage::ExemptionUsage;
-use crate::webhook::middleware::Middleware;
-use crate::webhook::reservations::{JudgedRequest, Ledgers};
+use crate::base::object::ObjectRef;
+use crate::base::request::Request;
+use crate::chaos::Accounts;
+use crate::cluster::config::RecordingConfig;
+use crate::cluster::k8s::backup::{Injector, QuerySource};
+use crate::cluster::k8s::backup_cache::BackupCache;
+use crate::guard::judge::Verdict;
+use crate::guard::ledger::Reservation;
+use crate::server::connections::ListenerPhase;
+use crate::server::recording::{RecordedReview, Recorder, ReplayInputs};
+use crate::server::webhook::denials::Denials;
+use crate::server::webhook::exemption_usage::ExemptionUsage;
+use crate::server::webhook::middleware::Middleware;
+use crate::server::webhook::reservations::{JudgedRequest, Ledgers};
 use jiff::Timestamp;
 use kube::Client;
 use std::time::Duration;

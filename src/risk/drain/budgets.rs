@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{DrainCheck, Purpose};
-use crate::inventory::{DisruptionBudget, Inventory, Pod, PodId};
+use crate::model::inventory::{DisruptionBudget, Inventory, Pod, PodId};
 use crate::risk::budgets::allowed;
 use crate::risk::scheduler::{Moves, is_instance_manager};
 use crate::risk::{Subject, healthy};

@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 
 use super::DrainCheck;
-use crate::inventory::{Inventory, PodId};
-use crate::judge::judge;
-use crate::policy::{Enforcement, PolicySet};
-use crate::request::Request;
+use crate::base::request::Request;
+use crate::guard::judge::judge;
+use crate::guard::policy::{Enforcement, PolicySet};
+use crate::model::inventory::{Inventory, PodId};
 use crate::risk::Subject;
 use crate::risk::scheduler::Moves;
 

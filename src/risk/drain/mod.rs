@@ -13,9 +13,9 @@ use jiff::Timestamp;
 
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
 use super::{Domain, Reason, Subject, acceptance};
-use crate::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
-use crate::inventory::{ACCEPT_RISK, DependencyRole, GroupId, Inventory, NodeId, PodId};
-use crate::policy::PolicySet;
+use crate::guard::policy::PolicySet;
+use crate::model::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
+use crate::model::inventory::{ACCEPT_RISK, DependencyRole, GroupId, Inventory, NodeId, PodId};
 use budgets::Budgets;
 use guard::Guard;
 pub(crate) use waves::{DrainOrder, PENDING_LABEL, Wave};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Drains;
 use super::budgets::storage_system;
 use super::waves::DrainOrder;
-use crate::inventory::{NodeId, PodId};
+use crate::model::inventory::{NodeId, PodId};
 use crate::risk::{Domain, Subject};
 
 /// Maximum number of pods that a note names.

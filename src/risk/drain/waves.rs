@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::budgets::storage_system;
 use super::notes::MissingNodes;
 use super::{DrainCheck, Drains, Obstacle, Outage, Purpose};
-use crate::inventory::{GroupId, Node, NodeId, PodId};
+use crate::model::inventory::{GroupId, Node, NodeId, PodId};
 use crate::risk::scheduler::{Moves, is_evicted};
 use crate::risk::{Domain, Subject};
 

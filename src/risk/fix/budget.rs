@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::Action;
 use super::edits::Edits;
-use crate::inventory::{DisruptionBudget, PdbSpec, PodId};
-use crate::object::ObjectRef;
+use crate::base::object::ObjectRef;
+use crate::model::inventory::{DisruptionBudget, PdbSpec, PodId};
 use crate::operators::BudgetSetting;
 use crate::risk::Subject;
 

@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 
 use super::layout::Layout;
 use super::{Action, Change, Remedy};
-use crate::inventory::PodId;
-use crate::object::{Object, ObjectRef};
+use crate::base::object::{Object, ObjectRef};
+use crate::base::selector::LabelSelector;
+use crate::model::inventory::PodId;
 use crate::risk::Subject;
-use crate::selector::LabelSelector;
 
 /// Labels that identify the members of a database, and that no failover or upgrade changes.
 const STABLE_LABELS: [&str; 15] = [

@@ -1,7 +1,7 @@
 //! States what a fix has to achieve, where no patch is known to do it.
 
 use super::Need;
-use crate::fault::Mode;
+use crate::chaos::Mode;
 use crate::risk::loss::Harm;
 use crate::risk::{Domain, Subject};
 

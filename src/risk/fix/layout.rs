@@ -1,7 +1,7 @@
 //! Finds a node for each member under a plan, and what has to be done before they can get there.
 
 use super::Plan;
-use crate::inventory::{NodeId, PodId};
+use crate::model::inventory::{NodeId, PodId};
 use crate::risk::loss::Place;
 use crate::risk::scheduler::Scheduler;
 use crate::risk::{Domain, Subject};

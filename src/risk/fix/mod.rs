@@ -17,8 +17,8 @@ use serde_json::Value;
 use super::finding::Findings;
 use super::scheduler::Scheduler;
 use super::{Copies, Domain, Reason, Subject, budgets, placement};
-use crate::inventory::{DisruptionBudget, Inventory, Origin, Quorum};
-use crate::object::{Object, ObjectRef};
+use crate::base::object::{Object, ObjectRef};
+use crate::model::inventory::{DisruptionBudget, Inventory, Origin, Quorum};
 use edits::Edits;
 use layout::{Layout, Lean};
 
@@ -100,7 +100,7 @@ impl Fixer<'_, '_> {
     /// Returns the plans to try, the smallest first.
     fn plans(&self, need: &Need) -> Vec<Plan> {
         let size = self.subject.group.size;
-        if size > crate::inventory::MAX_EXPANDED_PODS {
+        if size > crate::model::inventory::MAX_EXPANDED_PODS {
             return Vec::new();
         }
         let must_be_odd = matches!(self.subject.database.quorum, Quorum::Majority(_));

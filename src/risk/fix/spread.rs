@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::Action;
 use super::edits::Edits;
-use crate::object::ObjectRef;
+use crate::base::object::ObjectRef;
 use crate::operators::SpreadSetting;
 use crate::risk::Domain;
 

@@ -9,10 +9,10 @@ use super::members::{changed_members, hit_targets, is_target, promoted_target, t
 use super::preflight::{SPLIT_BRAIN, UNRELATED_FAILURE};
 use super::replication::{NOT_REPLICATING, broken_bystanders};
 use super::transition::{DURATION_OVER, Transition};
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::status::{BreachStatus, CheckOutcome, WatchStatus};
 use crate::run::observed::{Observation, RunSubject, ToolState};
 use crate::run::plan::InjectionEvidence;
-use crate::run::spec::status::{BreachStatus, CheckOutcome, WatchStatus};
 
 /// Reason used when a target was hit more than once.
 pub(super) const EXCESS_KILLS: &str = "ExcessKills";
@@ -286,8 +286,8 @@ mod tests {
 
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
+    use crate::api::experiment::status::RunPhase;
     use crate::run::observed::ChaosObjectState;
-    use crate::run::spec::status::RunPhase;
     use crate::run::state::Run;
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use super::transition::Transition;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::status::RunPhase;
 use crate::run::effect::RunEffect;
 use crate::run::observed::BackupState;
-use crate::run::spec::status::RunPhase;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 

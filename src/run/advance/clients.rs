@@ -3,13 +3,13 @@
 use super::confirming::revert_unconfirmed;
 use super::members::hit_targets;
 use super::transition::{DURATION_OVER, Transition};
-use crate::calendar::{format_duration, format_measured};
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::clients::ObjectivesSpec;
+use crate::api::experiment::status::{BreachStatus, InjectionStatus, RunOutcome};
+use crate::base::calendar::{format_duration, format_measured};
 use crate::run::clients::RowComparison;
 use crate::run::evidence::Partition;
 use crate::run::replication::FaultEffect;
-use crate::run::spec::clients::ObjectivesSpec;
-use crate::run::spec::status::{BreachStatus, InjectionStatus, RunOutcome};
 
 pub(super) const NO_WRITABLE_MEMBER: &str = "NoWritableMember";
 pub(super) const NO_PRIMARY_MESSAGE: &str = "no ready member is the primary";
@@ -181,10 +181,10 @@ mod tests {
     use super::super::advance_with;
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
+    use crate::api::experiment::clients::ClientsStatus;
+    use crate::api::experiment::status::{ChaosObject, ExperimentRunStatus, RunPhase};
     use crate::run::clients::ClientView;
     use crate::run::observed::{Observation, ToolState};
-    use crate::run::spec::clients::ClientsStatus;
-    use crate::run::spec::status::{ChaosObject, ExperimentRunStatus, RunPhase};
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use super::reverting::CLEANUP_STUCK;
 use super::transition::Transition;
+use crate::api::experiment::status::RunOutcome;
+use crate::api::experiment::status::{ChaosObject, RunPhase};
 use crate::run::effect::RunEffect;
 use crate::run::observed::{Observation, RunReservation};
-use crate::run::spec::status::RunOutcome;
-use crate::run::spec::status::{ChaosObject, RunPhase};
 
 /// Polling interval at the start of the phase, since most cleanup finishes quickly.
 const FAST_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -103,7 +103,7 @@ mod tests {
 
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
-    use crate::policy::spec::values::Rfc3339Time;
+    use crate::api::common::values::Rfc3339Time;
     use crate::run::observed::ToolState;
 
     #[test]

@@ -6,11 +6,11 @@ use super::active::{EXCESS_KILLS, RESTARTED_MESSAGE};
 use super::injecting::{POLL_INTERVAL, timed_out};
 use super::members::{hit_targets, is_target, promoted_target};
 use super::transition::Transition;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::status::{InjectionStatus, MemberStatus, RunPhase, WatchStatus};
 use crate::run::evidence::Confirmation;
 use crate::run::observed::{ChaosObjectState, ToolState};
 use crate::run::plan::InjectionEvidence;
-use crate::run::spec::status::{InjectionStatus, MemberStatus, RunPhase, WatchStatus};
 
 pub(super) const UNCONFIRMED: &str = "InjectionUnconfirmed";
 pub(super) const INJECTION_FAILED: &str = "InjectionFailed";

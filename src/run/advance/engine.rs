@@ -11,10 +11,10 @@ use super::confirming::{INJECTION_FAILED, UNCONFIRMED};
 use super::members::targets;
 use super::reverting::reemit_events;
 use super::transition::{DURATION_OVER, Transition};
-use crate::fault::StatusCheck;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::status::ChaosObject;
+use crate::chaos::StatusCheck;
 use crate::run::observed::{Observation, ToolState};
-use crate::run::spec::status::ChaosObject;
 
 fn engine<'r>(transition: &Transition<'r>) -> Option<&'r ChaosObject> {
     let object = transition.run.status.chaos_object.as_ref();

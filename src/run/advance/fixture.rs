@@ -3,18 +3,18 @@
 use jiff::Timestamp;
 use serde_json::json;
 
-use crate::fault::ReferencedObjects;
-use crate::object::Object;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::run::ExperimentRunSpec;
+use crate::api::experiment::status::{
+    ChaosObject, ExperimentRunStatus, MemberStatus, PinnedPod, RunPhase, UndoAction, UndoStatus,
+};
+use crate::base::object::Object;
+use crate::chaos::ReferencedObjects;
 use crate::run::observed::{
     BackupState, ChaosObjectState, Member, Observation, Observed, RunReservation, RunSubject,
     ToolState,
 };
 use crate::run::sanctioned::CompiledExperiment;
-use crate::run::spec::run::ExperimentRunSpec;
-use crate::run::spec::status::{
-    ChaosObject, ExperimentRunStatus, MemberStatus, PinnedPod, RunPhase, UndoAction, UndoStatus,
-};
 use crate::run::state::Run;
 
 /// Returns a run in the `Injecting` phase that drains the node of `pg-1`.

@@ -9,11 +9,11 @@ use super::engine;
 use super::members::{drift, hit_targets, promoted_target, targets};
 use super::reserving::{health_problem, with_last_failure};
 use super::transition::Transition;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::status::{ChaosObject, RunOutcome};
 use crate::run::effect::RunEffect;
 use crate::run::observed::{Member, Observation};
 use crate::run::plan::InjectionEvidence;
-use crate::run::spec::status::{ChaosObject, RunOutcome};
 
 /// Reason used when another object has replaced the one that the run created.
 const OBJECT_REPLACED: &str = "ObjectReplaced";
@@ -179,9 +179,9 @@ mod tests {
 
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
+    use crate::api::experiment::status::RunPhase;
     use crate::run::observed::ToolState;
     use crate::run::observed::{Observed, RunSubject};
-    use crate::run::spec::status::RunPhase;
 
     /// Returns an observation in which the database's operator is busy.
     fn busy() -> Observed {

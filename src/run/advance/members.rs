@@ -2,9 +2,9 @@
 //! used before, during and after the fault.
 
 use super::transition::Transition;
-use crate::fault::run_job::REPLICA_CLUSTER_ANNOTATION;
+use crate::api::experiment::status::{MemberStatus, PinnedPod};
+use crate::chaos::run_job::REPLICA_CLUSTER_ANNOTATION;
 use crate::run::observed::{Member, RunSubject};
-use crate::run::spec::status::{MemberStatus, PinnedPod};
 
 /// Returns the pinned pods.
 pub(super) fn targets<'r>(transition: &Transition<'r>) -> impl Iterator<Item = &'r PinnedPod> {

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use super::transition::Transition;
+use crate::api::experiment::status::RunPhase;
 use crate::run::effect::RunEffect;
-use crate::run::spec::status::RunPhase;
 use crate::run::state::due;
 
 /// Polling interval while waiting for the finalizer or for approval.

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use super::replication;
 use super::transition::Transition;
-use crate::assessment::is_recent;
-use crate::calendar::{format_duration, format_measured};
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::sanctioned::PreRunBackup;
+use crate::api::experiment::status::{CheckOutcome, CheckStatus, RunBackupStatus, RunPhase};
+use crate::base::calendar::{format_duration, format_measured};
+use crate::model::assessment::is_recent;
 use crate::run::narrative::{Reported, preflight_summary};
 use crate::run::observed::{BackupState, Check, Observation, ProbeResult, RunSubject};
 use crate::run::plan::Plan;
-use crate::run::spec::sanctioned::PreRunBackup;
-use crate::run::spec::status::{CheckOutcome, CheckStatus, RunBackupStatus, RunPhase};
 
 /// Reason used when more than one member accepts writes.
 pub(super) const SPLIT_BRAIN: &str = "SplitBrain";

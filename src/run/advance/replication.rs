@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::members::targets;
 use super::transition::Transition;
+use crate::api::experiment::status::{CheckOutcome, ExperimentRunStatus, RunPhase};
 use crate::run::observed::{Check, RunSubject};
 use crate::run::replication::{MemberProblem, ReplicationHealth};
-use crate::run::spec::status::{CheckOutcome, ExperimentRunStatus, RunPhase};
 
 /// Reason used when a ready member does not replicate.
 pub(super) const NOT_REPLICATING: &str = "NotReplicating";
@@ -108,10 +108,10 @@ mod tests {
     use super::super::fixture::{observed, run};
     use super::super::{active, preflight, verifying};
     use super::*;
-    use crate::policy::spec::values::Rfc3339Time;
+    use crate::api::common::values::Rfc3339Time;
+    use crate::api::experiment::recovery::RecoveryStatus;
+    use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome};
     use crate::run::observed::Observation;
-    use crate::run::spec::recovery::RecoveryStatus;
-    use crate::run::spec::status::{ExperimentRunStatus, RunOutcome};
 
     const START: Timestamp = Timestamp::UNIX_EPOCH;
 

@@ -6,10 +6,10 @@ use std::time::Duration;
 use super::members::{drift, targets};
 use super::preflight::BUSY;
 use super::transition::Transition;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::status::{CheckOutcome, MemberStatus, PinnedPod, RunPhase};
 use crate::run::effect::RunEffect;
 use crate::run::observed::{Check, RunReservation, SelectedTargets, TargetingErrorReason};
-use crate::run::spec::status::{CheckOutcome, MemberStatus, PinnedPod, RunPhase};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 

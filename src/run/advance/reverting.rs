@@ -6,14 +6,14 @@ use std::time::Duration;
 use super::engine;
 use super::members::{targets, targets_are_gone};
 use super::transition::{DURATION_OVER, Transition};
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::recovery::RecoveryStatus;
+use crate::api::experiment::sanctioned::RecoveryStart;
+use crate::api::experiment::status::{ChaosObject, RevertStatus, RunPhase};
 use crate::run::effect::RunEffect;
 use crate::run::narrative::NOTHING_TO_UNDO;
 use crate::run::observed::{ChaosObjectState, Observation};
 use crate::run::plan::InjectionEvidence;
-use crate::run::spec::recovery::RecoveryStatus;
-use crate::run::spec::sanctioned::RecoveryStart;
-use crate::run::spec::status::{ChaosObject, RevertStatus, RunPhase};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use super::reverting;
 use super::transition::Transition;
-use crate::policy::spec::values::Rfc3339Time;
-use crate::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 
 const REASON: &str = "StatusTampered";
 

@@ -7,17 +7,17 @@ use jiff::Timestamp;
 
 use super::Step;
 use super::preflight::SPLIT_BRAIN;
-use crate::object::escape_to_one_line;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::recovery::WorstObservedStatus;
+use crate::api::experiment::status::{
+    ExperimentRunStatus, RevertStatus, RunOutcome, RunPhase, TimelineEntry,
+};
+use crate::base::object::escape_to_one_line;
 use crate::run::availability;
 use crate::run::clients::ClientView;
 use crate::run::effect::RunEffect;
 use crate::run::observed::{ChaosObjectState, Observed, RunSubject};
 use crate::run::plan::Plan;
-use crate::run::spec::recovery::WorstObservedStatus;
-use crate::run::spec::status::{
-    ExperimentRunStatus, RevertStatus, RunOutcome, RunPhase, TimelineEntry,
-};
 use crate::run::state::{Run, due};
 
 /// Maximum number of timeline entries. The middle is dropped first, since the start and the end
@@ -326,8 +326,8 @@ fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
 mod tests {
     use super::super::fixture::{observed, run};
     use super::*;
+    use crate::api::experiment::status::WatchStatus;
     use crate::run::observed::Observation;
-    use crate::run::spec::status::WatchStatus;
 
     #[test]
     fn was_hit_is_true_only_for_recorded_pods() {

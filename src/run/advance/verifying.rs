@@ -12,11 +12,11 @@ use super::engine;
 use super::preflight::{BUSY, SPLIT_BRAIN, subject_checks};
 use super::reverting;
 use super::transition::{DURATION_OVER, Transition};
-use crate::calendar::format_duration;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::recovery::{BoundsStatus, RecoveryStatus};
+use crate::api::experiment::status::{CheckOutcome, RunOutcome};
+use crate::base::calendar::format_duration;
 use crate::run::outcome::score;
-use crate::run::spec::recovery::{BoundsStatus, RecoveryStatus};
-use crate::run::spec::status::{CheckOutcome, RunOutcome};
 
 const ROW_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -282,9 +282,9 @@ mod tests {
 
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
+    use crate::api::experiment::recovery::WorstObservedStatus;
+    use crate::api::experiment::status::ChaosObject;
     use crate::run::observed::{Member, Observation, Observed, ToolState};
-    use crate::run::spec::recovery::WorstObservedStatus;
-    use crate::run::spec::status::ChaosObject;
     use crate::run::state::Run;
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;

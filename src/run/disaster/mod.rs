@@ -14,8 +14,8 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::sanctioned::CompiledExperiment;
-use crate::fault::ReferencedObjects;
-use crate::object::Object;
+use crate::base::object::Object;
+use crate::chaos::ReferencedObjects;
 pub use experiment::PROBE_SECRET;
 use fields::{AUTOMATED_FIELDS, FieldType, REQUIRED_FIELDS};
 use text::{level, parse_loose_duration, without_remark};

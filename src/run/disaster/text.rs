@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::calendar::parse_duration;
+use crate::base::calendar::parse_duration;
 
 /// Removes a remark in brackets from the end.
 pub(super) fn without_remark(text: &str) -> &str {

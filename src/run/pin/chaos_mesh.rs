@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::Victim;
-use crate::fault::Experiment;
-use crate::object::Unreadable;
+use crate::base::object::Unreadable;
+use crate::chaos::Experiment;
 
 /// Chaos Mesh kinds that select pods.
 pub(super) const KINDS: &[&str] = &[

@@ -5,8 +5,8 @@
 use serde_json::{Value, json};
 
 use super::{RUN_LABEL, RUN_UID_LABEL, RunRef, Victim};
-use crate::fault::{Experiment, Namespaces, PodQuery, run_job};
-use crate::object::{Object, Unreadable};
+use crate::base::object::{Object, Unreadable};
+use crate::chaos::{Experiment, Namespaces, PodQuery, run_job};
 
 pub(super) fn is_job(object: &Object) -> bool {
     object.is("batch", "Job")

@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::Victim;
-use crate::fault::{Experiment, FaultTarget};
-use crate::object::Unreadable;
+use crate::base::object::Unreadable;
+use crate::chaos::{Experiment, FaultTarget};
 use crate::run::plan::fault_duration;
 
 /// Environment variables that are replaced by the victims' names.
@@ -98,10 +98,10 @@ fn set_env(env: &mut Vec<Value>, name: &str, value: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fault::Lifetime;
-    use crate::object::ObjectRef;
+    use crate::api::experiment::native::NativeSpec;
+    use crate::base::object::ObjectRef;
+    use crate::chaos::Lifetime;
     use crate::run::native;
-    use crate::run::spec::native::NativeSpec;
 
     /// Pins an engine with this environment and fault lifetime, and returns its duration in
     /// seconds.

@@ -14,19 +14,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use crate::fault::{self, Experiment, FaultTarget, Mode, ReferencedObjects, Target};
-use crate::inventory::{Inventory, PodId, SelectionTime};
-use crate::object::{Object, Unreadable};
-use crate::policy::EXPERIMENT_ANNOTATION;
+use crate::base::object::{Object, Unreadable};
+use crate::chaos::{self, Experiment, FaultTarget, Mode, ReferencedObjects, Target};
+use crate::guard::policy::EXPERIMENT_ANNOTATION;
+use crate::model::inventory::{Inventory, PodId, SelectionTime};
 
 /// Label with the run's name, set on every object that a run creates.
 pub const RUN_LABEL: &str = "firebreak.dev/run";
 /// Annotation with the run's namespace, set on objects created for it in other namespaces.
 pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 /// Label with the run's UID.
-pub const RUN_UID_LABEL: &str = crate::fault::run_job::RUN_UID_LABEL;
+pub const RUN_UID_LABEL: &str = crate::chaos::run_job::RUN_UID_LABEL;
 /// Annotation with the run's fence.
-pub const FENCE_ANNOTATION: &str = crate::policy::runs::FENCE_ANNOTATION;
+pub const FENCE_ANNOTATION: &str = crate::guard::policy::runs::FENCE_ANNOTATION;
 /// Label set on every object that firebreak creates.
 pub const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
@@ -141,7 +141,7 @@ pub fn experiment(object: &Object, referenced: &ReferencedObjects) -> Result<Exp
         return Ok(job::experiment(object)?);
     }
     pinner_for(object)?;
-    let read = fault::read(object, referenced)?;
+    let read = chaos::read(object, referenced)?;
     read.ok_or_else(|| PinError::Kind { kind: object.reference().kind.clone() })
 }
 
@@ -282,7 +282,7 @@ fn find_unpinned_target(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::inventory::Origin;
+    use crate::model::inventory::Origin;
 
     #[test]
     fn remote_end_of_traffic_is_not_counted() {

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::history::{History, Round};
 use super::server::{Link, ServerState};
-use crate::calendar::format_measured;
+use crate::api::experiment::status::PinnedPod;
+use crate::base::calendar::format_measured;
 use crate::run::observed::Member;
-use crate::run::spec::status::PinnedPod;
 
 /// Lag that a fault must add. Rounds are a second apart, and take up to two.
 const ADDED_LAG: Duration = Duration::from_secs(3);

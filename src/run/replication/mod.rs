@@ -10,7 +10,7 @@
 mod server;
 mod history;
 mod split_brain;
-mod assess;
+pub(crate) mod assess;
 mod effect;
 
 #[cfg(test)]

@@ -9,13 +9,13 @@ use jiff::tz::TimeZone;
 use super::reason::{
     DATA_AGE_UNKNOWN, Ending, PAST_POINT_IN_TIME, RESTORED, RPO_EXCEEDED, RTO_EXCEEDED, one_line,
 };
-use crate::calendar::{format_duration, format_measured};
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::probe::{ProbeSpec, SqlSpec, SqlTlsMode};
+use crate::api::experiment::restore::{AssertionSpec, RestoreMethod, RestoreSpec, RestoreStatus};
+use crate::api::experiment::sanctioned::TargetRole;
+use crate::api::experiment::status::CheckOutcome;
+use crate::base::calendar::{format_duration, format_measured};
 use crate::run::observed::Check;
-use crate::run::spec::probe::{ProbeSpec, SqlSpec, SqlTlsMode};
-use crate::run::spec::restore::{AssertionSpec, RestoreMethod, RestoreSpec, RestoreStatus};
-use crate::run::spec::sanctioned::TargetRole;
-use crate::run::spec::status::CheckOutcome;
 
 /// Placeholder for the address of the scratch pod in `tcp` and `http` probes.
 pub(crate) const SCRATCH_HOST: &str = "$(SCRATCH_HOST)";

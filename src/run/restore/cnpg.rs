@@ -138,7 +138,7 @@ fn latest_backup(restore: &Restore<'_>) -> Option<Timestamp> {
             && it["spec"]["method"] != "volumeSnapshot"
             && it["status"]["phase"] == "completed"
     };
-    let backups = restore.source.backups.iter().map(crate::object::Object::value);
+    let backups = restore.source.backups.iter().map(crate::base::object::Object::value);
     let times = backups.filter(is_own).map(|it| &it["status"]["stoppedAt"]);
     let reported = &cluster["status"]["lastSuccessfulBackupByMethod"]["barmanObjectStore"];
     let created = time(&cluster["metadata"]["creationTimestamp"]);

@@ -8,7 +8,7 @@ use super::fields::{condition, items, merged, pick, time};
 use super::progress::{Instance, Progress, failure, text};
 use super::reason::Ending;
 use super::{Blueprint, Kind, Restore, postgres};
-use crate::object::Object;
+use crate::base::object::Object;
 
 pub(super) const CLUSTER: Kind =
     ("postgres-operator.crunchydata.com", "v1beta1", "PostgresCluster");

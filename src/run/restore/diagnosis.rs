@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::reason::{Ending, NO_BACKUP, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED};
-use crate::run::spec::status::{ExperimentRunStatus, RunOutcome};
+use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome};
 
 /// A cause, and the messages with which PostgreSQL, Barman, pgBackRest and XtraBackup report it.
 struct Cause {

@@ -8,8 +8,8 @@ use serde_json::{Value, json};
 use super::fields::{items, merged};
 use super::reason::{Ending, NOT_ISOLATED};
 use super::{Blueprint, Kind, Restore, Source, selects};
-use crate::inventory::RESTORE_DRILL_LABEL;
-use crate::object::{Field, Object, Unreadable};
+use crate::base::object::{Field, Object, Unreadable};
+use crate::model::inventory::RESTORE_DRILL_LABEL;
 
 pub(super) const JOB: Kind = ("batch", "v1", "Job");
 

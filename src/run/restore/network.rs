@@ -10,11 +10,11 @@ use serde_json::{Value, json};
 use super::fields::items;
 use super::reason::{Ending, NOT_ISOLATED};
 use super::{Kind, Scratch, strings};
-use crate::object::Object;
+use crate::api::experiment::restore::RestoreMethod;
+use crate::api::experiment::status::CheckOutcome;
+use crate::base::object::Object;
+use crate::base::selector::LabelSelector;
 use crate::run::observed::Check;
-use crate::run::spec::restore::RestoreMethod;
-use crate::run::spec::status::CheckOutcome;
-use crate::selector::LabelSelector;
 
 pub(crate) const NETWORK_POLICY: Kind = ("networking.k8s.io", "v1", "NetworkPolicy");
 

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::fields::{merged, pick};
 use super::recipe::without_credentials;
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// Starts of the annotations that belong to one life of an object.
 const TRANSIENT: [&str; 11] = [

@@ -10,9 +10,9 @@ use super::reason::{
     Ending, POD_NOT_STARTED, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED, UNSCHEDULABLE, one_line,
 };
 use super::{cnpg, crunchy, job, pxc};
-use crate::object::Object;
+use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
+use crate::base::object::Object;
 use crate::run::observed::Member;
-use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
 
 /// Number of failed pods after which a Job with the default `backoffLimit` has given up. Not every
 /// operator reports that.

@@ -7,8 +7,8 @@ use super::fields::{items, merged, pick, time, with_access_mode};
 use super::progress::{Instance, Progress, failure, reported, text};
 use super::reason::{Ending, UNSUPPORTED};
 use super::{Blueprint, Kind, Restore};
-use crate::inventory::{PERCONA_KEEP_JOB, is_scratch_name, parse_major_minor};
-use crate::object::{Object, ObjectRef};
+use crate::base::object::{Object, ObjectRef};
+use crate::model::inventory::{PERCONA_KEEP_JOB, is_scratch_name, parse_major_minor};
 
 const GROUP: &str = "pxc.percona.com";
 pub(super) const CLUSTER: Kind = (GROUP, "v1", "PerconaXtraDBCluster");

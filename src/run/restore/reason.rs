@@ -1,6 +1,6 @@
 //! Reasons for which a restore drill ends, and their outcomes.
 
-use crate::run::spec::status::RunOutcome;
+use crate::api::experiment::status::RunOutcome;
 
 pub(crate) const RESTORED: &str = "Restored";
 
@@ -97,5 +97,5 @@ impl Ending {
 /// Shortens text from elsewhere to one line of a status.
 pub(crate) fn one_line(text: &str) -> String {
     let text: String = text.trim().chars().take(MAX_MESSAGE_LEN).collect();
-    crate::object::escape_to_one_line(&text)
+    crate::base::object::escape_to_one_line(&text)
 }

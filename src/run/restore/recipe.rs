@@ -7,8 +7,8 @@ use serde_json::{Map, Value, json};
 
 use super::fields::{items, merged, pick};
 use super::portable;
-use crate::inventory::Definition;
-use crate::object::Object;
+use crate::base::object::Object;
+use crate::model::inventory::Definition;
 use crate::operators::{cnpg, crunchy};
 
 /// The parts of a spec that say which version ran, and where its backups are.

@@ -1,12 +1,12 @@
 //! What the author of a restore drill should know before its first run.
 
 use super::job::has_server;
-use crate::fault::{Permission, ReferencedObjects, is_granted_on};
-use crate::object::Object;
-use crate::policy::spec::GROUP;
-use crate::request::User;
-use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
-use crate::run::spec::sanctioned::SanctionedExperimentSpec;
+use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::api::policy::GROUP;
+use crate::base::object::Object;
+use crate::base::request::User;
+use crate::chaos::{Permission, ReferencedObjects, is_granted_on};
 use crate::run::sql_endpoint::{SqlEndpoint, SqlLogin};
 
 const CLUSTER_ROLE_BINDING: (&str, &str) = ("rbac.authorization.k8s.io", "ClusterRoleBinding");

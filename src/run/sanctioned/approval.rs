@@ -1,9 +1,9 @@
 //! The approval of one generation of a SanctionedExperiment.
 
 use super::APPROVED_ANNOTATION;
-use crate::gitops::FIELD_MANAGER;
-use crate::object::Object;
-use crate::run::spec::sanctioned::{ApprovalPolicy, SanctionedExperimentSpec};
+use crate::api::experiment::sanctioned::{ApprovalPolicy, SanctionedExperimentSpec};
+use crate::base::gitops::FIELD_MANAGER;
+use crate::base::object::Object;
 
 /// Whether the current generation is approved, or needs no approval.
 pub(super) fn approved(object: &Object, spec: &SanctionedExperimentSpec) -> bool {

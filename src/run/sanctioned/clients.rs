@@ -1,14 +1,14 @@
 //! Static validation of objectives, load and evidence.
 
-use crate::object::{Field, Object, Unreadable};
-use crate::policy::spec::crds::spec_schema;
-use crate::policy::{read_added, schema_errors};
-use crate::run::region;
-use crate::run::spec::clients::{
+use crate::api::crds::spec_schema;
+use crate::api::experiment::clients::{
     EVIDENCE_PROBE, EvidenceProbe, LOAD, LoadSpec, OBJECTIVES, ObjectivesSpec,
 };
-use crate::run::spec::probe::{ProbeSpec, SqlProbeMode};
-use crate::run::spec::sanctioned::SanctionedExperimentSpec;
+use crate::api::experiment::probe::{ProbeSpec, SqlProbeMode};
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::base::object::{Field, Object, Unreadable};
+use crate::guard::policy::{read_added, schema_errors};
+use crate::run::region;
 
 const WRITE_PROBE: &str = "an sql probe with mode WriteThenRead in spec.safety.probes";
 

@@ -1,7 +1,7 @@
 //! Static validation of the credentials and headers of `http` and `prometheus` probes.
 
-use crate::object::{Field, Unreadable};
-use crate::run::spec::probe::{HeaderSpec, HttpAuth};
+use crate::api::experiment::probe::{HeaderSpec, HttpAuth};
+use crate::base::object::{Field, Unreadable};
 
 /// Headers that firebreak sets itself.
 const RESERVED_HEADERS: [&str; 4] =

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::http_auth;
-use crate::object::{Field, Unreadable};
-use crate::policy::spec::values::DurationString;
-use crate::run::spec::probe::{ProbeSpec, QuerySpec, SqlSpec};
-use crate::run::spec::sanctioned::{SafetySpec, SanctionedExperimentSpec, SubjectSpec};
+use crate::api::common::values::DurationString;
+use crate::api::experiment::probe::{ProbeSpec, QuerySpec, SqlSpec};
+use crate::api::experiment::sanctioned::{SafetySpec, SanctionedExperimentSpec, SubjectSpec};
+use crate::base::object::{Field, Unreadable};
 use crate::run::sql_endpoint::SqlEndpoint;
 
 /// Minimum probe interval, and maximum window of results.

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use super::probes;
-use crate::object::{Field, Object, Unreadable};
-use crate::run::restore::checks::SCRATCH_HOST;
-use crate::run::restore::job;
-use crate::run::spec::probe::ProbeSpec;
-use crate::run::spec::restore::RestoreSpec;
-use crate::run::spec::sanctioned::{
+use crate::api::experiment::probe::ProbeSpec;
+use crate::api::experiment::restore::RestoreSpec;
+use crate::api::experiment::sanctioned::{
     BackupSpec, PreflightSpec, SafetySpec, SanctionedExperimentSpec,
 };
+use crate::base::object::{Field, Object, Unreadable};
+use crate::run::restore::checks::SCRATCH_HOST;
+use crate::run::restore::job;
 
 /// Stands in for the address of the scratch pod.
 const ANY_HOST: &str = "scratch";

@@ -3,15 +3,15 @@
 use serde_json::{Value, json};
 
 use super::{KIND, SUITE_LABEL, Suite};
-use crate::identity::AUTHOR;
-use crate::inventory::Group;
-use crate::object::Object;
+use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
+use crate::api::experiment::sanctioned::SubjectSpec;
+use crate::api::experiment::suite::StepSpec;
+use crate::api::policy::{GROUP, VERSION};
+use crate::base::identity::AUTHOR;
+use crate::base::object::Object;
+use crate::model::inventory::Group;
 use crate::operators::DATABASE_OPERATORS;
-use crate::policy::spec::{GROUP, VERSION};
 use crate::run::sanctioned::{self, MAX_NAME_LEN};
-use crate::run::spec::restore::{RestoreMethod, RestoreSpec};
-use crate::run::spec::sanctioned::SubjectSpec;
-use crate::run::spec::suite::StepSpec;
 use crate::run::sql_endpoint::SqlEndpoint;
 
 /// The steps that need no `experiment`, in their usual order.

@@ -9,13 +9,13 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::sanctioned::CompiledExperiment;
-use super::spec::suite::{ExperimentSuiteSpec, StepSpec};
-use crate::fault::ReferencedObjects;
-use crate::inventory::{Group, GroupId, Inventory};
-use crate::object::{Field, Object, Unreadable};
-use crate::policy::{self, did_you_mean, nearest};
-use crate::selector::LabelSelector;
-use crate::selector_text::{is_dns_label, read_namespaces, read_valid};
+use crate::api::experiment::suite::{ExperimentSuiteSpec, StepSpec};
+use crate::base::object::{Field, Object, Unreadable};
+use crate::base::selector::LabelSelector;
+use crate::base::selector_text::{is_dns_label, read_namespaces, read_valid};
+use crate::chaos::ReferencedObjects;
+use crate::guard::policy::{self, did_you_mean, nearest};
+use crate::model::inventory::{Group, GroupId, Inventory};
 use experiments::BUILT_IN_STEPS;
 
 pub(crate) const KIND: &str = "ExperimentSuite";
@@ -56,7 +56,7 @@ impl Suite {
                 name: object.reference().name.clone(),
                 uid: object.uid().unwrap_or_default().to_owned(),
                 generation: object.generation(),
-                author: object.annotation(crate::identity::AUTHOR).map(str::to_owned),
+                author: object.annotation(crate::base::identity::AUTHOR).map(str::to_owned),
                 spec,
                 namespaces: read_namespaces(&selector.get("namespaces"))?,
                 labels: read_valid(&selector.get("labels")).map_err(|error| vec![error])?,

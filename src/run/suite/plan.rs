@@ -8,12 +8,12 @@ use jiff::Timestamp;
 
 use super::experiments::short_hash;
 use super::progress::{Candidate, ExperimentKey, Planner, RunResult, after};
-use crate::inventory::Group;
-use crate::object::Object;
-use crate::policy::spec::condition::Condition;
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::condition::Condition;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::suite::{DatabaseProgress, ExperimentSuiteStatus, ProofState};
+use crate::base::object::Object;
+use crate::model::inventory::Group;
 use crate::run::sanctioned::CompiledExperiment;
-use crate::run::spec::suite::{DatabaseProgress, ExperimentSuiteStatus, ProofState};
 use crate::run::tick::STOPPED_AFTER_FAILURES;
 
 pub(crate) const SUSPENDED: &str = "Suspended";

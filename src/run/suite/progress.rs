@@ -8,15 +8,16 @@ use serde_json::json;
 
 use super::experiments::short_hash;
 use super::{SUITE_LABEL, Suite, join_errors};
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::clients::ClientFields;
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::api::experiment::suite::{DatabaseProgress, ProofState, StepProgress, StepSpec};
 use crate::backup::truncate_warning;
-use crate::identity::AUTHOR;
-use crate::inventory::{Group, GroupId, Inventory};
-use crate::object::Object;
-use crate::policy::{self, spec::values::Rfc3339Time};
+use crate::base::identity::AUTHOR;
+use crate::base::object::Object;
+use crate::guard::policy;
+use crate::model::inventory::{Group, GroupId, Inventory};
 use crate::run::sanctioned::{CompiledExperiment, approval_command};
-use crate::run::spec::clients::ClientFields;
-use crate::run::spec::sanctioned::SanctionedExperimentSpec;
-use crate::run::spec::suite::{DatabaseProgress, ProofState, StepProgress, StepSpec};
 
 /// Number of runs in a row without a result that make a database overdue.
 const MAX_RUNS_IN_VAIN: usize = 3;
@@ -65,7 +66,7 @@ pub(crate) struct Observed<'a> {
     /// Creation time of the last run of any experiment on a database that was not skipped, or
     /// the end of time while one is open.
     pub(crate) last_runs: BTreeMap<GroupId, Timestamp>,
-    pub(crate) stops: Vec<crate::inventory::ActiveStop>,
+    pub(crate) stops: Vec<crate::model::inventory::ActiveStop>,
     /// The reasons why experiments could not be written.
     pub(crate) write_errors: BTreeMap<ExperimentKey, Cause>,
 }
@@ -296,7 +297,7 @@ impl Planner<'_> {
     fn compile(
         &self,
         experiment: &Object,
-    ) -> Result<CompiledExperiment, Vec<crate::object::Unreadable>> {
+    ) -> Result<CompiledExperiment, Vec<crate::base::object::Unreadable>> {
         CompiledExperiment::compile(experiment, self.inventory.referenced_objects())
     }
 

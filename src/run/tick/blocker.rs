@@ -6,8 +6,8 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::{TickContext, Timetable};
-use crate::calendar::{format_duration, format_measured};
-use crate::run::spec::sanctioned::{ConcurrencyPolicy, SanctionedExperimentStatus};
+use crate::api::experiment::sanctioned::{ConcurrencyPolicy, SanctionedExperimentStatus};
+use crate::base::calendar::{format_duration, format_measured};
 
 /// A reason that keeps a tick from starting a run.
 pub(super) enum Blocker {
@@ -104,7 +104,7 @@ mod tests {
     use super::super::TickAction;
     use super::super::tests::{at, daily, decide, handled, skip_reason};
     use super::*;
-    use crate::policy::spec::values::Rfc3339Time;
+    use crate::api::common::values::Rfc3339Time;
 
     #[test]
     fn first_blocker_is_reported_and_tick_is_handled() {

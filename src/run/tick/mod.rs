@@ -12,8 +12,8 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::spec::sanctioned::{SanctionedExperimentStatus, SkipStatus};
-use crate::policy::spec::values::Rfc3339Time;
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::sanctioned::{SanctionedExperimentStatus, SkipStatus};
 use blocker::Blocker;
 
 pub(crate) use blocker::STOPPED_AFTER_FAILURES;
@@ -159,9 +159,9 @@ fn new_decision(
 mod tests {
     use jiff::tz::TimeZone;
 
-    use super::super::spec::sanctioned::ConcurrencyPolicy;
     use super::*;
-    use crate::calendar::{Dialect, Schedule};
+    use crate::api::experiment::sanctioned::ConcurrencyPolicy;
+    use crate::base::calendar::{Dialect, Schedule};
 
     pub(super) fn at(text: &str) -> Timestamp {
         format!("2026-10-{text}Z").parse().unwrap()

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::calendar::Schedule;
-use crate::run::spec::sanctioned::ConcurrencyPolicy;
+use crate::api::experiment::sanctioned::ConcurrencyPolicy;
+use crate::base::calendar::Schedule;
 
 /// Maximum number of missed ticks that are counted. Each one is looked up in all schedules, and the
 /// exact count is useless after, say, a year of a schedule that fires every minute.
@@ -111,7 +111,7 @@ mod tests {
 
     use super::super::tests::{at, daily};
     use super::*;
-    use crate::calendar::Dialect;
+    use crate::base::calendar::Dialect;
 
     #[test]
     fn next_returns_requested_number_of_ticks() {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::object::Object;
+use crate::base::object::Object;
 use crate::run::observed::ToolState;
 
 /// Returns the state of a Job. Pods that are waiting for a node or an image have no effect yet.

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::object::{Field, Object};
+use crate::base::object::{Field, Object};
 use crate::run::observed::ToolState;
 
 /// Status values of an experiment that cannot start.

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::observed::{ChaosObjectState, ToolState};
 use super::pin::{FENCE_ANNOTATION, RUN_UID_LABEL};
-use crate::object::Object;
+use crate::base::object::Object;
 
 /// Functions that read and stop the chaos objects of one tool.
 struct ToolAdapter {

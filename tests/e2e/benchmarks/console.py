@@ -20,7 +20,7 @@ from harness.system import REPOSITORY
 DATABASES, WORKLOADS, RUNS_EACH, REQUESTS = 500, 850, 10, 21
 EXAMPLES = {
     it["metadata"]["name"] + it["kind"]: it
-    for it in yaml.safe_load_all((REPOSITORY / "src/report/assets/demo/history.yaml").read_text())
+    for it in yaml.safe_load_all((REPOSITORY / "src/cli/report/assets/demo/history.yaml").read_text())
 }
 
 

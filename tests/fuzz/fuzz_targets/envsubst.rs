@@ -3,7 +3,7 @@
 
 #![no_main]
 
-#[path = "../../../src/inputs/repository/envsubst.rs"]
+#[path = "../../../src/cli/inputs/repository/envsubst.rs"]
 mod envsubst;
 
 use envsubst::{Expanded, Variable, expand};

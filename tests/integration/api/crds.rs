@@ -87,7 +87,7 @@ fn crds_command_prints_every_crd() {
     let updating = std::env::var_os("UPDATE").is_some();
     assert!(
         updating || String::from_utf8(printed).unwrap() == generated.collect::<String>(),
-        "the output of `firebreak crds` differs from the generated CRDs; check the list in src/cli/crds.rs"
+        "the output of `firebreak crds` differs from the generated CRDs; check the list in src/cli/commands/crds.rs"
     );
 }
 

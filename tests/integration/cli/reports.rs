@@ -10,7 +10,7 @@ use crate::support::source::root;
 
 pub(super) const WORLD: [&str; 4] = [
     "--world=examples/world",
-    "--world=src/report/assets/demo/history.yaml",
+    "--world=src/cli/report/assets/demo/history.yaml",
     "--world=tests/data/hostile-history.yaml",
     "--now=2026-11-21T10:00:00Z",
 ];

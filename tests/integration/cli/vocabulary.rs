@@ -9,14 +9,19 @@ use crate::support::source::{ProjectFile, root, rust_sources, source};
 
 /// Directories whose code compares objects with string literals.
 const LITERAL_DIRS: [&str; 5] =
-    ["src/calendar", "src/fault", "src/inventory", "src/policy/spec", "src/run"];
+    ["src/base/calendar", "src/chaos", "src/model/inventory", "src/api/policy", "src/run"];
 
 /// Individual files that also compare objects with string literals.
-const LITERAL_FILES: [&str; 4] =
-    ["src/object/mod.rs", "src/request.rs", "src/selector.rs", "src/selector_text.rs"];
+const LITERAL_FILES: [&str; 4] = [
+    "src/base/object/mod.rs",
+    "src/base/request.rs",
+    "src/base/selector.rs",
+    "src/base/selector_text.rs",
+];
 
 /// Directories with enums whose variant names are written into objects.
-const ENUM_DIRS: [&str; 4] = ["src/blast", "src/fault", "src/inventory", "src/policy"];
+const ENUM_DIRS: [&str; 4] =
+    ["src/guard/blast", "src/chaos", "src/model/inventory", "src/guard/policy"];
 
 /// Returns the code of a file without its tests and comments.
 fn code(file: &ProjectFile) -> String {
@@ -84,7 +89,7 @@ fn vocabulary() -> BTreeSet<String> {
 
 #[test]
 fn preserved_vocabulary_matches_the_source() {
-    let path = "src/pseudonymize/vocabulary.txt";
+    let path = "src/base/pseudonymize/vocabulary.txt";
     // Words are never removed, because that would change pseudonyms that users have stored.
     let mut words = vocabulary();
     assert!(words.len() > 800, "{}", words.len());

@@ -26,7 +26,7 @@ const NOT_KEYS: [&str; 4] = ["contents", "guard", "report", "v1alpha1"];
 /// Returns the keys in the manifests and in the source without its tests, without their prefix.
 fn keys_in_use() -> BTreeSet<String> {
     let key = Regex::new(r"firebreak\.dev/([a-z][a-z0-9-]*)").unwrap();
-    // `src/k8s/record_pages.rs` derives a label from this constant of each kind of record.
+    // `src/cluster/k8s/record_pages.rs` derives a label from this constant of each kind of record.
     let record_field = Regex::new(r#"const FIELD: &str = "(\w+)""#).unwrap();
     let test_file = Regex::new(r"/(tests|fixture)(/|\.rs$)").unwrap();
     let test_module = Regex::new(r"(?ms)^#\[cfg\(test\)\]\n[^\n]*\{$.*?^\}$").unwrap();
@@ -36,7 +36,7 @@ fn keys_in_use() -> BTreeSet<String> {
         let text = test_module.replace_all(&file.text, "");
         keys.extend(key.captures_iter(&text).map(|found| found[1].to_owned()));
     }
-    let records = source("src/k8s/record_pages.rs").text;
+    let records = source("src/cluster/k8s/record_pages.rs").text;
     keys.extend(record_field.captures_iter(&records).map(|found| format!("{}-of", &found[1])));
     // A name that ends in a hyphen is the start of several keys, or kubectl's removal of one.
     keys.retain(|name| !name.ends_with('-') && !NOT_KEYS.contains(&name.as_str()));

@@ -86,7 +86,7 @@ fn documented_messages_exist_in_the_source() {
 /// Abort reasons are documented on a separate page.
 #[test]
 fn every_run_outcome_and_reason_is_documented() {
-    let source = source("src/telemetry/metrics/zero_init.rs").text;
+    let source = source("src/cluster/telemetry/metrics/zero_init.rs").text;
     // The table of outcomes and their reasons is the only constant of this type.
     let (_, ends) = source
         .split_once(": &[(&str, &[&str])] = ")

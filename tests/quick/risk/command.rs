@@ -10,7 +10,7 @@ use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::root;
 
 fn on_examples(arguments: &[&str]) -> CommandOutput {
-    let inputs = ["--world=examples/world", "--world=src/report/assets/demo/history.yaml", NOW];
+    let inputs = ["--world=examples/world", "--world=src/cli/report/assets/demo/history.yaml", NOW];
     firebreak_command(arguments).args(inputs).current_dir(root()).output().unwrap().into()
 }
 

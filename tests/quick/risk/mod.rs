@@ -22,7 +22,7 @@ pub(crate) const CNPG: &str = "postgresql.cnpg.io/v1";
 /// Returns the name and severity of every reason.
 pub(crate) fn reasons() -> Vec<(String, String)> {
     let row = Regex::new(r#"(?m)^    (\w+), (\w+), ""#).unwrap();
-    let code = source("src/policy/accepted_risks/reason.rs").text;
+    let code = source("src/guard/policy/accepted_risks/reason.rs").text;
     row.captures_iter(&code).map(|row| (row[1].to_owned(), row[2].to_owned())).collect()
 }
 

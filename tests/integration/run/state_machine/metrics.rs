@@ -174,7 +174,7 @@ fn every_counted_series_is_initialized_to_zero() {
     let unknown: BTreeSet<_> = counted.map(key).filter(|it| !initialized.contains(it)).collect();
     assert!(
         unknown.is_empty(),
-        "src/telemetry/metrics/zero_init.rs does not initialize {unknown:?}"
+        "src/cluster/telemetry/metrics/zero_init.rs does not initialize {unknown:?}"
     );
 }
 

@@ -1,0 +1,146 @@
+//! The HistoryPage custom resource.
+
+pub(crate) mod database_record;
+pub(crate) mod deletion;
+pub(crate) mod intervention;
+
+use std::ops::Deref;
+
+use kube::CustomResource;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::api::common::values::Rfc3339Time;
+use crate::api::experiment::sanctioned::SubjectSpec;
+use crate::api::experiment::status::RunOutcome;
+
+/// The denials, the finished runs or the deletions of one day in UTC. Only firebreak writes it.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
+#[kube(
+    group = "firebreak.dev",
+    version = "v1alpha1",
+    kind = "HistoryPage",
+    plural = "historypages",
+    derive = "PartialEq",
+    doc = "The denials, finished runs, deletions or interventions of one day in UTC, with a name such as denials-DATE. Written only by firebreak."
+)]
+#[serde(rename_all = "camelCase")]
+#[schemars(transform = deletion::add_to_history)]
+pub struct HistoryPageSpec {
+    /// At most 250 distinct denials.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub denials: Vec<DenialRecord>,
+    /// Number of denied requests that are not in `denials`, because there were too many.
+    #[serde(default)]
+    pub dropped: u64,
+    /// At most 1,000 finished runs.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub runs: Vec<RunSummary>,
+}
+
+/// The requests of one user for one object that were denied for the same reasons.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct DenialRecord {
+    /// Time of the first request.
+    pub first: Rfc3339Time,
+    /// Time of the last request.
+    pub last: Rfc3339Time,
+    /// Number of requests.
+    pub count: u64,
+    /// Name of the user.
+    pub user: String,
+    /// Kind of the object.
+    pub kind: String,
+    /// Namespace of the object, if it has one.
+    #[serde(default)]
+    pub namespace: String,
+    /// Name of the object.
+    pub name: String,
+    /// True if the requests were admitted only because the policies are in Audit mode.
+    #[serde(default)]
+    pub audit: bool,
+    /// Reasons of the violations.
+    #[serde(default)]
+    pub reasons: Vec<String>,
+    /// Names of the violated policies.
+    #[serde(default)]
+    pub policies: Vec<String>,
+    /// Start of the message for the last request.
+    #[serde(default)]
+    pub message: String,
+}
+
+/// The main facts of a run, which outlive it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct RunSummary {
+    /// Namespace of the run.
+    pub namespace: String,
+    /// Name of the run.
+    pub name: String,
+    /// Name of its SanctionedExperiment.
+    pub experiment: String,
+    /// Time at which the run was closed, or else created.
+    pub time: Rfc3339Time,
+    /// The database or workload.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub target: Option<SubjectSpec>,
+    /// Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
+    #[serde(default)]
+    pub fault: String,
+    /// True if the run targeted a pod that was known to be the primary.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub primary: bool,
+    /// Outcome of the run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outcome: Option<RunOutcome>,
+    /// Machine-readable reason for the outcome.
+    #[serde(default)]
+    pub reason: String,
+    /// True if the outcome says whether the target recovers. A run that was skipped, was stopped by
+    /// a user, or passed without a verified fault does not.
+    #[serde(default)]
+    pub conclusive: bool,
+    /// Upper bound of the recovery time, in milliseconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recovery_milliseconds: Option<u64>,
+    /// Duration of a drill's restore, in seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub restore_seconds: Option<u64>,
+    /// Age of the data that a drill recovered, in seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub data_age_seconds: Option<u64>,
+    /// Name of the user who approved the run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub approved_by: Option<String>,
+}
+
+/// A run as reports show it: its summary, and what its page records in an annotation.
+#[derive(Debug, Clone, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct ReportedRun {
+    #[serde(flatten)]
+    pub(crate) stored: RunSummary,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) availability_not_measured: bool,
+    /// Whether a conclusive run ended without a recovery of its target.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) not_recovered: bool,
+    /// Known only while the run exists.
+    #[serde(skip)]
+    pub(crate) recovery_deadline_seconds: Option<f64>,
+    #[serde(skip)]
+    pub(crate) requester: Option<String>,
+    /// Names of the Exemptions that admitted it.
+    #[serde(skip)]
+    pub(crate) exemptions: Vec<String>,
+}
+
+impl Deref for ReportedRun {
+    type Target = RunSummary;
+
+    fn deref(&self) -> &RunSummary {
+        &self.stored
+    }
+}

@@ -1,0 +1,289 @@
+//! The built-in reasons of violations.
+//!
+//! firebreak decides on [`ReasonCode`], which has every reason. The public [`Reason`] cannot get
+//! more variants, because callers match it exhaustively. Both come from the table in this file.
+
+#![allow(clippy::disallowed_types, reason = "this file defines the public type")]
+
+macro_rules! reasons {
+    (
+        released { $($(#[doc = $doc:literal])+ $name:ident,)+ }
+        added { $($(#[doc = $added_doc:literal])+ $added:ident as $closest:ident,)+ }
+    ) => {
+        /// Any built-in reason for a violation. `docs/reference/denial-reasons.md` explains each one.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub(crate) enum ReasonCode {
+            $($(#[doc = $doc])+ $name,)+
+            $($(#[doc = $added_doc])+ $added,)+
+        }
+
+        impl ReasonCode {
+            /// All reasons, in the order of `docs/reference/denial-reasons.md`.
+            pub(crate) const ALL: &[Self] = &[$(Self::$name,)+ $(Self::$added,)+];
+
+            /// The reasons that [`Reason`] lacks.
+            pub(crate) const ADDED: &[Self] = &[$(Self::$added,)+];
+
+            /// Returns the reason in PascalCase.
+            pub(crate) fn name(self) -> &'static str {
+                match self {
+                    $(Self::$name => stringify!($name),)+
+                    $(Self::$added => stringify!($added),)+
+                }
+            }
+
+            /// Returns a one-sentence description.
+            pub(crate) fn meaning(self) -> &'static str {
+                match self {
+                    $(Self::$name => concat!($($doc),+),)+
+                    $(Self::$added => concat!($($added_doc),+),)+
+                }
+            }
+
+            /// Returns the public variant of this name, or else the closest one.
+            pub(crate) fn to_public(self) -> Reason {
+                match self {
+                    $(Self::$name => Reason::$name,)+
+                    $(Self::$added => Reason::$closest,)+
+                }
+            }
+        }
+
+        /// Machine-readable reason for a violation. `docs/reference/denial-reasons.md` explains each one.
+        ///
+        /// A violation with a newer reason has the closest variant, and its name as `own_reason`.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum Reason { $($(#[doc = $doc])+ $name,)+ }
+
+        impl Reason {
+            /// All reasons, in the order in which violations are reported.
+            pub const ALL: &'static [Reason] = &[$(Reason::$name,)+];
+
+            /// Returns the reason of the same name.
+            pub(crate) fn code(self) -> ReasonCode {
+                match self { $(Self::$name => ReasonCode::$name,)+ }
+            }
+        }
+    };
+}
+
+reasons! {
+    released {
+        /// The chaos object cannot be parsed, so its blast radius is unknown.
+        Unreadable,
+        /// The target of the experiment cannot be resolved in this cluster.
+        Unresolvable,
+        /// The object has a status that would make its chaos tool bypass the selector.
+        ForgedStatus,
+        /// The cluster state is unavailable or too stale to judge the request.
+        InventoryUnavailable,
+        /// The pods that the experiment can hit could not be reserved, so another experiment could be
+        /// admitted for the same pods.
+        ReservationFailed,
+        /// A policy is invalid or cannot be read.
+        PolicyInvalid,
+        /// The object claims to belong to an ExperimentRun that is not currently injecting it.
+        NotOfItsRun,
+        /// The experiment can reach pods that are protected from all chaos.
+        ProtectedTarget,
+        /// The experiment can reach pods that have not opted in to chaos.
+        OptInMissing,
+        /// The user is not allowed to start chaos on these pods.
+        AccountDenied,
+        /// The experiment uses an action that the policy does not allow.
+        ActionDenied,
+        /// The experiment has an effect that the policy does not allow.
+        EffectDenied,
+        /// The experiment can hit a database member that may be the primary.
+        PrimaryAtRisk,
+        /// The experiment can leave too few healthy standbys to take over from the primary.
+        StandbysTooFew,
+        /// The experiment can make a database lose quorum.
+        QuorumLost,
+        /// The experiment can hit too many units of one database, such as shards, at once.
+        MaxUnitsExceeded,
+        /// The experiment can hit a database that is already unhealthy or busy.
+        DatabaseUnhealthy,
+        /// The replication lag of the database is too high.
+        ReplicationLagExceeded,
+        /// The latest backup of the database is too old, or there is none.
+        BackupStale,
+        /// It is unknown whether the database has a recent backup.
+        BackupUnknown,
+        /// The experiment can leave too few healthy pods in a workload or database.
+        MinHealthyBreached,
+        /// The experiment can violate a PodDisruptionBudget.
+        BudgetExceeded,
+        /// The experiment can hit too high a percentage of a workload or database.
+        MaxShareExceeded,
+        /// The experiment can hit too many pods.
+        MaxPodsExceeded,
+        /// The experiment can affect too many nodes.
+        MaxNodesExceeded,
+        /// The experiment can reach too many namespaces.
+        MaxNamespacesExceeded,
+        /// Too many experiments are live on one workload or database.
+        ConcurrencyExceeded,
+        /// The experiment starts too soon after another experiment or after its own previous run.
+        IntervalTooShort,
+        /// A fault can last too long.
+        DurationExceeded,
+        /// A fault never ends.
+        DurationMissing,
+        /// The intensity of a fault exceeds the limit.
+        IntensityExceeded,
+        /// The experiment matches no pods now and waits for them indefinitely, or could match protected
+        /// pods later.
+        NoTarget,
+        /// The experiment would run outside the allowed hours.
+        OutsideWindow,
+        /// The experiment would run during a blackout.
+        Blackout,
+        /// A CEL rule of the policy evaluates to false.
+        RuleNotKept,
+        /// A CEL rule or match condition of the policy fails to evaluate or exceeds the cost limit.
+        RuleFailed,
+        /// The object is not declared as chaos, its effect cannot be determined, and its worst case
+        /// violates the policy.
+        SuspectedChaos,
+        /// An EmergencyStop covers what the experiment can reach, or a stopped ChaosEngine removes a pod.
+        EmergencyStop,
+        /// A Chaos Mesh Schedule has missed a tick, and creates no more runs until it is updated.
+        ScheduleStalled,
+        /// No restore drill of the database has passed recently.
+        RestoreTestStale,
+    }
+    // A new reason goes here, with the variant that callers of the library see for it. Its
+    // violations are reported after those of that variant.
+    added {
+        /// The experiment can block the commits of a database that keeps its quorum.
+        WritesCanStall as StandbysTooFew,
+        /// The experiment can hit a StatefulSet with volumes that is not recognized as a database.
+        WorkloadUnrecognized as OptInMissing,
+        /// The request destroys data of a database, and no recent backup would outlive it.
+        DeletionWithoutBackup as BackupStale,
+        /// The request destroys data of a database, and lacks the confirmation that the policy requires.
+        DeletionUnconfirmed as ProtectedTarget,
+        /// A GitOps controller may delete and recreate a database to apply a change.
+        DatabaseReplaceable as ProtectedTarget,
+        /// A commit removes a database, or takes its volume away.
+        DatabaseRemoved as ProtectedTarget,
+        /// A commit gives a database another major version, on the data of the old one.
+        MajorVersionChanged as ProtectedTarget,
+        /// A commit makes a policy allow more.
+        PolicyWeakened as ProtectedTarget,
+        /// The experiment can take down the proxies, the storage or the operator of a database.
+        DependencyLost as MinHealthyBreached,
+    }
+}
+
+impl ReasonCode {
+    /// Reasons that mean only that the request cannot be judged right now, so a retry may succeed.
+    pub(crate) const TRANSIENT: [Self; 2] = [Self::InventoryUnavailable, Self::ReservationFailed];
+
+    /// Returns the built-in reason of this name.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|code| code.name() == name)
+    }
+
+    /// Whether a rule may not use `name` as its custom reason. The name of an added reason is
+    /// allowed, because a stored policy may have had it first.
+    pub(crate) fn is_reserved(name: &str) -> bool {
+        Self::named(name).is_some_and(|code| !Self::ADDED.contains(&code))
+    }
+
+    /// Whether the reason does not come from a policy's limits or rules, so no exemption can lift it.
+    pub(crate) fn needs_no_policy(self) -> bool {
+        [
+            Self::Unreadable,
+            Self::ForgedStatus,
+            Self::InventoryUnavailable,
+            Self::ReservationFailed,
+            Self::PolicyInvalid,
+            Self::NotOfItsRun,
+            Self::EmergencyStop,
+            Self::ScheduleStalled,
+        ]
+        .contains(&self)
+    }
+
+    /// Whether the reason comes from a CEL expression instead of a built-in limit.
+    pub(crate) fn is_from_cel(self) -> bool {
+        [Self::RuleNotKept, Self::RuleFailed].contains(&self)
+    }
+
+    /// Returns the key by which violations are sorted.
+    pub(crate) fn report_order(self) -> impl Ord + use<> {
+        (self.to_public(), self)
+    }
+}
+
+impl Reason {
+    /// Reasons that mean only that the request cannot be judged right now, so a retry may succeed.
+    pub const TRANSIENT: [Self; 2] = [Self::InventoryUnavailable, Self::ReservationFailed];
+
+    /// Returns the reason in PascalCase.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.code().name()
+    }
+
+    /// Returns a one-sentence description.
+    #[must_use]
+    pub fn meaning(self) -> &'static str {
+        self.code().meaning()
+    }
+
+    /// Returns true if the reason does not come from a policy's limits or rules, so no exemption
+    /// can lift it.
+    #[must_use]
+    pub fn needs_no_policy(self) -> bool {
+        self.code().needs_no_policy()
+    }
+
+    /// Returns true if the reason comes from a CEL expression instead of a built-in limit.
+    #[must_use]
+    pub fn is_from_cel(self) -> bool {
+        self.code().is_from_cel()
+    }
+}
+
+/// Whether a string has the form of a reason: a PascalCase identifier of at most 63 characters.
+pub(crate) fn is_reason(text: &str) -> bool {
+    text.len() <= 63
+        && text.starts_with(|it: char| it.is_ascii_uppercase())
+        && text.bytes().all(|it| it.is_ascii_alphanumeric())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn added_reasons_keep_the_public_variants_that_were_released() {
+        assert_eq!(ReasonCode::WritesCanStall.to_public(), Reason::StandbysTooFew);
+        assert_eq!(ReasonCode::WorkloadUnrecognized.to_public(), Reason::OptInMissing);
+        assert_eq!(Reason::TRANSIENT.map(Reason::code), ReasonCode::TRANSIENT);
+    }
+
+    #[test]
+    fn checks_page_documents_exactly_the_known_reasons() {
+        let page = include_str!("../../docs/reference/denial-reasons.md");
+        let sections: Vec<(&str, &str)> =
+            page.split("\n## ").skip(1).map(|section| section.split_once('\n').unwrap()).collect();
+        let explained: Vec<&str> = sections.iter().map(|(name, _)| *name).collect();
+        let known: Vec<&str> = ReasonCode::ALL.iter().map(|code| code.name()).collect();
+        assert_eq!(explained, known);
+        for (code, (name, text)) in ReasonCode::ALL.iter().zip(sections) {
+            assert!(
+                text.trim_start().starts_with(code.meaning().trim()),
+                "section {name} does not start with the description of the reason"
+            );
+            assert!(
+                text.contains("*Why") && text.contains("*Fix:*"),
+                "section {name} lacks *Why* or *Fix*"
+            );
+            assert_eq!(text.contains("*Why (always):*"), code.needs_no_policy(), "{name}");
+        }
+    }
+}

@@ -1,0 +1,13 @@
+//! Objects, selectors, YAML, time and quoting. Nothing here knows what a database is.
+
+pub mod object;
+pub mod selector;
+pub mod selector_text;
+pub(crate) mod glob;
+pub mod request;
+pub(crate) mod shell;
+pub(crate) mod gitops;
+pub(crate) mod identity;
+pub mod calendar;
+pub mod yaml;
+pub mod pseudonymize;

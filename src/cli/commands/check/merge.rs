@@ -1,0 +1,136 @@
+//! Merges the verdicts of a repository's clusters, so that what several of them share is shown once.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::NOT_EVALUATED;
+use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
+use crate::base::object::ObjectRef;
+use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
+use crate::cli::inputs::repository::RepositoryObjects;
+use crate::cli::report::backup_defaults::BackupPreview;
+use crate::cli::terminal::columns::short_list;
+use crate::cli::terminal::sanitize::print_diagnostic;
+use crate::guard::judge::Decision;
+
+fn place(judged: &LocatedVerdict) -> (String, usize, ObjectRef) {
+    (judged.source.file.clone(), judged.source.line, judged.verdict.subject.clone())
+}
+
+/// Drops the verdicts on an object in the clusters that lack its targets, if another has them. A cluster that nothing
+/// deploys counts only if no other has them.
+pub(super) fn keep_best_informed(clusters: &mut [ClusterVerdicts]) {
+    if clusters.len() == 1 {
+        return;
+    }
+    let mut best = BTreeMap::new();
+    for cluster in &*clusters {
+        for judged in &cluster.judged {
+            let rank = (judged.lacks_pods, cluster.identity.is_manual);
+            let known = best.entry(place(judged)).or_insert(rank);
+            *known = rank.min(*known);
+        }
+    }
+    for cluster in clusters {
+        let identity = &cluster.identity;
+        cluster.judged.retain(|judged| {
+            // An overlay may have made it worse for its own cluster.
+            let subject = &judged.verdict.subject;
+            let is_own_denial = judged.verdict.decision == Decision::Deny
+                && !identity.is_manual
+                && identity.is_specific(&subject.namespace, &subject.name);
+            is_own_denial
+                || best.get(&place(judged)) == Some(&(judged.lacks_pods, identity.is_manual))
+        });
+    }
+}
+
+fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<LocatedVerdict> {
+    if let [only] = clusters {
+        return std::mem::take(&mut only.judged);
+    }
+    keep_best_informed(clusters);
+    let has_names =
+        clusters.iter().any(|cluster| cluster.identity.name != clusters[0].identity.name);
+    let mut all = BTreeMap::new();
+    for cluster in clusters {
+        for judged in std::mem::take(&mut cluster.judged) {
+            let verdict = &judged.verdict;
+            let said = format!("{} {:?}", verdict.explain_with(""), verdict.warnings);
+            let (_, names) = all.entry((place(&judged), said)).or_insert((judged, Vec::new()));
+            names.push(cluster.identity.label());
+        }
+    }
+    let with_names = |(mut judged, names): (LocatedVerdict, Vec<&str>)| {
+        judged
+            .verdict
+            .headline
+            .extend(has_names.then(|| format!("in {}", short_list(names)).as_str().into()));
+        judged
+    };
+    all.into_values().map(with_names).collect()
+}
+
+fn distinct(mut lines: Vec<String>) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    lines.retain(|line| seen.insert(line.clone()));
+    lines
+}
+
+impl CheckOutput {
+    /// Takes at least one cluster, and prints the warnings about their policies.
+    pub(in crate::cli) fn of(
+        mut clusters: Vec<ClusterVerdicts>,
+        objects: RepositoryObjects,
+        requires_world: bool,
+    ) -> Self {
+        let mut judged = merge_verdicts(&mut clusters);
+        let policies = clusters.iter().flat_map(|cluster| cluster.rules.set.policies());
+        let names = distinct(policies.map(|policy| policy.name.clone()).collect());
+        let origin = clusters
+            .iter()
+            .map(|cluster| cluster.rules.origin)
+            .find(|origin| *origin != PolicyOrigin::Shipped);
+        let has_assumed_pods = clusters.iter().any(|cluster| cluster.loaded.inventory.assumed());
+        let mut first = clusters.remove(0);
+        let mut shown: BTreeSet<String> =
+            first.previews.iter().map(BackupPreview::outline).collect();
+        for other in clusters {
+            first.previews.extend(
+                other.previews.into_iter().filter(|preview| shown.insert(preview.outline())),
+            );
+            first.loaded.places.extend(other.loaded.places);
+            first.loaded.failures.extend(other.loaded.failures);
+            first.remarks.extend(other.remarks);
+            first.diagnostics.extend(other.diagnostics);
+        }
+        for LocatedVerdict { source, verdict, .. } in
+            judged.iter_mut().filter(|judged| judged.lacks_pods)
+        {
+            if requires_world {
+                let message = format!("{}: {NOT_EVALUATED}", verdict.subject);
+                first.loaded.failures.push(InputFailure::at(source.clone(), message));
+            } else {
+                verdict.warnings.push(NOT_EVALUATED.to_owned());
+            }
+        }
+        let diagnostics = distinct(first.diagnostics);
+        for line in &diagnostics {
+            print_diagnostic(line);
+        }
+        first.remarks.extend(objects.undeployed_line());
+        Self {
+            command: "firebreak check",
+            exempt: String::new(),
+            requires_world,
+            unrendered: objects.unrendered,
+            judged,
+            previews: first.previews,
+            loaded: first.loaded,
+            policies: (names, origin.unwrap_or(PolicyOrigin::Shipped)),
+            has_assumed_pods,
+            diagnostics: diagnostics.len(),
+            base: None,
+            remarks: distinct(first.remarks),
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! What `check` reports about firebreak's own resources: likely mistakes in policies and Exemptions,
+//! and the positions of errors.
+
+use crate::api::policy::{GROUP, POLICY};
+use crate::base::object::{Object, escape_to_one_line};
+use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::cli::inputs::policy_files::PolicyFiles;
+use crate::cli::inputs::{InputRequest, LoadedInputs};
+use crate::guard::judge::Verdict;
+use crate::guard::policy::{PolicySet, ReasonCode, lint};
+use crate::model::inventory::Inventory;
+
+/// The additions to each verdict that concern firebreak's own resources.
+#[derive(Clone, Copy)]
+pub(super) struct OwnKindChecks {
+    /// Whether a policy selects nothing, so that workloads may be unprotected by mistake.
+    selects_nothing: bool,
+}
+
+/// Selects the policies to judge with, and returns warnings about likely mistakes in all that were
+/// read.
+pub(super) fn choose_policies(
+    mut overrides: PolicyOverride,
+    loaded: &mut LoadedInputs,
+) -> anyhow::Result<(ActivePolicies, OwnKindChecks, Vec<String>)> {
+    let files = std::mem::take(&mut overrides.files);
+    let world = std::mem::take(&mut loaded.permitted);
+    let of_cluster = if overrides.has_policies() { Vec::new() } else { world.found.clone() };
+    let active = ActivePolicies::choose(overrides, world)?;
+    let (selects_nothing, warnings) = warn(&files, &of_cluster, &active.set, &loaded.inventory);
+    Ok((active, OwnKindChecks { selects_nothing }, warnings))
+}
+
+impl OwnKindChecks {
+    pub(in crate::cli) fn complete(
+        self,
+        mut verdict: Verdict,
+        subject: &InputRequest,
+        loaded: &LoadedInputs,
+        policies: &PolicySet,
+    ) -> Verdict {
+        if self.selects_nothing {
+            warn_if_unprotected(&mut verdict, policies, &loaded.inventory);
+        }
+        locate_errors(&mut verdict, subject, loaded);
+        verdict
+    }
+}
+
+/// Returns whether a policy selects nothing, and the warnings about the objects in `files` and `of_cluster`.
+fn warn(
+    files: &PolicyFiles,
+    of_cluster: &[Object],
+    in_force: &PolicySet,
+    inventory: &Inventory,
+) -> (bool, Vec<String>) {
+    let mut warnings = Vec::new();
+    // An Exemption may name a policy that is applied along with it.
+    let pending = files.objects().map(|it| PolicySet::compile([it]));
+    let pending: Vec<PolicySet> = pending.filter_map(Result::ok).collect();
+    let known: Vec<&PolicySet> = pending.iter().chain([in_force]).collect();
+    let others = of_cluster.iter();
+    let others = others.filter(|it| files.objects().all(|other| other != *it));
+    let mut selects_nothing = false;
+    for object in files.objects().chain(others) {
+        for found in lint(object, &known, inventory) {
+            selects_nothing |= object.is(GROUP, POLICY);
+            let prefix = files.prefix(object, &found.field);
+            let message = escape_to_one_line(&found.message);
+            warnings.push(format!("warning: {prefix}{message}"));
+        }
+    }
+    (selects_nothing, warnings)
+}
+
+/// Adds a warning for each workload or database that the experiment can hit and no policy protects.
+fn warn_if_unprotected(verdict: &mut Verdict, policies: &PolicySet, inventory: &Inventory) {
+    let impacts = verdict.assessment.iter().flat_map(|it| &it.blast.impacts);
+    for impact in impacts {
+        let group = inventory.group(impact.group);
+        let mut policies = policies.policies().iter();
+        if !policies.any(|it| it.protects.covers(group, &impact.witness, inventory)) {
+            verdict.warnings.push(format!("no policy protects {group}"));
+        }
+    }
+}
+
+/// Puts the position before each error in one of firebreak's resources.
+fn locate_errors(verdict: &mut Verdict, subject: &InputRequest, loaded: &LoadedInputs) {
+    let InputRequest { source, request } = subject;
+    let object = request.object.as_ref();
+    let Some(object) = object.filter(|it| it.reference().group == GROUP) else {
+        return;
+    };
+    let Some(positions) = loaded.places.get(&(source.file.clone(), source.line)) else {
+        return;
+    };
+    let errors = verdict.violations.iter_mut();
+    let name = &object.reference().name;
+    for error in errors.filter(|it| it.code() == ReasonCode::PolicyInvalid && it.policy == *name) {
+        let file = escape_to_one_line(&source.file);
+        let position = positions.locate(&error.field);
+        error.message = format!("{file}:{position}: {}", error.message);
+    }
+}

@@ -1,0 +1,100 @@
+//! Checks that each BackupDefaults can add backups, and has added them. It reads their status,
+//! because only firebreak's own requests show what its ServiceAccount can see.
+
+use super::observation::Observation;
+use super::report::{Check, Finding, Status, counted};
+use crate::api::backup_defaults::BackupDefaultsStatus;
+use crate::api::policy::GROUP;
+use crate::backup::{KIND, PREREQUISITES_MET};
+use crate::base::object::Object;
+use crate::cluster::k8s::stored_runs;
+
+pub(super) fn check(observed: &Observation) -> Vec<Finding> {
+    observed.cluster.all(GROUP, KIND).flat_map(check_defaults).collect()
+}
+
+fn check_defaults(defaults: &Object) -> Vec<Finding> {
+    let name = format!("{KIND} {}", defaults.reference().name);
+    let status: BackupDefaultsStatus = stored_runs::status(defaults);
+    let condition = |kind: &str| status.conditions.iter().find(|found| found.type_ == kind);
+    let current = condition(PREREQUISITES_MET)
+        .filter(|found| found.observed_generation == defaults.generation());
+    let warning = |message: String| Check::Backups.finding(Status::Warning, message);
+    let (Some(ready), Some(prerequisites)) = (condition("Ready"), current) else {
+        let unknown = warning(format!("{name} has no current status, so what it lacks is unknown"));
+        return vec![
+            unknown
+                .fix("try again in a few seconds; if it stays, read the log of firebreak's leader"),
+        ];
+    };
+    if ready.status != "True" {
+        let invalid = warning(format!("{name} is invalid, and adds no backups"));
+        return vec![invalid.details([ready.message.clone()]).fix("correct those fields")];
+    }
+    let mut findings = Vec::new();
+    if prerequisites.status != "True" {
+        findings.push(
+            warning(format!("{name} cannot add backups yet"))
+                .details(prerequisites.message.lines().map(str::to_owned))
+                .fix(format!(
+                    "do each of these, and then run: kubectl wait --for=condition={PREREQUISITES_MET} backupdefaults/{}",
+                    defaults.reference().name
+                )),
+        );
+    }
+    if !status.unprotected.is_empty() {
+        let count = counted(status.unprotected.len(), "database");
+        let lines = status.unprotected.iter().map(|database| {
+            format!(
+                "{} {}/{}: {}",
+                database.kind, database.namespace, database.name, database.reason
+            )
+        });
+        findings.push(
+            warning(format!("{name} selects {count} without backups"))
+                .details(lines)
+                .fix("do what each line says; for any other, run the commands that `firebreak plan --backup --context` prints for it"),
+        );
+    }
+    if findings.is_empty() {
+        let count = counted(status.injected.unwrap_or(0) as usize, "database");
+        let message = format!(
+            "{name} has configured the backups of {count}; `firebreak backups` shows whether they succeed"
+        );
+        findings.push(Check::Backups.finding(Status::Ok, message));
+    }
+    findings
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    fn observe(generation: i64, met: &str, unprotected: &Value) -> Observation {
+        let condition = |kind: &str, status: &str| {
+            json!({"type": kind, "status": status, "reason": "Any", "message": "first\nsecond",
+                "observedGeneration": 1, "lastTransitionTime": "2026-01-01T00:00:00Z"})
+        };
+        Observation::with([json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": KIND,
+            "metadata": {"name": "shop", "generation": generation},
+            "status": {"unprotected": unprotected,
+                "conditions": [condition("Ready", "True"), condition(PREREQUISITES_MET, met)]}})])
+    }
+
+    #[test]
+    fn defaults_are_ok_only_if_nothing_is_missing_and_no_database_waits() {
+        let none = json!([]);
+        let one = json!([{"kind": "Cluster", "namespace": "shop", "name": "db", "reason": "late"}]);
+        observe(1, "True", &none).assert_finds(Check::Backups, Status::Ok, "0 databases");
+        for (observed, text) in [
+            (observe(2, "True", &none), "no current status"),
+            (observe(1, "False", &none), r#"["first", "second"]"#),
+            (observe(1, "True", &one), "Cluster shop/db: late"),
+        ] {
+            observed.assert_finds(Check::Backups, Status::Warning, text);
+            assert!(check(&observed).iter().all(|finding| finding.status != Status::Ok));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! Checks that the API server confines firebreak's ServiceAccount, by dry runs of writes that RBAC
+//! allows and the ValidatingAdmissionPolicy denies.
+
+use k8s_openapi::api::admissionregistration::v1::ValidatingWebhookConfiguration;
+use k8s_openapi::api::core::v1::Secret;
+use kube::api::{Patch, PatchParams};
+use kube::{Api, Client};
+use serde_json::json;
+
+use super::observation::Observation;
+use super::observe::{dry_run, send};
+use super::report::{Check, Finding, Status};
+use crate::cli::inputs::webhook_state::DRY_RUN_NAME;
+use crate::server::manifests::NAME;
+
+const DENIED_BY: &str = "ValidatingAdmissionPolicy 'firebreak-confinement'";
+
+/// Returns whether the policy denies a write of `account`, and none is admitted. One write is not
+/// enough, because an installation may lack the RBAC permission for it.
+pub(super) async fn is_confined(account: &Client, namespace: &str) -> Result<bool, String> {
+    let configurations: Api<ValidatingWebhookConfiguration> = Api::all(account.clone());
+    let label = Patch::Merge(json!({"metadata": {"labels": {DRY_RUN_NAME: "true"}}}));
+    let params = PatchParams::default().dry_run();
+    let labelled = send(configurations.patch(NAME, &params, &label)).await;
+    let secrets: Api<Secret> = Api::namespaced(account.clone(), namespace);
+    let mut secret = Secret::default();
+    secret.metadata.name = Some(DRY_RUN_NAME.to_owned());
+    let created = send(secrets.create(&dry_run(), &secret)).await;
+    let (Err(first), Err(second)) = (labelled, created) else {
+        return Ok(false);
+    };
+    let is_denied = first.contains(DENIED_BY) || second.contains(DENIED_BY);
+    is_denied.then_some(true).ok_or(first)
+}
+
+pub(super) fn check(observed: &Observation) -> Finding {
+    let check = Check::Confinement;
+    match &observed.is_confined {
+        Ok(true) => check.finding(
+            Status::Ok,
+            "the API server limits what firebreak's ServiceAccount may write",
+        ),
+        Ok(false) => check
+            .finding(
+                Status::Warning,
+                "firebreak's ServiceAccount is not confined, so its token can give full control of the cluster",
+            )
+            .fix("on Kubernetes 1.30 or later, set the chart value rbac.confine=true, or `kubectl apply --filename manifests/confinement.yaml` with your namespace in its ServiceAccount's name; see docs/reference/security.md"),
+        Err(error) => {
+            let mut finding = check.not_verified(
+                "no dry run has confirmed that firebreak's ServiceAccount is confined",
+                error,
+                "impersonate firebreak's ServiceAccount",
+            );
+            // As for stops, a user who lacks only impersonation gets exit code 0.
+            if observed.granted.is_ok() {
+                finding.status = Status::Note;
+            }
+            finding
+        }
+    }
+}
+
+/// This is a note, because managed API servers send no client certificate, and a firewall may do the job.
+pub(super) fn check_callers(observed: &Observation) -> Option<Finding> {
+    observed.accepts_any_caller.then(|| {
+        Check::Confinement
+            .finding(Status::Note, "any pod that reaches the webhook's port is taken for the API server")
+            .fix("require a client certificate, or restrict the port; see docs/reference/security.md#access-to-the-webhook-port")
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn open_webhook_port_is_reported() {
+        let mut observed = Observation::with([]);
+        assert_eq!(check_callers(&observed), None);
+        observed.accepts_any_caller = true;
+        observed.assert_finds(Check::Confinement, Status::Note, "any pod");
+    }
+
+    #[test]
+    fn confinement_is_ok_only_after_a_denied_dry_run() {
+        let mut observed = Observation::with([]);
+        for (is_confined, status, text) in [
+            (Ok(true), Status::Ok, "limits"),
+            (Ok(false), Status::Warning, "rbac.confine"),
+            (Err("forbidden".to_owned()), Status::Note, "impersonate"),
+        ] {
+            observed.is_confined = is_confined;
+            observed.assert_finds(Check::Confinement, status, text);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! Reports the policies that hold maintenance to their limits for chaos, and the overrides in force.
+
+use super::observation::Observation;
+use super::report::{Check, Finding, Status};
+use crate::guard::policy::{Enforcement, PolicySet};
+use crate::model::inventory::Inventory;
+
+pub(super) fn check_policies(observed: &Observation, policies: &PolicySet) -> Option<Finding> {
+    observed.deletion_webhooks.as_ref().ok()?.first()?;
+    let names: Vec<&str> = policies
+        .policies()
+        .iter()
+        .filter(|policy| {
+            policy.enforcement == Enforcement::Deny && policy.judges_maintenance_as_chaos()
+        })
+        .map(|policy| policy.name.as_str())
+        .collect();
+    (!names.is_empty()).then(|| {
+        Check::Deletions
+            .finding(Status::Note, "some policies judge evictions as chaos, so their windows, quotas and backup ages can block a drain")
+            .fix(format!(
+                r#"run `kubectl patch blastradiuspolicies {} --type merge --patch '{{"spec":{{"drains":{{"judgeAs":"Maintenance"}}}}}}'`, or make that change in Git"#,
+                names.join(" ")
+            ))
+    })
+}
+
+pub(super) fn check_overrides(
+    observed: &Observation,
+    inventory: &Inventory,
+    policies: &PolicySet,
+) -> Vec<Finding> {
+    policies
+        .overrides(inventory, observed.now)
+        .into_iter()
+        .map(|own| {
+            Check::Overrides
+                .finding(Status::Warning, own.to_string())
+                .fix(format!("when the work is done, run `{}`", own.end_command()))
+        })
+        .collect()
+}

@@ -1,0 +1,268 @@
+//! Sends the requests of `doctor`: gets, lists, dry runs and SubjectAccessReviews.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use jiff::Timestamp;
+use k8s_openapi::api::admissionregistration::v1::{
+    ValidatingWebhook, ValidatingWebhookConfiguration,
+};
+use k8s_openapi::api::authorization::v1::{
+    ResourceAttributes, SubjectAccessReview, SubjectAccessReviewSpec,
+};
+use k8s_openapi::api::core::v1::{ConfigMap, Event, Pod};
+use kube::api::{ApiResource, DynamicObject, ListParams, PostParams};
+use kube::{Api, Client};
+use serde_json::{Value, json};
+use tokio::task::JoinSet;
+use tokio::time::timeout;
+
+use super::access::{self, Access};
+use super::observation::{DryRun, Observation, Webhook};
+use super::{confinement, rollback, stops};
+use crate::admit::ping;
+use crate::api::policy::{BlastRadiusPolicy, GROUP, VERSION};
+use crate::api::stop::EmergencyStop;
+use crate::base::request::User;
+use crate::base::yaml;
+use crate::chaos::Accounts;
+use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cli::inputs::webhook_state::{DRY_RUN_NAME, deleted_resources, policy_ping, stop_ping};
+use crate::cli::operate::runs::whoami;
+use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::cluster::k8s::watch::ListedKind;
+use crate::cluster::tls::cert_info::CertInfo;
+use crate::cluster::tls::parse_certificates;
+use crate::model::inventory::ClusterCache;
+use crate::server::manifests::{NAME, NAMESPACE};
+use crate::server::process::webhook_configurations::LIFTED;
+
+/// Timeout of a request. It exceeds the longest webhook timeout, so that the API server's error is shown.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(35);
+const MAX_CONCURRENT_REVIEWS: usize = 8;
+
+/// Reads the cluster. Fails only if the API server does not respond at all.
+pub(super) fn observe(
+    live: &LiveClusterArgs,
+    namespace: Option<&str>,
+) -> anyhow::Result<Observation> {
+    let mut served = Vec::new();
+    let mut cluster = ClusterCache::default();
+    for ListedKind { served: kind, objects } in live.lists(|_| true, ClusterCache::put)? {
+        match objects {
+            Ok(list) => cluster.replace_kind(&kind.group, &kind.kind, list),
+            Err(error) => cluster.set_list_error(&kind.group, &kind.kind, Some(error)),
+        }
+        served.push(kind);
+    }
+    live.with_client(async |client| {
+        let webhooks = read_webhooks(&client, NAME).await;
+        let of_service = webhooks.iter().flatten().find_map(|it| it.namespace.as_deref());
+        let namespace = namespace.or(of_service).unwrap_or(NAMESPACE).to_owned();
+        let kind = kind_ref(GROUP, VERSION, "SanctionedExperiment", "");
+        let dynamic = DynamicClient::new(client.clone());
+        let experiments = dynamic.list(&kind, "", Consistency::Cached).await;
+        let needed = access::needed(&served, experiments.as_deref().unwrap_or_default());
+        let account = Box::pin(impersonate(live, &namespace)).await;
+        let deployment = crate::base::object::ObjectRef {
+            name: NAME.to_owned(),
+            ..kind_ref("apps", "v1", "Deployment", &namespace)
+        };
+        let config = read_config(&client, &namespace).await;
+        Observation {
+            deployment: Box::pin(dynamic.list_one(&deployment)).await.ok().flatten(),
+            now: Timestamp::now(),
+            deletion_webhooks: read_webhooks(&client, crate::server::manifests::PODS_GUARD_NAME)
+                .await,
+            data_webhooks: read_webhooks(&client, crate::server::manifests::data_guard::NAME).await,
+            policy_dry_run: Box::pin(ping_webhook(&client)).await,
+            data_dry_run: Box::pin(create_stop(&client, ping::OF_DATA_GUARD)).await,
+            eviction_dry_run: evict_pod(&client).await,
+            accounts: config.as_ref().map(accounts).unwrap_or_default(),
+            accepts_any_caller: config.is_some_and(|config| {
+                config["clientCaFile"].is_null() && config["clientAuthority"].is_null()
+            }),
+            unrecognized: list_unrecognized(&client).await,
+            experiments: experiments.map_err(|error| error.to_string()),
+            granted: review_all(&client, &namespace, needed).await,
+            is_confined: match &account {
+                Ok(account) => Box::pin(confinement::is_confined(account, &namespace)).await,
+                Err(error) => Err(error.clone()),
+            },
+            stop_dry_runs: Box::pin(stops::dry_runs(&dynamic, account)).await,
+            stored: Box::pin(rollback::list(&client)).await,
+            namespace,
+            served,
+            cluster,
+            webhooks,
+        }
+    })
+}
+
+/// Returns a client that acts as firebreak's ServiceAccount.
+async fn impersonate(live: &LiveClusterArgs, namespace: &str) -> Result<Client, String> {
+    let mut impersonated = live.clone();
+    impersonated.read_as = Some(User::service_account(namespace, NAME).name);
+    impersonated.read_as_group.clear();
+    let client = impersonated.client().await.map_err(|error| format!("{error:#}"))?;
+    let user = whoami(client.clone()).await;
+    user.map_err(|error| error.root_cause().to_string())?;
+    Ok(client)
+}
+
+pub(super) async fn send<T>(request: impl Future<Output = kube::Result<T>>) -> Result<T, String> {
+    match timeout(REQUEST_TIMEOUT, Box::pin(request)).await {
+        Ok(Ok(response)) => Ok(response),
+        Ok(Err(kube::Error::Api(status))) => Err(status.message.clone()),
+        Ok(Err(error)) => Err(error.to_string()),
+        Err(_) => Err(format!("request timed out after {REQUEST_TIMEOUT:?}")),
+    }
+}
+
+async fn read_webhooks(client: &Client, name: &str) -> Result<Vec<Webhook>, String> {
+    let api: Api<ValidatingWebhookConfiguration> = Api::all(client.clone());
+    let webhooks = send(api.get_opt(name)).await?.and_then(|it| it.webhooks);
+    Ok(webhooks.into_iter().flatten().map(summarize).collect())
+}
+
+fn summarize(webhook: ValidatingWebhook) -> Webhook {
+    let deleted_resources = deleted_resources(&webhook);
+    let bundle = webhook.client_config.ca_bundle.unwrap_or_default();
+    let certificates = parse_certificates(&bundle.0).unwrap_or_default();
+    let certificates = certificates.iter().filter_map(|it| CertInfo::from_der(it).ok());
+    Webhook {
+        deleted_resources,
+        is_lifted: webhook
+            .match_conditions
+            .iter()
+            .flatten()
+            .any(|condition| condition.name == LIFTED),
+        name: webhook.name,
+        fails_closed: webhook.failure_policy.as_deref() != Some("Ignore"),
+        namespace: webhook.client_config.service.map(|it| it.namespace),
+        ca_expiry: certificates.map(|it| it.until).max(),
+    }
+}
+
+pub(super) fn dry_run() -> PostParams {
+    PostParams { dry_run: true, ..PostParams::default() }
+}
+
+/// Creates a policy, whose webhook fails closed and so says why a call fails. On-call may create only a stop.
+async fn ping_webhook(client: &Client) -> DryRun {
+    let of_policy =
+        create(client, &ApiResource::erase::<BlastRadiusPolicy>(&()), policy_ping()).await;
+    if !matches!(of_policy, DryRun::NotSent(_)) {
+        return of_policy;
+    }
+    let of_stop = create_stop(client, "true").await;
+    if matches!(of_stop, DryRun::NotSent(_)) { of_policy } else { of_stop }
+}
+
+async fn create_stop(client: &Client, label: &str) -> DryRun {
+    create(client, &ApiResource::erase::<EmergencyStop>(&()), stop_ping(label)).await
+}
+
+async fn create(client: &Client, resource: &ApiResource, object: Value) -> DryRun {
+    let api: Api<DynamicObject> = Api::all_with(client.clone(), resource);
+    DryRun::classify(match serde_json::from_value(object) {
+        Ok(object) => send(api.create(&dry_run(), &object)).await.err(),
+        Err(error) => Some(error.to_string()),
+    })
+}
+
+/// Dry-runs the eviction of a pod that does not exist. Admission comes before the lookup of the pod.
+async fn evict_pod(client: &Client) -> DryRun {
+    let metadata = json!({"name": DRY_RUN_NAME, "annotations": {ping::ANNOTATION: "true"}});
+    let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": metadata});
+    let pods = Api::<Pod>::default_namespaced(client.clone());
+    let params = dry_run();
+    let request =
+        pods.create_subresource::<Value, Value>("eviction", DRY_RUN_NAME, &params, &eviction);
+    DryRun::classify(send(request).await.err())
+}
+
+async fn read_config(client: &Client, namespace: &str) -> Option<Value> {
+    let api: Api<ConfigMap> = Api::namespaced(client.clone(), namespace);
+    let text = send(api.get(NAME)).await.ok()?.data?.remove("config.yaml")?;
+    Some(yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).pop()?.ok()?.value)
+}
+
+fn accounts(config: &Value) -> Accounts {
+    let names =
+        |key: &str| serde_json::from_value(config["accounts"][key].clone()).unwrap_or_default();
+    Accounts { tools: names("tools"), operators: names("operators") }
+}
+
+async fn list_unrecognized(client: &Client) -> Result<Vec<String>, String> {
+    let api: Api<Event> = Api::all(client.clone());
+    let params = ListParams::default().fields("reason=ControllerNotRecognized");
+    let events = send(api.list(&params)).await?.items;
+    let messages: BTreeSet<String> = events.into_iter().filter_map(|it| it.message).collect();
+    Ok(messages.into_iter().collect())
+}
+
+/// Checks permissions of firebreak's ServiceAccount. Fails at the first review that fails.
+async fn review_all(
+    client: &Client,
+    namespace: &str,
+    needed: BTreeSet<Access>,
+) -> Result<BTreeMap<Access, bool>, String> {
+    let user = User::service_account(namespace, NAME);
+    let mut waiting = needed.into_iter();
+    let mut running = JoinSet::new();
+    let mut granted = BTreeMap::new();
+    loop {
+        for access in waiting.by_ref().take(MAX_CONCURRENT_REVIEWS - running.len()) {
+            running.spawn(review(client.clone(), user.clone(), access));
+        }
+        let Some(finished) = running.join_next().await else {
+            return Ok(granted);
+        };
+        let (access, allowed) = finished.map_err(|error| error.to_string())??;
+        granted.insert(access, allowed);
+    }
+}
+
+async fn review(client: Client, user: User, access: Access) -> Result<(Access, bool), String> {
+    let mut parts = access.resource.split('/').map(str::to_owned);
+    let attributes = ResourceAttributes {
+        verb: Some(access.verb.clone()),
+        group: Some(access.group.clone()),
+        resource: parts.next(),
+        subresource: parts.next(),
+        namespace: Some(access.namespace.clone()),
+        name: Some(access.name.clone()),
+        ..ResourceAttributes::default()
+    };
+    let review = SubjectAccessReview {
+        spec: SubjectAccessReviewSpec {
+            user: Some(user.name),
+            groups: Some(user.groups),
+            resource_attributes: Some(attributes),
+            ..SubjectAccessReviewSpec::default()
+        },
+        ..SubjectAccessReview::default()
+    };
+    let api: Api<SubjectAccessReview> = Api::all(client);
+    let status = send(api.create(&PostParams::default(), &review)).await?.status;
+    Ok((access, status.is_some_and(|it| it.allowed)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn errors_of_rbac_and_other_webhooks_say_nothing_about_firebreak() {
+        for error in [
+            r#"admission webhook "validate.kyverno.svc" denied the request: no"#,
+            r#"Internal error occurred: failed calling webhook "validate.kyverno.svc": EOF"#,
+            r#"User "a" cannot create resource "blastradiuspolicies" in API group "firebreak.dev""#,
+        ] {
+            assert_eq!(DryRun::classify(Some(error.to_owned())), DryRun::NotSent(error.to_owned()));
+        }
+        let older = r#"admission webhook "write.policy.firebreak.dev" denied the request: invalid"#;
+        assert_eq!(DryRun::classify(Some(older.to_owned())), DryRun::DeniedWithoutPing);
+    }
+}

@@ -1,0 +1,318 @@
+//! The lines with which `doctor` begins: whether chaos, maintenance and data are guarded, and the next step.
+
+use std::fmt::{self, Display};
+
+use serde::Serialize;
+
+use super::data_guard;
+use super::observation::{DryRun, Observation, Webhook};
+use super::report::{Check, Finding, Status, counted};
+use crate::guard::policy::{Enforcement, Policy, PolicySet};
+use crate::model::inventory::{Group, GroupId, Inventory};
+
+const RECOMMENDED: &str = "turn every guard on: upgrade the release with `--reuse-values --values manifests/chart/values-recommended.yaml`, or apply overlays/recommended";
+const DRAFT: &str = "apply the draft policies, which deny nothing yet: `firebreak init policy --context | kubectl apply --filename -`";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+enum Area {
+    Chaos,
+    Maintenance,
+    Data,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+enum State {
+    Enforced,
+    /// Enforced for some databases only.
+    Partial,
+    /// Violations are recorded or warned of, and admitted.
+    Watched,
+    NoPolicy,
+    /// Its webhooks are not installed.
+    Off,
+    /// Its webhooks did not deny a dry run.
+    NotWorking,
+    NotVerified,
+}
+
+#[derive(Debug, Serialize)]
+struct Guard {
+    area: Area,
+    state: State,
+    databases: usize,
+    enforced: usize,
+    watched: usize,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Protection {
+    guards: [Guard; 3],
+    next_step: String,
+}
+
+impl Area {
+    /// Returns how a policy treats every violation in this area, unless it leaves some alone.
+    fn enforcement(self, policy: &Policy, policies: &PolicySet) -> Option<Enforcement> {
+        match self {
+            _ if policy.is_conditional() => None,
+            Self::Chaos => policy.limits_databases().then_some(policy.enforcement),
+            Self::Maintenance => policy.guards_maintenance().then_some(policy.enforcement),
+            Self::Data => policies
+                .deletion_policies()
+                .any(|(other, _)| other.name == policy.name)
+                .then(|| policy.deletion_enforcement()),
+        }
+    }
+
+    fn webhooks(self, observed: &Observation) -> (&Result<Vec<Webhook>, String>, &DryRun) {
+        match self {
+            Self::Chaos => (&observed.webhooks, &observed.policy_dry_run),
+            Self::Maintenance => (&observed.deletion_webhooks, &observed.eviction_dry_run),
+            Self::Data => (&observed.data_webhooks, &observed.data_dry_run),
+        }
+    }
+
+    /// Returns the state of a guard whose webhooks are not known to work.
+    fn defect(self, observed: &Observation, findings: &[Finding]) -> Option<State> {
+        let has = |check, status| {
+            findings.iter().any(|finding| finding.check == check && finding.status == status)
+        };
+        match self.webhooks(observed) {
+            (Ok(webhooks), _) if webhooks.is_empty() => Some(State::Off),
+            (_, DryRun::Admitted | DryRun::CallFailed(..)) => Some(State::NotWorking),
+            (Err(_), _) | (_, DryRun::NotSent(_)) => Some(State::NotVerified),
+            _ if self == Self::Chaos && has(Check::Webhook, Status::Problem) => {
+                Some(State::NotWorking)
+            }
+            _ if self == Self::Data && has(Check::Data, Status::NotVerified) => {
+                Some(State::NotVerified)
+            }
+            _ => observed.list_errors().next().map(|_| State::NotVerified),
+        }
+    }
+
+    /// Returns the guard as it is while its webhooks work.
+    fn coverage(
+        self,
+        observed: &Observation,
+        inventory: &Inventory,
+        policies: &PolicySet,
+    ) -> Guard {
+        let strictest = |applies: &dyn Fn(&Policy) -> bool| {
+            let applying = policies.policies().iter().filter(|policy| applies(policy));
+            applying.filter_map(|policy| self.enforcement(policy, policies)).max()
+        };
+        let is_database = |(id, group): &(GroupId, &Group)| match self {
+            _ if group.is_scratch => false,
+            Self::Data => inventory.data(*id).is_some(),
+            Self::Chaos | Self::Maintenance => group.database.is_some(),
+        };
+        let mut levels: Vec<Option<Enforcement>> = inventory
+            .groups()
+            .filter(is_database)
+            .map(|(id, group)| {
+                let is_data = self == Self::Data;
+                let is_open = is_data && data_guard::is_open(id, observed, policies, inventory)
+                    || self != Self::Chaos
+                        && policies.is_overridden(id, is_data, inventory, observed.now);
+                strictest(&|policy| !is_open && policy.protects.covers(group, &[], inventory))
+            })
+            .collect();
+        let databases = levels.len();
+        let is_denying = |level: &Option<Enforcement>| *level == Some(Enforcement::Deny);
+        let enforced = levels.iter().filter(|level| is_denying(level)).count();
+        let watched = levels.iter().flatten().count() - enforced;
+        if levels.is_empty() {
+            levels.push(strictest(&|policy| self == Self::Data || policy.has_database_limits()));
+        }
+        let state = if levels.iter().all(is_denying) {
+            State::Enforced
+        } else if enforced > 0 {
+            State::Partial
+        } else if levels.iter().any(Option::is_some) {
+            State::Watched
+        } else {
+            State::NoPolicy
+        };
+        Guard { area: self, state, databases, enforced, watched }
+    }
+}
+
+impl Protection {
+    pub(super) fn of(observed: &Observation, findings: &[Finding]) -> Self {
+        let inventory = observed.cluster.inventory();
+        let policies = crate::cluster::k8s::watch::policies(&observed.cluster);
+        let guards = [Area::Chaos, Area::Maintenance, Area::Data].map(|area| {
+            let guard = area.coverage(observed, &inventory, &policies);
+            match area.defect(observed, findings) {
+                Some(state) => Guard { state, enforced: 0, watched: 0, ..guard },
+                None => guard,
+            }
+        });
+        Self { next_step: next_step(&guards, &policies, findings), guards }
+    }
+}
+
+fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> String {
+    let has = |state| guards.iter().any(|guard| guard.state == state);
+    let first = |status| findings.iter().find(|finding| finding.status == status);
+    let failed = first(Status::Problem)
+        .or_else(|| first(Status::NotVerified))
+        .or_else(|| findings.iter().find(|finding| finding.check == Check::Overrides));
+    if failed.is_some_and(|finding| finding.check == Check::Policies) && policies.is_empty() {
+        return DRAFT.to_owned();
+    }
+    if let Some(Finding { check, message, .. }) = failed {
+        return format!("see \"{}\" below: {message}", check.heading());
+    }
+    if has(State::Off) {
+        return RECOMMENDED.to_owned();
+    }
+    if has(State::Watched) || guards.iter().any(|guard| guard.watched > 0) {
+        return enforce(policies);
+    }
+    if has(State::NoPolicy) || has(State::Partial) {
+        return "guard the other databases, as \"Databases\" and \"Data\" say below".to_owned();
+    }
+    match first(Status::Warning) {
+        Some(Finding { check, message, .. }) => {
+            format!("see \"{}\" below: {message}", check.heading())
+        }
+        None => "find the weak spots of your databases with `firebreak risks`".to_owned(),
+    }
+}
+
+/// Returns the advice that enforces the policies which deny nothing yet.
+pub(super) fn enforce(policies: &PolicySet) -> String {
+    let names: Vec<&str> = policies
+        .policies()
+        .iter()
+        .filter(|policy| policy.enforcement != Enforcement::Deny)
+        .map(|policy| policy.name.as_str())
+        .collect();
+    let action = if names.is_empty() {
+        "remove deletions.enforcement from the policies".to_owned()
+    } else {
+        format!(
+            r#"run `kubectl patch blastradiuspolicies {} --type merge --patch '{{"spec":{{"enforcement":"Deny"}}}}'`"#,
+            names.join(" ")
+        )
+    };
+    format!(
+        "once `firebreak denials --audit --context` lists nothing that you want to allow, {action}"
+    )
+}
+
+impl Display for Guard {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { enforced, watched, .. } = *self;
+        let extent = |count: usize| match self.databases {
+            0 => "; there is no database yet".to_owned(),
+            all => format!(" for {count} of {}", counted(all, "database")),
+        };
+        match self.state {
+            State::Partial if watched > 0 => {
+                write!(f, "enforced{}, and only watched for {watched}", extent(enforced))
+            }
+            State::Enforced | State::Partial => write!(f, "enforced{}", extent(enforced)),
+            State::Watched => write!(f, "not enforced, only watched{}", extent(watched)),
+            State::NoPolicy => write!(f, "not guarded: no policy fully covers a database"),
+            State::Off => write!(f, "not guarded: its webhooks are not installed"),
+            State::NotWorking => write!(f, "not judged: its webhooks do not work"),
+            State::NotVerified => write!(f, "not verified"),
+        }
+    }
+}
+
+impl Display for Protection {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "Protection")?;
+        for guard in &self.guards {
+            writeln!(f, "  {:12}  {guard}", format!("{:?}", guard.area).to_lowercase())?;
+        }
+        writeln!(
+            f,
+            "  next step     {}\n",
+            crate::base::object::escape_to_one_line(&self.next_step)
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::super::data_guard::tests::{database, register};
+    use super::super::diagnose;
+    use super::super::observation::policy;
+    use super::*;
+
+    /// Returns an installation with every guard, one database, and a full policy with these changes.
+    fn guarded(reclaim_policy: &str, changes: &Value) -> Observation {
+        let mut spec = json!({"limits": {"database": {}}, "deletions": {"require": "Backup"}});
+        let fields = spec.as_object_mut().unwrap();
+        fields.extend(changes.as_object().unwrap().clone());
+        fields.retain(|_, value| !value.is_null());
+        let mut objects = database(reclaim_policy);
+        objects[0] = policy(&spec);
+        let mut observed = Observation::with(objects);
+        register(&mut observed);
+        observed.deletion_webhooks = observed.webhooks.clone();
+        observed.eviction_dry_run = DryRun::Denied;
+        observed
+    }
+
+    #[track_caller]
+    fn assert_states(observed: &Observation, states: [State; 3], text: &str) {
+        let protection = Protection::of(observed, &diagnose(observed));
+        assert_eq!(protection.guards.each_ref().map(|guard| guard.state), states, "{protection}");
+        assert!(protection.to_string().contains(text), "{protection}");
+    }
+
+    #[test]
+    fn only_a_denying_policy_that_covers_the_database_counts_as_enforced() {
+        use State::{Enforced, NoPolicy, Watched};
+        let conditions = json!([{"name": "never", "expression": "false"}]);
+        for (changes, states, text) in [
+            (json!({}), [Enforced; 3], "enforced for 1 of 1 database"),
+            (json!({"enforcement": "Audit"}), [Watched; 3], "patch blastradiuspolicies first "),
+            (
+                json!({"deletions": {"require": "Backup", "enforcement": "Warn"}}),
+                [Enforced, Enforced, Watched],
+                "remove deletions",
+            ),
+            (json!({"limits": null}), [NoPolicy, NoPolicy, Enforced], "guard the other"),
+            (json!({"protects": {"namespaces": ["other"]}}), [NoPolicy; 3], "guard the other"),
+            (
+                json!({"deletions": null, "matchConditions": conditions}),
+                [NoPolicy; 3],
+                "not guarded",
+            ),
+        ] {
+            assert_states(&guarded("Delete", &changes), states, text);
+        }
+        assert_states(&guarded("Retain", &json!({})), [Enforced, Enforced, NoPolicy], "Data");
+    }
+
+    #[test]
+    fn database_under_an_override_is_not_counted() {
+        let mut observed = guarded("Delete", &json!({}));
+        let exemption = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption", "metadata": {"name": "disk"},
+            "spec": {"policies": ["*"], "permits": ["Override"], "objects": {"namespaces": ["db"]}, "override": {},
+                "from": "2025-12-31T23:50:00Z", "until": "2026-01-01T00:05:00Z", "reason": "a failing disk", "approvedBy": "on-call"}});
+        observed.cluster.put(crate::base::object::Object::new(exemption).unwrap());
+        assert_states(&observed, [State::Enforced, State::NoPolicy, State::Enforced], "Overrides");
+    }
+
+    #[test]
+    fn guard_counts_only_after_it_has_denied_a_dry_run() {
+        use State::{Enforced, NotVerified, NotWorking, Off};
+        let mut observed = guarded("Delete", &json!({}));
+        observed.deletion_webhooks = Ok(Vec::new());
+        assert_states(&observed, [Enforced, Off, Enforced], "values-recommended.yaml");
+        observed.data_dry_run = DryRun::Admitted;
+        observed.policy_dry_run = DryRun::NotSent("forbidden".to_owned());
+        assert_states(&observed, [NotVerified, Off, NotWorking], "databases can be deleted");
+    }
+}

@@ -1,0 +1,365 @@
+//! `firebreak exempt`: prints the narrowest Exemption that admits an object, creates an override, or lifts
+//! the webhooks.
+
+mod dry_run;
+mod overrides;
+mod text;
+mod webhooks;
+
+use std::collections::BTreeSet;
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::{Context as _, anyhow, bail};
+use clap::Args;
+use jiff::Timestamp;
+
+use crate::admit::{Context, admit};
+use crate::api::policy::GROUP;
+use crate::base::calendar::parse_own_duration;
+use crate::base::identity::{APPROVER, AUTHOR};
+use crate::base::object::{Object, ObjectRef};
+use crate::base::request::Request;
+use crate::base::yaml;
+use crate::chaos::Experiment;
+use crate::cli::commands::check::undeployed::Undeployed;
+use crate::cli::inputs::list_errors::ClusterForbidden;
+use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::cli::inputs::project::{HasInputs, Inputs};
+use crate::cli::inputs::repository::RepositoryArgs;
+use crate::cli::inputs::{InputArgs, SubmitterArgs};
+use crate::cli::terminal::Outcome;
+use crate::cli::terminal::sanitize::print_diagnostic;
+use crate::cli::terminal::yaml_text::UniqueNames;
+use crate::guard::policy::{
+    Enforcement, MAX_VALIDITY, NOT_APPROVED, Violation, exemption_targets, schema_errors,
+};
+use crate::run::sanctioned::{self, CompiledExperiment};
+use text::Terms;
+
+/// Maximum length of the name of an Exemption that is generated.
+const MAX_NAME_LEN: usize = 63;
+
+/// Arguments of `exempt`.
+#[derive(Debug, Clone, Args)]
+pub(in crate::cli) struct ExemptArgs {
+    /// Files or directories with the objects to admit, or `-` for standard input. Defaults to the
+    /// paths of the project file
+    paths: Vec<String>,
+    /// How long the Exemption is valid, such as 2h or 1d; at most 30d, or 1d for an override. It starts at --now
+    #[arg(long = "for", value_name = "DURATION", value_parser = parse_validity, required_unless_present = "webhooks")]
+    validity: Option<Duration>,
+    /// Justification, for the audit trail
+    #[arg(long, value_name = "TEXT", value_parser = parse_text, required_unless_present = "webhooks")]
+    reason: Option<String>,
+    #[command(flatten)]
+    overriding: overrides::OverrideArgs,
+    /// Lift every webhook of firebreak in the live cluster, or restore them. This is for an
+    /// administrator, works while firebreak is down, and does not expire
+    #[arg(long, value_enum, value_name = "ACTION", conflicts_with_all = ["paths", "validity", "reason", "is_override", "world", "namespace"])]
+    webhooks: Option<webhooks::Action>,
+    /// Name of the approver
+    #[arg(long, value_name = "NAME", value_parser = parse_text, default_value = NOT_APPROVED)]
+    approved_by: String,
+    #[command(flatten)]
+    inputs: InputArgs,
+    #[command(flatten)]
+    repository: RepositoryArgs,
+    /// Files or directories with policies and exemptions to use instead of those in the world or
+    /// live cluster
+    #[arg(long)]
+    policy: Vec<String>,
+    /// Files or directories with policies to use in addition. Each replaces only the one of its name
+    #[arg(long, value_name = "POLICY")]
+    add_policy: Vec<String>,
+    #[command(flatten)]
+    submitter: SubmitterArgs,
+}
+
+fn parse_validity(text: &str) -> Result<Duration, String> {
+    let validity = parse_own_duration(text).ok();
+    let validity = validity.filter(|it| (Duration::from_secs(1)..=MAX_VALIDITY).contains(it));
+    validity.ok_or_else(|| "expected a duration from 1s to 30d, such as 90m, 2h or 1w".to_owned())
+}
+
+fn parse_text(text: &str) -> Result<String, &'static str> {
+    let is_blank = text.trim().is_empty();
+    (!is_blank).then(|| text.to_owned()).ok_or("must not be empty")
+}
+
+/// The violations that deny an object, and how an Exemption selects it.
+struct Denial {
+    violations: Vec<Violation>,
+    /// The object as policies see it.
+    object: ObjectRef,
+    /// Patterns for `objects.names`.
+    names: Vec<String>,
+    /// Name of the object, if it is a SanctionedExperiment.
+    sanctioned: Option<String>,
+    /// Entries for `only.targets`.
+    targets: BTreeSet<String>,
+    /// Entries for `only.actions`.
+    actions: BTreeSet<&'static str>,
+    /// The faults, unless the object cannot be read or is a SanctionedExperiment.
+    experiment: Option<Experiment>,
+    /// Name of the user who submits the object; empty if unknown.
+    user: String,
+}
+
+/// A violation, as far as an Exemption names it.
+struct Lifted {
+    policy: String,
+    permit: String,
+    message: String,
+}
+
+impl From<&Violation> for Lifted {
+    fn from(violation: &Violation) -> Self {
+        Self {
+            policy: violation.policy.clone(),
+            permit: violation.narrowest_permit().to_owned(),
+            message: describe(violation),
+        }
+    }
+}
+
+impl ExemptArgs {
+    pub(in crate::cli) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        match self.webhooks {
+            Some(action) => action.run(&self.inputs.meant.live, out),
+            None if self.overriding.is_override => self.create_override(out),
+            None => self.draft(out),
+        }
+    }
+
+    /// Prints an Exemption for each denied object, after judging the object again with it.
+    fn draft(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let overrides = PolicyOverride::read_with_added(&self.policy, &self.add_policy)?;
+        let user = self.submitter.user();
+        let options = overrides.read_options();
+        let mut objects = self.inputs.read_repository(&self.repository, &self.paths)?;
+        let mut clusters =
+            match self.inputs.load_clusters(&mut objects, &self.paths, &user, options) {
+                Err(error) if error.is::<ClusterForbidden>() => {
+                    return self.ask_webhook(error, out);
+                }
+                loaded => loaded?,
+            };
+        let failures: Vec<String> =
+            clusters[0].loaded.failures.iter().map(ToString::to_string).collect();
+        if !failures.is_empty() {
+            bail!("{}", failures.join("\n"));
+        }
+        let mut worlds = Vec::new();
+        for cluster in &mut clusters {
+            let undeployed = Undeployed::find(cluster, &overrides)?;
+            for remark in undeployed.remarks() {
+                print_diagnostic(&remark);
+            }
+            let in_force = undeployed.add_to(&overrides);
+            let loaded = &mut cluster.loaded;
+            loaded.now = Timestamp::from_second(loaded.now.as_second())?;
+            worlds.push((
+                ActivePolicies::choose(in_force, std::mem::take(&mut loaded.permitted))?.set,
+                &*loaded,
+            ));
+        }
+        let refused = self.write_drafts(&worlds, out)?;
+        if self.inputs.meant.is_absent()? {
+            print_diagnostic(
+                "warning: no cluster was given, so the cluster may deny more: specify --world or --context",
+            );
+        }
+        Ok(Outcome::from_counts(refused, 0))
+    }
+
+    /// Returns the number of objects that no Exemption can admit.
+    fn write_drafts(
+        &self,
+        worlds: &[(crate::guard::policy::PolicySet, &crate::cli::inputs::LoadedInputs)],
+        out: &mut dyn Write,
+    ) -> anyhow::Result<usize> {
+        let mut seen = BTreeSet::new();
+        let mut names = UniqueNames::default();
+        let mut denied = 0;
+        let mut refused = 0;
+        for ((policies, loaded), subject) in worlds
+            .iter()
+            .flat_map(|world| world.1.subjects.iter().map(move |subject| (world, subject)))
+        {
+            let context = Context::preview(&loaded.inventory, policies);
+            let denial = judge(context, &subject.request, loaded.now);
+            if denial.as_ref().is_ok_and(|it| it.violations.is_empty()) {
+                continue;
+            }
+            let messages: Vec<String> =
+                denial.iter().flat_map(|own| &own.violations).map(describe).collect();
+            if !seen.insert((subject.source.to_string(), subject.request.target.clone(), messages))
+            {
+                continue;
+            }
+            denied += 1;
+            let remaining = match denial {
+                Ok(denial) => {
+                    let lifted: Vec<Lifted> = denial.violations.iter().map(Lifted::from).collect();
+                    let text = self.terms().exemption(&lifted, &denial, &mut names, loaded.now)?;
+                    let remaining = verify(&text, &denial, context, &subject.request, loaded.now)?;
+                    if remaining.is_empty() {
+                        write!(out, "---\n{text}")?;
+                        continue;
+                    }
+                    remaining
+                }
+                Err(problems) => problems,
+            };
+            refused += 1;
+            let prefix = subject.source.prefix();
+            let object = &subject.request.target;
+            let remaining = remaining.join("\n  ");
+            print_diagnostic(&format!("{prefix}no Exemption can admit {object}:\n  {remaining}"));
+        }
+        if denied == 0 {
+            print_diagnostic("no object is denied, so no Exemption is needed");
+        }
+        Ok(refused)
+    }
+
+    fn terms(&self) -> Terms<'_> {
+        Terms {
+            validity: self.validity.unwrap_or_default(),
+            reason: self.reason.as_deref().unwrap_or_default(),
+            approved_by: &self.approved_by,
+        }
+    }
+}
+
+/// Returns the narrowest Exemption that admits the runs of an experiment for a day, as YAML.
+pub(super) fn for_experiment(
+    context: Context<'_>,
+    request: &Request,
+    reason: &str,
+    now: Timestamp,
+) -> anyhow::Result<String> {
+    let now = Timestamp::from_second(now.as_second())?;
+    let denial = judge(context, request, now).map_err(|problems| anyhow!(problems.join("; ")))?;
+    let lifted: Vec<Lifted> = denial.violations.iter().map(Lifted::from).collect();
+    let terms = Terms { validity: Duration::from_hours(24), reason, approved_by: NOT_APPROVED };
+    let text = terms.exemption(&lifted, &denial, &mut UniqueNames::default(), now)?;
+    match verify(&text, &denial, context, request, now)?.first() {
+        Some(remaining) => bail!("no Exemption can admit it: {remaining}"),
+        None => Ok(text),
+    }
+}
+
+fn describe(violation: &Violation) -> String {
+    format!("{}: {}", violation.reason_name(), violation.message)
+}
+
+/// Judges an object as `check` does.
+///
+/// # Errors
+/// Returns the problems of an object that no Exemption can select.
+fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Denial, Vec<String>> {
+    let inventory = context.inventory;
+    let written = request.object.as_ref();
+    let ruling = admit(context, request, now);
+    if let Some(cause) = ruling.no_run() {
+        let object = &request.target;
+        print_diagnostic(&format!("warning: the runs of {object} may be denied for more: {cause}"));
+    }
+    let verdict = ruling.verdict;
+    let violations: Vec<Violation> = verdict.enforced(Enforcement::Deny).cloned().collect();
+    let targets = violations
+        .iter()
+        .zip(verdict.assessment.iter().cycle())
+        .flat_map(|(violation, assessed)| exemption_targets(violation, &assessed.blast, inventory))
+        .collect();
+    let faults = verdict.assessment.iter().flat_map(|assessed| &assessed.experiment.faults);
+    let actions = faults.map(|fault| fault.action.name()).collect();
+    let compiled = written.filter(|object| object.is(GROUP, sanctioned::KIND)).and_then(|object| {
+        CompiledExperiment::compile(object, inventory.referenced_objects()).ok()
+    });
+    let denial = if let Some(compiled) = compiled {
+        let name = &compiled.name;
+        Denial {
+            violations,
+            targets,
+            actions,
+            sanctioned: Some(name.clone()),
+            object: compiled.judged_object(&compiled.namespace, name),
+            names: vec![name.clone(), format!("{name}-*")],
+            experiment: None,
+            user: String::new(),
+        }
+    } else {
+        let experiment = verdict.assessment.map(|it| it.experiment);
+        let mut object = experiment.as_ref().map_or(verdict.subject, |it| it.object.clone());
+        let prefix = written.and_then(|it| it.at(&["metadata", "generateName"])?.as_str());
+        let prefix = prefix.filter(|_| object.name.is_empty());
+        object.name += prefix.unwrap_or_default();
+        Denial {
+            violations,
+            targets,
+            actions,
+            sanctioned: None,
+            names: vec![format!("{}{}", object.name, prefix.map_or("", |_| "*"))],
+            object,
+            experiment,
+            user: request.user.name.clone(),
+        }
+    };
+    let name = &denial.object.name;
+    if !denial.violations.is_empty() && (name.is_empty() || name.contains('*')) {
+        return Err(vec![format!("{name:?} is not a valid name")]);
+    }
+    Ok(denial)
+}
+
+/// Judges the subject with the Exemption in `text`, and describes the violations that remain.
+fn verify(
+    text: &str,
+    denial: &Denial,
+    context: Context<'_>,
+    request: &Request,
+    now: Timestamp,
+) -> anyhow::Result<Vec<String>> {
+    let with_remedy = |it: &Violation| match it.remedy.as_str() {
+        "" => describe(it),
+        remedy => format!("{}\n    {remedy}", describe(it)),
+    };
+    let unconditional = denial.violations.iter().filter(|it| it.code().needs_no_policy());
+    let unconditional: Vec<String> = unconditional.map(with_remedy).collect();
+    if !unconditional.is_empty() {
+        return Ok(unconditional);
+    }
+    let document = yaml::read(text, usize::MAX).pop().and_then(Result::ok);
+    let mut value = document.context("failed to parse the Exemption")?.value;
+    // Judge it as it will be once a second person has approved it.
+    value["metadata"]["annotations"][AUTHOR] = "author".into();
+    value["metadata"]["annotations"][APPROVER] = "approver".into();
+    let exemption = Object::new(value)?;
+    let mut policies = context.policies.clone();
+    let mut errors = schema_errors(&exemption);
+    errors.extend(policies.add_exemption(&exemption).err().unwrap_or_default());
+    if let Some(error) = errors.first() {
+        return Err(anyhow!("the Exemption would be invalid: {error}"));
+    }
+    let remaining = judge(Context { policies: &policies, ..context }, request, now);
+    Ok(remaining.map_or_else(|it| it, |it| it.violations.iter().map(with_remedy).collect()))
+}
+
+impl HasInputs for ExemptArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        if self.overriding.is_override || self.webhooks.is_some() {
+            return Inputs::of_live(&mut self.inputs.meant.live);
+        }
+        Inputs {
+            paths: Some(&mut self.paths),
+            needs_paths: true,
+            policies: Some(&mut self.policy),
+            // An Exemption starts now, whatever time the project checks at.
+            now: None,
+            ..Inputs::of_files(&mut self.inputs, &mut self.repository)
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! `firebreak exempt --override`: creates the Exemption with which on-call gets past a denial.
+
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::{Context as _, anyhow, bail, ensure};
+use clap::Args;
+use jiff::Timestamp;
+use serde_json::json;
+use tokio::time::sleep;
+
+use super::ExemptArgs;
+use crate::api::common::added::OverrideSpec;
+use crate::api::policy::{EXEMPTION, GROUP, VERSION};
+use crate::base::object::Object;
+use crate::cli::commands::status::chaos::read_cluster;
+use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::cli::inputs::lookup::{NamespacedName, require_namespace};
+use crate::cli::inputs::webhook_state::DryRun;
+use crate::cli::operate::runs::stop_all::find_database;
+use crate::cli::terminal::Outcome;
+use crate::cli::terminal::sanitize::{print_diagnostic, sanitize_text};
+use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
+use crate::guard::policy::PolicySet;
+use crate::guard::policy::overrides::{ANY, MAX_VALIDITY, PERMIT};
+use crate::model::inventory::Inventory;
+use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted};
+
+/// An override starts this much earlier, in case the server's clock is behind.
+const CLOCK_SKEW: Duration = Duration::from_mins(5);
+/// Longest pause of a replica's cache, after which it has the override.
+const CACHE_DELAY: Duration = Duration::from_secs(2);
+
+#[derive(Debug, Clone, Args)]
+#[group(skip)]
+pub(super) struct OverrideArgs {
+    /// Create an override in the live cluster, for --database, --namespace or --all. It lifts every
+    /// denial of evicting or deleting their pods, and admits no chaos
+    #[arg(long = "override", conflicts_with_all = ["paths", "world", "policy", "now", "approved_by", "user", "groups"])]
+    pub(super) is_override: bool,
+    /// Database of the override, as NAME or NAMESPACE/NAME
+    #[arg(long, value_name = "NAME", requires = "is_override")]
+    database: Option<String>,
+    /// Make the override cover every database of the cluster
+    #[arg(long, requires = "is_override", conflicts_with_all = ["database", "namespace"])]
+    all: bool,
+    /// Make the override also admit requests that destroy data, such as deleting the database
+    #[arg(long, requires = "is_override")]
+    data: bool,
+}
+
+impl ExemptArgs {
+    pub(super) fn create_override(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let OverrideArgs { database, all, .. } = &self.overriding;
+        ensure!(
+            *all || database.is_some() || self.inputs.namespace.is_some(),
+            "--override needs --database, --namespace or --all"
+        );
+        ensure!(self.validity <= Some(MAX_VALIDITY), "an override lasts at most 1d");
+        let live = &self.inputs.meant.live;
+        live.try_with_client(async |client| {
+ensure!(!Box::pin(are_lifted(&client)).await,
+ "the webhooks are lifted, so firebreak denies nothing and could not record an override; an administrator puts them back with `{RESTORE_COMMAND}`");
+            let cluster = Box::pin(read_cluster(&client)).await.ok();
+            let inventory = cluster.as_ref().map(|(inventory, _)| inventory);
+            let object = Box::pin(self.override_object(&client, inventory)).await?;
+            let stored = Box::pin(store(&DynamicClient::new(client), &object)).await?;
+            let set = PolicySet::in_force([&stored]);
+            let exemption =
+                set.exemptions().first().context("failed to read the stored override")?;
+            let own = match &cluster {
+Some((inventory, policies)) => policies.describe_override(exemption, inventory),
+None => exemption.as_override(),
+};
+let own = own.context("the stored Exemption is no override")?;
+            sleep(CACHE_DELAY).await;
+            writeln!(out, "{}", sanitize_text(&own.to_string()))?;
+            writeln!(
+                out,
+                "to end it sooner: {}",
+                ClusterFlags::of(live).add_to(&own.end_command())
+            )?;
+            Ok(Outcome::from_counts(usize::from(own.pending.is_some()), 0))
+        })
+    }
+
+    /// Returns the Exemption. A misspelt name would lift nothing, so it must exist if the cluster could be read.
+    async fn override_object(
+        &self,
+        client: &kube::Client,
+        inventory: Option<&Inventory>,
+    ) -> anyhow::Result<Object> {
+        let mut namespace = self.inputs.namespace.clone();
+        let mut scope = OverrideSpec { database: None, data: self.overriding.data };
+        if let Some(text) = &self.overriding.database {
+            let wanted = NamespacedName::parse(text, namespace.as_deref(), client)?;
+            let found = inventory.map(|inventory| find_database(&wanted, inventory)).transpose()?;
+            scope.database = Some(found.map_or(wanted.name, |(_, name)| name.to_owned()));
+            namespace = Some(wanted.namespace);
+        }
+        require_namespace(client, namespace.as_deref()).await?;
+        if let Some((inventory, name)) = inventory.zip(namespace.as_deref())
+            && inventory.groups_in(name).all(|(_, group)| group.database.is_none())
+        {
+            print_diagnostic(&format!("warning: firebreak knows no database in namespace {name}"));
+        }
+        let now = Timestamp::from_second(Timestamp::now().as_second())?;
+        let until = now + self.validity.unwrap_or_default();
+        let objects =
+            namespace.map_or_else(|| json!({"names": [ANY]}), |name| json!({"namespaces": [name]}));
+        Ok(Object::new(json!({
+            "apiVersion": format!("{GROUP}/{VERSION}"), "kind": EXEMPTION, "metadata": {"generateName": "override-"},
+            "spec": {"override": scope, "objects": objects, "policies": [ANY], "permits": [PERMIT],
+                "reason": self.reason, "approvedBy": "its author",
+                "from": (now - CLOCK_SKEW).max(until - MAX_VALIDITY), "until": until},
+        }))?)
+    }
+}
+
+/// Creates the override, unless the CRD would drop what makes it one.
+async fn store(client: &DynamicClient, object: &Object) -> anyhow::Result<Object> {
+    let tried = client.create(object, true).await.map_err(|error| explain(&error))?;
+    if tried.value()["spec"]["override"].is_null() {
+        bail!("the firebreak in this cluster is too old for overrides; upgrade it with its CRDs");
+    }
+    client.create(object, false).await.map_err(|error| explain(&error))
+}
+
+fn explain(error: &ApiError) -> anyhow::Error {
+    let advice = match DryRun::classify(Some(error.to_string())) {
+        DryRun::CallFailed(..) => {
+            "; firebreak does not respond, and then denies no eviction, so retry your request. If a webhook still blocks it, an administrator can run `firebreak exempt --webhooks lift`"
+        }
+        DryRun::NotSent(_) if error.has_code(403) => {
+            "; a user with the ClusterRole firebreak-on-call can, and so can an administrator"
+        }
+        DryRun::NotSent(_) | DryRun::Denied | DryRun::DeniedWithoutPing | DryRun::Admitted => "",
+    };
+    anyhow!("failed to create the override: {error}{advice}")
+}

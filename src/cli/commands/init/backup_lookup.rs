@@ -1,0 +1,80 @@
+//! The objects that a draft of BackupDefaults depends on, as its author can read them.
+
+use super::database::DatabaseArgs;
+use crate::backup::{ClusterLookup, SecretState};
+use crate::base::object::Object;
+use crate::cli::inputs::cluster::read_world;
+use crate::cli::inputs::manifest::ManifestReader;
+use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::operators::cnpg::{BARMAN_PLUGIN_GROUP, PLUGIN_LABEL};
+
+const OBJECT_STORE: &str = "ObjectStore";
+
+pub(super) struct DraftLookup<'a> {
+    args: &'a DatabaseArgs,
+    /// The Services of CloudNativePG's plugins, if they are known.
+    plugins: Option<Vec<Object>>,
+    /// The ObjectStores in the namespace of the database.
+    stores: Vec<Object>,
+}
+
+impl<'a> DraftLookup<'a> {
+    /// Reads the world, or else the live cluster.
+    pub(super) fn read(args: &'a DatabaseArgs, namespace: &str) -> anyhow::Result<Self> {
+        let cluster = &args.scope.cluster;
+        if cluster.world.is_empty() {
+            return cluster.live.with_client(async |client| {
+                let client = DynamicClient::new(client);
+                let services = kind_ref("", "v1", "Service", "");
+                let stores = kind_ref(BARMAN_PLUGIN_GROUP, "v1", OBJECT_STORE, namespace);
+                Self {
+                    args,
+                    plugins: client.list(&services, PLUGIN_LABEL, Consistency::Latest).await.ok(),
+                    stores: client.list(&stores, "", Consistency::Latest).await.unwrap_or_default(),
+                }
+            });
+        }
+        let world = read_world(&ManifestReader::default(), &cluster.world)?;
+        let objects = || world.manifests.iter().map(|manifest| &manifest.object);
+        let plugins: Vec<Object> = objects()
+            .filter(|object| object.is("", "Service") && object.label(PLUGIN_LABEL).is_some())
+            .cloned()
+            .collect();
+        let stores = objects()
+            .filter(|object| object.is(BARMAN_PLUGIN_GROUP, OBJECT_STORE))
+            .filter(|store| store.reference().namespace == namespace);
+        Ok(Self {
+            args,
+            plugins: Some(plugins).filter(|plugins| !plugins.is_empty()),
+            stores: stores.cloned().collect(),
+        })
+    }
+
+    /// Adds an ObjectStore that the draft creates.
+    pub(super) fn add_store(&mut self, store: Object) {
+        self.stores.push(store);
+    }
+}
+
+impl ClusterLookup for DraftLookup<'_> {
+    fn namespace(&self, _: &str) -> Option<Object> {
+        None
+    }
+
+    fn objects(&self, _: &str, kind: &str, _: &str) -> Option<Vec<Object>> {
+        if kind == OBJECT_STORE { Some(self.stores.clone()) } else { self.plugins.clone() }
+    }
+
+    fn secret(&self, namespace: &str, name: &str) -> SecretState {
+        match self.args.secret_keys(namespace, name) {
+            Ok(Some(keys)) => SecretState::Present(keys),
+            Ok(None) => SecretState::Absent,
+            // The command reports that itself.
+            Err(_) => SecretState::Keyless,
+        }
+    }
+
+    fn is_reachable(&self, _: &str) -> bool {
+        false
+    }
+}

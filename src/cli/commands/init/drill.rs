@@ -1,0 +1,189 @@
+//! `firebreak init drill`: prints a restore drill for one database.
+
+use std::io::Write;
+
+use anyhow::anyhow;
+use clap::Args;
+use jiff::Timestamp;
+use serde::Deserialize as _;
+
+use super::database::{DatabaseArgs, parse, write_with_steps};
+use super::dump_download::Download;
+use super::dump_drill;
+use crate::api::experiment::restore::RestoreMethod;
+use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::base::object::Object;
+use crate::cli::terminal::Outcome;
+use crate::cli::terminal::yaml_text::{UniqueNames, scalar};
+use crate::cluster::k8s::dynamic::kind_ref;
+use crate::model::assessment::{Assessment, NoBackup};
+use crate::model::inventory::{Group, Inventory};
+use crate::run::logins::with_real_names;
+use crate::run::restore::warnings::{login, missing_roles};
+use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
+use crate::run::suite::experiments::{MYSQL_TABLES, POSTGRES_TABLES};
+use crate::run::target;
+
+const RPO: &str = "      # The drill does not pass with older data.
+      rpo: 26h
+";
+
+const DATA_TIME: &str =
+    "      # To measure that by the newest row, and not by the time of the backup:
+      # dataTimeQuery: SELECT max(created_at) FROM orders
+";
+
+const JOB: &str = r#"      # The pod of this Job is the scratch instance. Mount only backups, and read-only.
+      job:
+        template:
+          spec:
+            containers:
+              # Add a container with a readinessProbe that runs the server. Then `sql` and `assertions` can check its data.
+              - name: restore
+                image: busybox
+                command: [sh, -c, "echo 'replace this with a restore into /data' >/dev/termination-log; exit 1"]
+                volumeMounts: [{name: data, mountPath: /data}]
+            volumes: [{name: data, emptyDir: {}}]
+"#;
+
+/// Arguments of `init drill`.
+#[derive(Debug, Clone, Args)]
+pub(super) struct DrillArgs {
+    #[command(flatten)]
+    pub(super) database: DatabaseArgs,
+}
+
+impl DrillArgs {
+    pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let inventory = self.database.read()?;
+        let group = self.database.find(&inventory)?;
+        let namespace = group.namespace.as_str();
+        let rbac = inventory.referenced_objects();
+        let (name, existing) = self.unused_name(group, &inventory);
+        let download = self.download(group, &inventory);
+        let dump = dump_drill::draft(group, &name, download.as_ref(), &inventory);
+        let text = drill(group, &name, dump.as_ref());
+        let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
+            let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+            anyhow!("failed to write a drill for {group}: {}", errors.join("; "))
+        })?;
+        let spec = with_real_names(&compiled.spec, namespace, &inventory);
+        let mut steps = missing_roles(&spec, namespace, rbac).unwrap_or_else(|| {
+            vec![format!(
+                "check that namespace {namespace} has the label firebreak.dev/runs=enabled: found no RBAC objects of firebreak"
+            )]
+        });
+        let restore = spec.restore();
+        match restore.and_then(|restore| login(restore, &spec, namespace)) {
+            Some(login) => {
+                let username = login.username.is_none().then_some(login.username_key.as_str());
+                let keys: Vec<&str> = username.into_iter().chain([&*login.password_key]).collect();
+                steps.extend(self.database.secret_gap(namespace, &login.secret, &keys));
+            }
+            None => steps.push(format!(
+                "replace the Job's command: firebreak cannot restore {group} by itself"
+            )),
+        }
+        match Assessment::of(&inventory, group, Timestamp::now()).map(Assessment::latest) {
+            Some(Err(NoBackup::Missing)) => steps.push(format!("take a backup: {group} has none")),
+            Some(Err(NoBackup::Unusable(flaw))) => {
+                steps.push(format!("{}: {flaw}", flaw.remedy().unwrap_or("take a backup")));
+            }
+            Some(Ok(_) | Err(NoBackup::Unknown(_))) | None => {}
+        }
+        steps.extend(dump.filter(|_| download.is_none()).map(|_| dump_drill::STEP.to_owned()));
+        steps.extend(existing);
+        write_with_steps(out, &text, steps)?;
+        Ok(Outcome::Fine)
+    }
+
+    fn download(&self, group: &Group, inventory: &Inventory) -> Option<Download> {
+        let name = Assessment::lasting(inventory, group)?
+            .schedules()
+            .find_map(|schedule| schedule.cron_job.as_ref())?;
+        let cron_jobs =
+            self.database.list(&kind_ref("batch", "v1", "CronJob", &group.namespace)).ok()?;
+        Download::of(cron_jobs.iter().find(|cron_job| cron_job.reference().name == *name)?)
+    }
+
+    /// Returns a name that replaces no experiment, and a step for each drill that the database has already.
+    fn unused_name(&self, group: &Group, inventory: &Inventory) -> (String, Vec<String>) {
+        let namespace = &group.namespace;
+        let mut names = UniqueNames::default();
+        let mut name = names.next(&group.name, "restore", MAX_NAME_LEN);
+        let experiments = match self.database.experiments(namespace) {
+            Ok(experiments) => experiments,
+            Err(error) => {
+                let step = format!(
+                    "check that this replaces no SanctionedExperiment {namespace}/{name}: {error}"
+                );
+                return (name, vec![step]);
+            }
+        };
+        while experiments.iter().any(|experiment| experiment.reference().name == name) {
+            name = names.next(&group.name, "restore", MAX_NAME_LEN);
+        }
+        let is_its_drill = |experiment: &&Object| {
+            SanctionedExperimentSpec::deserialize(&experiment.value()["spec"]).is_ok_and(|spec| {
+                spec.restore().is_some()
+                    && target::find(&spec, namespace, inventory).ok() == inventory.id_of(group)
+            })
+        };
+        let steps = experiments.iter().filter(is_its_drill).map(|drill| {
+            format!("check that you need another drill: {group} already has {}", drill.reference())
+        });
+        (name, steps.collect())
+    }
+}
+
+/// Returns a SanctionedExperiment as YAML.
+fn drill(group: &Group, name: &str, dump: Option<&(&str, String)>) -> String {
+    let method = RestoreMethod::OPERATORS.into_iter().find(|method| {
+        let first = method.kinds().first();
+        first.is_some_and(|(api_group, _, kind)| {
+            group.api_group == *api_group && group.kind == *kind
+        })
+    });
+    let checks = |query: &str| {
+        format!(
+            "      # Add queries that only complete data can pass. Each returns one value.\n      \
+             assertions:\n        - {{name: has-tables, min: 1, query: {}}}\n{RPO}{DATA_TIME}",
+            scalar(query)
+        )
+    };
+    let body = match method {
+        Some(RestoreMethod::CloudNativePG | RestoreMethod::Crunchy) => checks(POSTGRES_TABLES),
+        Some(RestoreMethod::PerconaXtraDB) => checks(MYSQL_TABLES),
+        Some(RestoreMethod::Job) | None => {
+            dump.map_or_else(|| format!("{RPO}{JOB}"), |(query, job)| checks(query) + job)
+        }
+    };
+    let unit = match group.unit.as_str() {
+        "" => String::new(),
+        unit => format!(", unit: {}", scalar(unit)),
+    };
+    let kind = format!("{}.{}", group.kind, group.api_group);
+    format!(
+        "# Each run restores the latest backup into a scratch instance, checks it, and deletes it. To start one:
+#   firebreak run {namespace}/{name} --wait
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
+metadata:
+  name: {}
+  namespace: {}
+spec:
+  hypothesis: The latest backup restores within an hour.
+  database: {{kind: {}, name: {}{unit}}}
+  # To run every Monday:
+  # schedules: [{{schedule: \"0 4 * * 1\", timeZone: UTC}}]
+  native:
+    restore:
+      rto: 1h
+{body}",
+        scalar(name),
+        scalar(&group.namespace),
+        scalar(kind.trim_end_matches('.')),
+        scalar(&group.name),
+        namespace = crate::base::object::escape_to_one_line(&group.namespace),
+    )
+}

@@ -1,0 +1,32 @@
+//! One file or directory for each command, under the name that users type.
+
+pub(crate) mod review;
+pub(crate) mod test;
+pub(super) mod doctor;
+pub(super) mod ui;
+pub mod check;
+pub mod audit;
+pub mod plan;
+pub(super) mod init;
+pub(super) mod exempt;
+pub(super) mod schema;
+pub mod replay;
+pub mod demo;
+pub mod serve;
+pub(super) mod denials;
+pub(super) mod notify;
+pub mod schedule;
+pub mod dr;
+pub mod snapshot;
+pub mod hash_names;
+pub mod kinds;
+pub mod rules;
+pub mod crds;
+pub mod manifests;
+pub(super) mod version;
+pub mod status;
+pub(crate) mod undelete;
+pub(crate) mod databases;
+pub(crate) mod backups;
+pub(crate) mod risks;
+pub(crate) mod report;

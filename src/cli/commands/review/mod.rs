@@ -1,0 +1,211 @@
+//! `firebreak review`: compares the verdicts of two versions of the policies on the same chaos
+//! objects.
+
+#![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
+
+pub mod compare;
+pub mod diff;
+pub mod findings;
+pub mod git;
+pub mod objects;
+pub mod markdown;
+pub mod report;
+pub mod text;
+pub mod version;
+pub mod clauses;
+pub(crate) mod weakening;
+
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+use anyhow::bail;
+use clap::{Args, ValueEnum};
+
+use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::cli::inputs::project::{HasInputs, Inputs, Project};
+use crate::cli::report::formats::{CiFormat, ReportFormat};
+use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
+use crate::cli::terminal::{Format, Outcome};
+use objects::ReviewInputArgs;
+use report::{ChangeKind, ReviewReport, review_clusters};
+use version::PolicyVersion;
+
+pub use crate::compat::cli_paths::cli_review::*;
+
+const NOTHING_COMPARED: &str = "no chaos object was compared, so nothing is known about the change; name \
+    files with chaos objects, or list them in the `paths` of .firebreak.yaml";
+
+/// Arguments of `review`.
+#[derive(Debug, Clone, Args)]
+pub struct ReviewArgs {
+    /// Old version of the policies: a directory, a file, or a revision of the current git
+    /// repository
+    #[arg(long, value_name = "VERSION")]
+    from: String,
+    /// New version of the policies. Defaults to the working directory
+    #[arg(long, value_name = "VERSION", default_value = ".")]
+    to: String,
+    /// Files or directories that contain the policies, within both versions. Defaults to
+    /// those of the project file, or else to all of each version
+    #[arg(long, value_name = "PATH")]
+    policy: Vec<String>,
+    #[arg(skip)]
+    project_policies: Vec<String>,
+    #[arg(skip)]
+    project_file: Option<PathBuf>,
+    #[command(flatten)]
+    against: ReviewInputArgs,
+    /// Changes that cause exit code 1
+    #[arg(long, value_enum, value_name = "WHAT", default_value_t)]
+    fail_on: FailOn,
+    /// Output format
+    #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
+    format: ReportFormat,
+}
+
+/// Changes that fail a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
+enum FailOn {
+    /// Newly denied and newly allowed chaos objects.
+    #[default]
+    Any,
+    /// Newly denied chaos objects.
+    Denied,
+    /// Newly allowed chaos objects.
+    Allowed,
+    /// Never fail on changes.
+    Never,
+}
+
+impl ReviewArgs {
+    /// Judges the same objects with both versions and writes the differences.
+    ///
+    /// # Errors
+    /// Fails if a version or the cluster cannot be read, or the output cannot be written.
+    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let mut before = self.version(&self.from)?;
+        let mut after = self.version(&self.to)?;
+        if before.set.is_empty() && after.set.is_empty() {
+            let from = &self.from;
+            let to = &self.to;
+            bail!("no BlastRadiusPolicy in {from} or {to}, expected at least one");
+        }
+        // A new directory exists in only one version, so a path must be missing from both to be an
+        // error.
+        let mut missing = before.missing.iter();
+        if let Some(path) = missing.find(|it| after.missing.contains(it)) {
+            let from = &self.from;
+            let to = &self.to;
+            bail!(
+                "--policy {path:?} not found in {from} or {to}, expected a path in at least one of them"
+            );
+        }
+        let names_only_new_places =
+            !self.policy.is_empty() && !before.missing.is_empty() && after.missing.is_empty();
+        if names_only_new_places {
+            (before, after) = self.with_old_places()?.unwrap_or((before, after));
+        }
+        let mut clusters = self.against.read_clusters()?;
+        if let Some(time) = self.against.file_time()? {
+            before.set = time.adjust(&before.set);
+            after.set = time.adjust(&after.set);
+            for objects in &mut clusters {
+                objects.now = time.now;
+            }
+        }
+        let mut report = review_clusters(&before, &after, clusters);
+        if report.summary.compared == 0 && report.failures.is_empty() {
+            let source = SourceLocation::without_line(&self.to);
+            report.failures.push(InputFailure::at(source, NOTHING_COMPARED));
+        }
+        match self.format {
+            ReportFormat::Plain(Format::Text) => {
+                write_sanitized(out, |out| text::write(out, &report))?;
+            }
+            ReportFormat::Plain(Format::Json) => crate::cli::report::write(out, &report)?,
+            ReportFormat::In(CiFormat::Markdown) => markdown::write(out, &report)?,
+            ReportFormat::In(form) => {
+                let fails = |change| self.fail_on.fails_on(change);
+                findings::from_report(&report, &after, fails).write(out, form)?;
+            }
+        }
+        Ok(self.outcome(&report))
+    }
+
+    /// Reads both versions with the files that a policy has left, because it may have moved to a
+    /// path of `--policy`. Returns `None` if there are no such files.
+    fn with_old_places(&self) -> anyhow::Result<Option<(PolicyVersion, PolicyVersion)>> {
+        let old_places = version::files_that_lost_a_policy(&self.from, &self.to)?;
+        if old_places.is_empty() {
+            return Ok(None);
+        }
+        print_diagnostic(&format!(
+            "note: policies may have moved from {}, so those are compared too; to choose their old place, add it with --policy",
+            old_places.join(", ")
+        ));
+        let paths = [self.policy.clone(), old_places].concat();
+        Ok(Some((PolicyVersion::read(&self.from, &paths)?, PolicyVersion::read(&self.to, &paths)?)))
+    }
+
+    /// Reads a version. All of it is searched unless it has the layout of the project.
+    fn version(&self, name: &str) -> anyhow::Result<PolicyVersion> {
+        let dir = Path::new(name);
+        let has_layout =
+            !dir.is_dir() || self.project_policies.iter().any(|path| dir.join(path).exists());
+        let use_project = self.policy.is_empty() && has_layout;
+        if !use_project {
+            return PolicyVersion::read(name, &self.policy);
+        }
+        let own_policies = self.policies_of_revision(name)?;
+        let paths = if own_policies.is_empty() { &self.project_policies } else { &own_policies };
+        let version = PolicyVersion::read(name, paths)?;
+        let lacks_layout = !version.missing.is_empty() && version.written.is_empty();
+        // A revision may have its policies elsewhere, or have none yet.
+        if lacks_layout && PolicyVersion::may_have_policy(name)? {
+            return PolicyVersion::read(name, &[]);
+        }
+        Ok(version)
+    }
+
+    /// Returns the policies that the project file of a revision names. There are none for a file or a directory.
+    fn policies_of_revision(&self, name: &str) -> anyhow::Result<Vec<String>> {
+        let Some(file) = self.project_file.as_deref().filter(|_| !Path::new(name).exists()) else {
+            return Ok(Vec::new());
+        };
+        let commit = git::resolve_commit(name)?;
+        // git refuses a project file outside the repository, which no revision has.
+        let found = git::read_files(&commit, &[file.display().to_string()], |_| true);
+        let text = found.unwrap_or_default().pop().map(|(_, text)| text);
+        Ok(text.map(|text| Project::policies_in_revision(file, &text)).unwrap_or_default())
+    }
+
+    fn outcome(&self, report: &ReviewReport) -> Outcome {
+        let denied = report.summary.denied;
+        let allowed = report.summary.allowed;
+        let change = [(ChangeKind::Denied, denied), (ChangeKind::Allowed, allowed)];
+        let failing = change.iter().filter(|(change, _)| self.fail_on.fails_on(*change));
+        Outcome::from_counts(failing.map(|(_, count)| count).sum(), report.failures.len())
+    }
+}
+
+impl FailOn {
+    /// Whether this kind of change causes exit code 1.
+    fn fails_on(self, change: ChangeKind) -> bool {
+        match self {
+            Self::Any => change != ChangeKind::Reasons,
+            Self::Denied => change == ChangeKind::Denied,
+            Self::Allowed => change == ChangeKind::Allowed,
+            Self::Never => false,
+        }
+    }
+}
+
+impl HasInputs for ReviewArgs {
+    fn inputs(&mut self) -> Inputs<'_> {
+        Inputs {
+            policies: Some(&mut self.project_policies),
+            project_file: Some(&mut self.project_file),
+            ..self.against.inputs()
+        }
+    }
+}

@@ -1,0 +1,351 @@
+//! JSON output of `review`, from which the other formats are also rendered. The format is a stable
+//! API, like that of `check`.
+
+use jiff::Timestamp;
+use serde::Serialize;
+
+use super::clauses::limit_title;
+use super::compare::{self, ClauseEffect, VerdictChange, VerdictPair};
+use super::diff::{self, PolicyChange};
+use super::objects::ReviewInputs;
+use super::version::PolicyVersion;
+use super::weakening;
+use crate::base::request::{Request, User};
+use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::cli::inputs::manifest::Manifest;
+use crate::cli::report::{self, NotJudged, ReportedObject, ReportedViolation, VERSION};
+use crate::guard::judge::Verdict;
+use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+
+pub use crate::compat::cli_paths::cli_review_report::*;
+
+/// Output of `review --format json`.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ReviewReport {
+    /// Version of the report format.
+    pub version: &'static str,
+    /// Old version of the policies, as given.
+    pub from: String,
+    /// New version of the policies, as given.
+    pub to: String,
+    /// Objects whose verdict changed: newly denied ones first, then newly allowed ones.
+    pub changes: Vec<ObjectChange>,
+    /// Objects whose verdict is unchanged, for formats that list every object. JSON only counts
+    /// them.
+    #[serde(skip)]
+    pub same: Vec<(SourceLocation, ReportedObject)>,
+    /// Policies and Exemptions that were added, removed or changed.
+    pub policies: Vec<PolicyChange>,
+    /// Limits and rules of the new version that no object violates.
+    pub unused: Vec<UnusedClause>,
+    /// Limits and rules of the new version that only deny objects that others also deny.
+    pub shadowed: Vec<ShadowedClause>,
+    /// Exemptions of the new version that lift no violation.
+    pub exemptions: Vec<IdleExemption>,
+    /// Documents in directories that are not Kubernetes objects and were not judged.
+    pub skipped: Vec<SourceLocation>,
+    /// Inputs that could not be read.
+    pub failures: Vec<InputFailure>,
+    /// Counts.
+    pub summary: ReviewSummary,
+}
+
+/// An object whose verdict changed.
+#[derive(Debug, Serialize)]
+pub struct ObjectChange {
+    /// Source location. The file is empty and the line is 0 for an object from a live cluster.
+    pub source: SourceLocation,
+    /// Identity of the object.
+    pub object: ReportedObject,
+    /// Kind of change.
+    pub change: ChangeKind,
+    /// Verdict of the old version.
+    pub before: VersionVerdict,
+    /// Verdict of the new version.
+    pub after: VersionVerdict,
+}
+
+/// Kind of change to a verdict.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum ChangeKind {
+    /// Newly denied.
+    Denied,
+    /// No longer denied.
+    Allowed,
+    /// Only the reasons changed.
+    Reasons,
+}
+
+/// Decision and violations of one version.
+#[derive(Debug, Serialize)]
+pub struct VersionVerdict {
+    /// `Allow`, `Warn` or `Deny`.
+    pub decision: &'static str,
+    /// All violations.
+    pub violations: Vec<ReportedViolation>,
+}
+
+/// A limit or rule that no object violates.
+#[derive(Debug, Serialize)]
+pub struct UnusedClause {
+    /// Source location of the limit or rule.
+    pub source: SourceLocation,
+    /// Name of its policy.
+    pub policy: String,
+    /// Title of the limit or rule.
+    pub clause: String,
+}
+
+/// A limit or rule that is never the only one to deny an object.
+#[derive(Debug, Serialize)]
+pub struct ShadowedClause {
+    /// Source location of the limit or rule.
+    pub source: SourceLocation,
+    /// Name of its policy.
+    pub policy: String,
+    /// Title of the limit or rule.
+    pub clause: String,
+    /// Number of objects that it denies.
+    pub denied: usize,
+    /// Other limits and rules that deny all of these objects; empty if no single one does.
+    pub beside: Vec<String>,
+}
+
+/// An Exemption that lifts no violation.
+#[derive(Debug, Serialize)]
+pub struct IdleExemption {
+    /// Source location of the Exemption.
+    pub source: SourceLocation,
+    /// Name of the Exemption.
+    pub name: String,
+    /// Whether it has expired. If not, it lifts no violation of the objects that were judged.
+    pub expired: bool,
+    /// Number of objects for which an Exemption of this name lifts a violation in the old version.
+    pub before: usize,
+}
+
+/// Counts over all objects.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ReviewSummary {
+    /// Chaos objects that both versions judged.
+    pub compared: usize,
+    /// Objects that are newly denied.
+    pub denied: usize,
+    /// Objects that are newly allowed.
+    pub allowed: usize,
+    /// Objects for which only the reasons changed.
+    pub reasons: usize,
+    /// Objects whose verdict is unchanged.
+    pub same: usize,
+    /// Compared objects that cannot be fully parsed. They are denied regardless of the policies.
+    pub unreadable: usize,
+    /// Objects that were not judged, by reason and kind.
+    pub not_judged: NotJudged,
+}
+
+/// Judges the objects with both versions and builds the report.
+#[must_use]
+pub fn review(
+    before: &PolicyVersion,
+    after: &PolicyVersion,
+    objects: ReviewInputs,
+) -> ReviewReport {
+    review_clusters(before, after, vec![objects])
+}
+
+/// Stands for what a policy no longer denies, where the chaos objects do not show it: deletions, and
+/// everything that a policy which leaves Deny mode used to deny.
+fn unguarded(
+    before: &PolicyVersion,
+    after: &PolicyVersion,
+    compared: &[VerdictPair],
+) -> Vec<VerdictPair> {
+    let is_shown = |policy: &str| {
+        compared.iter().any(|pair| {
+            pair.change() == VerdictChange::Allowed
+                && pair.before.enforced(Enforcement::Deny).any(|denial| denial.policy == policy)
+        })
+    };
+    let pair = |weakening: weakening::Weakening<'_>| {
+        let policy = weakening.policy.reference().name.clone();
+        let (limit, message) = if weakening.clauses.iter().any(|clause| clause == "deletions") {
+            (
+                "deletions",
+                "the old version guards against deletions of databases that the new one allows",
+            )
+        } else if weakening.stops_denying && !is_shown(&policy) {
+            (
+                "enforcement",
+                "the old version is in Deny mode, and the new one admits what violates it",
+            )
+        } else {
+            return None;
+        };
+        let request = Request::create(weakening.policy.clone(), User::default());
+        let violation = Violation {
+            policy,
+            limit: limit.to_owned(),
+            message: message.to_owned(),
+            enforcement: Enforcement::Deny,
+            ..Violation::new(ReasonCode::PolicyWeakened)
+        };
+        Some(VerdictPair {
+            source: weakening.source,
+            before: Verdict::of(&request, vec![violation]),
+            after: Verdict::of(&request, Vec::new()),
+        })
+    };
+    weakening::find(&before.written, &after.written).into_iter().filter_map(pair).collect()
+}
+
+/// Like [`review`], for at least one cluster. A change that several of them share is reported once.
+pub(super) fn review_clusters(
+    before: &PolicyVersion,
+    after: &PolicyVersion,
+    mut clusters: Vec<ReviewInputs>,
+) -> ReviewReport {
+    let mut pairs: Vec<VerdictPair> = clusters
+        .iter_mut()
+        .flat_map(|objects| compare::judge_both(objects, &before.set, &after.set))
+        .collect();
+    let mut seen = std::collections::BTreeSet::new();
+    pairs.retain(|pair| {
+        clusters.len() == 1
+            || seen.insert((pair.source.to_string(), pair.after.subject.clone(), pair.change()))
+    });
+    pairs.extend(unguarded(before, after, &pairs));
+    let objects = clusters.swap_remove(0);
+    let mut summary = ReviewSummary { not_judged: objects.not_judged, ..ReviewSummary::default() };
+    let mut classified = Vec::new();
+    for pair in &pairs {
+        if let Some(reason) = pair.skip_reason() {
+            report::count_not_judged(&mut summary.not_judged, reason, &pair.after.subject.kind);
+            continue;
+        }
+        let verdict_change = pair.change();
+        summary.count(pair, verdict_change);
+        classified.push((verdict_change, pair));
+    }
+    // The sort is stable, so objects with the same kind of change keep their order.
+    classified.sort_by_key(|(verdict_change, _)| *verdict_change);
+    let same =
+        classified.iter().filter(|(verdict_change, _)| *verdict_change == VerdictChange::Same);
+    let same = same.map(|(_, it)| (it.source.clone(), ReportedObject::from(&it.after.subject)));
+    // Without any objects, nothing can be concluded about the limits.
+    let effects = match summary.compared {
+        0 => Vec::new(),
+        _ => compare::effects(after, &pairs),
+    };
+    let exemptions = compare::exemptions(after);
+    let idle = exemptions.filter_map(|it| idle_exemption(it, &pairs, objects.now));
+    ReviewReport {
+        version: VERSION,
+        from: before.name.clone(),
+        to: after.name.clone(),
+        same: same.collect(),
+        changes: classified.into_iter().filter_map(object_change).collect(),
+        policies: diff::diff_policies(before, after),
+        unused: unused(&effects),
+        shadowed: shadowed(&effects),
+        exemptions: idle.collect(),
+        skipped: objects.skipped,
+        failures: objects.failures,
+        summary,
+    }
+}
+
+impl ReviewSummary {
+    fn count(&mut self, pair: &VerdictPair, verdict_change: VerdictChange) {
+        self.compared += 1;
+        let counted = match verdict_change {
+            VerdictChange::Denied => &mut self.denied,
+            VerdictChange::Allowed => &mut self.allowed,
+            VerdictChange::Otherwise => &mut self.reasons,
+            VerdictChange::Same => &mut self.same,
+        };
+        *counted += 1;
+        let unreadable = |verdict: &Verdict| {
+            let mut denials = verdict.enforced(Enforcement::Deny);
+            denials.any(|it| it.code() == ReasonCode::Unreadable)
+        };
+        self.unreadable += usize::from(unreadable(&pair.before) || unreadable(&pair.after));
+    }
+}
+
+fn object_change((verdict_change, pair): (VerdictChange, &VerdictPair)) -> Option<ObjectChange> {
+    let change = match verdict_change {
+        VerdictChange::Denied => ChangeKind::Denied,
+        VerdictChange::Allowed => ChangeKind::Allowed,
+        VerdictChange::Otherwise => ChangeKind::Reasons,
+        VerdictChange::Same => return None,
+    };
+    Some(ObjectChange {
+        source: pair.source.clone(),
+        object: ReportedObject::from(&pair.after.subject),
+        change,
+        before: VersionVerdict::from(&pair.before),
+        after: VersionVerdict::from(&pair.after),
+    })
+}
+
+impl From<&Verdict> for VersionVerdict {
+    fn from(verdict: &Verdict) -> Self {
+        Self {
+            decision: verdict.decision.name(),
+            violations: verdict.violations.iter().map(ReportedViolation::from).collect(),
+        }
+    }
+}
+
+fn unused(effects: &[ClauseEffect]) -> Vec<UnusedClause> {
+    // Windows are judged only where the versions differ.
+    let is_window = |effect: &ClauseEffect| effect.clause.name.starts_with("windows");
+    let unused = effects.iter().filter(|effect| effect.violated == 0 && !is_window(effect));
+    let unused = unused.map(|it| UnusedClause {
+        source: it.source.clone(),
+        policy: it.policy.clone(),
+        clause: it.clause.title(),
+    });
+    unused.collect()
+}
+
+fn shadowed(effects: &[ClauseEffect]) -> Vec<ShadowedClause> {
+    let shadowed = effects.iter().filter(|it| it.is_shadowed());
+    let shadowed = shadowed.map(|it| ShadowedClause {
+        source: it.source.clone(),
+        policy: it.policy.clone(),
+        clause: it.clause.title(),
+        denied: it.denied,
+        beside: it
+            .beside
+            .iter()
+            .map(|(policy, limit)| format!("{} of policy {policy}", limit_title(limit)))
+            .collect(),
+    });
+    shadowed.collect()
+}
+
+/// Reports an Exemption if it has expired, or if it has started and lifts no violation.
+fn idle_exemption(
+    exemption: &Manifest,
+    pairs: &[VerdictPair],
+    now: Timestamp,
+) -> Option<IdleExemption> {
+    let object = &exemption.object;
+    let timestamp = |key| {
+        let text = object.spec().get(key).string().ok().flatten();
+        text.and_then(|text| text.parse::<Timestamp>().ok())
+    };
+    let expired = timestamp("until").is_some_and(|until| until <= now);
+    let started = timestamp("from").is_some_and(|from| from <= now);
+    let lifts = compare::count_lifted(object, pairs.iter().map(|it| &it.after));
+    (expired || (started && lifts == 0)).then(|| IdleExemption {
+        source: SourceLocation::from(exemption),
+        name: object.reference().name.clone(),
+        expired,
+        before: compare::count_lifted(object, pairs.iter().map(|it| &it.before)),
+    })
+}

@@ -1,0 +1,194 @@
+//! Loads one version of the policies from a directory, a file or a git revision.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use anyhow::{anyhow, bail};
+
+use super::clauses::{clauses, compile, select_policies};
+use super::git;
+use crate::api::policy::{GROUP, POLICY};
+use crate::base::yaml::Position;
+use crate::cli::inputs::files::{self, MANIFEST_EXTENSIONS};
+use crate::cli::inputs::location::InputFailure;
+use crate::cli::inputs::manifest::{Manifest, ManifestReader};
+use crate::guard::policy::PolicySet;
+
+pub use crate::compat::cli_paths::cli_review_version::*;
+
+/// One version of the policies and Exemptions.
+pub struct PolicyVersion {
+    /// The path or revision, as given.
+    pub name: String,
+    /// Manifests of the policies and Exemptions.
+    pub written: Vec<Manifest>,
+    /// The compiled policies and Exemptions.
+    pub set: PolicySet,
+    /// The search paths that do not exist in this version.
+    pub missing: Vec<String>,
+}
+
+impl PolicyVersion {
+    /// Reads the policies from `name`, which is a file or directory if one exists, and a git
+    /// revision otherwise. If `search_paths` is not empty, only those paths of a directory or
+    /// revision are searched.
+    ///
+    /// # Errors
+    /// Fails if the version does not exist, or if a file that may contain a policy cannot be read,
+    /// because its restrictions would be unknown.
+    pub fn read(name: &str, search_paths: &[String]) -> anyhow::Result<Self> {
+        let (texts, missing) = read_files(name, search_paths)?;
+        let mut manifests = Vec::new();
+        let mut failures = Vec::new();
+        let reader = ManifestReader::default();
+        for (file, text) in texts.iter().filter(|(_, text)| may_contain_policies(text)) {
+            let parsed = reader.read_discovered(file, text);
+            // An unreadable file that does not mention firebreak's API group is a template for
+            // something else.
+            if text.contains(GROUP) {
+                failures.extend(parsed.failures.iter().map(InputFailure::from));
+            }
+            manifests.extend(parsed.manifests);
+        }
+        let policies = select_policies(&manifests);
+        let set = match compile(&policies) {
+            Ok(set) if failures.is_empty() => set,
+            Ok(_) => return Err(read_error(name, &failures)),
+            Err(problems) => return Err(read_error(name, &[failures, problems].concat())),
+        };
+        Ok(Self { name: name.to_owned(), written: policies, set, missing })
+    }
+
+    /// Whether any file of a version mentions the kind of a policy.
+    pub(super) fn may_have_policy(name: &str) -> anyhow::Result<bool> {
+        let (texts, _) = read_files(name, &[])?;
+        Ok(texts.iter().any(|(_, text)| text.contains(POLICY)))
+    }
+
+    /// Locates a limit or rule by the names that a violation uses, falling back to the start of the
+    /// policy. Returns `None` if there is no such policy.
+    #[must_use]
+    pub fn locate(&self, policy: &str, limit: &str) -> Option<(&str, Position)> {
+        let mut policies = self.written.iter().filter(|it| it.object.is(GROUP, POLICY));
+        let found = policies.find(|it| it.object.reference().name == policy)?;
+        let all = clauses(&found.object);
+        let exact = all.iter().find(|it| it.name == limit);
+        let clause = exact.or_else(|| all.iter().find(|it| it.covers(limit)));
+        let start = Position { line: found.line, column: 1 };
+        let position = clause.map_or(start, |it| found.positions.locate(&it.field));
+        Some((&found.file, position))
+    }
+}
+
+/// Returns the files of the version `earlier` with a policy that the same file of `later` lacks.
+pub(super) fn files_that_lost_a_policy(earlier: &str, later: &str) -> anyhow::Result<Vec<String>> {
+    let before = policies_by_file(earlier, &[])?;
+    let files: Vec<String> = before.keys().cloned().collect();
+    let after = policies_by_file(later, &files)?;
+    let has_lost_one =
+        |file: &String| after.get(file).is_none_or(|kept| !kept.is_superset(&before[file]));
+    Ok(files.into_iter().filter(has_lost_one).collect())
+}
+
+/// Returns the names of the policies in each file that has any, by its path within the version.
+fn policies_by_file(
+    name: &str,
+    search_paths: &[String],
+) -> anyhow::Result<BTreeMap<String, BTreeSet<String>>> {
+    let (texts, _) = read_files(name, search_paths)?;
+    let root = Path::new(name);
+    let reader = ManifestReader::default();
+    let mut found: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for (file, text) in texts.iter().filter(|(_, text)| may_contain_policies(text)) {
+        let path = Path::new(file);
+        let path = path.strip_prefix(root).ok().filter(|_| root.is_dir()).unwrap_or(path);
+        for manifest in reader.read_discovered(file, text).manifests {
+            if manifest.object.is(GROUP, POLICY) {
+                let names = found.entry(path.display().to_string()).or_default();
+                names.insert(manifest.object.reference().name.clone());
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Returns the manifest files of a version, and the search paths that it lacks.
+fn read_files(
+    name: &str,
+    search_paths: &[String],
+) -> anyhow::Result<(Vec<git::SourceFile>, Vec<String>)> {
+    let path = Path::new(name);
+    if path.exists() {
+        return Ok((read_path(path, search_paths)?, missing_in_dir(path, search_paths)));
+    }
+    let commit = git::resolve_commit(name)?;
+    let texts = git::read_files(&commit, search_paths, |path| is_discoverable(path, search_paths))?;
+    Ok((texts, missing_in_commit(&commit, search_paths)?))
+}
+
+/// Returns the search paths that do not exist in a directory. Search paths do not apply to a single
+/// file.
+fn missing_in_dir(dir: &Path, search_paths: &[String]) -> Vec<String> {
+    let missing = search_paths.iter().filter(|it| !dir.join(it).exists());
+    missing.filter(|_| dir.is_dir()).cloned().collect()
+}
+
+/// Returns the search paths that do not exist in a commit.
+fn missing_in_commit(commit: &str, search_paths: &[String]) -> anyhow::Result<Vec<String>> {
+    let mut missing = Vec::new();
+    for path in search_paths {
+        if !git::path_exists(commit, path)? {
+            missing.push(path.clone());
+        }
+    }
+    Ok(missing)
+}
+
+fn read_error(name: &str, failures: &[InputFailure]) -> anyhow::Error {
+    let lines: Vec<String> = failures.iter().map(ToString::to_string).collect();
+    let lines = lines.join("\n  ");
+    anyhow!(
+        "failed to read the policies of {name}, so nothing was compared:\n  {lines}\nif these \
+         files are not policies, use --policy to select the files or directories that are"
+    )
+}
+
+/// Whether a directory walk would find this file of a revision: it has a manifest extension, and no
+/// path component is hidden unless it was named explicitly.
+fn is_discoverable(path: &str, search_paths: &[String]) -> bool {
+    let is_named = |part: &str| search_paths.iter().any(|it| it.split('/').any(|it| it == part));
+    let is_hidden = |part: &str| part.starts_with('.') && part != ".." && !is_named(part);
+    !path.split('/').any(is_hidden) && files::has_extension(Path::new(path), MANIFEST_EXTENSIONS)
+}
+
+/// Whether `text` could contain firebreak's API group, either literally or through an escape
+/// sequence.
+fn may_contain_policies(text: &str) -> bool {
+    text.contains(GROUP) || text.contains('\\')
+}
+
+fn read_path(path: &Path, search_paths: &[String]) -> anyhow::Result<Vec<git::SourceFile>> {
+    let roots = match search_paths {
+        [] => vec![path.to_owned()],
+        _ if path.is_file() => vec![path.to_owned()],
+        search_paths => search_paths.iter().map(|it| path.join(it)).collect(),
+    };
+    let mut paths = Vec::new();
+    for root in roots.into_iter().filter(|root| root.exists()) {
+        if !root.is_dir() {
+            paths.push(root);
+            continue;
+        }
+        let listing = files::find_manifests(&root);
+        if let Some((path, error)) = listing.failures.first() {
+            bail!("{}: {error}", path.display());
+        }
+        paths.extend(listing.files);
+    }
+    let texts = paths.iter().map(|file| {
+        let name = file.display().to_string();
+        let text = files::read_file(file).map_err(|message| anyhow!("{name}: {message}"))?;
+        Ok((name, text))
+    });
+    texts.collect()
+}

@@ -1,0 +1,221 @@
+//! The output of `risks --drain-order` and `risks --may-drain`. Its JSON form is a stable API.
+
+use std::num::NonZeroUsize;
+
+use serde_json::{Value, json};
+
+use super::maintenance::{Output, with_database};
+use super::{RiskInput, RisksArgs};
+use crate::base::shell::shell_quote;
+use crate::model::inventory::{Inventory, NodeId};
+use crate::risk::{DrainCheck, DrainOrder, Outage, PENDING_LABEL, Safety, Wave};
+
+/// Time for which the printed commands wait.
+const WAIT: &str = "15m";
+
+/// One step of a wave. Without a command, the user does it by other means.
+struct Step {
+    description: String,
+    command: Option<String>,
+}
+
+fn node_names<'i>(nodes: &[NodeId], inventory: &'i Inventory) -> Vec<&'i str> {
+    nodes.iter().map(|node| inventory.node(*node).name.as_str()).collect()
+}
+
+impl RisksArgs {
+    /// Returns the steps of the first wave.
+    fn steps(&self, order: &DrainOrder, wave: &Wave, input: &RiskInput) -> Vec<Step> {
+        let RiskInput { inventory, flags, .. } = input;
+        let step =
+            |description: &str, command| Step { description: description.to_owned(), command };
+        let names: Vec<String> =
+            node_names(&wave.nodes, inventory).into_iter().map(shell_quote).collect();
+        let nodes = names.join(" ");
+        let is_last = order.waves.len() == 1 && order.blocked.is_empty();
+        let mut steps = Vec::new();
+        if !order.is_resumed {
+            let label = format!("kubectl{flags} label nodes --all {PENDING_LABEL}=pending");
+            steps.push(step("Mark the nodes that have yet to be done", Some(label)));
+        }
+        for switchover in &wave.switchovers {
+            let group = inventory.group(switchover.group);
+            let instruction = &switchover.instruction;
+            steps.push(if switchover.is_command {
+                step(&format!("Switch over {group}"), Some(flags.add_to(instruction)))
+            } else {
+                step(&format!("Switch over {group}: {instruction}"), None)
+            });
+        }
+        let policies = self.policy.iter().map(|path| format!(" --policy {}", shell_quote(path)));
+        let risks = format!("firebreak risks{flags}{}", policies.collect::<Vec<_>>().concat());
+        let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
+        // The wave announces the outage of a proxy. Unless that is accepted, the strict gate would never open.
+        let takes_proxy = wave.outages.iter().any(|outage| outage.is_proxy);
+        let strict = if takes_proxy && !self.no_downtime { "" } else { " --no-downtime" };
+        let drain = format!(
+            "{risks} --may-drain {}{strict} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
+            names.join(",")
+        );
+        steps.push(step(
+            "Drain its nodes once that is safe. If this fails, uncordon them and stop",
+            Some(drain),
+        ));
+        steps.push(step("Upgrade or replace them", None));
+        let release = format!(
+            "kubectl{flags} label nodes {nodes} {PENDING_LABEL}- && kubectl{flags} uncordon {nodes}"
+        );
+        steps.push(step("Release those that were not replaced", Some(release)));
+        if !is_last {
+            let size =
+                self.wave_size.map(|size| format!(" --wave-size {size}")).unwrap_or_default();
+            let strict = if self.no_downtime { " --no-downtime" } else { "" };
+            steps.push(step(
+                "Plan the next wave",
+                Some(format!("{risks} --drain-order{size}{strict} --wait {WAIT}")),
+            ));
+        }
+        steps
+    }
+}
+
+impl Output<'_> {
+    pub(super) fn add_order(&mut self, args: &RisksArgs, input: &RiskInput) {
+        let inventory = &input.inventory;
+        let wave_size =
+            args.wave_size.map_or(inventory.nodes().len().div_ceil(3), NonZeroUsize::get);
+        let order = input.drains(args).order(wave_size);
+        if order.is_resumed {
+            let left = order.blocked.len()
+                + order.waves.iter().map(|wave| wave.nodes.len()).sum::<usize>();
+            let all = inventory.nodes().len();
+            self.add_note(&format!(
+                "{left} of {all} nodes are left: those with the label {PENDING_LABEL}"
+            ));
+        }
+        for note in &order.notes {
+            self.add_note(note);
+        }
+        self.add_warnings(&order, inventory);
+        for (number, wave) in (1..).zip(&order.waves) {
+            let steps = if number == 1 { args.steps(&order, wave, input) } else { Vec::new() };
+            self.add_wave(number, wave, &steps, input);
+        }
+    }
+
+    fn add_note(&mut self, note: &str) {
+        self.line(&format!("note: {note}"));
+        self.record("notes", json!({"message": note}));
+    }
+
+    fn add_warnings(&mut self, order: &DrainOrder, inventory: &Inventory) {
+        for missing in &order.missing_nodes {
+            let like = inventory.node(missing.like);
+            let pods = missing.pods.iter().map(|pod| inventory.pod(*pod));
+            let pods: Vec<String> =
+                pods.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
+            let zone = (!like.zone.is_empty()).then_some(like.zone.as_str());
+            self.record(
+                "addNodes",
+                json!({"count": missing.count, "like": &*like.name, "zone": zone, "pods": pods}),
+            );
+        }
+        for (id, domain) in &order.less_spread {
+            self.record(
+                "lessSpread",
+                with_database(json!({"domain": domain.name()}), inventory.group(*id)),
+            );
+        }
+        for (node, obstacles) in &order.blocked {
+            let node = inventory.node(*node).name.as_str();
+            let causes: Vec<&str> =
+                obstacles.iter().map(|obstacle| obstacle.message.as_str()).collect();
+            self.worst = Safety::Outage;
+            self.line(&format!("Blocked: {node}"));
+            for cause in &causes {
+                self.line(&format!("  {cause}"));
+            }
+            if obstacles.iter().all(|obstacle| obstacle.is_passing) {
+                self.awaited = self.awaited.take().or(causes.first().map(ToString::to_string));
+            }
+            self.record("blocked", json!({"node": node, "causes": causes}));
+        }
+    }
+
+    fn add_wave(&mut self, number: usize, wave: &Wave, steps: &[Step], input: &RiskInput) {
+        let inventory = &input.inventory;
+        self.line(&format!("Wave {number}{}", if number > 1 { " (forecast)" } else { "" }));
+        let mut switchovers = Vec::new();
+        for switchover in &wave.switchovers {
+            let group = inventory.group(switchover.group);
+            let instruction = input.flags.add_to(&switchover.instruction);
+            let [from, to] =
+                [switchover.from, switchover.to].map(|pod| inventory.pod(pod).name.as_str());
+            self.line(&format!("  switch over {group} from {from} to {to}"));
+            switchovers.push(with_database(
+                json!({"from": from, "to": to, "instruction": instruction}),
+                group,
+            ));
+        }
+        let nodes = node_names(&wave.nodes, inventory);
+        self.line(&format!("  drain {}", nodes.join(" ")));
+        let down = self.add_outages(&wave.outages, inventory);
+        for (number, step) in (1..).zip(steps) {
+            self.line(&format!(
+                "  {number}. {}{}",
+                step.description,
+                if step.command.is_some() { ":" } else { "." }
+            ));
+            // A command has no prefix, so that it can be pasted.
+            self.lines.extend(step.command.iter().map(|command| format!("       {command}")));
+        }
+        let steps: Vec<Value> = steps
+            .iter()
+            .map(|step| json!({"description": step.description, "command": step.command}))
+            .collect();
+        self.record("waves", json!({"wave": number, "switchovers": switchovers, "nodes": nodes, "down": down, "steps": steps}));
+    }
+
+    /// Prints what a drain takes down, and returns it as records.
+    fn add_outages(&mut self, outages: &[Outage], inventory: &Inventory) -> Vec<Value> {
+        let record = |outage: &Outage| {
+            let group = inventory.group(outage.group);
+            let message = format!("{group} {}", outage.extent);
+            self.line(&format!("  {message}"));
+            if group.database.is_some() || outage.is_proxy {
+                self.worst = self.worst.min(Safety::Disrupted);
+            }
+            with_database(json!({"message": message}), group)
+        };
+        outages.iter().map(record).collect()
+    }
+
+    pub(super) fn add_gate(&mut self, args: &RisksArgs, input: &RiskInput) {
+        let inventory = &input.inventory;
+        let named = inventory
+            .nodes()
+            .filter(|(_, node)| args.may_drain.iter().any(|name| node.name == *name));
+        let nodes: Vec<NodeId> = named.map(|(id, _)| id).collect();
+        let DrainCheck { obstacles, outages, notes, down_already, .. } =
+            input.drains(args).may_drain(&nodes);
+        for note in &notes {
+            self.add_note(note);
+        }
+        for name in &down_already {
+            self.add_note(&format!("{name} is down already"));
+            self.has_earlier_outage = true;
+        }
+        if !outages.is_empty() {
+            self.line("With this drain:");
+        }
+        for record in self.add_outages(&outages, inventory) {
+            self.record("down", record);
+        }
+        for obstacle in obstacles {
+            self.worst = Safety::Outage;
+            self.line(&format!("Blocked: {}", obstacle.message));
+            self.record("obstacles", json!({"message": obstacle.message}));
+            self.awaited.get_or_insert(obstacle.message);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! What on-call must know beside the live chaos: overrides, and members that a fault has left down.
+
+use std::fmt::Write as _;
+
+use jiff::Timestamp;
+use serde::Serialize;
+
+use super::chaos::read_cluster;
+use crate::api::common::added::Override;
+use crate::api::policy::EXEMPTION;
+use crate::api::stop::StoppedObject;
+use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::cli::terminal::style::Paint;
+use crate::cluster::k8s::chaos::stuck_pods;
+use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::cluster::k8s::stored_runs::list_all;
+use crate::guard::policy::PolicySet;
+use crate::model::inventory::{Inventory, Origin};
+use crate::run::supervise::existing::ExistingChaos;
+use crate::run::supervise::replacement::{delete_by_server_command, delete_command};
+use crate::run::supervise::sidecars::{FailedPods, KNOWN_VICTIMS, entry_without_record};
+use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted};
+
+#[derive(Debug, Clone, Default, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Notices {
+    /// `None` if Exemptions cannot be listed.
+    overrides: Option<Vec<Override>>,
+    /// Pods that stay down although their fault has ended.
+    left_down: Vec<StoppedObject>,
+    /// For each of them, the command that has the server delete it.
+    #[serde(skip)]
+    deletions_by_server: Vec<String>,
+    webhooks_lifted: bool,
+}
+
+impl Notices {
+    /// A failure to list pods adds to `errors`.
+    pub(super) async fn fetch(
+        client: &DynamicClient,
+        existing: &ExistingChaos<'_>,
+        namespace: Option<&str>,
+        errors: &mut Vec<String>,
+    ) -> Self {
+        let is_shown = |name: &String| namespace.is_none_or(|selected| selected == name);
+        let overrides = Box::pin(fetch_overrides(client)).await.map(|mut all| {
+            all.retain(|own| own.namespaces.is_empty() || own.namespaces.iter().any(is_shown));
+            all
+        });
+        let failed = FailedPods::find(existing, |_| true, &[]).ended();
+        let mut left_down = stuck_pods(client, &failed, errors).await;
+        let pods = kind_ref("", "v1", "Pod", namespace.unwrap_or_default());
+        match client.list(&pods, KNOWN_VICTIMS, Consistency::Cached).await {
+            Ok(pods) => left_down.extend(pods.iter().filter_map(entry_without_record)),
+            Err(error) => errors.push(format!("failed to list Pods: {error}")),
+        }
+        errors.dedup();
+        left_down.retain(|pod| is_shown(&pod.namespace));
+        left_down.sort_by_key(StoppedObject::reference);
+        left_down.dedup();
+        Self {
+            overrides,
+            left_down,
+            deletions_by_server: Vec::new(),
+            webhooks_lifted: Box::pin(are_lifted(&client.client())).await,
+        }
+    }
+
+    /// Gives each pod the command that repairs it.
+    pub(super) fn add_commands(&mut self, flags: &ClusterFlags) {
+        for pod in &mut self.left_down {
+            pod.command = Some(flags.add_to(&delete_command(&pod.namespace, &pod.name, true)));
+            self.deletions_by_server
+                .push(flags.add_to(&delete_by_server_command(&pod.namespace, &pod.name)));
+        }
+    }
+
+    pub(super) fn render(&self) -> String {
+        let mut text = String::new();
+        if self.webhooks_lifted {
+            let _ = writeln!(
+                text,
+                "{}",
+                Paint::failure("LIFTED: the API server calls none of firebreak's webhooks")
+            );
+            let _ = writeln!(text, "  to put them back, an administrator runs: {RESTORE_COMMAND}");
+        }
+        for own in self.overrides.iter().flatten() {
+            let _ = writeln!(text, "{}", Paint::failure(&format!("OVERRIDE {own}")));
+            let _ = writeln!(text, "  to end it: {}", own.end_command());
+        }
+        for (index, StoppedObject { namespace, name, message, command, .. }) in
+            self.left_down.iter().enumerate()
+        {
+            let _ = writeln!(
+                text,
+                "{}",
+                Paint::failure(&format!("DOWN {namespace}/{name}: {message}"))
+            );
+            let _ = writeln!(
+                text,
+                "  deleting it repairs that; run the first command, or the second if you may not delete pods:"
+            );
+            for command in command.iter().chain(self.deletions_by_server.get(index)) {
+                let _ = writeln!(text, "  {command}");
+            }
+        }
+        text
+    }
+}
+
+/// Returns the overrides. Only if there is one is the cluster read, which shows whether it needs an approval.
+async fn fetch_overrides(client: &DynamicClient) -> Option<Vec<Override>> {
+    let now = Timestamp::now();
+    let exemptions = list_all(client, EXEMPTION).await.ok()?;
+    let listed = PolicySet::in_force(&exemptions)
+        .overrides(&Inventory::from_objects(&[], Origin::Recorded), now);
+    if listed.is_empty() {
+        return Some(listed);
+    }
+    let cluster = read_cluster(&client.client()).await;
+    Some(cluster.map_or(listed, |(inventory, policies)| policies.overrides(&inventory, now)))
+}

@@ -1,0 +1,133 @@
+//! A policy test: the requests, the fixture to judge them with, and the expected verdicts.
+
+use std::ops::Range;
+use std::path::PathBuf;
+use std::rc::Rc;
+
+use jiff::Timestamp;
+
+use super::coverage::Coverage;
+use super::expected::{ActualVerdict, ExpectedVerdict};
+use super::fixture::Fixture;
+use crate::admit::{Context, admit};
+use crate::base::request::Request;
+use crate::cli::inputs::location::{InputFailure, SourceLocation};
+
+pub use crate::compat::cli_paths::cli_test_case::*;
+
+/// Error for a test without a policy.
+const NO_POLICY: &str = "test has no policy, expected `policy` in the test, a policy file with the same base name as \
+ the Markdown file, or --policy";
+
+/// A file that contains tests.
+pub struct TestFile {
+    /// Path of the file.
+    pub path: PathBuf,
+    /// Path as shown in messages.
+    pub file: String,
+    /// Content of the file.
+    pub text: String,
+}
+
+/// Result of parsing a test file.
+#[derive(Default)]
+pub struct ParsedTests {
+    /// The tests, in file order.
+    pub all: Vec<PolicyTest>,
+    /// Parse errors. The affected tests are missing from `all`.
+    pub failures: Vec<InputFailure>,
+    /// Line that shows that the file is not about policies, if any.
+    pub skipped: Option<usize>,
+}
+
+/// A policy test.
+pub struct PolicyTest {
+    /// Name of the test.
+    pub name: String,
+    /// Line on which the test starts.
+    pub line: usize,
+    /// Cluster and policies to judge with.
+    pub scene: Fixture,
+    /// Requests to judge, in order.
+    pub asked: Vec<TestRequest>,
+    /// Expected verdict for each request.
+    pub expected: Vec<ExpectedVerdict>,
+    /// Location of the expectations in the file.
+    pub place: LineSpan,
+}
+
+/// A request and the time at which to judge it.
+pub struct TestRequest {
+    /// The request.
+    pub request: Request,
+    /// Time at which to judge.
+    pub now: Timestamp,
+}
+
+/// A range of whole lines in a file, with their indentation.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct LineSpan {
+    /// 1-based line numbers, with an exclusive end.
+    pub lines: Range<usize>,
+    /// Prefix of each line: spaces or a list marker.
+    pub indent: String,
+}
+
+impl TestFile {
+    /// Resolves `name` relative to the directory of this file.
+    #[must_use]
+    pub fn resolve(&self, name: &str) -> PathBuf {
+        self.path.with_file_name("").join(name)
+    }
+
+    /// Returns `fixture` with the default policies from `base`, for a test that specifies none.
+    ///
+    /// # Errors
+    /// Fails if there are no default policies.
+    pub fn with_default_policies(
+        &self,
+        fixture: &Fixture,
+        base: &Fixture,
+        line: usize,
+    ) -> Result<Fixture, Vec<InputFailure>> {
+        if base.rules.written.is_empty() {
+            return Err(vec![self.failure(line, NO_POLICY)]);
+        }
+        Ok(Fixture { rules: Rc::clone(&base.rules), ..fixture.clone() })
+    }
+
+    /// Creates a failure at a line of this file.
+    #[must_use]
+    pub fn failure(&self, line: usize, message: impl Into<String>) -> InputFailure {
+        InputFailure::at(self.source(line), message)
+    }
+
+    /// Returns the source location of a line of this file.
+    #[must_use]
+    pub fn source(&self, line: usize) -> SourceLocation {
+        SourceLocation { file: self.file.clone(), line }
+    }
+}
+
+impl PolicyTest {
+    /// Judges each request and records coverage.
+    ///
+    /// # Errors
+    /// Fails if the policies do not compile.
+    pub fn run(&self, coverage: &mut Coverage) -> Result<Vec<ActualVerdict>, Vec<InputFailure>> {
+        let policies = self.scene.rules.compiled()?;
+        let inventory = self.scene.world.inventory();
+        coverage.register(&self.scene.rules);
+        let verdicts = self.asked.iter().map(|test_request| {
+            let verdict = admit(
+                Context::preview(inventory, policies),
+                &test_request.request,
+                test_request.now,
+            )
+            .verdict;
+            coverage.record(&self.scene, test_request, &verdict);
+            ActualVerdict::from(&verdict)
+        });
+        Ok(verdicts.collect())
+    }
+}

@@ -1,0 +1,175 @@
+//! `firebreak undelete`: brings a deleted database back.
+//!
+//! `choose` finds its record, and `plan` what is left of it. `obstacles` are what the user has to do first. `steps` makes
+//! the writes, each of which first looks whether it has been made. `inspect` reads volumes to find the primary.
+
+mod choose;
+mod plan;
+mod obstacles;
+mod steps;
+mod inspect;
+
+use std::fmt;
+use std::io::{IsTerminal as _, Write};
+use std::time::Duration;
+
+use anyhow::{anyhow, ensure};
+use clap::{Args, ValueEnum};
+
+use crate::base::calendar::parse_own_duration;
+use crate::base::object::{Object, ObjectRef};
+use crate::base::selector_text::is_dns_label;
+use crate::base::shell::shell_quote;
+use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cli::terminal::Outcome;
+use crate::cli::terminal::sanitize::sanitize_text;
+use crate::cluster::k8s::dynamic::DynamicClient;
+
+/// Arguments of `undelete`.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct UndeleteArgs {
+    /// The deleted database
+    #[arg(value_name = "NAMESPACE/NAME", value_parser = parse_name)]
+    database: (String, String),
+    #[command(flatten)]
+    live: LiveClusterArgs,
+    /// UID of the one to bring back, if several of this name were deleted
+    #[arg(long)]
+    uid: Option<String>,
+    /// What to bring it back from. Defaults to its volumes if they are left
+    #[arg(long, value_enum)]
+    from: Option<Source>,
+    /// The member whose volumes have the newest data, if the record does not show it
+    #[arg(long, value_name = "MEMBER")]
+    primary: Option<String>,
+    /// Only read the volumes, each with a short-lived pod, and say which member was the primary
+    #[arg(long, conflicts_with_all = ["from", "primary"])]
+    inspect: bool,
+    /// Only show the plan
+    #[arg(long)]
+    dry_run: bool,
+    /// Do not ask
+    #[arg(long, short)]
+    yes: bool,
+    /// Maximum time to wait for each step
+    #[arg(long, value_name = "DURATION", value_parser = parse_own_duration, default_value = "30m")]
+    timeout: Duration,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Source {
+    Volumes,
+    Backup,
+}
+
+fn parse_name(text: &str) -> Result<(String, String), &'static str> {
+    let parts = text
+        .split_once('/')
+        .filter(|(namespace, name)| is_dns_label(namespace) && name.split('.').all(is_dns_label));
+    parts
+        .map(|(namespace, name)| (namespace.to_owned(), name.to_owned()))
+        .ok_or("expected NAMESPACE/NAME")
+}
+
+/// Says what the user has to do before the command can go on.
+#[derive(Debug)]
+struct Stop(Vec<String>);
+
+impl fmt::Display for Stop {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.join("\n"))
+    }
+}
+
+impl std::error::Error for Stop {}
+
+struct Session<'s> {
+    args: &'s UndeleteArgs,
+    client: DynamicClient,
+    flags: ClusterFlags,
+    out: std::cell::RefCell<&'s mut dyn Write>,
+}
+
+impl UndeleteArgs {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        self.live.try_with_client(async |client| {
+            let session = Session {
+                args: self,
+                client: DynamicClient::new(client),
+                flags: ClusterFlags::of(&self.live),
+                out: (&mut *out as &mut dyn Write).into(),
+            };
+            match Box::pin(session.run()).await {
+                Ok(()) => Ok(Outcome::Fine),
+                Err(error) => {
+                    session.say(&format!("\n{}", error.downcast::<Stop>()?))?;
+                    Ok(Outcome::from_counts(1, 0))
+                }
+            }
+        })
+    }
+}
+
+impl Session<'_> {
+    async fn run(&self) -> anyhow::Result<()> {
+        let record = Box::pin(self.choose()).await?;
+        let remains = self.remains(&record).await?;
+        self.say(&plan::describe_remains(&record, &remains))?;
+        if self.args.inspect {
+            return Box::pin(self.inspect(&record, &remains)).await;
+        }
+        self.require_no_successor(&record).await?;
+        let plan = self.plan(&record, &remains).await?;
+        self.say(&plan.describe())?;
+        Box::pin(self.require_prerequisites(&plan)).await?;
+        if self.is_agreed()? {
+            Box::pin(self.carry_out(&plan)).await?;
+        }
+        Ok(())
+    }
+
+    fn is_agreed(&self) -> anyhow::Result<bool> {
+        if self.args.dry_run || self.args.yes {
+            return Ok(!self.args.dry_run);
+        }
+        self.say("\nGo on? [y/N]")?;
+        let mut answer = String::new();
+        let length = std::io::stdin().read_line(&mut answer)?;
+        ensure!(
+            length > 0 || std::io::stdin().is_terminal(),
+            "no answer on standard input, and nothing was changed; specify --yes"
+        );
+        ensure!(
+            ["y", "yes"].contains(&answer.trim().to_lowercase().as_str()),
+            Stop(vec!["Nothing was changed.".to_owned()])
+        );
+        Ok(true)
+    }
+
+    fn say(&self, text: &str) -> anyhow::Result<()> {
+        let mut out = self.out.borrow_mut();
+        writeln!(out, "{}", sanitize_text(text))?;
+        Ok(out.flush()?)
+    }
+
+    /// Returns this command for one deletion, with further options.
+    fn command(&self, uid: &str, options: &str) -> String {
+        let (namespace, name) = &self.args.database;
+        let choice =
+            if uid.is_empty() { String::new() } else { format!(" --uid {}", shell_quote(uid)) };
+        let mode = if self.args.dry_run && options.is_empty() { " --dry-run" } else { "" };
+        format!("  firebreak undelete {namespace}/{name}{choice}{options}{mode}{}", self.flags)
+    }
+
+    /// Returns `None` also for a kind that firebreak cannot address.
+    async fn get(&self, object: &ObjectRef) -> anyhow::Result<Option<Object>> {
+        if object.name.is_empty() || crate::cluster::k8s::dynamic::plural_of(object).is_none() {
+            return Ok(None);
+        }
+        self.client
+            .list_one(object)
+            .await
+            .map_err(|error| anyhow!("failed to read {object}: {error}"))
+    }
+}

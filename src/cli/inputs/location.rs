@@ -1,0 +1,84 @@
+//! Where an input comes from, and why it could not be read. These are part of the JSON reports.
+
+use serde::Serialize;
+
+use crate::base::object::escape_to_one_line;
+
+/// A location in a file.
+#[derive(Debug, Clone, Serialize)]
+pub struct SourceLocation {
+    /// Path as given, or `-` for standard input.
+    pub file: String,
+    /// First line of the object, 1-based.
+    pub line: usize,
+}
+
+impl std::fmt::Display for SourceLocation {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}:{}", escape_to_one_line(&self.file), self.line)
+    }
+}
+
+impl SourceLocation {
+    /// Creates a source without a line: a whole file, or a name that stands in for one.
+    #[must_use]
+    pub fn without_line(file: impl Into<String>) -> Self {
+        let file = file.into();
+        let line = 0;
+        Self { file, line }
+    }
+
+    /// Returns the `file:line: ` prefix for messages, or an empty string if there is no line.
+    #[must_use]
+    pub fn prefix(&self) -> String {
+        match self.line {
+            0 => String::new(),
+            _ => format!("{self}: "),
+        }
+    }
+}
+
+/// An input that could not be read.
+#[derive(Debug, Clone, Serialize)]
+pub struct InputFailure {
+    /// Path as given.
+    pub file: String,
+    /// Line, 1-based. 0 if unknown.
+    pub line: usize,
+    /// Column, 1-based. 0 if unknown.
+    pub column: usize,
+    /// Description of the error and of what was expected.
+    pub message: String,
+}
+
+impl InputFailure {
+    /// Creates a failure at a location, without a column.
+    #[must_use]
+    pub fn at(SourceLocation { file, line }: SourceLocation, message: impl Into<String>) -> Self {
+        Self { file, line, column: 0, message: message.into() }
+    }
+}
+
+impl std::fmt::Display for InputFailure {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let file = escape_to_one_line(&self.file);
+        let message = &self.message;
+        match (self.line, self.column) {
+            (0, _) => write!(f, "{file}: {message}"),
+            (line, 0) => write!(f, "{file}:{line}: {message}"),
+            (line, column) => write!(f, "{file}:{line}:{column}: {message}"),
+        }
+    }
+}
+
+/// Origin of the policies.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum PolicyOrigin {
+    /// Passed with `--policy`.
+    Given,
+    /// In force in the world or live cluster.
+    World,
+    /// The built-in default, used because there were no others.
+    Shipped,
+}

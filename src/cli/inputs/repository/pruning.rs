@@ -1,0 +1,250 @@
+//! Which deployer applies each object, and whether it deletes one that leaves Git or cannot be updated.
+
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::deployers::{Deployment, strings};
+use super::parts::{Parts, Use};
+use crate::base::object::{Object, ObjectRef};
+use crate::base::request::User;
+use crate::cli::inputs::location::SourceLocation;
+use crate::model::inventory::flux_release_name;
+
+const FLUX_PREFIX: &str = "kustomize.toolkit.fluxcd.io";
+const ARGO_OPTIONS: &str = "argocd.argoproj.io/sync-options";
+const HELM_POLICY: &str = "helm.sh/resource-policy";
+
+/// An object as it is deployed.
+#[derive(Clone)]
+pub(crate) struct Placed {
+    pub(crate) object: Object,
+    pub(crate) source: SourceLocation,
+    pub(crate) deployer: Option<Deployer>,
+    /// The file of its overlay or its topmost deployer, or else its own, from the root of the repository.
+    pub(crate) part: PathBuf,
+    pub(crate) is_applied: bool,
+}
+
+/// A Kustomization, a HelmRelease, an Application, or one that an ApplicationSet generates.
+#[derive(Clone)]
+pub(crate) struct Deployer {
+    object: Arc<Object>,
+    pub(crate) file: String,
+    /// The directory that an ApplicationSet has generated the Application for.
+    generated_for: Option<PathBuf>,
+}
+
+/// What a deployer does with an object that it no longer finds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Pruning {
+    Automatic,
+    /// It waits for a user to ask for that.
+    Manual,
+    Never,
+}
+
+impl Placed {
+    pub(super) fn all_of(parts: &Parts, root: &Path) -> Vec<Self> {
+        let mut all = Vec::new();
+        for part in &parts.all {
+            let deployer = parts.deployment_of(part).map(Deployer::of);
+            all.extend(part.objects.iter().map(|(position, own)| Self {
+                object: parts.manifests[*position].object.clone(),
+                source: (&parts.manifests[*position]).into(),
+                deployer: deployer.clone().filter(|_| *own == Use::Applied),
+                part: part.file.strip_prefix(root).unwrap_or(&part.file).to_owned(),
+                is_applied: *own == Use::Applied,
+            }));
+        }
+        all
+    }
+}
+
+/// Returns what identifies an object to its controller. Flux uninstalls a release whose effective name or
+/// namespaces change.
+pub(crate) fn identity(object: &Object) -> (ObjectRef, Option<[String; 3]>) {
+    let reference = object.reference();
+    let namespace = |field: &str| {
+        object.value()["spec"][field].as_str().unwrap_or(&reference.namespace).to_owned()
+    };
+    let release = (reference.kind == "HelmRelease").then(|| {
+        [flux_release_name(object), namespace("storageNamespace"), namespace("targetNamespace")]
+    });
+    (ObjectRef { version: String::new(), ..reference.clone() }, release)
+}
+
+/// Whether Flux uninstalls a release, because its new version has a chart of another name.
+pub(crate) fn is_reinstalled(old: &Object, new: &Object) -> bool {
+    let [before, after] = [old, new].map(|release| {
+        release.value()["spec"]["chart"]["spec"]["chart"]
+            .as_str()
+            .filter(|name| !name.contains('/'))
+    });
+    let strategy = new.value()["spec"]["upgrade"]["chartNameChangeStrategy"].as_str();
+    before.zip(after).is_some_and(|(before, after)| before != after)
+        && strategy.is_none_or(|strategy| strategy == "Reinstall")
+}
+
+fn has_flux_mark(object: &Object, name: &str, value: &str) -> bool {
+    let key = format!("{FLUX_PREFIX}/{name}");
+    let marks = [object.annotation(&key), object.label(&key)];
+    marks.into_iter().flatten().any(|mark| mark.eq_ignore_ascii_case(value))
+}
+
+impl Deployer {
+    pub(super) fn of(deployment: &Deployment) -> Self {
+        let Deployment { deployer, source, .. } = deployment;
+        let is_set = deployer.object.reference().kind == "ApplicationSet";
+        Self {
+            object: Arc::new(deployer.object.clone()),
+            file: deployer.file.clone(),
+            generated_for: source
+                .dir
+                .strip_prefix(&source.root)
+                .ok()
+                .filter(|_| is_set)
+                .map(PathBuf::from),
+        }
+    }
+
+    /// Returns a deployer as it is among the objects of a repository.
+    pub(crate) fn from_placed(placed: &Placed) -> Option<Self> {
+        (placed.is_applied && super::deployers::is_deployer(&placed.object)).then(|| Self {
+            object: Arc::new(placed.object.clone()),
+            file: placed.source.file.clone(),
+            generated_for: None,
+        })
+    }
+
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        identity(&self.object) == identity(&other.object)
+            && self.generated_for == other.generated_for
+    }
+
+    fn kind(&self) -> &str {
+        &self.object.reference().kind
+    }
+
+    fn application(&self) -> &Value {
+        let value = self.object.value();
+        if self.kind() == "ApplicationSet" { &value["spec"]["template"] } else { value }
+    }
+
+    /// Whether Argo CD has a sync option for an object, its own or that of the Application.
+    fn has_option(&self, object: &Object, option: &str) -> bool {
+        let own = object.annotation(ARGO_OPTIONS).unwrap_or_default().split(',').map(str::trim);
+        let common = strings(&self.application()["spec"]["syncPolicy"]["syncOptions"]);
+        own.chain(common).any(|set| set == option)
+    }
+
+    /// Returns the user as which its controller writes in a default installation.
+    pub(crate) fn user(&self) -> User {
+        match self.kind() {
+            "Kustomization" => User::service_account("flux-system", "kustomize-controller"),
+            "HelmRelease" => User::service_account("flux-system", "helm-controller"),
+            _ => User::service_account("argocd", "argocd-application-controller"),
+        }
+    }
+
+    /// Returns what becomes of an object that it has applied. `successor` is its new version, unless
+    /// it is removed too.
+    pub(crate) fn pruning(&self, object: &Object, successor: Option<&Self>) -> Pruning {
+        let spec = &successor.unwrap_or(self).object.value()["spec"];
+        let is_kept_by_helm = object.annotation(HELM_POLICY) == Some("keep");
+        let deletes = match (self.kind(), successor) {
+            ("HelmRelease", _) => !is_kept_by_helm,
+            ("Kustomization", _) => {
+                let marks = [("prune", "disabled"), ("reconcile", "disabled"), ("ssa", "Ignore")];
+                let policy = spec["deletionPolicy"].as_str().filter(|_| successor.is_none());
+                !marks.iter().any(|(name, value)| has_flux_mark(object, name, value))
+                    && policy
+                        .filter(|own| *own != "MirrorPrune")
+                        .map_or(spec["prune"] == true, |own| own != "Orphan")
+            }
+            (_, Some(new)) if !new.has_option(object, "Prune=false") => {
+                let automated = &new.application()["spec"]["syncPolicy"]["automated"];
+                let is_automatic = automated["prune"] == true
+                    && automated["enabled"] != false
+                    && !new.has_option(object, "Prune=confirm");
+                return if is_automatic { Pruning::Automatic } else { Pruning::Manual };
+            }
+            (_, Some(_)) => false,
+            (kind, None) => {
+                let mut finalizers = strings(&self.application()["metadata"]["finalizers"]);
+                let cascades = finalizers
+                    .any(|name| name.starts_with("resources-finalizer.argocd.argoproj.io"))
+                    || kind == "ApplicationSet"
+                        && spec["syncPolicy"]["preserveResourcesOnDeletion"] != true;
+                cascades && !is_kept_by_helm && !self.has_option(object, "Delete=false")
+            }
+        };
+        if deletes { Pruning::Automatic } else { Pruning::Never }
+    }
+
+    /// Returns the annotation with which it leaves an object in the cluster.
+    pub(crate) fn keeping_annotation(&self) -> String {
+        match self.kind() {
+            "Kustomization" => format!("{FLUX_PREFIX}/prune: disabled"),
+            "HelmRelease" => format!("{HELM_POLICY}: keep"),
+            _ => format!("{ARGO_OPTIONS}: Prune=false,Delete=false"),
+        }
+    }
+
+    /// Returns the setting under which it may delete and recreate an object, and when it does.
+    pub(crate) fn replacement(&self, object: &Object) -> Option<(String, &'static str)> {
+        const ON_ERROR: &str = "when the API server rejects a change to it, such as a typo";
+        match self.kind() {
+            "Kustomization" if has_flux_mark(object, "force", "enabled") => {
+                Some((format!("its annotation `{FLUX_PREFIX}/force`"), ON_ERROR))
+            }
+            "Kustomization" => (self.object.value()["spec"]["force"] == true)
+                .then(|| ("`spec.force: true`".to_owned(), ON_ERROR)),
+            "HelmRelease" => None,
+            _ => {
+                let forces = self.has_option(object, "Force=true");
+                let (options, when) = match (self.has_option(object, "Replace=true"), forces) {
+                    (true, true) => ("Replace=true` and `Force=true", "in every sync"),
+                    (true, false) => ("Replace=true", "in any sync that a user forces"),
+                    (false, true) => ("Force=true", ON_ERROR),
+                    (false, false) => return None,
+                };
+                Some((format!("the sync option `{options}`"), when))
+            }
+        }
+    }
+
+    /// Returns the chart that it installs from outside the repository, and its values.
+    pub(crate) fn remote_chart(&self) -> Option<(&str, &Value)> {
+        let spec = &self.application()["spec"];
+        if self.kind() == "HelmRelease" {
+            let chart =
+                spec["chart"]["spec"]["chart"].as_str().or(spec["chartRef"]["name"].as_str());
+            return chart.filter(|name| !name.contains('/')).map(|name| (name, &spec["values"]));
+        }
+        let mut sources = super::argo::sources(spec).into_iter();
+        sources
+            .find_map(|source| Some((source["chart"].as_str()?, &source["helm"]["valuesObject"])))
+    }
+
+    /// Whether an object in a cluster has the labels by which it tracks what it has installed.
+    pub(crate) fn tracks(&self, label: impl Fn(&str) -> Option<String>) -> bool {
+        let reference = self.object.reference();
+        let is = |key: &str, value: &str| label(key).is_some_and(|own| own == value);
+        if self.kind() == "HelmRelease" {
+            is("helm.toolkit.fluxcd.io/name", &reference.name)
+                && is("helm.toolkit.fluxcd.io/namespace", &reference.namespace)
+        } else {
+            is("app.kubernetes.io/instance", &reference.name)
+                || is("argocd.argoproj.io/instance", &reference.name)
+        }
+    }
+}
+
+impl fmt::Display for Deployer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.object.reference().fmt(f)
+    }
+}

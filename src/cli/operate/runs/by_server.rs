@@ -1,0 +1,88 @@
+//! Has the server stop or restart one chaos object for a user who may not patch it. The request is an
+//! EmergencyStop whose scope is that object.
+
+use std::io::Write;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use jiff::Timestamp;
+use tokio::time::{Instant, sleep};
+
+use super::progress::POLL_INTERVAL;
+use super::stop_all::SERVER_TIMEOUT;
+use crate::api::stop::EmergencyStopStatus;
+use crate::base::object::{Object, ObjectRef};
+use crate::cli::inputs::lookup::NamespacedName;
+use crate::cli::terminal::Outcome;
+use crate::cli::terminal::sanitize::print_diagnostic;
+use crate::cluster::k8s::dynamic::{ApiError, DynamicClient, named_ref};
+use crate::cluster::k8s::object_stop::{STOP, request, stop_name};
+use crate::cluster::k8s::stored_runs::{self, EMERGENCY_STOP, firebreak_ref};
+
+/// Time for which the server is awaited to restart an object. It lists all chaos first.
+const RESUME_TIMEOUT: Duration = SERVER_TIMEOUT.saturating_mul(3);
+
+/// Whether the server may be allowed what the user was refused. It gets the same verdict from firebreak.
+pub(super) fn may_succeed(error: &ApiError) -> bool {
+    error.has_code(403) && !error.to_string().contains(".firebreak.dev\" denied")
+}
+
+/// Creates the EmergencyStop for one object.
+pub(super) async fn stop(
+    client: &DynamicClient,
+    object: &ObjectRef,
+    reason: &str,
+) -> Option<Object> {
+    request(client, &stop_name(STOP, object), object, reason, false).await
+}
+
+/// Deletes the EmergencyStop for one object. Returns its name if there was one.
+pub(super) async fn release(client: &DynamicClient, object: &ObjectRef) -> Option<String> {
+    let name = stop_name(STOP, object);
+    let stop = client.get(&firebreak_ref(EMERGENCY_STOP, "", &name)).await.ok()??;
+    client.delete(stop.reference(), stop.uid()?, None).await.ok().map(|()| name)
+}
+
+/// Has the server delete a pod in which a fault outlasts its stop.
+pub(super) async fn delete_pod(
+    client: kube::Client,
+    pod: &NamespacedName,
+    out: &mut dyn Write,
+) -> anyhow::Result<Outcome> {
+    let reference = named_ref("", "v1", "Pod", &pod.namespace, &pod.name);
+    let result = resume(&DynamicClient::new(client), &reference).await.context("failed to create the EmergencyStop that asks the server; the role firebreak-on-call may do that")?;
+    match &result {
+        Ok(()) => writeln!(
+            out,
+            "the server has deleted pod {pod}; `firebreak databases` shows when it is back"
+        )?,
+        Err(cause) => print_diagnostic(&format!("pod {pod} was not deleted: {cause}")),
+    }
+    Ok(Outcome::from_counts(usize::from(result.is_err()), 0))
+}
+
+/// Has the server restart an object. Returns `None` if it cannot be asked, and otherwise why the object
+/// stays paused, if it does.
+pub(super) async fn resume(
+    client: &DynamicClient,
+    object: &ObjectRef,
+) -> Option<Result<(), String>> {
+    let name = stop_name(&format!("resume-{}", Timestamp::now().as_second()), object);
+    let reason = format!("not a stop, but a request to restart {object}");
+    let request = request(client, &name, object, &reason, true).await?;
+    let deadline = Instant::now() + RESUME_TIMEOUT;
+    let mut result = Err("firebreak's server has not responded; run `firebreak doctor`".to_owned());
+    while Instant::now() < deadline {
+        sleep(POLL_INTERVAL).await;
+        let stored = client.get(request.reference()).await.ok().flatten();
+        let status: EmergencyStopStatus =
+            stored.as_ref().map(stored_runs::status).unwrap_or_default();
+        if status.complete.is_some() {
+            result = status.objects.first().map_or(Ok(()), |paused| Err(paused.message.clone()));
+            break;
+        }
+    }
+    // A request that stays is harmless, because the server acts on it at most once, and only while it is new.
+    drop(client.delete(request.reference(), request.uid().unwrap_or_default(), None).await);
+    Some(result)
+}

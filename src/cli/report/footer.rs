@@ -1,0 +1,96 @@
+//! Footer of text output: skipped inputs, objects that were not judged, and totals.
+
+use std::io::{self, Write};
+
+use super::NotJudged;
+use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
+use crate::cli::terminal::style::Paint;
+
+/// Returns the line that lists the findings which a base revision has too, if there are any.
+pub(crate) fn known_line(base: &str, known: &std::collections::BTreeSet<String>) -> Option<String> {
+    let names = crate::cli::terminal::columns::short_list(known);
+    known.first().map(|_| {
+        format!(
+            "already in {base}, and so no failure ({}): {names}; leave out --base to see them",
+            known.len()
+        )
+    })
+}
+
+/// Returns the last line of a comparison with a base revision, which names what fails it.
+pub(crate) fn gate_line(base: &str, failing: impl Iterator<Item = String>) -> String {
+    let base = crate::base::object::escape_to_one_line(base);
+    match crate::cli::terminal::columns::short_list(failing).as_str() {
+        "" => format!("passed: nothing new since {base} fails the gate"),
+        names => format!("failed, new since {base}: {names}"),
+    }
+}
+
+/// Number of skipped files that the summary names.
+const MAX_SKIPPED_NAMES: usize = 3;
+
+/// Summarizes the skipped inputs on one line, and lists every unreadable input with the reason.
+///
+/// # Errors
+/// Fails if the output cannot be written.
+pub fn write_skipped(
+    out: &mut dyn Write,
+    skipped: &[SourceLocation],
+    failures: &[InputFailure],
+) -> io::Result<()> {
+    if !skipped.is_empty() {
+        let named = skipped.iter().take(MAX_SKIPPED_NAMES);
+        let mut names = named.map(ToString::to_string).collect::<Vec<_>>().join(", ");
+        if skipped.len() > MAX_SKIPPED_NAMES {
+            names = format!("{names} and {} more", skipped.len() - MAX_SKIPPED_NAMES);
+        }
+        writeln!(out, "skipped, not Kubernetes objects: {names}")?;
+    }
+    for failure in failures {
+        writeln!(out, "{}", Paint::failure(&failure.to_string()))?;
+    }
+    Ok(())
+}
+
+/// Formats the names and origin of the policies that were used.
+#[must_use]
+pub fn policies_line(names: &[String], origin: PolicyOrigin) -> String {
+    let origin = match origin {
+        PolicyOrigin::Given => "given",
+        PolicyOrigin::World => "from the cluster",
+        PolicyOrigin::Shipped => "built-in default, because none was given",
+    };
+    match names {
+        [] => "policies: unknown".to_owned(),
+        _ => format!("policies: {} ({origin})", names.join(", ")),
+    }
+}
+
+/// Lists the kinds that were not judged, one line per reason.
+///
+/// # Errors
+/// Fails if the output cannot be written.
+pub fn write_not_judged(out: &mut dyn Write, label: &str, by_reason: &NotJudged) -> io::Result<()> {
+    for (reason, kinds) in by_reason {
+        let kinds = kinds.iter().map(|(kind, count)| format!("{kind} {count}"));
+        let kinds: Vec<String> = kinds.collect();
+        writeln!(out, "{label}, {reason}: {}", kinds.join(", "))?;
+    }
+    Ok(())
+}
+
+/// Returns the number of objects that were not judged.
+#[must_use]
+pub fn total(by_reason: &NotJudged) -> usize {
+    by_reason.values().flat_map(|kinds| kinds.values()).sum()
+}
+
+/// Formats the totals on one line: the number of objects read, every count in `always`, and the
+/// nonzero counts in `if_nonzero`.
+#[must_use]
+pub fn counts_line(read: usize, always: &[(usize, &str)], if_nonzero: &[(usize, &str)]) -> String {
+    let present = if_nonzero.iter().filter(|(count, _)| *count > 0);
+    let parts = always.iter().chain(present);
+    let parts: Vec<String> = parts.map(|(count, label)| format!("{count} {label}")).collect();
+    format!("{read} read: {}", parts.join(", "))
+}

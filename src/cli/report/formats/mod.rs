@@ -1,0 +1,162 @@
+//! Output formats for CI systems: annotations, code scanning alerts, test reports and comments.
+//!
+//! A command converts its results to [`Findings`], and every format is rendered from that alone, so
+//! all formats report the same things. Findings contain names and messages, never whole objects.
+
+pub(crate) mod arguments;
+pub mod entry;
+pub mod explanations;
+mod github;
+mod gitlab;
+pub(crate) mod junit;
+pub mod markdown;
+pub mod location;
+mod sarif;
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use clap::ValueEnum;
+use clap::builder::PossibleValue;
+
+pub use crate::base::object::escape_invisible;
+use crate::cli::terminal::Format;
+pub use entry::{EntryStatus, Finding, ReportEntry, Severity};
+
+pub use crate::compat::cli_paths::cli_formats::*;
+
+/// Output format for a CI system.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum CiFormat {
+    /// SARIF 2.1.0, for code scanning.
+    Sarif,
+    /// JUnit XML, for test reports.
+    Junit,
+    /// GitHub Actions workflow commands, shown as annotations.
+    Github,
+    /// GitLab code quality report, for merge requests.
+    Gitlab,
+    /// Markdown, for a pull request comment.
+    Markdown,
+}
+
+/// Value of `--format` for commands that support the CI formats.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReportFormat {
+    /// Text or JSON.
+    Plain(Format),
+    /// A format for a CI system.
+    In(CiFormat),
+}
+
+impl Default for ReportFormat {
+    fn default() -> Self {
+        Self::Plain(Format::Text)
+    }
+}
+
+impl ValueEnum for ReportFormat {
+    fn value_variants<'a>() -> &'a [Self] {
+        &[
+            Self::Plain(Format::Text),
+            Self::Plain(Format::Json),
+            Self::In(CiFormat::Sarif),
+            Self::In(CiFormat::Junit),
+            Self::In(CiFormat::Github),
+            Self::In(CiFormat::Gitlab),
+            Self::In(CiFormat::Markdown),
+        ]
+    }
+
+    fn to_possible_value(&self) -> Option<PossibleValue> {
+        match self {
+            Self::Plain(format) => format.to_possible_value(),
+            Self::In(form) => form.to_possible_value(),
+        }
+    }
+}
+
+/// Results of one command invocation.
+#[derive(Debug, Default)]
+pub struct Findings {
+    /// The command, such as `firebreak check`.
+    pub command: &'static str,
+    /// One entry for each object and each unreadable input, sorted by file and line.
+    pub entries: Vec<ReportEntry>,
+    /// One-line summary with the count of each outcome.
+    pub counts: String,
+    /// Notes about the invocation as a whole, one per line.
+    pub remarks: Vec<String>,
+    /// Base URL of the `docs` directory, without a trailing slash.
+    pub docs: Option<String>,
+}
+
+/// A finding with its entry and a unique fingerprint.
+#[derive(Debug, Clone)]
+struct KeyedFinding<'a> {
+    entry: &'a ReportEntry,
+    finding: &'a Finding,
+    /// Stable when line numbers or values in the message change.
+    fingerprint: String,
+}
+
+impl Findings {
+    /// Writes the findings in the given format.
+    ///
+    /// # Errors
+    /// Fails if the output cannot be written.
+    pub fn write(&self, out: &mut dyn Write, form: CiFormat) -> io::Result<()> {
+        let text = match form {
+            CiFormat::Sarif => sarif::render(self),
+            CiFormat::Junit => junit::render(self),
+            CiFormat::Github => github::render(self),
+            CiFormat::Gitlab => gitlab::render(self),
+            CiFormat::Markdown => markdown::render(self),
+        };
+        out.write_all(text.as_bytes())
+    }
+
+    fn keyed(&self) -> Vec<KeyedFinding<'_>> {
+        let mut occurrences: BTreeMap<String, usize> = BTreeMap::new();
+        let all = self.entries.iter();
+        let all = all.flat_map(|entry| entry.findings.iter().map(move |it| (entry, it)));
+        let keyed = all.map(|(entry, finding)| {
+            let Finding { reason, source, .. } = finding;
+            let parts = [reason, source, &finding.place.file, &entry.name];
+            let identity = parts.map(String::as_str).join("\0");
+            let count = occurrences.entry(identity.clone()).or_default();
+            *count += 1;
+            KeyedFinding { entry, finding, fingerprint: fnv1a(&format!("{identity}\0{count}")) }
+        });
+        keyed.collect()
+    }
+}
+
+/// Removes duplicates, keeping the first occurrence of each item.
+fn unique<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
+    for item in items {
+        if !distinct.contains(&item) {
+            distinct.push(item);
+        }
+    }
+    distinct
+}
+
+/// FNV-1a hash, which is stable across machines and versions. It is not cryptographic and does not
+/// hide its input.
+fn fnv1a(text: &str) -> String {
+    let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, step))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fnv1a_matches_published_test_vectors() {
+        assert_eq!(fnv1a(""), "cbf29ce484222325");
+        assert_eq!(fnv1a("foobar"), "85944171f73967e8");
+    }
+}

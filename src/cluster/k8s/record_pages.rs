@@ -1,0 +1,124 @@
+//! Writes the records of deletions and interventions to HistoryPages, such as `deletions-DATE`. A day whose
+//! page is full continues on `deletions-DATE-2`, because no record may be dropped.
+
+use jiff::Timestamp;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
+
+use super::dynamic::{ApiError, DynamicClient};
+use super::stored_runs::firebreak_ref;
+use crate::api::history::deletion::DeletionRecord;
+use crate::api::history::intervention::Intervention;
+use crate::base::object::Object;
+use crate::run::history::{DELETIONS, HISTORY_PAGE, INTERVENTIONS, date_of, page_name};
+
+/// Size of the records at which a page is full. The API server stores objects of up to 1.5 MiB.
+const MAX_PAGE_BYTES: usize = 700_000;
+
+/// An entry of the history.
+pub(crate) trait Record:
+    Clone + PartialEq + Serialize + DeserializeOwned + Send + Sync + 'static
+{
+    /// Start of the names of its pages.
+    const PREFIX: &str;
+    /// Its list in the spec of a page.
+    const FIELD: &str;
+
+    fn time(&self) -> Timestamp;
+
+    /// Whether the two differ only in their times.
+    fn repeats(&self, known: &Self) -> bool;
+}
+
+impl Record for DeletionRecord {
+    const PREFIX: &str = DELETIONS;
+    const FIELD: &str = "deletions";
+
+    fn time(&self) -> Timestamp {
+        self.time.0
+    }
+
+    fn repeats(&self, known: &Self) -> bool {
+        known.name == self.name
+            && *known == Self { time: known.time, backup: known.backup.clone(), ..self.clone() }
+            && known.backup.as_ref().map(|own| own.time) == self.backup.as_ref().map(|own| own.time)
+    }
+}
+
+impl Record for Intervention {
+    const PREFIX: &str = INTERVENTIONS;
+    const FIELD: &str = "interventions";
+
+    fn time(&self) -> Timestamp {
+        self.time.0
+    }
+
+    fn repeats(&self, known: &Self) -> bool {
+        *known == Self { time: known.time, ..self.clone() }
+    }
+}
+
+/// Returns the label of the pages, with their date as a number, by which recent ones can be selected.
+fn day_label<R: Record>() -> String {
+    format!("firebreak.dev/{}-of", R::FIELD)
+}
+
+/// Reads the records of a page.
+pub(crate) fn records_of<R: Record>(page: &serde_json::Value) -> serde_json::Result<Vec<R>> {
+    let list: Option<Vec<R>> = serde_json::from_value(page["spec"][R::FIELD].clone())?;
+    Ok(list.unwrap_or_default())
+}
+
+fn day(time: Timestamp) -> String {
+    date_of(time).strftime("%Y%m%d").to_string()
+}
+
+/// Returns the label selector for the deletions of the days after that of `time`.
+pub(crate) fn selector_after(time: Timestamp) -> String {
+    format!("{}>{}", day_label::<DeletionRecord>(), day(time))
+}
+
+/// Stores the records of one request, and removes from `records` those that are stored. After an
+/// error, the caller can retry with the rest.
+pub(crate) async fn append<R: Record>(
+    client: &DynamicClient,
+    records: &mut Vec<R>,
+) -> Result<(), ApiError> {
+    let mut part = 1;
+    while let Some(time) = records.first().map(R::time) {
+        let suffix = if part == 1 { String::new() } else { format!("-{part}") };
+        let reference = firebreak_ref(HISTORY_PAGE, "", &(page_name(R::PREFIX, time) + &suffix));
+        let stored = client.get(&reference).await?;
+        let mut page = stored.as_ref().map_or_else(
+            || {
+                json!({"apiVersion": reference.api_version(), "kind": HISTORY_PAGE, "spec": {},
+                    "metadata": {"name": reference.name, "labels": {day_label::<R>(): day(time)}}})
+            },
+            |stored| stored.value().clone(),
+        );
+        let invalid = |error: &dyn ToString| ApiError::Unavailable(error.to_string());
+        let mut all = records_of::<R>(&page).map_err(|error| invalid(&error))?;
+        // A controller repeats a request that another webhook denies, and a response can be lost.
+        records.retain(|record| !all.iter().any(|known| record.repeats(known)));
+        let mut size = json!(all).to_string().len();
+        let fitting = records.iter().take_while(|record| {
+            let has_room = size < MAX_PAGE_BYTES;
+            size += json!(record).to_string().len();
+            has_room
+        });
+        let count = fitting.count();
+        if count > 0 {
+            all.extend(records.iter().take(count).cloned());
+            page["spec"][R::FIELD] = json!(all);
+            let page = Object::new(page).map_err(|error| invalid(&error))?;
+            match stored {
+                Some(_) => client.replace(&page).await?,
+                None => drop(client.create(&page, false).await?),
+            }
+            records.drain(..count);
+        }
+        part += 1;
+    }
+    Ok(())
+}

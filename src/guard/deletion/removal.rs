@@ -1,0 +1,367 @@
+//! Finds what the deletion of an object destroys.
+
+use serde_json::Value;
+
+use super::{CRD, DataLoss, Effect, Guarded, writes};
+use crate::base::object::Object;
+use crate::base::request::Request;
+use crate::model::assessment::{Assessment, Loss};
+use crate::model::inventory::{
+    BackupSource, CLAIM, DataVolume, FIRST_POLICY, GroupId, Inventory, Owner, Pod,
+};
+use crate::operators::{ClaimDeletion, DatabaseOperator, LogicalDatabase, cnpg};
+
+const SNAPSHOT: (&str, &str) = ("snapshot.storage.k8s.io", "VolumeSnapshot");
+
+/// Fields and values with which the resources of other operators keep their volumes.
+const KEEPING_FIELDS: [&str; 3] =
+    ["deletionPolicy", "terminationPolicy", "volumeClaimDeletePolicy"];
+const KEEPING_VALUES: [&str; 3] = ["DeleteOnScaledownOnly", "DoNotTerminate", "Halt"];
+
+/// Custom resources that only run pods, as a StatefulSet does.
+const POD_SETS: [&str; 1] = ["StrimziPodSet"];
+
+/// The deletion of a workload or custom resource.
+#[derive(Clone, Copy)]
+struct Removal<'r> {
+    owner: &'r Owner,
+    /// The object, unless it is stored only as facts.
+    object: Option<&'r Object>,
+    orphans: bool,
+}
+
+pub(super) fn losses<'i>(
+    request: &Request,
+    old: &Object,
+    inventory: &'i Inventory,
+) -> Vec<DataLoss<'i>> {
+    let mut losses = direct_losses(request, old, inventory);
+    // An S3 server such as MinIO is a database itself, and takes the backups of others with it.
+    let destroyed: Vec<GroupId> = losses
+        .iter()
+        .filter(|loss| [Effect::AllData, Effect::LastCopy, Effect::Quorum].contains(&loss.effect))
+        .map(|loss| loss.id)
+        .collect();
+    if !destroyed.is_empty() {
+        let dependents: Vec<DataLoss<'i>> =
+            of_backup_server(|pod| destroyed.contains(&pod.group), inventory)
+                .filter(|dependent| losses.iter().all(|loss| loss.id != dependent.id))
+                .collect();
+        losses.extend(dependents);
+    }
+    losses
+}
+
+fn direct_losses<'i>(
+    request: &Request,
+    old: &Object,
+    inventory: &'i Inventory,
+) -> Vec<DataLoss<'i>> {
+    let reference = old.reference();
+    let namespace = reference.namespace.as_str();
+    let spec = &old.value()["spec"];
+    match (reference.group.as_str(), reference.kind.as_str()) {
+        ("", "Pod") => Vec::new(),
+        ("", "Namespace") => Guarded::all_in(&reference.name, inventory)
+            .filter_map(Guarded::with_namespace)
+            .chain(
+                of_backup_server(|pod| pod.namespace == reference.name, inventory)
+                    .filter(|loss| loss.group.namespace != reference.name),
+            )
+            .collect(),
+        ("", "PersistentVolumeClaim") => of_claim(namespace, &reference.name, inventory),
+        // The disk outlives a volume that is retained, and the claim of one that is released is gone.
+        ("", "PersistentVolume")
+            if spec["persistentVolumeReclaimPolicy"] == "Retain"
+                && old.annotation(FIRST_POLICY).is_none()
+                || old.value()["status"]["phase"] == "Released" =>
+        {
+            Vec::new()
+        }
+        ("", "PersistentVolume") => {
+            let claim = &spec["claimRef"];
+            of_claim(text(&claim["namespace"]), text(&claim["name"]), inventory)
+        }
+        CRD => of_crd(text(&spec["group"]), text(&spec["names"]["kind"]), inventory),
+        (group, LogicalDatabase::KIND) if DatabaseOperator::of(group).is_some() => {
+            writes::of_deleted_logical_database(old, inventory)
+        }
+        (group, kind) => {
+            let owner = Owner {
+                api_group: group.into(),
+                kind: kind.into(),
+                name: reference.name.as_str().into(),
+            };
+            let removal =
+                Removal { owner: &owner, object: Some(old), orphans: orphans(request, old) };
+            Guarded::all_in(namespace, inventory)
+                .filter_map(|database| {
+                    if database.data.owners.contains(&owner) {
+                        return database.without(removal);
+                    }
+                    (database.is_latest_backup(group, kind, Some(old), removal.orphans)
+                        || database.backup_needs(&owner))
+                    .then(|| database.loss(Effect::Backup))
+                })
+                .collect()
+        }
+    }
+}
+
+pub(super) fn exposure(database: Guarded<'_>) -> Vec<DataLoss<'_>> {
+    let removal =
+        Removal { owner: &database.data.resource, object: database.resource(), orphans: false };
+    database.without(removal).into_iter().chain(database.with_namespace()).collect()
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+pub(super) fn has_finalizer(object: &Object, names: &[&str]) -> bool {
+    let finalizers = object.value()["metadata"]["finalizers"].as_array();
+    finalizers.into_iter().flatten().any(|finalizer| names.contains(&text(finalizer)))
+}
+
+/// Whether the dependents of an object are kept, in the API server's order of precedence.
+fn orphans(request: &Request, object: &Object) -> bool {
+    let options = &request.wording.options;
+    let by_policy = || options["propagationPolicy"].as_str().map(|policy| policy == "Orphan");
+    (options["orphanDependents"].as_bool())
+        .or_else(by_policy)
+        .unwrap_or_else(|| has_finalizer(object, &["orphan"]))
+}
+
+/// Returns the losses of the databases whose backups are all with the pods that `is_lost` selects.
+fn of_backup_server(
+    is_lost: impl Fn(&Pod) -> bool,
+    inventory: &Inventory,
+) -> impl Iterator<Item = DataLoss<'_>> {
+    inventory
+        .groups()
+        .filter_map(|(id, _)| Guarded::of(id, inventory))
+        .filter(move |database| {
+            Assessment::lasting(inventory, database.group)
+                .is_some_and(|own| own.has_backups_only_in(&is_lost))
+        })
+        .map(|database| database.loss(Effect::Backup))
+}
+
+fn of_claim<'i>(namespace: &str, claim: &str, inventory: &'i Inventory) -> Vec<DataLoss<'i>> {
+    if inventory.database_with_claim(namespace, claim).is_some()
+        || inventory.retains_volume_of(namespace, claim)
+    {
+        return Vec::from_iter(of_own_claim(namespace, claim, inventory));
+    }
+    let object = Owner { api_group: "".into(), kind: CLAIM.into(), name: claim.into() };
+    Guarded::all_in(namespace, inventory)
+        .filter(|database| database.backup_needs(&object))
+        .map(|database| database.loss(Effect::Backup))
+        .chain(of_backup_server(
+            |pod| pod.namespace == namespace && pod.claims.iter().any(|own| own == claim),
+            inventory,
+        ))
+        .collect()
+}
+
+fn of_own_claim<'i>(
+    namespace: &str,
+    claim: &str,
+    inventory: &'i Inventory,
+) -> Option<DataLoss<'i>> {
+    let database = Guarded::of(inventory.database_with_claim(namespace, claim)?, inventory)?;
+    if database.data.repositories.iter().any(|name| name == claim) {
+        let is_only_store =
+            !Assessment::lasting(inventory, database.group)?.has_backup_outside(claim);
+        let is_retained = inventory.retains_volume_of(namespace, claim);
+        return (is_only_store && !is_retained).then(|| database.loss(Effect::Backup));
+    }
+    Some(database.without_claims(|volume| volume.claim == claim, None))
+}
+
+/// The API server deletes all objects of a CRD without admission. Their finalizers still run.
+fn of_crd<'i>(group: &str, kind: &str, inventory: &'i Inventory) -> Vec<DataLoss<'i>> {
+    let databases = inventory.groups().filter_map(|(id, _)| Guarded::of(id, inventory));
+    databases
+        .filter_map(|database| {
+            let mut owners = database.data.owners.iter();
+            if let Some(owner) = owners.find(|own| own.api_group == group && own.kind == kind) {
+                return database.without(Removal {
+                    owner,
+                    object: database.resource(),
+                    orphans: false,
+                });
+            }
+            let logical = database.operator().and_then(|own| own.data.logical_database.as_ref());
+            if (group, kind) == (database.group.api_group.as_str(), LogicalDatabase::KIND)
+                && logical.is_some_and(|logical| logical.drops_by_default)
+            {
+                return Some(database.loss(Effect::Drop("of each Database object".to_owned())));
+            }
+            database
+                .is_latest_backup(group, kind, None, false)
+                .then(|| database.loss(Effect::Backup))
+        })
+        .collect()
+}
+
+impl<'i> Guarded<'i> {
+    /// Whether it runs without any volume, so that a restart loses as much as a deletion.
+    fn is_ephemeral(self) -> bool {
+        let is_observed = |pod| !self.inventory.pod(pod).assumed;
+        self.data.volumes.is_empty()
+            && !self.data.is_storage_system()
+            && (self.group.members.iter().copied().any(is_observed)
+                || self.operator().is_none() && !self.group.members.is_empty())
+    }
+
+    fn backup_needs(self, object: &Owner) -> bool {
+        self.data.backup_holders.contains(object)
+            || Assessment::lasting(self.inventory, self.group)
+                .is_some_and(|database| database.backup_needs(object))
+    }
+
+    fn with_namespace(self) -> Option<DataLoss<'i>> {
+        let event = Some(Loss::Namespace);
+        if !self.data.backup_holders.is_empty() {
+            return Some(DataLoss { event, ..self.loss(Effect::Backup) });
+        }
+        if self.data.volumes.is_empty() {
+            return (!self.is_ephemeral())
+                .then(|| DataLoss { event, ..self.loss(Effect::AllData) });
+        }
+        Some(self.without_claims(|_| true, event))
+    }
+
+    fn without(self, removal: Removal<'_>) -> Option<DataLoss<'i>> {
+        if self.is_ephemeral() {
+            return None;
+        }
+        let Removal { owner, object, orphans } = removal;
+        let is_whole = *owner == self.data.resource;
+        let event = is_whole.then_some(Loss::Resource);
+        let operator = self.operator().filter(|operator| owner.kind == operator.kind);
+        let is_selected = |pointer: &str| {
+            object.is_some_and(|own| own.value().pointer(pointer).is_some_and(deletes_with_owner))
+        };
+        // An annotation or a finalizer that was added in the cluster is not in a manifest.
+        let is_finalized =
+            |names| object.into_iter().chain(self.resource()).any(|own| has_finalizer(own, names));
+        let (deletes_all, owns_unread) = match operator.map(|operator| operator.data.claims) {
+            Some(ClaimDeletion::Owned) => (false, true),
+            Some(ClaimDeletion::RetentionPolicy(pointer)) => {
+                (!orphans && is_selected(pointer), false)
+            }
+            Some(ClaimDeletion::Finalizers(names)) => (is_finalized(names), false),
+            Some(ClaimDeletion::ByOperator) => (!self.claims_outlive_operator(), false),
+            None => (false, false),
+        };
+        let is_own_template = |volume: &DataVolume| {
+            is_selected("/spec/persistentVolumeClaimRetentionPolicy")
+                && volume.template.as_ref().is_some_and(|own| own.stateful_set == owner.name)
+        };
+        let is_collected = |volume: &DataVolume| {
+            is_own_template(volume)
+                || volume.collected_with.as_ref().map_or(owns_unread, |all| all.contains(owner))
+        };
+        let mut loss =
+            self.without_claims(|volume| deletes_all || !orphans && is_collected(volume), event);
+        let is_unread = self.data.volumes.is_empty();
+        if is_unread && (deletes_all || owns_unread && !orphans) {
+            loss.effect = Effect::AllData;
+        } else if !loss.is_destructive() && operator.is_none() && is_up_to_operator(removal) {
+            loss = self.without_claims(|_| true, event);
+            if loss.is_destructive() || is_unread {
+                loss.effect = Effect::UpToOperator;
+            }
+        } else if is_whole && !loss.is_destructive() && self.loses_backups(orphans) {
+            loss.effect = Effect::Backup;
+        }
+        (is_whole || loss.is_destructive()).then_some(loss)
+    }
+
+    /// Whether the operator keeps the claims. It still deletes the StatefulSet, and so any claim which that owns.
+    fn claims_outlive_operator(self) -> bool {
+        let volumes = &self.data.volumes;
+        self.data.keeps_claims
+            && !volumes.is_empty()
+            && volumes
+                .iter()
+                .all(|volume| volume.collected_with.as_ref().is_some_and(Vec::is_empty))
+    }
+
+    /// Whether the deletion of its resource deletes the data of its latest backup.
+    fn loses_backups(self, orphans: bool) -> bool {
+        let best = Assessment::lasting(self.inventory, self.group)
+            .and_then(|database| database.best_against(Loss::Resource));
+        let is_finalized =
+            self.resource().is_some_and(|own| has_finalizer(own, &["percona.com/delete-backups"]));
+        let retains = |claim: &_| self.inventory.retains_volume_of(&self.group.namespace, claim);
+        let is_retained = self.data.repositories.iter().any(|claim| retains(claim));
+        is_finalized
+            || !orphans
+                && !is_retained
+                && best
+                    .is_some_and(|(_, survival)| survival.outlives(Loss::Resource) == Some(false))
+    }
+
+    /// Whether the deletion of an object of this kind deletes the data of its latest backup. Without
+    /// the `object`, all objects of the kind are deleted.
+    fn is_latest_backup(
+        self,
+        group: &str,
+        kind: &str,
+        object: Option<&Object>,
+        orphans: bool,
+    ) -> bool {
+        let Some(database) = Assessment::lasting(self.inventory, self.group) else {
+            return false;
+        };
+        let is_named = |name: &str| object.is_none_or(|object| object.reference().name == name);
+        let backup = self.operator().and_then(|operator| operator.backup.as_ref());
+        let is_operators =
+            self.group.api_group == group && backup.is_some_and(|own| own.kind == kind);
+        database.relied_on().any(|backup| match &backup.point.source {
+            BackupSource::Finalized { name, .. } => {
+                // The finalizer may have been removed since the object was cached.
+                let is_finalized = |own| BackupSource::is_finalized(own);
+                is_operators && is_named(name) && object.is_none_or(is_finalized)
+            }
+            BackupSource::Snapshot { name, is_retained, .. } if *is_retained != Some(true) => {
+                let owner = "/spec/backup/volumeSnapshot/snapshotOwnerReference";
+                let owner = self.resource().and_then(|cluster| cluster.value().pointer(owner));
+                let is_owner = is_operators
+                    && group == cnpg::GROUP
+                    && !orphans
+                    && owner.is_some_and(|owner| owner == "backup");
+                ((group, kind) == SNAPSHOT || is_owner) && is_named(name)
+            }
+            BackupSource::Snapshot { .. }
+            | BackupSource::Operator
+            | BackupSource::Velero
+            | BackupSource::Repository
+            | BackupSource::CronJob
+            | BackupSource::Declared => false,
+        })
+    }
+}
+
+/// Whether a retention policy for claims has them deleted with their StatefulSet.
+fn deletes_with_owner(policy: &Value) -> bool {
+    policy["whenDeleted"] == "Delete"
+}
+
+/// Whether the operator of a profile's resource gets to decide on the volumes. Many delete them in a
+/// finalizer, and their own requests are admitted by then.
+fn is_up_to_operator(Removal { owner, object, orphans }: Removal<'_>) -> bool {
+    let spec = object.map_or(&Value::Null, |object| &object.value()["spec"]);
+    let keeps = KEEPING_FIELDS.iter().any(|field| KEEPING_VALUES.contains(&text(&spec[field])));
+    let is_finalized =
+        object.is_some_and(|own| !own.value()["metadata"]["finalizers"][0].is_null());
+    owner.api_group.contains('.')
+        && DatabaseOperator::of(&owner.api_group).is_none()
+        && !owner.api_group.ends_with("pgv2.percona.com")
+        && !POD_SETS.contains(&owner.kind.as_str())
+        && !keeps
+        && (!orphans || is_finalized)
+}

@@ -1,0 +1,59 @@
+//! Deletions whose database the inventory does not show: all while the cache is stale, and that of a released volume.
+
+use super::advice::annotate;
+use super::confirmation::CONFIRM;
+use super::subject;
+use crate::base::request::{Operation, Request};
+use crate::guard::judge::{self, Verdict};
+use crate::guard::policy::{PolicySet, ReasonCode, Violation};
+use crate::model::inventory::{CLAIM, FIRST_POLICY, Inventory};
+
+/// Asks for a confirmation, whatever database it names.
+pub(super) fn judge(
+    request: &Request,
+    inventory: &Inventory,
+    policies: &PolicySet,
+) -> Option<Verdict> {
+    let old = request
+        .old_object
+        .as_ref()
+        .filter(|old| request.operation == Operation::Delete && !old.is_terminating())?;
+    let is_released =
+        old.is("", "PersistentVolume") && old.value()["status"]["phase"] == "Released";
+    let is_kept = old.annotation(FIRST_POLICY).is_some()
+        && old.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain";
+    let message = if is_released {
+        is_kept.then_some("it has the data of a deleted claim, and its disk would be left without a name; `firebreak backups --volumes` prints the command that frees both")?.to_owned()
+    } else {
+        let cause = inventory
+            .unavailable()
+            .filter(|_| inventory.groups().len() == 0 && super::may_hold_data(old))?;
+        format!("firebreak could not check whether this destroys a database: {cause}")
+    };
+    // Controllers delete their own claims and backups all the time.
+    let is_routine = old.controller().is_some() && request.user.as_service_account().is_some();
+    let holds_volumes = ["Namespace", "PersistentVolume", CLAIM, "StatefulSet", super::CRD.1]
+        .contains(&old.reference().kind.as_str())
+        || super::is_owner_kind(old.reference());
+    if is_routine || !holds_volumes || old.annotation(CONFIRM).is_some() {
+        return Some(Verdict {
+            warnings: vec![judge::truncate_warning(&message)],
+            ..Verdict::passed(request, "the deletion is confirmed, or takes no volumes")
+        });
+    }
+    let (policy, _) =
+        policies.deletion_policies().max_by_key(|(policy, _)| policy.deletion_enforcement())?;
+    let violation = Violation {
+        policy: policy.name.clone(),
+        limit: super::verdict::REQUIRE.to_owned(),
+        message,
+        remedy: format!(
+            "if any data in it may be lost, confirm that and retry\n  {}",
+            annotate(request, &format!("{CONFIRM}=unchecked"))
+        ),
+        enforcement: policy.deletion_enforcement(),
+        ..Violation::new(ReasonCode::DeletionUnconfirmed)
+    };
+    let verdict = Verdict { subject: subject(request), ..Verdict::of(request, vec![violation]) };
+    Some(Verdict { warnings: judge::violation_warnings(&verdict), ..verdict })
+}

@@ -1,0 +1,124 @@
+//! Judges existing objects as if they were created now, for example under different policies.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+
+use super::{Assessment, Decision, Verdict, explain, judge};
+use crate::base::object::Object;
+use crate::base::request::{Operation, Request};
+use crate::chaos::Experiment;
+use crate::guard::blast;
+use crate::guard::policy::{self, PolicyCase, PolicySet, Violation};
+use crate::model::inventory::Inventory;
+
+/// Judges the creation of an object that may already exist. The existing copy is not counted as a
+/// concurrent experiment.
+#[must_use]
+pub fn judge_again(
+    inventory: &Inventory,
+    policies: &PolicySet,
+    request: &Request,
+    now: Timestamp,
+) -> Verdict {
+    let creates = request.operation == Operation::Create;
+    let object = request.object.as_ref().filter(|_| creates);
+    let others = object.map(|object| inventory.without(object));
+    judge(others.as_deref().unwrap_or(inventory), policies, request, now)
+}
+
+/// Returns the names of the policies that applied to a verdict. The set is empty if no blast radius
+/// was computed.
+#[must_use]
+pub fn applied_policies(
+    verdict: &Verdict,
+    request: &Request,
+    inventory: &Inventory,
+    policies: &PolicySet,
+    now: Timestamp,
+) -> BTreeSet<String> {
+    let Some(assessment) = &verdict.assessment else {
+        return BTreeSet::new();
+    };
+    let case = PolicyCase {
+        request,
+        experiment: &assessment.experiment,
+        blast: &assessment.blast,
+        inventory,
+        now,
+    };
+    let names = policy::applicable_policies(policies, &case).into_iter();
+    names.map(str::to_owned).collect()
+}
+
+/// Evaluates an experiment that has no chaos object. Returns the violations and the names of the
+/// policies that applied.
+#[must_use]
+pub fn evaluate_experiment(
+    experiment: &Experiment,
+    request: &Request,
+    inventory: &Inventory,
+    policies: &PolicySet,
+    now: Timestamp,
+) -> (Vec<Violation>, BTreeSet<String>) {
+    let verdict = judge_without_object(experiment.clone(), request, inventory, policies, now);
+    let applied = applied_policies(&verdict, request, inventory, policies, now);
+    (verdict.violations, applied)
+}
+
+/// Judges an experiment that has no chaos object.
+pub(crate) fn judge_without_object(
+    experiment: Experiment,
+    request: &Request,
+    inventory: &Inventory,
+    policies: &PolicySet,
+    now: Timestamp,
+) -> Verdict {
+    let inventory = &*policies.isolate(inventory);
+    let blast = blast::measure(&experiment, inventory);
+    let case = PolicyCase { request, experiment: &experiment, blast: &blast, inventory, now };
+    let verdict = Verdict::of(request, policy::evaluate(policies, &case));
+    let mut warnings: Vec<String> = explain::exemption_warnings(&verdict).collect();
+    if verdict.decision != Decision::Deny {
+        warnings.extend(policy::caveats(&case, policies, &verdict.violations));
+    }
+    Verdict {
+        warnings,
+        headline: explain::headline(&experiment, &blast, inventory),
+        assessment: Some(Box::new(Assessment { experiment, blast })),
+        ..verdict
+    }
+}
+
+/// Returns the object without its status, as its author applied it. The status that the chaos tool
+/// has written since would be treated as forged.
+#[must_use]
+pub fn without_status(object: Object) -> Object {
+    let mut value = object.value().clone();
+    let status = value.as_object_mut().and_then(|it| it.remove("status"));
+    if status.is_none() {
+        return object;
+    }
+    let namespace = &object.reference().namespace;
+    let stripped = Object::new(value).map(|it| it.in_namespace(namespace));
+    stripped.unwrap_or(object)
+}
+
+/// Splits objects into those whose controlling owner is also in the list, such as the runs of a
+/// schedule, and the rest. The owner is judged instead of its children.
+#[must_use]
+pub fn partition_owned<T>(objects: Vec<T>, object_of: impl Fn(&T) -> &Object) -> (Vec<T>, Vec<T>) {
+    let name = |object: &Object| {
+        let it = object.reference();
+        [&it.namespace, &it.kind, &it.name].map(Clone::clone)
+    };
+    let names: BTreeSet<[String; 3]> = objects.iter().map(|it| name(object_of(it))).collect();
+    let is_owned = |it: &T| {
+        let object = object_of(it);
+        let namespace = &object.reference().namespace;
+        object.controller().is_some_and(|(kind, name)| {
+            names.contains(&[namespace.as_str(), kind, name].map(str::to_owned))
+        })
+    };
+    objects.into_iter().partition(is_owned)
+}

@@ -1,0 +1,100 @@
+//! Judges the deletion or eviction of a pod, so that the guard never blocks a repair.
+
+use super::controller::sender_pod;
+use super::undeclared::is_member;
+use super::{JudgeContext, Verdict};
+use crate::base::object::Object;
+use crate::chaos;
+use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+
+pub(super) const ALREADY_DOWN: &str = "the member is already down";
+
+impl JudgeContext<'_> {
+    /// Allows the removal of a member that is down. Forcing it still gets its warning, because a
+    /// member on a node that is cut off only looks down.
+    pub(super) fn pass_repair(self) -> Verdict {
+        let warnings = chaos::force_note(self.request.grace).as_ref().map(super::explain::note);
+        Verdict {
+            warnings: Vec::from_iter(warnings),
+            ..Verdict::passed(self.request, ALREADY_DOWN)
+        }
+    }
+
+    /// Returns why a removal is not judged, if it is not.
+    pub(super) fn unjudged_removal(self) -> Option<&'static str> {
+        let Self { request, inventory, policies, .. } = self;
+        if chaos::is_autoscaler(&request.user, inventory.referenced_objects())
+            && !policies.judges_autoscaler(request, inventory)
+        {
+            return Some("the cluster's own housekeeping");
+        }
+        let id = inventory.find_pod(&request.target.namespace, &request.target.name)?;
+        let pod = is_member(id, inventory).then(|| inventory.pod(id))?;
+        if !pod.healthy {
+            return Some(ALREADY_DOWN);
+        }
+        // A token that is bound to no pod can only be told by its ServiceAccount, which must then
+        // be the database's own.
+        let is_own = match sender_pod(request, inventory) {
+            Some(sender) => sender.namespace == pod.namespace && sender.name == pod.name,
+            None => {
+                !super::controller::has_bound_token(&request.user)
+                    && pod.service_account != "default"
+                    && request.user.as_service_account()
+                        == Some((&pod.namespace, &pod.service_account))
+            }
+        };
+        is_own.then_some("the member removes its own pod")
+    }
+
+    /// Whether the sender is a pod of a workload that is declared as chaos, such as chaoskube.
+    fn is_sender_chaos(self) -> bool {
+        let Some(sender) = sender_pod(self.request, self.inventory) else {
+            return false;
+        };
+        let workload = self.inventory.group(sender.group);
+        let live = self.inventory.active().iter().map(|active| &active.experiment);
+        live.filter(|experiment| experiment.declared).any(|experiment| {
+            let object = &experiment.object;
+            sender.namespace == object.namespace
+                && (workload.kind == object.kind && workload.name == object.name
+                    || object.kind == "Job" && sender.label(super::JOB_NAME_LABEL) == object.name)
+        })
+    }
+
+    /// Judges an eviction or a deletion by what could be read of the cluster.
+    pub(super) fn judge_removal(self, object: &Object) -> Verdict {
+        let of_chaos = self.is_sender_chaos().then(|| self.policies.for_chaos_sender());
+        if let Some(cause) = self.inventory.unavailable().filter(|_| of_chaos.is_some()) {
+            return self
+                .refuse(ReasonCode::InventoryUnavailable, &super::inventory_unavailable(cause));
+        }
+        let inventory = &self.inventory.as_far_as_read();
+        let context = JudgeContext {
+            inventory,
+            policies: of_chaos.as_ref().unwrap_or(self.policies),
+            ..self
+        };
+        let mut verdict =
+            context.judge_parsed(chaos::read_removal(object, self.request.grace), object);
+        let target = &self.request.target;
+        let pod = inventory.find_pod(&target.namespace, &target.name);
+        if let Some(error) = pod.and_then(|pod| inventory.list_error_of(inventory.pod(pod).group)) {
+            let warning = format!("only the pods were judged; see `firebreak doctor`: {error}");
+            verdict.warnings.push(super::explain::truncate(&warning));
+        }
+        verdict
+    }
+
+    /// Turns the violations of an eviction that only say that something cannot be read into
+    /// warnings. No retry would end them.
+    pub(super) fn waive_unreadable(self, violations: &mut [Violation]) {
+        let codes = [ReasonCode::PolicyInvalid, ReasonCode::Unresolvable];
+        for violation in violations.iter_mut().filter(|violation| codes.contains(&violation.code()))
+        {
+            if self.request.target.kind == "Eviction" {
+                violation.enforcement = violation.enforcement.min(Enforcement::Warn);
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+//! The ledger of reservations. Pods that an admitted experiment may still hit are not available to
+//! another experiment.
+
+mod reservation;
+mod removal;
+pub(crate) mod settle;
+
+pub(crate) use removal::{REFUSAL_TIMEOUT, reserve_removal};
+pub(crate) use reservation::ADMITTED_USER;
+pub use reservation::{
+    Ledger, Reservation, State, build_reservation, ledgers_for_groups, ledgers_for_verdict,
+    pod_health, with_reservations,
+};
+pub(crate) use settle::RELEASE_TIMEOUT;
+pub use settle::{TENTATIVE_TIMEOUT, settle};
+
+pub use crate::compat::api_paths::ledger::*;

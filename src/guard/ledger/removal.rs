@@ -1,0 +1,118 @@
+//! Short reservations for pods and claims that are being removed. They last until every replica's cache
+//! shows the removal, so that concurrent requests cannot add up to a breach.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+use serde_json::json;
+
+use super::TENTATIVE_TIMEOUT;
+use super::reservation::{Reservation, State};
+use crate::base::object::{Object, ObjectRef};
+use crate::base::request::{Operation, Request};
+use crate::guard::judge::Verdict;
+use crate::model::assessment::age_of;
+use crate::model::inventory::{CLAIM, ClaimState, GroupId, Inventory, PodId};
+
+/// Time after which a removal that has not happened counts as refused. It is shorter than the five seconds
+/// after which a drain retries.
+pub(crate) const REFUSAL_TIMEOUT: Duration = Duration::from_secs(3);
+/// Time for which a removal that has happened stays reserved.
+pub(super) const REMOVAL_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Kind of the holder for a pod, however that is removed. A Pod would be read as a workload.
+const EVICTION: &str = "Eviction";
+
+/// Returns the reservation for a request that removes a pod or a claim of a database, and that database.
+pub(crate) fn reserve_removal(
+    request: &Request,
+    verdict: &Verdict,
+    inventory: &Inventory,
+    now: Timestamp,
+) -> Option<(Reservation, GroupId)> {
+    let (holder, group) = if verdict
+        .assessment
+        .iter()
+        .any(|assessed| assessed.experiment.is_removal())
+    {
+        let ObjectRef { namespace, name, .. } = &request.target;
+        let pod = inventory.pod(inventory.find_pod(namespace, name)?);
+        let created = request.old_object.as_ref().and_then(creation_time).or(pod.created);
+        let metadata = json!({"namespace": namespace, "name": name, "creationTimestamp": created});
+        (json!({"apiVersion": "policy/v1", "kind": EVICTION, "metadata": metadata}), pod.group)
+    } else {
+        let claim = request.old_object.as_ref().filter(|old| {
+            old.is("", CLAIM) && request.operation == Operation::Delete && verdict.passed.is_none()
+        })?;
+        let ObjectRef { namespace, name, .. } = claim.reference();
+        let metadata = json!({"namespace": namespace, "name": name, "creationTimestamp": creation_time(claim)});
+        (
+            json!({"apiVersion": "v1", "kind": CLAIM, "metadata": metadata}),
+            inventory.database_with_claim(namespace, name)?,
+        )
+    };
+    let reservation = Reservation {
+        object: Object::new(holder).ok()?,
+        uid: String::new(),
+        state: State::Tentative,
+        since: now.to_string(),
+        pods: Vec::new(),
+    };
+    Some((reservation, group))
+}
+
+fn creation_time(object: &Object) -> Option<Timestamp> {
+    object.value()["metadata"]["creationTimestamp"].as_str()?.parse().ok()
+}
+
+impl Reservation {
+    /// Returns the pod or the claim that is being removed, unless the reservation is one of chaos.
+    pub(crate) fn removed_object(&self) -> Option<ObjectRef> {
+        let kind = match self.holder().kind.as_str() {
+            EVICTION => "Pod",
+            CLAIM => CLAIM,
+            _ => return None,
+        };
+        Some(ObjectRef { group: String::new(), kind: kind.to_owned(), ..self.holder().clone() })
+    }
+
+    pub(crate) fn is_removal(&self) -> bool {
+        self.removed_object().is_some()
+    }
+
+    /// Whether it is that of a removal so long ago that no leader can be maintaining the ledger.
+    pub(crate) fn has_outlasted_removal(&self, now: Timestamp) -> bool {
+        let age = self.since.parse().ok().and_then(|since| age_of(since, now));
+        self.is_removal() && age.is_some_and(|age| age > TENTATIVE_TIMEOUT)
+    }
+
+    /// Whether the `current` pod or claim shows that the API server has not carried out the removal.
+    pub(crate) fn was_refused(&self, current: &Object) -> bool {
+        !current.is_terminating() && creation_time(current) == creation_time(&self.object)
+    }
+
+    /// Returns the pod that is being removed, while an inventory shows neither that nor its replacement.
+    fn unseen_pod(&self, inventory: &Inventory) -> Option<PodId> {
+        let holder = Some(self.holder()).filter(|holder| holder.kind == EVICTION)?;
+        inventory.find_pod(&holder.namespace, &holder.name).filter(|id| {
+            let pod = inventory.pod(*id);
+            pod.healthy && pod.created <= creation_time(&self.object)
+        })
+    }
+
+    /// Whether it is the removal of a pod that an inventory shows already.
+    pub(super) fn is_removal_seen_in(&self, inventory: &Inventory) -> bool {
+        self.holder().kind == EVICTION && self.unseen_pod(inventory).is_none()
+    }
+
+    /// Changes an inventory as the removal will.
+    pub(super) fn apply_removal(&self, inventory: &mut Inventory) {
+        inventory.mark_unhealthy(self.unseen_pod(inventory).as_slice());
+        let ObjectRef { kind, namespace, name, .. } = self.holder();
+        if let Some(id) = inventory.database_with_claim(namespace, name).filter(|_| kind == CLAIM) {
+            *inventory = inventory.with_claim_states(id, |volume| {
+                if volume.claim == *name { ClaimState::Terminating } else { volume.state }
+            });
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! `spec.drains` of a policy. An eviction is denied only while waiting or a switchover can change
+//! the verdict, so that every drain can finish.
+
+use super::{
+    Enforcement, Maintenance, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
+};
+use crate::api::common::added::Strictness;
+use crate::base::object::ObjectRef;
+use crate::base::request::Request;
+use crate::chaos::is_autoscaler;
+use crate::model::assessment::{Assessment, RemovalHazard};
+use crate::model::inventory::{Inventory, PodId};
+
+/// What can end a violation by an eviction or a pod deletion.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Resolution {
+    /// It ends by itself or with a backup, or comes from a policy's own rule. Its remedy holds.
+    OwnRemedy,
+    /// A switchover, or the recovery of other members.
+    Switchover,
+    /// At most the recovery of other members.
+    Recovery,
+}
+
+impl Resolution {
+    fn of(violation: &Violation, inventory: &Inventory) -> Self {
+        let lag = || inventory.group(violation.group?).database.as_ref()?.lag;
+        match violation.code() {
+            ReasonCode::ReplicationLagExceeded if lag().is_some() => Self::OwnRemedy,
+            ReasonCode::Unresolvable
+            | ReasonCode::ConcurrencyExceeded
+            | ReasonCode::IntervalTooShort
+            | ReasonCode::OutsideWindow
+            | ReasonCode::Blackout
+            | ReasonCode::BackupStale
+            | ReasonCode::RestoreTestStale
+            | ReasonCode::DeletionUnconfirmed
+            | ReasonCode::RuleNotKept
+            | ReasonCode::RuleFailed => Self::OwnRemedy,
+            ReasonCode::PrimaryAtRisk
+            | ReasonCode::StandbysTooFew
+            | ReasonCode::QuorumLost
+            | ReasonCode::BudgetExceeded => Self::Switchover,
+            ReasonCode::Unreadable
+            | ReasonCode::ForgedStatus
+            | ReasonCode::InventoryUnavailable
+            | ReasonCode::ReservationFailed
+            | ReasonCode::PolicyInvalid
+            | ReasonCode::NotOfItsRun
+            | ReasonCode::ProtectedTarget
+            | ReasonCode::OptInMissing
+            | ReasonCode::AccountDenied
+            | ReasonCode::ActionDenied
+            | ReasonCode::EffectDenied
+            | ReasonCode::MaxUnitsExceeded
+            | ReasonCode::DatabaseUnhealthy
+            | ReasonCode::ReplicationLagExceeded
+            | ReasonCode::BackupUnknown
+            | ReasonCode::MinHealthyBreached
+            | ReasonCode::MaxShareExceeded
+            | ReasonCode::MaxPodsExceeded
+            | ReasonCode::MaxNodesExceeded
+            | ReasonCode::MaxNamespacesExceeded
+            | ReasonCode::DurationExceeded
+            | ReasonCode::DurationMissing
+            | ReasonCode::IntensityExceeded
+            | ReasonCode::NoTarget
+            | ReasonCode::SuspectedChaos
+            | ReasonCode::EmergencyStop
+            | ReasonCode::ScheduleStalled
+            | ReasonCode::WritesCanStall
+            | ReasonCode::DeletionWithoutBackup
+            | ReasonCode::DatabaseReplaceable
+            | ReasonCode::DatabaseRemoved
+            | ReasonCode::MajorVersionChanged
+            | ReasonCode::PolicyWeakened
+            | ReasonCode::DependencyLost
+            | ReasonCode::WorkloadUnrecognized => Self::Recovery,
+        }
+    }
+}
+
+impl PolicySet {
+    /// Whether an autoscaler evicts a pod, and a policy asks to judge that. Kubernetes' own
+    /// controllers delete pods and never evict them.
+    pub(crate) fn judges_autoscaler(&self, request: &Request, inventory: &Inventory) -> bool {
+        request.subresource == "eviction"
+            && self.policies().iter().any(|policy| policy.drains.judge_autoscalers)
+            && is_autoscaler(&request.user, inventory.referenced_objects())
+    }
+}
+
+/// Gives the violations of an eviction or a pod deletion a remedy that can be followed. If there is
+/// none, those of an eviction become warnings.
+pub(super) fn resolve(
+    policies: &PolicySet,
+    case: &PolicyCase<'_>,
+    violations: &mut Vec<Violation>,
+) {
+    let request = case.request;
+    let target = &case.request.target;
+    let is_eviction = target.kind == "Eviction";
+    let is_deletion = target.kind == "Pod" && request.object.is_none();
+    if violations.is_empty() || !is_eviction && !is_deletion {
+        return;
+    }
+    let Some(pod) = case.inventory.find_pod(&target.namespace, &target.name) else {
+        return;
+    };
+    let names = applicable_policies(policies, case);
+    let applicable =
+        || policies.policies().iter().filter(|policy| names.contains(&policy.name.as_str()));
+    if is_autoscaler(&request.user, case.inventory.referenced_objects()) {
+        let judging = applicable().filter(|policy| policy.drains.judge_autoscalers);
+        let Some(strictest) = judging.map(|policy| policy.enforcement).max() else {
+            return violations.clear();
+        };
+        for violation in violations.iter_mut() {
+            violation.enforcement = violation.enforcement.min(strictest);
+        }
+    }
+    let holding = applicable().find(|policy| {
+        policy.drains.when_stuck == Strictness::Deny && policy.enforcement == Enforcement::Deny
+    });
+    // What cannot be read would hold an eviction for good. The state of the pods still counts.
+    let is_unread =
+        is_eviction && case.inventory.list_error_of(case.inventory.pod(pod).group).is_some();
+    let holding = holding.filter(|_| !is_unread);
+    let step = next_step(case, pod, violations, is_unread);
+    let is_waived = step.is_none()
+        && if is_eviction {
+            holding.is_none()
+        } else {
+            Maintenance::of(policies, case)
+                .is_some_and(|removal| removal.is_waived_when_stuck(violations))
+        };
+    let remedy = step.unwrap_or_else(|| stuck_remedy(is_waived, is_eviction).to_owned());
+    for violation in violations.iter_mut().filter(|found| {
+        is_unread && !found.is_about_deletion()
+            || Resolution::of(found, case.inventory) != Resolution::OwnRemedy
+    }) {
+        violation.field.clear();
+        violation.remedy.clone_from(&remedy);
+        if is_waived {
+            violation.enforcement = violation.enforcement.min(Enforcement::Warn);
+        }
+    }
+}
+
+/// Remedy of a violation that became a warning.
+pub(crate) const STUCK_EVICTION: &str = "no retry could satisfy the limits, so they do not block the eviction; see spec.drains.whenStuck";
+
+fn stuck_remedy(is_waived: bool, is_eviction: bool) -> &'static str {
+    match (is_waived, is_eviction) {
+        (true, true) => STUCK_EVICTION,
+        (true, false) => "",
+        (false, _) => "neither a retry nor a switchover can change that",
+    }
+}
+
+/// Whether an eviction has violations that no retry could end.
+pub(crate) fn is_stuck(violations: &[Violation], case: &PolicyCase<'_>) -> bool {
+    let target = &case.request.target;
+    let pod = case.inventory.find_pod(&target.namespace, &target.name);
+    pod.filter(|_| target.kind == "Eviction").is_some_and(|pod| {
+        let is_unread = case.inventory.list_error_of(case.inventory.pod(pod).group).is_some();
+        violations.iter().any(|found| {
+            is_unread || Resolution::of(found, case.inventory) != Resolution::OwnRemedy
+        }) && next_step(case, pod, violations, is_unread).is_none()
+    })
+}
+
+/// Returns what would make the removal of a member less harmful, if anything can.
+fn next_step(
+    case: &PolicyCase<'_>,
+    id: PodId,
+    violations: &[Violation],
+    is_unread: bool,
+) -> Option<String> {
+    let inventory = case.inventory;
+    let pod = inventory.pod(id);
+    let group = inventory.group(pod.group);
+    let database = group.database.as_ref()?;
+    // Maintenance does not wait for chaos that takes no other member down.
+    let is_maintenance = violations.iter().all(|found| found.limit == super::maintenance::LIMIT);
+    let awaits_chaos = !is_maintenance || case.blast.impacts.iter().any(|impact| impact.lost > 1);
+    let mut concurrent = case.blast.concurrent.iter();
+    if let Some(other) = concurrent.find(|other| awaits_chaos && other.group == pod.group) {
+        let object = &inventory.active().get(other.active)?.experiment.object;
+        return Some(format!("retry after {object} has ended"));
+    }
+    let assessment = Assessment::of(inventory, group, case.now)?;
+    let health = assessment.health();
+    if health.lacks_members() {
+        let down = group.members.iter().filter(|member| !health.is_up(**member));
+        let causes = down.map(|member| describe_absence(*member, inventory));
+        return Some(
+            ["retry when the other members are healthy".to_owned()]
+                .into_iter()
+                .chain(causes)
+                .collect::<Vec<_>>()
+                .join("; "),
+        );
+    }
+    if database.paused {
+        return Some("resume the database first, then retry".to_owned());
+    }
+    // A proxy without a node may be waiting for this very drain to end.
+    let lacks_proxy = || {
+        let proxies = inventory.proxies_of(pod.group);
+        proxies.iter().any(|proxy| inventory.pod(*proxy).node_name.is_empty())
+    };
+    let is_unhealthy = || health.complaint().is_some() && group.size > 1 && !lacks_proxy();
+    let is_settled = is_maintenance && assessment.instability().is_none();
+    if !is_unread && !is_settled && (assessment.operation().is_some() || is_unhealthy()) {
+        return Some("retry when the database is healthy and idle".to_owned());
+    }
+    let successor = assessment.successor(id).filter(|_| assessment.is_primary(id))?;
+    let helps = |found: &Violation| Resolution::of(found, inventory) == Resolution::Switchover;
+    // Without a spare member, the former primary could not go either.
+    let has_spare = assessment.removal_hazard(id) != Some(RemovalHazard::LosesQuorum);
+    (violations.iter().any(helps) && (has_spare || !is_maintenance)).then(|| {
+let warning = assessment.switchover_warning().map(|warning| format!("; but {warning}"));
+        format!(
+            "switch over from {} to another member first, then retry\n  {}\nthe database's owner or an administrator can do that{}",
+            pod.name,
+            health.switchover(successor), warning.unwrap_or_default()
+        )
+    })
+}
+
+/// Names a member that is down, and the chaos that keeps it so.
+fn describe_absence(member: PodId, inventory: &Inventory) -> String {
+    let pod = &inventory.pod(member).name;
+    let Some(chaos) = inventory.active().iter().find(|active| active.lives_in(member, inventory))
+    else {
+        return format!("{pod} is down");
+    };
+    let ObjectRef { kind, namespace, name, .. } = &chaos.experiment.object;
+    format!("{pod} is down under chaos, which `firebreak stop {kind}/{namespace}/{name}` ends")
+}

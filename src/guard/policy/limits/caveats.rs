@@ -1,0 +1,136 @@
+//! Findings that are warnings unless a policy makes them limits: write stalls, lost dependencies,
+//! and StatefulSets that are not recognized.
+
+use super::database::{primary, quorum};
+use super::stalls::write_stalls;
+use crate::api::common::added::Strictness;
+use crate::api::policy::limits::Primary;
+use crate::guard::policy::context::LimitContext;
+use crate::guard::policy::{Policy, PolicyCase, PolicySet, ReasonCode, Violation};
+use crate::model::inventory::{Group, PodId, SoleWriter, Writer};
+
+pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
+    if context.policy.write_stalls == Strictness::Warn {
+        return Vec::new();
+    }
+    let mut stalls = write_stalls(context.case);
+    stalls.retain(|stall| stall.is_certain && context.has(stall.group));
+    if !stalls.is_empty() {
+        // These already say that writes stop, and an Exemption from them accepts that.
+        let outages = [primary(context), quorum(context)].concat();
+        stalls.retain(|stall| outages.iter().all(|outage| outage.group != Some(stall.group)));
+    }
+    stalls
+        .into_iter()
+        .map(|stall| Violation {
+            measured: "writes can stall".to_owned(),
+            permitted: "no stall".to_owned(),
+            message: stall.message,
+            remedy: stall.remedy,
+            field: stall.field,
+            group: Some(stall.group),
+            ..context.violation(ReasonCode::WritesCanStall, "database.writeStalls")
+        })
+        .collect()
+}
+
+pub(super) fn recognition(context: &LimitContext<'_>) -> Vec<Violation> {
+    if !context.policy.require_recognition {
+        return Vec::new();
+    }
+    context
+        .reached
+        .iter()
+        .filter(|reached| context.inventory().is_unrecognized(reached.impact.group))
+        .map(|reached| Violation {
+            measured: "not recognized".to_owned(),
+            permitted: "recognized".to_owned(),
+            message: unrecognized_message(reached.group),
+            remedy: unrecognized_remedy(reached.group),
+            group: Some(reached.impact.group),
+            ..context.violation(ReasonCode::WorkloadUnrecognized, "requireRecognition")
+        })
+        .collect()
+}
+
+fn unrecognized_message(group: &Group) -> String {
+    format!("{group} has volumes but is not recognized, so no quorum is checked")
+}
+
+fn unrecognized_remedy(group: &Group) -> String {
+    format!(
+        "if it is a database, run `firebreak init profile {}/{}`; only if it is not, annotate it with firebreak.dev/database=none",
+        group.namespace, group.name
+    )
+}
+
+/// Says that a policy with `primary: Never` checks only the quorum of a database, although one
+/// member takes its writes.
+fn sole_writer_warning(
+    case: &PolicyCase<'_>,
+    policies: &PolicySet,
+    group: &Group,
+) -> Option<String> {
+    let database = group.database.as_ref().filter(|_| case.experiment.declared)?;
+    let is_candidate = |pod: &PodId| case.blast.candidates.binary_search(pod).is_ok();
+    let detail = match (database.replication.sole_writer?, &database.writer) {
+        (SoleWriter::Routed, Writer::Any { probable }) => {
+            let name = &case.inventory.pod(probable.filter(is_candidate)?).name;
+            format!(
+                "the experiment can hit {name}, to which the writes of {group} are sent, and interrupt them until they go to another member"
+            )
+        }
+        (SoleWriter::Routed | SoleWriter::Unmarked, _) => {
+            group.members.iter().find(|member| is_candidate(member))?;
+            format!("the experiment can hit the primary of {group}, which no label marks")
+        }
+    };
+    let forbids_primary = |policy: &Policy| {
+        policy.primary_for(case.request) == Some(Primary::Never)
+            && policy.protects.covers(group, &[], case.inventory)
+    };
+    policies
+        .policies()
+        .iter()
+        .any(forbids_primary)
+        .then(|| format!("{detail}; `primary: Never` protects only its quorum"))
+}
+
+/// Returns warnings about what an allowed verdict does not rule out, unless one of its violations
+/// already reports it.
+pub(crate) fn caveats(
+    case: &PolicyCase<'_>,
+    policies: &PolicySet,
+    violations: &[Violation],
+) -> Vec<String> {
+    let is_reported = |code: ReasonCode, group| {
+        violations.iter().any(|found| found.code() == code && found.group == Some(group))
+    };
+    let mut warnings: Vec<String> = write_stalls(case)
+        .into_iter()
+        .filter(|stall| !is_reported(ReasonCode::WritesCanStall, stall.group))
+        .map(|stall| stall.message)
+        .collect();
+    warnings.extend(crate::guard::policy::ineffective::warning(case));
+    if violations.iter().all(|found| found.code() != ReasonCode::DependencyLost) {
+        warnings.extend(super::dependencies::warnings(case));
+    }
+    for id in case.blast.impacts.iter().map(|impact| impact.group) {
+        let group = case.inventory.group(id);
+        if let Some(database) = &group.database {
+            warnings.extend(sole_writer_warning(case, policies, group));
+            warnings.extend(
+                database
+                    .assumptions()
+                    .iter()
+                    .map(|clause| format!("{group}: the verdict assumes that {clause}")),
+            );
+        } else if case.experiment.declared
+            && case.inventory.is_unrecognized(id)
+            && !is_reported(ReasonCode::WorkloadUnrecognized, id)
+        {
+            warnings.push([unrecognized_message(group), unrecognized_remedy(group)].join("; "));
+        }
+    }
+    warnings
+}

@@ -1,0 +1,254 @@
+//! Finds mistakes in valid policies and exemptions: a policy that selects nothing, and an exemption
+//! that names a policy or reason that does not exist.
+
+use std::sync::LazyLock;
+
+use super::spelling::{did_you_mean, nearest};
+use super::{Policy, PolicySet};
+use crate::api::policy::permit;
+use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::base::object::Object;
+use crate::base::yaml;
+use crate::model::inventory::Inventory;
+
+/// The built-in policies, as YAML.
+pub(crate) const BUILT_IN_POLICIES: &str = include_str!("../../../policies/default.yaml");
+
+impl PolicySet {
+    pub(crate) fn built_in() -> &'static Self {
+        static BUILT_IN: LazyLock<PolicySet> = LazyLock::new(|| {
+            let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX).into_iter();
+            let objects = documents.filter_map(|it| Object::new(it.ok()?.value).ok());
+            PolicySet::in_force(&objects.collect::<Vec<_>>())
+        });
+        &BUILT_IN
+    }
+}
+
+/// A likely mistake in a policy or exemption.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Lint {
+    /// Path of the field.
+    pub(crate) field: String,
+    /// Description of the mistake, which is complete without the field.
+    pub(crate) message: String,
+}
+
+/// Returns the likely mistakes in a policy or exemption. `known` are the policies that an exemption
+/// can name. Other objects, and invalid ones, have none.
+pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory) -> Vec<Lint> {
+    if !object.is(GROUP, POLICY) && !object.is(GROUP, EXEMPTION) {
+        return Vec::new();
+    }
+    let own = PolicySet::compile([object]).unwrap_or_default();
+    let policies = own.policies().iter();
+    let mut lints: Vec<Lint> = policies.filter_map(|it| unmatched(it, inventory)).collect();
+    lints.extend(own.exemptions().iter().filter_map(|exemption| unapproved(exemption, known)));
+    // Nothing can be said to be missing from a set that is incomplete.
+    let is_complete = |it: &&PolicySet| it.broken().is_empty() && !it.is_outdated();
+    if known.iter().all(is_complete) {
+        let known: Vec<&Policy> = known.iter().flat_map(|it| it.policies()).collect();
+        for exemption in own.exemptions().iter().filter(|exemption| exemption.overrides.is_none()) {
+            lints.extend(unknown_policies(exemption, &known));
+            lints.extend(unknown_permits(exemption, &known));
+        }
+    }
+    lints
+}
+
+/// Returns a lint if the policy selects nothing. The built-in policies, which `init policy` drafts
+/// under other names, are meant for any cluster, with or without the namespaces and databases that they name.
+fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
+    let (field, problem) = policy.protects.unmatched(inventory)?;
+    let is_same = |built_in: &Policy| {
+        built_in.protects == policy.protects
+            && built_in.limits_databases() == policy.limits_databases()
+    };
+    (!PolicySet::built_in().policies().iter().any(is_same)).then(|| Lint {
+        field: format!("spec.protects.{field}"),
+        message: format!("policy {} selects {problem}", policy.name),
+    })
+}
+
+fn unapproved(exemption: &super::Exemption, known: &[&PolicySet]) -> Option<Lint> {
+    let name = &exemption.name;
+    let spec = exemption.spec();
+    let guards = known.iter().flat_map(|set| set.guarding_exemptions());
+    let guard = guards.max_by_key(|guard| spec.policies.contains(&guard.name));
+    let message = match guard.filter(|_| !exemption.has_second_person) {
+        Some(Policy { name: policy, .. }) if spec.policies.contains(policy) => format!(
+            "Exemption {name} lifts nothing under policy {policy} yet: {}",
+            exemption.approval_hint()
+        ),
+        Some(Policy { name: policy, .. }) => format!(
+            "Exemption {name} lifts nothing yet for the pods that policy {policy} protects: {}",
+            exemption.approval_hint()
+        ),
+        None if spec.approved_by == super::NOT_APPROVED && !exemption.has_second_person => {
+            format!("Exemption {name} takes effect although it is {}", super::NOT_APPROVED)
+        }
+        None => return None,
+    };
+    Some(Lint { field: "spec.approvedBy".to_owned(), message })
+}
+
+fn unknown_policies(exemption: &super::Exemption, known: &[&Policy]) -> Vec<Lint> {
+    let names = || known.iter().map(|it| it.name.as_str());
+    let listed = exemption.spec().policies.iter().enumerate();
+    let unknown = listed.filter(|(_, name)| names().all(|it| it != *name));
+    let lint = |(index, name): (usize, &String)| Lint {
+        field: format!("spec.policies[{index}]"),
+        message: format!(
+            "Exemption {} names the unknown policy {name:?}{}",
+            exemption.name,
+            did_you_mean(nearest(name, names()))
+        ),
+    };
+    unknown.map(lint).collect()
+}
+
+fn unknown_permits(exemption: &super::Exemption, known: &[&Policy]) -> Vec<Lint> {
+    let spec = exemption.spec();
+    let named = known.iter().filter(|it| spec.policies.contains(&it.name));
+    let of_rules: Vec<String> = named.flat_map(|it| it.rules.permits()).collect();
+    let listed = spec.permits.iter().map(|it| &it.0).enumerate();
+    let unknown = listed.filter(|(_, it)| !permit::is_built_in(it) && !of_rules.contains(it));
+    let lint = |(index, name): (usize, &String)| {
+        let mut candidates: Vec<&str> = permit::built_in().collect();
+        candidates.extend(of_rules.iter().map(String::as_str));
+        Lint {
+            field: format!("spec.permits[{index}]"),
+            message: format!(
+                "Exemption {} permits {name:?}, which is not a reason, limit or rule of its policies{}",
+                exemption.name,
+                did_you_mean(nearest(name, candidates))
+            ),
+        }
+    };
+    unknown.map(lint).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::super::fixture::{Fixture, object, policy};
+    use super::*;
+    use crate::model::inventory::Origin;
+
+    fn messages(object: &Object, known: &PolicySet, inventory: &Inventory) -> Vec<String> {
+        let lints = lint(object, &[known], inventory).into_iter();
+        lints.map(|it| format!("{}: {}", it.field, it.message)).collect()
+    }
+
+    fn shop() -> Inventory {
+        let namespace = |name: &str| {
+            json!({"apiVersion": "v1", "kind": "Namespace",
+                "metadata": {"name": name, "labels": {"environment": "production"}}})
+        };
+        let pod = json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": "web", "namespace": "shop", "labels": {"tier": "frontend"}}});
+        let objects = [namespace("shop"), namespace("idle"), pod].map(object);
+        Inventory::from_objects(&objects, Origin::Recorded)
+    }
+
+    fn of_protects(protects: &Value, inventory: &Inventory) -> Vec<String> {
+        let policy = policy(&json!({"protects": protects}));
+        messages(&policy, &PolicySet::default(), inventory)
+    }
+
+    #[test]
+    fn policy_that_selects_nothing_is_reported_with_its_selector() {
+        let cases = [
+            (
+                json!({"namespaces": {"matchLabels": {"enviroment": "production"}}}),
+                "namespaces: policy production selects no namespace: none matches \
+                 enviroment=production; did you mean `environment`?",
+            ),
+            (
+                json!({"namespaces": ["shpo"]}),
+                "namespaces: policy production selects no namespace: none matches \
+                 kubernetes.io/metadata.name=shpo; did you mean `shop`?",
+            ),
+            (
+                json!({"namespaces": ["idle"]}),
+                "namespaces: policy production selects no pods: there are none in the namespaces \
+                 that match kubernetes.io/metadata.name=idle",
+            ),
+            (
+                json!({"pods": {"matchLabels": {"tier": "front-end"}}}),
+                "pods: policy production selects no pods: none matches tier=front-end; \
+                 did you mean `frontend`?",
+            ),
+            (
+                json!({"databases": ["MariaDB"]}),
+                "databases: policy production selects no database: no selected pod belongs to one \
+                 of the kinds [MariaDB]",
+            ),
+        ];
+        for (protects, expected) in cases {
+            let expected = format!("spec.protects.{expected}");
+            assert_eq!(of_protects(&protects, &shop()), [expected]);
+            let empty = Inventory::from_objects(&[], Origin::Manifests);
+            for inventory in [empty, Inventory::new_unavailable("not listed yet")] {
+                assert_eq!(of_protects(&protects, &inventory), [""; 0]);
+            }
+        }
+        for protects in [json!({}), json!({"namespaces": ["shop", "elsewhere"]})] {
+            assert_eq!(of_protects(&protects, &shop()), [""; 0]);
+        }
+    }
+
+    #[test]
+    fn selector_is_judged_by_the_namespaces_whose_labels_are_known() {
+        let protects = json!({"namespaces": {"matchLabels": {"team": "shop"}}});
+        let objects = [
+            json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "b"}}),
+            json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "c"}}),
+        ];
+        let objects = objects.map(object);
+        let of =
+            |objects| of_protects(&protects, &Inventory::from_objects(objects, Origin::Recorded));
+        assert_eq!(of(&objects[..1]), [""; 0]);
+        assert!(of(&objects)[0].contains("no namespace whose labels are known"));
+    }
+
+    #[test]
+    fn built_in_policies_are_not_reported() {
+        let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX);
+        assert_eq!(documents.len(), 3);
+        for document in documents {
+            let policy = object(document.unwrap().value);
+            assert_eq!(messages(&policy, &PolicySet::default(), &shop()), [""; 0]);
+        }
+    }
+
+    #[test]
+    fn unknown_policies_and_reasons_of_an_exemption_are_reported() {
+        let rules = json!([{"name": "owner", "expression": "true", "reason": "OwnerMissing"}]);
+        let known = PolicySet::compile(&[policy(&json!({"rules": rules}))]).unwrap();
+        let exemption = object(json!({
+            "apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
+            "metadata": {"name": "drill"},
+            "spec": {"reason": "drill", "approvedBy": "dba", "objects": {"names": ["*"]},
+                "policies": ["production", "prodution"],
+                "permits": ["OwnerMissing", "rule owner", "maxPods", "QuorumLoss", "rule ownr"],
+                "from": "2026-11-21T10:00:00Z", "until": "2026-11-21T17:00:00Z"},
+        }));
+        let inventory = Fixture::new(3, 1).inventory;
+        assert_eq!(
+            messages(&exemption, &known, &inventory),
+            [
+                "spec.policies[1]: Exemption drill names the unknown policy \"prodution\"; \
+                 did you mean `production`?",
+                "spec.permits[3]: Exemption drill permits \"QuorumLoss\", which is not a reason, \
+                 limit or rule of its policies; did you mean `QuorumLost`?",
+                "spec.permits[4]: Exemption drill permits \"rule ownr\", which is not a reason, \
+                 limit or rule of its policies; did you mean `rule owner`?",
+            ]
+        );
+        for incomplete in [known.outdated(), PolicySet::unknown("forbidden")] {
+            assert_eq!(messages(&exemption, &incomplete, &inventory), [""; 0]);
+        }
+    }
+}

@@ -1,0 +1,335 @@
+//! Selects the pods that a policy protects. Matching uses the affected pods, never the namespace of
+//! the chaos object.
+
+use std::collections::BTreeSet;
+
+use super::spelling::{did_you_mean, nearest};
+use crate::base::object::{Field, Unreadable};
+use crate::base::selector::LabelSelector;
+use crate::base::selector_text::{read_namespaces, read_valid};
+use crate::model::inventory::{
+    EmptyWorkload, FamilyKind, Group, Inventory, Namespace, Pod, PodId, families, shipped_profiles,
+};
+
+/// The compiled `spec.protects` of a policy.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct ProtectedSelector {
+    namespaces: LabelSelector,
+    pods: LabelSelector,
+    databases: Option<Vec<String>>,
+}
+
+impl ProtectedSelector {
+    pub(super) fn compile(
+        field: &Field<'_>,
+        databases: Option<Vec<String>>,
+    ) -> Result<Self, Vec<Unreadable>> {
+        let kinds = field.get("databases").items().unwrap_or_default();
+        let mut errors: Vec<_> = kinds.iter().filter_map(|it| validate_kind(it).err()).collect();
+        if databases.as_ref().is_some_and(Vec::is_empty) {
+            let accepted = "at least one kind, or `*` for every database";
+            errors.push(field.get("databases").unreadable(accepted));
+        }
+        let namespaces = read_namespaces(&field.get("namespaces"));
+        match (namespaces, read_valid(&field.get("pods"))) {
+            (Ok(namespaces), Ok(pods)) if errors.is_empty() => {
+                Ok(Self { namespaces, pods, databases })
+            }
+            (namespaces, pods) => {
+                errors.extend(namespaces.err().into_iter().flatten().chain(pods.err()));
+                Err(errors)
+            }
+        }
+    }
+
+    /// If nothing in the inventory is protected, returns the field that is responsible and a phrase
+    /// that follows "selects". Returns `None` without namespaces or pods to judge by.
+    pub(super) fn unmatched(&self, inventory: &Inventory) -> Option<(&'static str, String)> {
+        let Self { namespaces, pods, .. } = self;
+        inventory.namespaces().next().filter(|_| inventory.unavailable().is_none())?;
+        let all = || inventory.namespaces().map(|(_, it)| it);
+        let may_match = all().any(|it| self.covers_namespace(Some(it)));
+        // Files often declare only some of their namespaces. The others may have any labels, and
+        // must not hide a selector that matches none of those that are declared.
+        let has_known = all().any(|it| it.known);
+        if !may_match || has_known && !all().any(|it| namespaces.matches(&it.labels)) {
+            let labels = all().flat_map(|it| &it.labels);
+            let labels = labels.map(|(key, value)| (key.as_str(), value.as_str()));
+            let hint = misspelling(namespaces, &labels.collect());
+            let which = if may_match { " whose labels are known" } else { "" };
+            let problem = format!("no namespace{which}: none matches {namespaces}{hint}");
+            return Some(("namespaces", problem));
+        }
+        let groups = || inventory.groups().map(|(_, group)| group);
+        let mut empty = inventory.empty_workloads().iter();
+        // A proxy is not a member of its database, but its labels select the database too.
+        let has_labels = |it: &&Pod| pods.matches(&it.labels);
+        let is_selected = |name: &str| self.covers_namespace(inventory.namespace(name));
+        let candidates =
+            || inventory.pods().map(|(_, it)| it).filter(|it| is_selected(&it.namespace));
+        let matching: BTreeSet<&str> =
+            candidates().filter(has_labels).map(|it| it.namespace.as_str()).collect();
+        let is_covered = |it: &Group| {
+            self.covers(it, &[], inventory)
+                || self.covers_kind(it) && matching.contains(it.namespace.as_str())
+        };
+        if inventory.pods().len() == 0
+            || groups().any(is_covered)
+            || empty.any(|it| self.covers_empty(it, inventory))
+        {
+            return None;
+        }
+        if candidates().next().is_none() {
+            let problem =
+                format!("no pods: there are none in the namespaces that match {namespaces}");
+            return Some(("namespaces", problem));
+        }
+        if matching.is_empty() {
+            let labels = candidates().flat_map(|it| it.labels.iter());
+            let hint = misspelling(pods, &labels.collect());
+            return Some(("pods", format!("no pods: none matches {pods}{hint}")));
+        }
+        let kinds = self.databases.as_ref()?.join(", ");
+        let problem = format!("no database: no selected pod belongs to one of the kinds [{kinds}]");
+        Some(("databases", problem))
+    }
+
+    /// Returns the selectors on namespaces and on pods, unless only databases are protected.
+    pub(super) fn label_selectors(&self) -> Option<(&LabelSelector, &LabelSelector)> {
+        let selectors = (&self.namespaces, &self.pods);
+        self.databases.is_none().then_some(selectors)
+    }
+
+    /// Returns true if the policy protects this database or workload. `others` are its pods that
+    /// are not members.
+    #[must_use]
+    pub fn covers(&self, group: &Group, others: &[PodId], inventory: &Inventory) -> bool {
+        let namespace = inventory.namespace(&group.namespace);
+        self.covers_in(group, namespace, others, inventory)
+    }
+
+    /// Like [`Self::covers`], for a group whose namespace has already been looked up.
+    pub(super) fn covers_in(
+        &self,
+        group: &Group,
+        namespace: Option<&Namespace>,
+        others: &[PodId],
+        inventory: &Inventory,
+    ) -> bool {
+        self.covers_kind(group)
+            && self.covers_namespace(namespace)
+            && self.covers_pods(group.members.iter().chain(others), inventory)
+    }
+
+    /// Like [`Self::covers`], for a workload without pods. Its future pods will have the labels of
+    /// its template.
+    pub(super) fn covers_empty(&self, workload: &EmptyWorkload, inventory: &Inventory) -> bool {
+        let EmptyWorkload { group, labels, .. } = workload;
+        self.covers_kind(group)
+            && self.covers_namespace(inventory.namespace(&group.namespace))
+            && labels.as_ref().is_none_or(|it| self.pods.matches(it))
+    }
+
+    /// A namespace that is not in the inventory could have any labels, so every policy covers it.
+    /// If only its pods were observed, only its name label is known.
+    pub(super) fn covers_namespace(&self, namespace: Option<&Namespace>) -> bool {
+        let Some(Namespace { labels, known, .. }) = namespace else {
+            return true;
+        };
+        let may_have = |key: &String| !known && !labels.contains_key(key);
+        let mut requirements = self.namespaces.requirements.iter();
+        requirements.all(|it| it.matches(labels) || may_have(&it.key))
+    }
+
+    /// A workload whose pods are unknown could have any labels, so it is covered.
+    fn covers_pods<'a>(
+        &self,
+        pods: impl Iterator<Item = &'a PodId>,
+        inventory: &Inventory,
+    ) -> bool {
+        if self.pods.is_empty() {
+            return true;
+        }
+        let mut pods = pods.map(|pod| &inventory.pod(*pod).labels).peekable();
+        pods.peek().is_none() || pods.any(|labels| self.pods.matches(labels))
+    }
+
+    fn covers_kind(&self, group: &Group) -> bool {
+        let Some(kinds) = &self.databases else {
+            return true;
+        };
+        let Some(database) = &group.database else {
+            return false;
+        };
+        // Zalando's kind `postgresql` is also an engine, and stands only for that kind.
+        let is_engine =
+            |name: &str| database.engine == name && families().all(|it| it.kind != name);
+        let named = |kind: &String| kind == "*" || group.has_kind(kind) || is_engine(kind);
+        kinds.iter().any(named)
+    }
+}
+
+/// Suggests the key or value among `labels` that a selector was probably meant to have.
+fn misspelling(selector: &LabelSelector, labels: &BTreeSet<(&str, &str)>) -> String {
+    let meant = selector.requirements.iter().find_map(|wanted| {
+        let with_key = labels.iter().filter(|(key, _)| *key == wanted.key);
+        let values: Vec<&str> = with_key.map(|(_, value)| *value).collect();
+        if values.is_empty() {
+            return nearest(&wanted.key, labels.iter().map(|(key, _)| *key));
+        }
+        let mut absent = wanted.values.iter().filter(|it| !values.contains(&it.as_str()));
+        absent.find_map(|it| nearest(it, values.iter().copied()))
+    });
+    did_you_mean(meant)
+}
+
+/// Workload kinds that identify databases which are not managed by an operator.
+pub(crate) const WORKLOAD_KINDS: [&str; 5] =
+    ["DaemonSet", "Deployment", "Pod", "ReplicaSet", "StatefulSet"];
+
+/// Rejects a kind that no database can have, because the policy would silently protect nothing. An
+/// unknown kind is accepted if its API group is unknown too.
+fn validate_kind(field: &Field<'_>) -> Result<(), Unreadable> {
+    let text = field.required_string()?;
+    let kinds: Vec<&str> = families().map(|it| it.kind).chain(WORKLOAD_KINDS).collect();
+    let mut resources = shipped_profiles().iter().flat_map(|it| &it.resource);
+    let is_valid = match text.split_once('.') {
+        Some((kind, api_group)) => {
+            let related = families().filter(|it| it.kind == kind || it.group == api_group);
+            let related: Vec<_> = related.collect();
+            let is_exact = |it: &FamilyKind| it.kind == kind && it.group == api_group;
+            related.is_empty() || related.iter().any(is_exact)
+        }
+        None => {
+            text == "*"
+                || kinds.contains(&text)
+                || resources.any(|it| it.kind == text)
+                || may_name_profile(text, &kinds)
+        }
+    };
+    if is_valid {
+        return Ok(());
+    }
+    Err(field.unreadable(format!(
+        "\"*\", one of {}, another kind qualified with its API group, or the name of a profile or engine{}",
+        kinds.join(", "),
+        did_you_mean(nearest(text, kinds.iter().copied()))
+    )))
+}
+
+/// Whether a name can be that of a profile or an engine, and is not a kind in the wrong case.
+fn may_name_profile(name: &str, kinds: &[&str]) -> bool {
+    let is_valid = |it: char| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-';
+    let singular = name.strip_suffix('s').unwrap_or(name);
+    let is_kind = |kind: &&str| [name, singular].contains(&kind.to_lowercase().as_str());
+    !name.is_empty() && name.chars().all(is_valid) && !kinds.iter().any(is_kind)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::super::PolicySet;
+    use super::super::fixture::{Fixture, object, policy};
+    use crate::model::inventory::{EmptyWorkload, Inventory, Labels, Origin};
+
+    /// Returns true if a policy with this `protects` covers the StatefulSet shop/ledger, as a
+    /// database or as a plain workload.
+    fn covers(protects: &Value, is_database: bool) -> bool {
+        let fixture = if is_database { Fixture::database(3, 1) } else { Fixture::new(3, 1) };
+        let set = PolicySet::compile(&[policy(&json!({"protects": protects}))]).unwrap();
+        let protected = &set.policies()[0].protects;
+        protected.covers(&fixture.group, &[], &fixture.inventory)
+    }
+
+    #[test]
+    fn group_matches_by_its_namespace_and_any_of_its_pods() {
+        let cases = [
+            (json!({}), true),
+            (json!({"namespaces": {"matchLabels": {"environment": "production"}}}), true),
+            (json!({"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "shop"}}}), true),
+            (json!({"namespaces": {"matchLabels": {"environment": "staging"}}}), false),
+            (json!({"pods": {"matchLabels": {"role": "primary"}}}), true),
+            (json!({"pods": {"matchLabels": {"role": "arbiter"}}}), false),
+            (json!({"namespaces": {}, "pods": {}}), true),
+            (json!({"namespaces": ["other", "shop"]}), true),
+            (json!({"namespaces": ["other"]}), false),
+            (
+                json!({"namespaces": {"matchLabels": {"environment": "production"}},
+                "pods": {"matchLabels": {"role": "arbiter"}}}),
+                false,
+            ),
+        ];
+        for (protects, expected) in cases {
+            assert_eq!(covers(&protects, false), expected, "{protects}");
+        }
+    }
+
+    #[test]
+    fn database_policy_does_not_cover_plain_workloads() {
+        let cases = [
+            (json!({"databases": ["*"]}), true),
+            (json!({"databases": ["StatefulSet"]}), true),
+            (json!({"databases": ["StatefulSet.apps"]}), true),
+            (json!({"databases": ["PerconaXtraDBCluster", "StatefulSet"]}), true),
+            (json!({"databases": ["StatefulSet.other.dev"]}), false),
+            (json!({"databases": ["PerconaXtraDBCluster"]}), false),
+        ];
+        for (protects, expected) in cases {
+            assert_eq!(covers(&protects, true), expected, "{protects}");
+            assert!(!covers(&protects, false), "{protects}");
+        }
+    }
+
+    #[test]
+    fn a_workload_without_pods_is_covered_by_its_kind_and_its_namespace() {
+        let fixture = Fixture::new(3, 1);
+        let workload = EmptyWorkload {
+            group: fixture.group.clone(),
+            labels: None,
+            annotations: Labels::default(),
+        };
+        let cases = [
+            (json!({}), true),
+            (json!({"databases": ["*"]}), false),
+            (json!({"namespaces": {"matchLabels": {"environment": "staging"}}}), false),
+        ];
+        for (protects, expected) in cases {
+            let set = PolicySet::compile(&[policy(&json!({"protects": protects}))]).unwrap();
+            let protected = &set.policies()[0].protects;
+            let covers = protected.covers_empty(&workload, &fixture.inventory);
+            assert_eq!(covers, expected, "{protects}");
+        }
+    }
+
+    #[test]
+    fn unknown_namespace_matches_any_selector() {
+        let mut fixture = Fixture::new(3, 1);
+        fixture.group.namespace = "elsewhere".into();
+        let staging = json!({"namespaces": {"matchLabels": {"environment": "staging"}}});
+        let set = PolicySet::compile(&[policy(&json!({"protects": staging}))]).unwrap();
+        let protected = &set.policies()[0].protects;
+        assert!(protected.covers(&fixture.group, &[], &fixture.inventory));
+    }
+
+    #[test]
+    fn inferred_namespace_matches_any_label_except_another_name() {
+        let mut fixture = Fixture::new(3, 1);
+        let pod = json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": "ledger-0", "namespace": "shop"}});
+        fixture.inventory = Inventory::from_objects(&[object(pod)], Origin::Recorded);
+        let cases = [
+            (json!({"environment": "staging"}), true),
+            (json!({"kubernetes.io/metadata.name": "shop"}), true),
+            (json!({"kubernetes.io/metadata.name": "other"}), false),
+            (json!({"environment": "staging", "kubernetes.io/metadata.name": "other"}), false),
+        ];
+        for (labels, expected) in cases {
+            let protects = json!({"namespaces": {"matchLabels": labels}});
+            let set = PolicySet::compile(&[policy(&json!({"protects": protects}))]).unwrap();
+            let protected = &set.policies()[0].protects;
+            let covers = protected.covers(&fixture.group, &[], &fixture.inventory);
+            assert_eq!(covers, expected, "{protects}");
+        }
+    }
+}

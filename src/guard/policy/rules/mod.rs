@@ -1,0 +1,25 @@
+//! CEL rules: the variables available to expressions, their compilation, and their evaluation
+//! against a case.
+
+mod adhoc;
+mod request;
+mod compile;
+mod inputs;
+mod group;
+mod namespace_object;
+mod experiment;
+mod blast;
+mod record;
+mod evaluate;
+mod shapes;
+mod names;
+
+pub use adhoc::{CompiledExpression, evaluate_expression};
+pub use evaluate::{MAX_STEPS_PER_POLICY, MAX_STEPS_PER_RULE};
+pub use inputs::{MaybeKnown, RuleInputs, VARIABLES};
+pub use shapes::{SHAPES, environment};
+
+pub(super) use compile::CompiledRules;
+pub(super) use evaluate::RuleEvaluator;
+
+pub use crate::compat::core_paths::policy_rules::*;

@@ -1,0 +1,195 @@
+//! Violations of limits and rules.
+
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_fields,
+    reason = "this file converts between `ReasonCode` and the public fields"
+)]
+
+use super::{Reason, ReasonCode};
+use crate::api::policy::EnforcementAction;
+use crate::api::policy::permit;
+use crate::model::inventory::GroupId;
+
+/// Value of [`Violation::limit`] for a request whose effect is unbounded, so that it exceeds every
+/// limit.
+pub const EVERY_LIMIT: &str = "every limit";
+
+/// Value of [`Violation::limit`] for a policy or exemption that does not compile.
+pub(crate) const COMPILATION: &str = "compilation";
+
+/// Action to take when a policy is violated.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Enforcement {
+    /// The violation is only recorded.
+    Audit,
+    /// The violation is returned as a warning.
+    Warn,
+    /// The request is denied.
+    Deny,
+}
+
+impl From<EnforcementAction> for Enforcement {
+    fn from(action: EnforcementAction) -> Self {
+        match action {
+            EnforcementAction::Deny => Self::Deny,
+            EnforcementAction::Warn => Self::Warn,
+            EnforcementAction::Audit => Self::Audit,
+        }
+    }
+}
+
+/// A violation of one limit or rule.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Violation {
+    /// Machine-readable reason. A rule may override it; see [`Violation::reason_name`].
+    pub reason: Reason,
+    /// The custom reason that the policy sets for a rule, or a built-in one that refines `reason`.
+    pub own_reason: Option<String>,
+    /// Name of the policy. Empty if the denial does not depend on a policy.
+    pub policy: String,
+    /// Name of the limit as written in the policy, such as `maxSharePercent`. For a rule, `rule`
+    /// followed by its name.
+    pub limit: String,
+    /// The measured value.
+    pub measured: String,
+    /// The permitted value.
+    pub permitted: String,
+    /// The field of the chaos object to change. Empty if no change would help.
+    pub field: String,
+    /// Human-readable description of the measured value, the limit and the affected object.
+    pub message: String,
+    /// Advice on how to resolve the violation. Empty if there is none.
+    pub remedy: String,
+    /// Action to take for this violation.
+    pub enforcement: Enforcement,
+    /// The affected database or workload.
+    pub group: Option<GroupId>,
+    /// Name of the exemption that lifts the violation, if any.
+    pub exempted_by: Option<String>,
+}
+
+impl Violation {
+    /// Returns the permit that lifts this violation and the fewest others.
+    pub(crate) fn narrowest_permit(&self) -> &str {
+        let has_several_limits =
+            [ReasonCode::BackupStale, ReasonCode::IntensityExceeded, ReasonCode::RuleNotKept];
+        if has_several_limits.contains(&self.code()) && permit::is_valid(&self.limit) {
+            &self.limit
+        } else {
+            self.reason_name()
+        }
+    }
+
+    /// Returns a violation with this reason that denies, and whose other fields are empty.
+    pub(crate) fn new(code: ReasonCode) -> Self {
+        Self {
+            reason: code.to_public(),
+            own_reason: ReasonCode::ADDED.contains(&code).then(|| code.name().to_owned()),
+            policy: String::new(),
+            limit: String::new(),
+            measured: String::new(),
+            permitted: String::new(),
+            field: String::new(),
+            message: String::new(),
+            remedy: String::new(),
+            enforcement: Enforcement::Deny,
+            group: None,
+            exempted_by: None,
+        }
+    }
+
+    /// Returns the built-in reason, which is never a rule's custom one.
+    pub(crate) fn code(&self) -> ReasonCode {
+        let own = self.own_reason.as_deref().and_then(ReasonCode::named);
+        own.filter(|code| code.to_public() == self.reason).unwrap_or(self.reason.code())
+    }
+
+    /// Whether it violates `spec.deletions`.
+    pub(crate) fn is_about_deletion(&self) -> bool {
+        [ReasonCode::DeletionWithoutBackup, ReasonCode::DeletionUnconfirmed].contains(&self.code())
+    }
+
+    /// Returns the machine-readable reason, which is the rule's custom reason if it has one.
+    #[must_use]
+    pub fn reason_name(&self) -> &str {
+        self.own_reason.as_deref().unwrap_or(self.reason.name())
+    }
+
+    /// Returns the policy and the violated limit or rule. The fingerprints of SARIF and GitLab
+    /// findings are derived from this string, so it must stay stable.
+    #[must_use]
+    pub fn source(&self) -> String {
+        let Self { policy, limit, .. } = self;
+        if limit == EVERY_LIMIT || self.code().is_from_cel() {
+            format!("policy {policy}, {limit}")
+        } else {
+            format!("policy {policy}, limit {limit}")
+        }
+    }
+
+    /// Names the policies and the limit of this violation for a message. Returns `None` if the
+    /// object itself is at fault, whatever the policies say.
+    pub(crate) fn label_for(&self, policies: &[&str]) -> Option<String> {
+        let limit = self.limit.as_str();
+        if self.policy.is_empty() || limit == EVERY_LIMIT && self.code().needs_no_policy() {
+            return None;
+        }
+        let policies = match policies {
+            [policy] => format!("policy {policy}"),
+            _ => format!("policies {}", policies.join(", ")),
+        };
+        Some(match limit {
+            EVERY_LIMIT | COMPILATION => policies,
+            _ if self.code().is_from_cel() => format!("{policies}, {limit}"),
+            _ => format!("{policies}, limit {limit}"),
+        })
+    }
+
+    /// Like [`Self::label_for`], for the violation's own policy.
+    pub(crate) fn label(&self) -> Option<String> {
+        self.label_for(&[&self.policy])
+    }
+}
+
+/// Formats a count with a regular noun, such as "1 pod" or "2 pods".
+pub(super) fn quantity(count: u32, noun: &str) -> String {
+    let suffix = if count == 1 { "" } else { "s" };
+    format!("{count} {noun}{suffix}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::guard::policy::limit_names;
+
+    #[test]
+    fn every_limit_can_be_permitted_by_its_name() {
+        for name in limit_names().filter(|it| *it != EVERY_LIMIT) {
+            assert!(permit::is_valid(name), "{name}");
+        }
+        for invalid in ["database", "maxDurations.Sleep", "rule ", EVERY_LIMIT] {
+            assert!(!permit::is_valid(invalid), "{invalid}");
+        }
+    }
+
+    #[test]
+    fn every_reason_survives_the_public_violation() {
+        for &code in ReasonCode::ALL {
+            let violation = Violation::new(code);
+            assert_eq!(violation.code(), code);
+            assert_eq!(violation.reason_name(), code.name());
+        }
+    }
+
+    #[test]
+    fn rule_with_the_name_of_an_added_reason_stays_a_rule() {
+        let violation = Violation {
+            own_reason: Some("WritesCanStall".to_owned()),
+            ..Violation::new(ReasonCode::RuleNotKept)
+        };
+        assert_eq!(violation.code(), ReasonCode::RuleNotKept);
+        assert!(!ReasonCode::is_reserved("WritesCanStall"));
+        assert!(ReasonCode::is_reserved("QuorumLost"));
+    }
+}

@@ -1,0 +1,254 @@
+//! Whether a database serves, whether it could lose a member, and what it is busy with.
+
+use std::time::Duration;
+
+use super::{Assessment, age_of};
+use crate::model::inventory::{Database, Group, Inventory, PodId, RunningBackup, Writer};
+use crate::operators::{DatabaseOperator, Settings};
+
+/// Time after which a running backup is stuck, and no longer keeps its database busy.
+const STUCK_AFTER: Duration = Duration::from_hours(48);
+
+/// The health of a database, from its members and from its operator.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Health<'a> {
+    inventory: &'a Inventory,
+    group: &'a Group,
+    database: &'a Database,
+}
+
+/// The state of a database in one word. The first that applies is its state.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum State {
+    Paused,
+    /// Its operator or its profile reports a problem.
+    Unhealthy,
+    NoQuorum,
+    Busy,
+    /// A member is missing or down.
+    Degraded,
+    Healthy,
+}
+
+/// The number of members that work, and of those that should. A run counts the members that it has just read.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct MemberCount {
+    pub(crate) up: u32,
+    pub(crate) size: u32,
+}
+
+impl MemberCount {
+    pub(crate) fn is_complete(self) -> bool {
+        self.up >= self.size
+    }
+}
+
+impl<'a> Health<'a> {
+    /// Returns `None` for a workload that is no database.
+    pub(crate) fn of(inventory: &'a Inventory, group: &'a Group) -> Option<Self> {
+        Some(Self { inventory, group, database: group.database.as_deref()? })
+    }
+
+    /// Whether a member works. One that is stuck or on a lost node does not, although it is Ready.
+    pub(crate) fn is_up(self, member: PodId) -> bool {
+        self.inventory.pod(member).healthy
+    }
+
+    /// Whether a member is Ready, and known not to replicate.
+    pub(crate) fn is_stuck(self, member: PodId) -> bool {
+        self.database.replication.stuck.contains(&member)
+    }
+
+    /// Whether a member would not work even if it became Ready. A run reads readiness from the API server, which is
+    /// ahead of the inventory.
+    pub(crate) fn is_down_despite_readiness(self, member: PodId) -> bool {
+        self.is_stuck(member) || self.inventory.pod(member).is_down()
+    }
+
+    /// Says why a run can neither start nor count as recovered, even with all members Ready.
+    pub(crate) fn problem_despite_readiness(self) -> Option<&'a str> {
+        let paused = self.database.paused.then_some("the database is paused");
+        paused.or(self.complaint()).or(self.database.doubt.as_deref())
+    }
+
+    pub(crate) fn members_up(self) -> impl Iterator<Item = PodId> {
+        self.group.members.iter().copied().filter(move |member| self.is_up(*member))
+    }
+
+    pub(crate) fn count_up(self) -> u32 {
+        u32::try_from(self.members_up().count()).unwrap_or(u32::MAX)
+    }
+
+    pub(crate) fn lacks_members(self) -> bool {
+        !MemberCount { up: self.count_up(), size: self.group.size }.is_complete()
+    }
+
+    /// Returns the problem that its operator or its profile reports.
+    pub(crate) fn complaint(self) -> Option<&'a str> {
+        self.database.unhealthy.as_deref()
+    }
+
+    /// Says why it is not healthy, if it is not. A paused database is meant to lack its members.
+    pub(crate) fn problem(self) -> Option<String> {
+        match self.complaint() {
+            Some(complaint) => Some(complaint.to_owned()),
+            None => {
+                (self.lacks_members() && !self.database.paused).then(|| self.describe_members())
+            }
+        }
+    }
+
+    /// Whether it is meant to run, and is not healthy.
+    pub(crate) fn needs_attention(self) -> bool {
+        !self.database.paused && (self.complaint().is_some() || self.lacks_members())
+    }
+
+    pub(crate) fn describe_members(self) -> String {
+        let count = format!("{} of {} members are healthy", self.count_up(), self.group.size);
+        match self.names(&self.database.replication.stuck) {
+            Some(stuck) => format!(
+                "{count}, because {stuck} stayed on an old timeline after the last failover"
+            ),
+            None => count,
+        }
+    }
+
+    fn has_quorum(self) -> bool {
+        self.has_quorum_of(|member| self.is_up(member))
+    }
+
+    pub(super) fn has_quorum_of(self, counts: impl Fn(PodId) -> bool) -> bool {
+        let counted = self.group.members.iter().filter(|member| counts(**member)).count();
+        let mut sets = self.database.voter_sets().iter();
+        counted >= self.database.quorum.needs() as usize
+            && sets.all(|set| set.votes(&counts) >= set.quorum.needs())
+    }
+
+    /// Says how to make a standby the primary.
+    pub(crate) fn switchover(self, standby: PodId) -> String {
+        // Promoting a replica that is really behind would lose data.
+        if self.database.replication.unverified.contains(&standby) {
+            return "cordon its node, and wait until the operator has promoted a standby that streams".to_owned();
+        }
+        DatabaseOperator::of(&self.group.api_group)
+            .map_or(&Settings::WORKLOAD, |operator| &operator.settings)
+            .switchover
+            .replace("{namespace}", &self.group.namespace)
+            .replace("{name}", &self.group.name)
+            .replace("{pod}", &self.inventory.pod(standby).name)
+    }
+
+    /// Whether its members can take writes. That is unknown if one is down and may be the primary.
+    pub(crate) fn is_serving(self) -> Option<bool> {
+        match &self.database.writer {
+            _ if self.count_up() == 0 || !self.has_quorum() => Some(false),
+            Writer::Known(primaries) if !primaries.is_empty() => {
+                Some(primaries.iter().any(|primary| self.is_up(*primary)))
+            }
+            Writer::Untold { .. } if self.lacks_members() => None,
+            Writer::Known(_) | Writer::Any { .. } | Writer::Untold { .. } => Some(true),
+        }
+    }
+
+    /// Whether it would serve after the loss of any one member. That is unknown without its primary.
+    pub(crate) fn is_redundant(self) -> Option<bool> {
+        let has_spare = self.inventory.spare_members(self.group, self.database) > 0;
+        let mut standbys = self.database.standbys.iter();
+        match &self.database.writer {
+            _ if self.is_serving() == Some(false)
+                || self.count_up() <= self.database.quorum.needs().max(1) =>
+            {
+                Some(false)
+            }
+            Writer::Untold { .. } => None,
+            Writer::Any { .. } => Some(has_spare),
+            Writer::Known(_) => Some(has_spare && standbys.any(|standby| self.is_up(*standby))),
+        }
+    }
+
+    /// States the assumption on which standbys count that report an old timeline, if any do.
+    pub(crate) fn unverified_standbys(self) -> Option<String> {
+        let names = self.names(&self.database.replication.unverified)?;
+        Some(format!(
+            "replication to {names} is assumed, because no report since the last failover shows it; \
+             set `spec.probes.readiness.type: streaming` to have it checked"
+        ))
+    }
+
+    /// Says so if it is a replica cluster, whose leader is no primary.
+    pub(crate) fn replica_remark(self) -> Option<String> {
+        let source = self.database.replication.topology.as_ref()?.source_name()?;
+        Some(format!(
+            "it is a replica cluster of {source}, and takes no writes; the data of its source is not counted"
+        ))
+    }
+
+    fn names(self, members: &[PodId]) -> Option<String> {
+        let names = members.iter().map(|member| self.inventory.pod(*member).name.to_string());
+        names.reduce(|all, name| format!("{all} and {name}"))
+    }
+}
+
+impl<'a> Assessment<'a> {
+    pub(crate) fn health(self) -> Health<'a> {
+        Health { inventory: self.inventory, group: self.group, database: self.database }
+    }
+
+    pub(crate) fn state(self) -> State {
+        let health = self.health();
+        if self.database.paused {
+            State::Paused
+        } else if health.complaint().is_some() {
+            State::Unhealthy
+        } else if !health.has_quorum() {
+            State::NoQuorum
+        } else if self.operation().is_some() {
+            State::Busy
+        } else if health.lacks_members() {
+            State::Degraded
+        } else {
+            State::Healthy
+        }
+    }
+
+    pub(crate) fn is_paused(self) -> bool {
+        self.database.paused
+    }
+
+    /// Says why it is not healthy and idle, if it is not.
+    pub(crate) fn disturbance(self) -> Option<String> {
+        let health = self.health();
+        let reported =
+            health.complaint().or(self.operation()).or(self.is_paused().then_some("it is paused"));
+        reported.map(str::to_owned).or_else(|| health.problem())
+    }
+
+    /// Describes the backup, restore or other operation in progress. One may be while they cannot be listed.
+    pub(crate) fn operation(self) -> Option<&'a str> {
+        operation(self.database, self.running_backup())
+    }
+
+    /// Whether it is busy only with recovering missing members.
+    pub(crate) fn is_repairing(self) -> bool {
+        self.database.is_repairing && self.running_backup().is_none()
+    }
+
+    pub(super) fn running_backup(self) -> Option<&'a RunningBackup> {
+        self.facts().running.iter().find(|backup| self.stuck_for(backup).is_none())
+    }
+
+    /// Returns how long a backup has run, if that is too long.
+    pub(super) fn stuck_for(self, backup: &RunningBackup) -> Option<Duration> {
+        age_of(backup.started?, self.now).filter(|age| *age > STUCK_AFTER)
+    }
+}
+
+pub(super) fn operation<'a>(
+    database: &'a Database,
+    backup: Option<&'a RunningBackup>,
+) -> Option<&'a str> {
+    let backup = backup.map(|backup| backup.description.as_str());
+    let other = database.operation.as_deref();
+    let known = if database.is_repairing { backup.or(other) } else { other.or(backup) };
+    known.or(database.backup_facts.list_error.as_deref())
+}

@@ -1,0 +1,186 @@
+//! One completed backup: its time, its origin, its store, and what a restore of it needs.
+
+use jiff::Timestamp;
+
+use crate::base::object::Object;
+use crate::model::inventory::BackupStore;
+use crate::model::inventory::cache::kinds::{CNPG_BACKUP, SNAPSHOT_CLASS};
+use crate::model::inventory::cache::world::{World, namespace};
+use crate::model::inventory::objects::lenient::{list, text};
+
+/// Finalizers of Percona's Backup objects that delete the backup's data, in current and older releases.
+const DELETE_BACKUP: [&str; 3] = ["percona.com/delete-backup", "delete-backup", "delete-s3-backup"];
+
+/// A backup that its tool records as a success.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct RestorePoint {
+    /// Names the record, as in `Backup nightly`.
+    pub(crate) name: String,
+    pub(crate) time: Timestamp,
+    pub(crate) source: BackupSource,
+    /// The Backup object of the full backup that it builds on, if the deletion of that deletes its data.
+    pub(crate) base: Option<String>,
+    pub(crate) store: BackupStore,
+    /// Its address in that store, if its record has one.
+    pub(crate) destination: Option<String>,
+    /// The earliest time at which that store is known to have held backups like this one.
+    pub(crate) store_used_since: Timestamp,
+    pub(crate) expires: Option<Timestamp>,
+    pub(crate) major_version: Option<u32>,
+    pub(crate) key: Option<EncryptionKey>,
+    pub(crate) log_use: LogUse,
+    pub(crate) lack: Option<Lack>,
+}
+
+/// How a backup relates to the log archive of its database.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LogUse {
+    /// The log cannot be replayed on it.
+    None,
+    Optional,
+    /// It is consistent only together with the log that was written while it was taken.
+    Required,
+}
+
+/// The key of an encrypted backup, which is in the database's namespace.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct EncryptionKey {
+    /// Names the Secret.
+    pub(crate) holder: String,
+    /// Whether the operator deletes it with the database.
+    pub(crate) is_owned: bool,
+}
+
+/// Something that a restore needs, and that the records do not show.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Lack {
+    /// Its store, which is named here, is gone.
+    Store(String),
+    /// The data directory, which is on none of the volumes that it copies.
+    Data,
+    /// The full backup that an incremental one builds on.
+    Base,
+    /// The database uses another archive by now.
+    PresentArchive,
+    /// The database archives no log.
+    Log,
+    /// The log from its start, which may be older than the archive.
+    FirstSegment,
+    /// An archive of its own. The other writer is named here.
+    OwnArchive(String),
+    /// Evidence that it holds the data. The phrase follows its name.
+    Confirmation(&'static str),
+}
+
+/// The origin of a backup, as far as it decides where the data is.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum BackupSource {
+    /// The operator, into a store that its resources name.
+    Operator,
+    /// The operator, with a Backup object whose deletion deletes the data.
+    Finalized {
+        name: String,
+        is_owned: bool,
+    },
+    /// A VolumeSnapshot. `is_retained` is unknown without its class.
+    Snapshot {
+        name: String,
+        is_owned: bool,
+        is_retained: Option<bool>,
+    },
+    Velero,
+    /// VolSync or K8up.
+    Repository,
+    CronJob,
+    /// An annotation or a profile says that there is one.
+    Declared,
+}
+
+impl RestorePoint {
+    /// Returns a backup that needs nothing else, in a store that its record does not name.
+    pub(crate) fn new(name: String, time: Timestamp, source: BackupSource) -> Self {
+        Self {
+            name,
+            time,
+            log_use: if source.is_operators() { LogUse::Optional } else { LogUse::None },
+            source,
+            store: BackupStore::Unnamed,
+            destination: None,
+            base: None,
+            store_used_since: time,
+            expires: None,
+            major_version: None,
+            key: None,
+            lack: None,
+        }
+    }
+
+    /// Whether the two differ only in their names and times.
+    pub(super) fn shares_fate_with(&self, other: &Self) -> bool {
+        self.source.without_name() == other.source.without_name()
+            && self.store == other.store
+            && self.major_version == other.major_version
+            && self.key == other.key
+            && self.log_use == other.log_use
+            && self.lack == other.lack
+    }
+}
+
+impl BackupSource {
+    /// Whether the backup is in one of the operator's stores.
+    pub(crate) fn is_operators(&self) -> bool {
+        matches!(self, Self::Operator | Self::Finalized { .. })
+    }
+
+    fn without_name(&self) -> Self {
+        let name = String::new();
+        match *self {
+            Self::Finalized { is_owned, .. } => Self::Finalized { name, is_owned },
+            Self::Snapshot { is_owned, is_retained, .. } => {
+                Self::Snapshot { name, is_owned, is_retained }
+            }
+            Self::Operator | Self::Velero | Self::Repository | Self::CronJob | Self::Declared => {
+                self.clone()
+            }
+        }
+    }
+
+    /// Whether the deletion of a Backup object of Percona's operators deletes its data.
+    pub(crate) fn is_finalized(backup: &Object) -> bool {
+        DELETE_BACKUP.iter().any(|finalizer| has_finalizer(backup, finalizer))
+    }
+
+    /// Returns the source of a Backup object of Percona's operators.
+    pub(in crate::model::inventory) fn of_percona(backup: &Object, database: &str) -> Self {
+        if !Self::is_finalized(backup) {
+            return Self::Operator;
+        }
+        let is_owned = owners(backup).any(|(_, name)| name == database);
+        Self::Finalized { name: backup.reference().name.clone(), is_owned }
+    }
+
+    /// Returns the source of a VolumeSnapshot. Any owner may go with the database, except for a
+    /// CloudNativePG Backup that has no owner itself.
+    pub(in crate::model::inventory) fn of_snapshot(snapshot: &Object, world: &World<'_>) -> Self {
+        let is_lasting = |(kind, name): (&str, &str)| {
+            let backup = world.find(CNPG_BACKUP, namespace(snapshot), name);
+            kind == CNPG_BACKUP.name() && backup.is_some_and(|backup| owners(backup).count() == 0)
+        };
+        let class = text(snapshot.value(), "/spec/volumeSnapshotClassName");
+        let class = world.all(SNAPSHOT_CLASS).find(|found| found.reference().name == class);
+        Self::Snapshot {
+            name: snapshot.reference().name.clone(),
+            is_owned: !owners(snapshot).all(is_lasting),
+            is_retained: class.map(|class| class.value()["deletionPolicy"] == "Retain"),
+        }
+    }
+}
+
+fn owners(object: &Object) -> impl Iterator<Item = (&str, &str)> {
+    let references = list(object.value(), "/metadata/ownerReferences").iter();
+    references.map(|owner| (text(owner, "/kind"), text(owner, "/name")))
+}
+
+pub(crate) fn has_finalizer(object: &Object, name: &str) -> bool {
+    list(object.value(), "/metadata/finalizers").iter().any(|finalizer| finalizer == name)
+}

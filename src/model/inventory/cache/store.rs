@@ -1,0 +1,420 @@
+//! Storage for the objects that an inventory is built from. Numerous kinds are stored as facts, the
+//! others as full objects without unused fields.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::intern::{Interner, SharedStr};
+use super::kinds;
+use super::world::namespace;
+use crate::base::object::{Object, ObjectRef, namespace_or_default};
+use crate::chaos;
+use crate::model::inventory::objects::budget::PdbSpec;
+use crate::model::inventory::objects::claims::StoredClaim;
+use crate::model::inventory::objects::lenient::list;
+use crate::model::inventory::objects::pod::{PodFacts, is_dropped_annotation};
+use crate::model::inventory::objects::scheduling::{NodeOffer, StoredScheduling, Volume};
+use crate::model::inventory::objects::service::ServiceFacts;
+use crate::model::inventory::objects::workload::Workload;
+use crate::model::inventory::profile::{StoredProfile, is_custom_group, stored_profile};
+use crate::model::inventory::{Namespace, Node, PERCONA_KEEP_JOB, database};
+
+/// Entries by namespace and name. Objects without a namespace share one key.
+pub(in crate::model::inventory) type ByNamespace<T> = BTreeMap<SharedStr, BTreeMap<SharedStr, T>>;
+
+/// Entries by API group and kind.
+pub(in crate::model::inventory) type ByKind<T> =
+    BTreeMap<SharedStr, BTreeMap<SharedStr, ByNamespace<T>>>;
+
+/// Cached facts and objects that an inventory is built from.
+#[derive(Debug, Clone, Default)]
+pub(in crate::model::inventory) struct Store {
+    interner: Interner,
+    pub(in crate::model::inventory) pods: ByNamespace<Arc<PodFacts>>,
+    pub(in crate::model::inventory) workloads: ByKind<Workload>,
+    pub(in crate::model::inventory) services: ByNamespace<ServiceFacts>,
+    pub(in crate::model::inventory) budgets: ByNamespace<PdbSpec>,
+    pub(in crate::model::inventory) claims: ByNamespace<StoredClaim>,
+    pub(in crate::model::inventory) nodes: BTreeMap<SharedStr, Node>,
+    pub(in crate::model::inventory) scheduling: StoredScheduling,
+    pub(in crate::model::inventory) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
+    pub(in crate::model::inventory) profiles: BTreeMap<SharedStr, StoredProfile>,
+    pub(in crate::model::inventory) role_labels:
+        crate::model::inventory::manifests::declared_members::RoleLabels,
+    /// Objects of all other kinds, and objects of the kinds above that may be chaos.
+    pub(in crate::model::inventory) objects: ByKind<Arc<Object>>,
+}
+
+impl Store {
+    pub(in crate::model::inventory) fn from_objects(objects: &[Object]) -> Self {
+        let mut store = Self::default();
+        for object in objects {
+            store.put(object);
+        }
+        store
+    }
+
+    /// Stores the data that verdicts need from an object, replacing any entry with the same name.
+    /// Returns the full object if it was stored.
+    pub(in crate::model::inventory) fn put(&mut self, object: &Object) -> Option<Arc<Object>> {
+        let reference = object.reference();
+        let interner = &mut self.interner;
+        interner.collect_garbage();
+        let ns = interner.string(namespace(object));
+        let name = interner.string(&reference.name);
+        let kind = (reference.group.as_str(), reference.kind.as_str());
+        if kind == kinds::POD {
+            let facts = Arc::new(PodFacts::from_object(object, interner));
+            self.pods.entry(ns).or_default().insert(name, facts);
+        } else if kind == kinds::SERVICE {
+            let service = ServiceFacts::from_object(object, interner);
+            self.services.entry(ns).or_default().insert(name, service);
+        } else if kind == kinds::BUDGET {
+            let spec = PdbSpec::from_object(object);
+            self.budgets.entry(ns).or_default().insert(name, spec);
+        } else if kind == kinds::CLAIM {
+            let claim = StoredClaim::from_object(object, interner);
+            self.claims.entry(ns).or_default().insert(name, claim);
+        } else if kind == kinds::NODE {
+            self.scheduling.nodes.insert(name.clone(), Arc::new(NodeOffer::from_object(object)));
+            self.nodes.insert(name, Node::from_object(object, interner));
+        } else if kind == kinds::VOLUME {
+            self.scheduling.volumes.insert(name, Arc::new(Volume::from_object(object)));
+        } else if kind == kinds::NAMESPACE {
+            let namespace = Arc::new(Namespace::from_object(object));
+            self.namespaces.insert(name, namespace);
+        } else if kind == kinds::PROFILE {
+            self.profiles.insert(name, stored_profile(object));
+        } else {
+            self.put_workload(object, ns, name);
+        }
+        self.put_full(object)
+    }
+
+    /// Stores the facts of a workload, unless they can be inferred from its pods' labels.
+    fn put_workload(&mut self, object: &Object, ns: SharedStr, name: SharedStr) {
+        if !may_own_pods(object) {
+            return;
+        }
+        let workload = Workload::from_object(object, &mut self.interner);
+        let reference = object.reference();
+        let kinds = entry(&mut self.workloads, &reference.group, &mut self.interner);
+        let by_namespace = entry(kinds, &reference.kind, &mut self.interner);
+        let names = by_namespace.entry(ns).or_default();
+        if workload.is_inferable_from_pods(&name) {
+            names.remove(&name);
+        } else {
+            names.insert(name, workload);
+        }
+    }
+
+    /// Stores the full object, without unused fields, if a reader needs more than its facts.
+    fn put_full(&mut self, object: &Object) -> Option<Arc<Object>> {
+        let reference = object.reference();
+        if !needs_full_object(object) {
+            self.remove_full(reference);
+            return None;
+        }
+        let interner = &mut self.interner;
+        let ns = interner.string(namespace(object));
+        let name = interner.string(&reference.name);
+        let kinds = entry(&mut self.objects, &reference.group, interner);
+        let by_namespace = entry(kinds, &reference.kind, interner);
+        let names = by_namespace.entry(ns).or_default();
+        let full = Arc::new(strip_unused(object));
+        names.insert(name, Arc::clone(&full));
+        Some(full)
+    }
+
+    /// Removes an object.
+    pub(in crate::model::inventory) fn remove(&mut self, reference: &ObjectRef) {
+        let kind = (reference.group.as_str(), reference.kind.as_str());
+        let ns = namespace_or_default(&reference.namespace);
+        let name = reference.name.as_str();
+        if kind == kinds::POD {
+            remove_entry(&mut self.pods, ns, name);
+        } else if kind == kinds::SERVICE {
+            remove_entry(&mut self.services, ns, name);
+        } else if kind == kinds::BUDGET {
+            remove_entry(&mut self.budgets, ns, name);
+        } else if kind == kinds::CLAIM {
+            remove_entry(&mut self.claims, ns, name);
+        } else if kind == kinds::NODE {
+            self.nodes.remove(name);
+            self.scheduling.nodes.remove(name);
+        } else if kind == kinds::VOLUME {
+            self.scheduling.volumes.remove(name);
+        } else if kind == kinds::NAMESPACE {
+            self.namespaces.remove(name);
+        } else if kind == kinds::PROFILE {
+            self.profiles.remove(name);
+        } else if let Some(by_namespace) =
+            of_kind_mut(&mut self.workloads, &reference.group, &reference.kind)
+        {
+            remove_entry(by_namespace, ns, name);
+        }
+        self.remove_full(reference);
+    }
+
+    fn remove_full(&mut self, reference: &ObjectRef) {
+        if let Some(by_namespace) =
+            of_kind_mut(&mut self.objects, &reference.group, &reference.kind)
+        {
+            remove_entry(by_namespace, namespace_or_default(&reference.namespace), &reference.name);
+        }
+    }
+
+    /// Replaces all objects of a kind with those in `list`.
+    pub(in crate::model::inventory) fn replace_kind(
+        &mut self,
+        group: &str,
+        kind: &str,
+        list: Self,
+    ) {
+        if (group, kind) == kinds::POD {
+            self.pods = list.pods;
+        } else if (group, kind) == kinds::SERVICE {
+            self.services = list.services;
+        } else if (group, kind) == kinds::BUDGET {
+            self.budgets = list.budgets;
+        } else if (group, kind) == kinds::CLAIM {
+            self.claims = list.claims;
+        } else if (group, kind) == kinds::NODE {
+            self.nodes = list.nodes;
+            self.scheduling.nodes = list.scheduling.nodes;
+        } else if (group, kind) == kinds::VOLUME {
+            self.scheduling.volumes = list.scheduling.volumes;
+        } else if (group, kind) == kinds::NAMESPACE {
+            self.namespaces = list.namespaces;
+        } else if (group, kind) == kinds::PROFILE {
+            self.profiles = list.profiles;
+        }
+        replace(&mut self.workloads, list.workloads, group, kind);
+        replace(&mut self.objects, list.objects, group, kind);
+        self.interner.merge(list.interner);
+    }
+
+    /// Whether a whole list of a kind has been stored.
+    pub(in crate::model::inventory) fn is_listed(&self, kind: kinds::Kind) -> bool {
+        self.objects.get(kind.group()).is_some_and(|kinds| kinds.contains_key(kind.name()))
+    }
+
+    /// Returns the number of stored objects of a kind.
+    pub(in crate::model::inventory) fn count(&self, group: &str, kind: &str) -> usize {
+        let objects = of_kind(&self.objects, group, kind).map_or(0, size);
+        if (group, kind) == kinds::POD {
+            size(&self.pods)
+        } else if (group, kind) == kinds::SERVICE {
+            size(&self.services)
+        } else if (group, kind) == kinds::BUDGET {
+            size(&self.budgets)
+        } else if (group, kind) == kinds::CLAIM {
+            size(&self.claims)
+        } else if (group, kind) == kinds::NODE {
+            self.nodes.len()
+        } else if (group, kind) == kinds::VOLUME {
+            self.scheduling.volumes.len()
+        } else if (group, kind) == kinds::NAMESPACE {
+            self.namespaces.len()
+        } else {
+            objects.max(of_kind(&self.workloads, group, kind).map_or(0, size))
+        }
+    }
+
+    /// Returns the full objects of a kind, sorted by namespace and name.
+    pub(in crate::model::inventory) fn all(
+        &self,
+        group: &str,
+        kind: &str,
+    ) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
+        let by_namespace =
+            of_kind(&self.objects, group, kind).into_iter().flat_map(BTreeMap::values);
+        by_namespace.flat_map(BTreeMap::values)
+    }
+
+    pub(in crate::model::inventory) fn find(
+        &self,
+        kind: kinds::Kind,
+        namespace: &str,
+        name: &str,
+    ) -> Option<&Object> {
+        of_kind(&self.objects, kind.group, kind.name)?.get(namespace)?.get(name).map(Arc::as_ref)
+    }
+
+    /// Returns the full objects of a kind in a namespace, sorted by name.
+    pub(super) fn all_in(
+        &self,
+        (group, kind): (&str, &str),
+        namespace: &str,
+    ) -> impl Iterator<Item = &Arc<Object>> + use<'_> {
+        of_kind(&self.objects, group, kind)
+            .and_then(|all| all.get(namespace))
+            .into_iter()
+            .flat_map(BTreeMap::values)
+    }
+
+    /// Returns the API group and kind of the full objects, with each namespace that has any.
+    pub(super) fn full_kinds(
+        &self,
+    ) -> impl Iterator<Item = (&SharedStr, &SharedStr, &ByNamespace<Arc<Object>>)> {
+        self.objects
+            .iter()
+            .flat_map(|(group, kinds)| {
+                kinds.iter().map(move |(kind, namespaces)| (group, kind, namespaces))
+            })
+            .filter(|(.., namespaces)| !namespaces.is_empty())
+    }
+
+    /// Returns all full objects, sorted by kind, namespace and name.
+    pub(in crate::model::inventory) fn full_objects(&self) -> impl Iterator<Item = &Arc<Object>> {
+        let kinds = self.objects.values().flat_map(BTreeMap::values);
+        let by_namespace = kinds.flat_map(BTreeMap::values);
+        by_namespace.flat_map(BTreeMap::values)
+    }
+}
+
+/// Whether an object may own pods. Built-in kinds qualify only with a template or replicas.
+pub(super) fn may_own_pods(object: &Object) -> bool {
+    let has_template = object.spec().get("template").is_set();
+    has_template || object.spec().get("replicas").is_set() || object.reference().group.contains('.')
+}
+
+/// Kinds that are stored only as facts, unless they are declared as chaos.
+const FACT_KINDS: &[kinds::Kind] = &[
+    kinds::POD,
+    kinds::SERVICE,
+    kinds::BUDGET,
+    kinds::NODE,
+    kinds::VOLUME,
+    kinds::CLAIM,
+    kinds::NAMESPACE,
+    kinds::REPLICATION_CONTROLLER,
+    kinds::DAEMON_SET,
+    kinds::DEPLOYMENT,
+    kinds::REPLICA_SET,
+    kinds::STATEFUL_SET,
+    kinds::ROLLOUT,
+    kinds::JOB,
+];
+
+/// Whether an object's kind is stored as facts.
+pub(super) fn is_stored_as_facts(object: &Object) -> bool {
+    let reference = object.reference();
+    let kind = (reference.group.as_str(), reference.kind.as_str());
+    FACT_KINDS.iter().any(|it| kind == *it)
+}
+
+/// Labels of the objects that an ExperimentRun has created or changed. They are cleaned up from the
+/// cache.
+const RUN_LABELS: [&str; 2] = ["firebreak.dev/run-uid", "firebreak.dev/changed-by"];
+
+/// Whether any reader needs more of an object than its facts.
+pub(super) fn needs_full_object(object: &Object) -> bool {
+    let reference = object.reference();
+    let kind = (reference.group.as_str(), reference.kind.as_str());
+    if is_stored_as_facts(object) {
+        return chaos::may_be_live(object)
+            || RUN_LABELS.iter().any(|it| object.label(it).is_some())
+            || database::is_backup_or_restore_job(object)
+            || list(object.value(), "/metadata/finalizers").contains(&PERCONA_KEEP_JOB.into())
+            || chaos::runs_for_audit(object);
+    }
+    let is_referenced = chaos::ReferencedObjects::stores_kind_of(object);
+    // A profile may read any custom resource, and may be added later.
+    let is_read = || is_custom_group(kind.0) || kinds::ROWS.iter().any(|row| kind == row.kind);
+    chaos::has_reader(&reference.group, &reference.kind) || (!is_referenced && is_read())
+}
+
+/// Large fields that no reader uses, as parent pointer and key.
+const DROPPED_FIELDS: &[(&str, &str)] = &[("/metadata", "managedFields")];
+/// Removes fields that may hold credentials from a workload that is not chaos, unless the audit
+/// needs them.
+fn redact(object: &Object, value: &mut Value) {
+    let path = match object.reference().kind.as_str() {
+        "CronJob" => "/spec/jobTemplate/spec/template",
+        "Pod" => "",
+        _ => "/spec/template",
+    };
+    let Some(Value::Object(template)) = value.pointer_mut(path) else {
+        return;
+    };
+    let needs_commands = chaos::runs_for_audit(object) || chaos::erases_claim(object);
+    if !needs_commands && !chaos::writes_to_claim(object) {
+        if object.reference().group == "batch" {
+            template.remove("spec");
+        }
+        return;
+    }
+    for list in ["containers", "initContainers"] {
+        let containers = template.get_mut("spec").and_then(|it| it.get_mut(list)?.as_array_mut());
+        for container in containers.into_iter().flatten().filter_map(Value::as_object_mut) {
+            let env_vars = container.get_mut("env").and_then(Value::as_array_mut);
+            for env_var in env_vars.into_iter().flatten().filter_map(Value::as_object_mut) {
+                env_var.remove("value");
+            }
+            container
+                .retain(|key, _| needs_commands || !["args", "command"].contains(&key.as_str()));
+        }
+    }
+}
+
+/// Returns a copy of an object without the fields that no reader uses.
+pub(super) fn strip_unused(object: &Object) -> Object {
+    let mut value = object.value().clone();
+    database::note_dumped_hosts(object, &mut value);
+    if chaos::is_workload(object) && !chaos::may_be_live(object) {
+        redact(object, &mut value);
+    }
+    for (parent, key) in DROPPED_FIELDS {
+        if let Some(Value::Object(parent)) = value.pointer_mut(parent) {
+            parent.remove(*key);
+        }
+    }
+    if let Some(Value::Object(annotations)) = value.pointer_mut("/metadata/annotations") {
+        annotations.retain(|key, _| !is_dropped_annotation(key));
+    }
+    // The identifying fields are still present.
+    let stripped = Object::new(value).map(|it| it.in_namespace(&object.reference().namespace));
+    stripped.unwrap_or_else(|_| object.clone())
+}
+
+fn entry<'m, T: Default>(
+    map: &'m mut BTreeMap<SharedStr, T>,
+    key: &str,
+    interner: &mut Interner,
+) -> &'m mut T {
+    map.entry(interner.string(key)).or_default()
+}
+
+fn of_kind<'k, T>(kinds: &'k ByKind<T>, group: &str, kind: &str) -> Option<&'k ByNamespace<T>> {
+    kinds.get(group)?.get(kind)
+}
+
+fn replace<T>(kinds: &mut ByKind<T>, mut list: ByKind<T>, group: &str, kind: &str) {
+    let listed = list.get_mut(group).and_then(|it| it.remove(kind));
+    let known = kinds.entry(group.into()).or_default();
+    known.insert(kind.into(), listed.unwrap_or_default());
+}
+
+fn size<T>(by_namespace: &ByNamespace<T>) -> usize {
+    by_namespace.values().map(BTreeMap::len).sum()
+}
+
+fn of_kind_mut<'k, T>(
+    kinds: &'k mut ByKind<T>,
+    group: &str,
+    kind: &str,
+) -> Option<&'k mut ByNamespace<T>> {
+    kinds.get_mut(group)?.get_mut(kind)
+}
+
+fn remove_entry<T>(by_namespace: &mut ByNamespace<T>, ns: &str, name: &str) {
+    if let Some(names) = by_namespace.get_mut(ns) {
+        names.remove(name);
+        if names.is_empty() {
+            by_namespace.remove(ns);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! Finds a data directory that is beside a pod's volumes, for the official images of the common engines.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use crate::model::inventory::objects::lenient::{is_set, list, text};
+
+/// Name of the volume by which a trimmed pod, which has no mounts, remembers such a directory.
+const RECORDED: &str = "firebreak-unmounted-data";
+
+/// Parts of arguments that can move the data directory.
+const RELOCATIONS: [&str; 7] =
+    ["-D", "-f", "config", "data_directory", "datadir", "dbpath", "defaults"];
+
+/// The first major version of PostgreSQL's image that declares the parent of its data as its volume.
+const POSTGRES_WITH_PARENT_VOLUME: u32 = 18;
+
+/// Returns the directory that a server writes its data to, if that is known to go with the pod.
+pub(in crate::model::inventory) fn unmounted(pod: &Value) -> Option<&str> {
+    let volumes = list(pod, "/spec/volumes");
+    if let Some(recorded) = volumes.iter().find(|volume| volume["name"] == RECORDED) {
+        return recorded["hostPath"]["path"].as_str();
+    }
+    // A client or an exporter may use the same image in a later container.
+    let server = list(pod, "/spec/containers").first()?;
+    let (directory, image_volume) = data_directory(server)?;
+    let is_lasting = |mount: &&Value| {
+        !volumes.iter().any(|volume| volume["name"] == mount["name"] && is_set(volume, "/emptyDir"))
+    };
+    let mounts = list(server, "/volumeMounts");
+    let is_mounted = mounts.iter().filter(is_lasting).any(|mount| {
+        let mount = Path::new(text(mount, "/mountPath"));
+        // The runtime puts an anonymous volume over the image's, unless a mount is at or below it.
+        let is_hidden =
+            Path::new(directory).starts_with(image_volume) && !mount.starts_with(image_volume);
+        Path::new(directory).starts_with(mount) && !is_hidden
+    });
+    (!mounts.is_empty() && !is_mounted).then_some(directory)
+}
+
+/// Makes a trimmed pod give the same result as the complete one.
+pub(in crate::model::inventory) fn record(pod: &Value, trimmed: &mut Value) {
+    if let Some(directory) = unmounted(pod) {
+        let mut volumes = list(trimmed, "/spec/volumes").to_vec();
+        volumes.push(json!({"name": RECORDED, "hostPath": {"path": directory}}));
+        trimmed["spec"]["volumes"] = volumes.into();
+    }
+}
+
+/// Returns the data directory of a container and the volume of its image, unless something that was
+/// not read can move the data.
+fn data_directory(container: &Value) -> Option<(&str, &'static str)> {
+    let image = text(container, "/image").trim_start_matches("docker.io/");
+    let image = image.split_once("library/").map_or(image, |(_, name)| name);
+    let (name, tag) = image.split_once(':').unwrap_or((image, ""));
+    let image_volume = match name {
+        "postgres" => match tag.split(['.', '-', '@']).next()?.parse().ok()? {
+            POSTGRES_WITH_PARENT_VOLUME.. => "/var/lib/postgresql",
+            _ => "/var/lib/postgresql/data",
+        },
+        "mariadb" | "mysql" => "/var/lib/mysql",
+        "mongo" => "/data/db",
+        _ => return None,
+    };
+    let mut arguments = list(container, "/args").iter().filter_map(Value::as_str);
+    let mut mounts = list(container, "/volumeMounts").iter().map(|mount| text(mount, "/mountPath"));
+    if is_set(container, "/command")
+        || arguments.any(|argument| RELOCATIONS.iter().any(|part| argument.contains(part)))
+        || mounts.any(|path| path.starts_with("/etc/my") || path.ends_with("/docker"))
+    {
+        return None;
+    }
+    let directory =
+        match list(container, "/env").iter().rfind(|variable| variable["name"] == "PGDATA") {
+            Some(variable) => variable["value"].as_str().filter(|path| !path.contains('$'))?,
+            None if name == "postgres" && is_set(container, "/envFrom") => return None,
+            None => image_volume,
+        };
+    Some((directory, image_volume))
+}

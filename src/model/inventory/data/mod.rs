@@ -1,0 +1,10 @@
+//! Where a database keeps its data, and what else it needs to serve.
+
+pub(super) mod directory;
+pub(super) mod owner_kinds;
+mod claim;
+pub(super) mod volume;
+pub(super) mod database;
+pub(super) mod departed;
+pub(super) mod dependencies;
+pub(super) mod storage;

@@ -1,0 +1,216 @@
+//! Database engines, and the names, images and ports that identify them. The data is in
+//! `profiles/engines.yaml`, which explains each field.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use serde_json::Value;
+
+use crate::base::yaml;
+
+/// Replication model of a database.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::model::inventory) enum ReplicationModel {
+    /// One member takes writes and the others replicate from it. The engine has no built-in
+    /// failover.
+    PrimaryReplica,
+    /// A majority elects the primary, or lets every member take writes.
+    Consensus,
+    /// Each piece of data is replicated to an unknown subset of the members, and a majority of that
+    /// subset must remain.
+    Sharded,
+}
+
+/// Engine name of Sentinels, which elect the primary of Redis or Valkey.
+pub(in crate::model::inventory) const SENTINEL: &str = "redis-sentinel";
+
+static ENGINES: LazyLock<Value> = LazyLock::new(|| {
+    let documents = yaml::read(include_str!("../../../../profiles/engines.yaml"), usize::MAX);
+    let mut documents = documents.into_iter().flatten();
+    documents.next().map(|it| it.value).unwrap_or_default()
+});
+
+/// Engines by chart, label or image name.
+static BY_NAME: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
+    let names =
+        entries().flat_map(|(engine, it)| strings(&it["names"]).map(move |it| (it, engine)));
+    names.collect()
+});
+
+fn entries() -> impl DoubleEndedIterator<Item = (&'static str, &'static Value)> {
+    let entries = ENGINES.as_object().into_iter().flatten();
+    entries.map(|(name, entry)| (name.as_str(), entry))
+}
+
+fn strings(list: &Value) -> impl Iterator<Item = &str> {
+    let items = list.as_array().into_iter().flatten();
+    items.filter_map(Value::as_str)
+}
+
+fn number(value: &Value) -> Option<u32> {
+    u32::try_from(value.as_u64()?).ok()
+}
+
+/// Returns a field of an engine, or of the engine with the longest name that its own starts with.
+fn inherited(engine: &str, field: &str) -> Option<&'static Value> {
+    let ancestors = entries().filter(|(name, it)| engine.starts_with(name) && !it[field].is_null());
+    let (_, entry) = ancestors.max_by_key(|(name, _)| name.len())?;
+    entry.get(field)
+}
+
+/// Returns all engines that are recognised without an operator.
+#[must_use]
+pub fn engines() -> Vec<&'static str> {
+    let named = entries().filter(|(_, it)| it["names"].is_array());
+    let mut engines: Vec<&str> = named.map(|(name, _)| name).collect();
+    engines.sort_unstable();
+    engines
+}
+
+/// Returns the engine that a label value names.
+pub(in crate::model::inventory) fn by_name(name: &str) -> Option<&'static str> {
+    let percona = || name.starts_with("percona-").then_some("percona");
+    BY_NAME.get(name).copied().or_else(percona)
+}
+
+/// Returns the engine of a chart, whose name may end in a version.
+pub(super) fn by_chart(chart: &str) -> Option<&'static str> {
+    let version = |(_, rest): &(&str, &str)| rest.starts_with(|it: char| it.is_ascii_digit());
+    let name = chart.rsplit_once('-').filter(version).map(|it| it.0);
+    by_name(name.unwrap_or(chart))
+}
+
+/// Charts that install a resource of an operator, and its engine.
+const RESOURCE_CHARTS: [(&str, &str); 7] = [
+    ("cluster", "postgresql"),
+    ("mariadb-cluster", "mariadb"),
+    ("mysql-innodbcluster", "mysql"),
+    ("pg-db", "postgresql"),
+    ("ps-db", "mysql"),
+    ("psmdb-db", "mongodb"),
+    ("pxc-db", "mysql"),
+];
+
+/// Returns the engine of the database that a chart installs, by its name or by the subchart that its
+/// values enable.
+pub(crate) fn chart_engine(chart: &str, values: &serde_json::Value) -> Option<&'static str> {
+    let of_resource = RESOURCE_CHARTS.iter().find(|(name, _)| *name == chart);
+    let subcharts = values.as_object().into_iter().flatten();
+    let mut enabled = subcharts.filter(|(_, own)| own["enabled"] == true);
+    (of_resource.map(|(_, engine)| *engine))
+        .or_else(|| by_name(chart))
+        .or_else(|| enabled.find_map(|(name, _)| by_name(name)))
+}
+
+/// Returns the engine that listens on `port` by default.
+pub(super) fn by_port(port: u32) -> Option<&'static str> {
+    let listens = |it: &Value| it["ports"].as_array().is_some_and(|it| it.contains(&port.into()));
+    entries().find(|(_, it)| listens(it)).map(|(name, _)| name)
+}
+
+/// Returns the engine of a container image.
+pub(crate) fn by_image(image: &str) -> Option<&'static str> {
+    let name = basename(image);
+    by_chart(name).or_else(|| {
+        let path = image.split('@').next()?;
+        let path = path.get(..path.rfind('/')? + 1 + name.len())?;
+        let starts = path.match_indices('/').map(|(at, _)| at + 1).chain([0]);
+        let mut ends = starts.filter_map(|at| path.get(at..));
+        ends.find_map(|it| BY_NAME.get(it).copied())
+    })
+}
+
+/// Returns the name of an image without its registry and tag.
+pub(crate) fn basename(image: &str) -> &str {
+    let image = image.split('@').next().unwrap_or_default();
+    let name = image.rsplit('/').next().unwrap_or_default();
+    name.split(':').next().unwrap_or_default()
+}
+
+/// Returns the replication model of an engine. An unrecognised one uses consensus.
+pub(in crate::model::inventory) fn replication_model(engine: &str) -> ReplicationModel {
+    match ENGINES[engine]["replication"].as_str() {
+        Some("PrimaryReplica") => ReplicationModel::PrimaryReplica,
+        Some("Sharded") => ReplicationModel::Sharded,
+        _ => ReplicationModel::Consensus,
+    }
+}
+
+/// Returns the assumptions behind the quorum of an engine that has neither an operator nor a profile.
+pub(in crate::model::inventory) fn engine_assumptions(engine: &str) -> &'static [String] {
+    static SHARDED: LazyLock<[String; 1]> = LazyLock::new(|| {
+        ["all of its data has enough replicas to take writes without one member".to_owned()]
+    });
+    match replication_model(engine) {
+        ReplicationModel::Sharded => SHARDED.as_slice(),
+        ReplicationModel::PrimaryReplica | ReplicationModel::Consensus => &[],
+    }
+}
+
+/// Whether a sharded engine has a primary in each shard.
+pub(super) fn has_primary(engine: &str) -> bool {
+    ENGINES[engine]["hasPrimary"] == true
+}
+
+/// Whether writes go to one member, or to one in each shard, even if the members elect it.
+pub(super) fn has_sole_writer(engine: &str) -> bool {
+    ENGINES[engine]["electsPrimary"] == true
+        || replication_model(engine) == ReplicationModel::PrimaryReplica
+}
+
+/// Whether one of `components` is in an engine's list of components, such as `voters`.
+pub(super) fn lists_component(engine: &str, list: &str, components: &[&str]) -> bool {
+    inherited(engine, list).is_some_and(|it| strings(it).any(|it| components.contains(&it)))
+}
+
+/// Returns the engine of a component, which may differ from that of its release.
+pub(super) fn component_engine(engine: &'static str, components: &[&str]) -> &'static str {
+    let nested = |component: &&str| ENGINES[engine]["nested"][*component].as_str();
+    components.iter().find_map(nested).unwrap_or(engine)
+}
+
+/// Returns an engine's default client port, and its ports for replication, elections and gossip.
+pub(crate) fn default_ports(engine: &str) -> Option<(u32, Vec<u32>)> {
+    let peers = inherited(engine, "peerPorts")?.as_array()?.iter();
+    let client = number(inherited(engine, "clientPort")?)?;
+    Some((client, peers.filter_map(number).collect()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn engine_lookup_ignores_image_and_chart_versions() {
+        assert_eq!(by_image("registry.example:5000/a/mysql:8.4@sha256:1"), Some("mysql"));
+        assert_eq!(by_image("percona/percona-xtradb-cluster"), Some("percona-xtradb-cluster"));
+        assert_eq!(by_image("nginx:1.27"), None);
+        assert_eq!(by_image("a.example/mssql/server:2022"), Some("mssql"));
+        assert_eq!(by_image("a.example/web/server:2022"), None);
+        assert_eq!(by_chart("postgresql-ha-16.0.1"), Some("postgresql-ha"));
+        assert_eq!(by_chart("mysql"), Some("mysql"));
+        assert_eq!(by_name("percona-something"), Some("percona"));
+        assert_eq!(by_image("zalando/spilo-17:4.0-p2"), Some("postgresql"));
+        assert_eq!(by_port(1433), Some("mssql"));
+    }
+
+    #[test]
+    fn engine_data_has_only_documented_fields_and_values() {
+        let header = include_str!("../../../../profiles/engines.yaml").lines();
+        let header: Vec<&str> = header.take_while(|it| it.starts_with('#')).collect();
+        let documented: Vec<&str> =
+            header.iter().flat_map(|it| it.split([' ', ',', ':'])).collect();
+        for (engine, entry) in entries() {
+            let fields = entry.as_object().unwrap().keys().map(String::as_str);
+            for name in fields.chain(entry["replication"].as_str()) {
+                assert!(documented.contains(&name), "{engine}: {name}");
+            }
+            for nested in entry["nested"].as_object().into_iter().flatten() {
+                assert!(engines().contains(&nested.1.as_str().unwrap()), "{engine}");
+            }
+        }
+        let names = entries().flat_map(|(_, it)| strings(&it["names"]));
+        assert_eq!(names.count(), BY_NAME.len(), "a name is listed twice");
+        assert_eq!(replication_model("something"), ReplicationModel::Consensus);
+    }
+}

@@ -1,0 +1,182 @@
+//! Describes how the facts about a database were derived, and how many members it can lose.
+
+use super::role::{ROLE_LABEL, is_primary_label};
+use crate::model::inventory::profile::{
+    Expression, Profile, ProfileFacts, QuorumCount, QuorumRule,
+};
+use crate::model::inventory::{Database, Group, Inventory, PodId, Quorum, Writer, to_u32};
+use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
+
+/// The source of each fact about a database, as a phrase.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Sources {
+    pub(crate) members: String,
+    pub(crate) leader: String,
+    pub(crate) standbys: String,
+    pub(crate) quorum: String,
+    pub(crate) health: String,
+    pub(crate) lag: String,
+    pub(crate) backup: String,
+}
+
+const OTHER_BACKUPS: &str = "annotated CronJobs, VolumeSnapshots, Velero, VolSync, K8up and the annotation firebreak.dev/last-backup-time";
+
+impl Inventory {
+    /// Returns the sources of the facts about a database.
+    pub(crate) fn sources(&self, group: &Group, database: &Database) -> Sources {
+        let is_operator = super::families().any(|family| group.api_group == family.group);
+        let operator =
+            DATABASE_OPERATORS.iter().find(|operator| is_operator && group.kind == operator.kind);
+        match (&database.profile, operator) {
+            (Some(facts), _) => profile_sources(facts),
+            (None, Some(DatabaseOperator { kind, sources, .. })) => Sources {
+                members: database.recognised_by.clone(),
+                leader: sources.leader.to_owned(),
+                standbys: "the members that the operator can promote".to_owned(),
+                quorum: sources.quorum.to_owned(),
+                health: format!("the status of the {kind}, and its backups and restores"),
+                lag: format!("the status of the {kind}, if it reports one"),
+                backup: sources.backup.to_owned(),
+            },
+            (None, None) => Sources {
+                members: database.recognised_by.clone(),
+                leader: self.plain_leader_source(group, database),
+                standbys: "the other members with data, if the primary can fail over".to_owned(),
+                quorum: format!("the replication model of {}", database.engine),
+                health: "its workloads, and running backups and restores".to_owned(),
+                lag: "not reported without a profile".to_owned(),
+                backup: OTHER_BACKUPS.to_owned(),
+            },
+        }
+    }
+
+    fn plain_leader_source(&self, group: &Group, database: &Database) -> String {
+        match &database.writer {
+            Writer::Known(_) if group.members.len() == 1 => "it is the only member".to_owned(),
+            Writer::Known(primaries) => {
+                let mut labels = primaries.iter().flat_map(|id| self.pod(*id).labels.iter());
+                match labels.find(|(key, value)| is_primary_label(key, value)) {
+                    Some((key, value)) => format!("the label {key}={value}"),
+                    None => format!("the annotation {ROLE_LABEL}, or its component in the chart"),
+                }
+            }
+            Writer::Any { .. } => "its members elect one, and no label marks it".to_owned(),
+            Writer::Untold { .. } => format!(
+                "no label marks a healthy primary; set {ROLE_LABEL}, or write a DatabaseProfile"
+            ),
+        }
+    }
+
+    /// Returns how many healthy members other than the primary a database can lose now and keep
+    /// its quorums, whichever they are.
+    pub(crate) fn spare_members(&self, group: &Group, database: &Database) -> u32 {
+        let primaries: &[PodId] = match (&database.writer, database.quorum) {
+            (Writer::Known(primaries), _) => primaries,
+            (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => &[],
+            (Writer::Any { .. } | Writer::Untold { .. }, _) => return 0,
+        };
+        let counts = |members: &[PodId]| {
+            let healthy = members.iter().filter(|id| self.pod(**id).healthy);
+            let others = healthy.clone().filter(|id| !primaries.contains(id));
+            (to_u32(healthy.count()), to_u32(others.count()))
+        };
+        // A quorum that survives the loss of all of its other members sets no limit.
+        let limit = |(members, votes, quorum): (&[PodId], u32, Quorum)| {
+            let (_, others) = counts(members);
+            let spare = votes.checked_sub(quorum.needs());
+            spare.map_or(Some(0), |spare| (spare < others).then_some(spare))
+        };
+        let sets = database.voter_sets().iter();
+        let sets = sets
+            .map(|set| (set.members.as_slice(), set.votes(|id| self.pod(id).healthy), set.quorum));
+        let (healthy, others) = counts(&group.members);
+        let all = sets.chain([(group.members.as_slice(), healthy, database.quorum)]);
+        all.filter_map(limit).fold(others, u32::min)
+    }
+}
+
+fn profile_sources(facts: &ProfileFacts) -> Sources {
+    let profile = &*facts.profile;
+    let or = |expression: Option<&Expression>, default: &str| {
+        expression.map_or_else(|| default.to_owned(), ToString::to_string)
+    };
+    let rules: Vec<String> = profile.quorum.iter().map(rule_source).collect();
+    Sources {
+        members: members_source(profile, &facts.resources),
+        leader: match &profile.leader {
+            Some(selector) => format!(
+                "members that match {selector}{}",
+                clause(", unless", profile.multi_primary.as_ref())
+            ),
+            None => "the profile names no leader".to_owned(),
+        },
+        standbys: match &profile.standbys {
+            Some(selector) => format!("other members that match {selector}"),
+            None => "all other members".to_owned(),
+        },
+        quorum: if rules.is_empty() { "a majority".to_owned() } else { rules.join("; ") },
+        health: or(profile.healthy.as_ref(), "the profile has no `healthy`")
+            + &clause("; busy if", profile.busy.as_ref()),
+        lag: or(profile.lag.as_ref(), "the profile has no `lag`"),
+        backup: match &profile.last_backup {
+            Some(expression) => format!("{expression}, {OTHER_BACKUPS}"),
+            None => OTHER_BACKUPS.to_owned(),
+        },
+    }
+}
+
+fn members_source(profile: &Profile, resources: &[String]) -> String {
+    let origin = if profile.is_shipped { "shipped " } else { "" };
+    let keys = [profile.group_by.as_slice(), &profile.shard_by].concat();
+    let grouping = match (profile.group_by.as_slice(), keys.as_slice()) {
+        ([], []) => "workload".to_owned(),
+        ([], keys) => format!("workload, {}", keys.join(", ")),
+        (_, keys) => keys.join(", "),
+    };
+    let resource = profile.resource.iter().map(|it| match resources {
+        [] => format!("; no {} was found", it.kind),
+        names => format!("; with {} {}", it.kind, names.join(", ")),
+    });
+    let required = profile.require_one_of.iter().map(ToString::to_string);
+    [
+        format!("the {origin}profile {}: pods that match {}", profile.name, profile.members),
+        clause(" or are from the chart", profile.chart.as_ref()),
+        clause(", with", required.reduce(|all, next| format!("{all} or {next}"))),
+        format!(", grouped by {grouping}"),
+        clause(" and joined to", profile.part_of.as_ref()),
+        resource.collect(),
+        clause("; not ready if", profile.down.as_ref()),
+    ]
+    .concat()
+}
+
+/// Returns the value after its introduction, or an empty string if there is none.
+fn clause(introduction: &str, value: Option<impl std::fmt::Display>) -> String {
+    value.map_or_else(String::new, |value| format!("{introduction} {value}"))
+}
+
+fn rule_source(rule: &QuorumRule) -> String {
+    let count = match &rule.count {
+        QuorumCount::Majority => "a majority".to_owned(),
+        QuorumCount::AllBut(count) => format!("all but {count}"),
+        QuorumCount::AtLeast(count) => format!("at least {count}"),
+        QuorumCount::Expression(expression) => expression.to_string(),
+    };
+    count
+        + &clause(" of those that match", rule.voters.as_ref())
+        + &clause(", counted by", rule.count_by.as_ref())
+        + &clause(", if", rule.when.as_ref())
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn every_operator_has_sources() {
+        let mut kinds: Vec<&str> = super::super::families().map(|it| it.kind).collect();
+        kinds.sort_unstable();
+        let mut described: Vec<&str> =
+            super::DATABASE_OPERATORS.iter().map(|operator| operator.kind).collect();
+        described.sort_unstable();
+        assert_eq!(described, kinds);
+    }
+}

@@ -1,0 +1,199 @@
+//! Database detection: members, primary, quorum, health and backups.
+//!
+//! A family is the set of databases that one operator manages. Each has its own file and an entry
+//! in [`FAMILIES`]. Other pods are matched by DatabaseProfiles in `profiled`, or else detected in
+//! `plain`.
+
+// The interface that every family implements, and its inputs.
+mod family;
+mod supported;
+mod evidence;
+pub(super) mod assumed;
+mod replication;
+
+// PostgreSQL.
+mod cnpg;
+mod cnpg_pods;
+mod cnpg_archive;
+mod cnpg_backup;
+mod cnpg_first_backup;
+mod cnpg_restore;
+mod cnpg_schedule;
+mod cnpg_timeline;
+mod cnpg_replica;
+mod crunchy;
+mod percona_pg;
+mod instances;
+mod pgbackrest;
+mod zalando;
+mod patroni;
+
+// MySQL and MariaDB.
+mod pxc;
+mod ps;
+mod innodb_cluster;
+mod innodb_restore;
+mod mariadb;
+mod mariadb_pods;
+mod mariadb_backup;
+
+// MongoDB.
+mod psmdb;
+mod replset;
+
+// Code shared by all Percona operators.
+mod percona;
+mod percona_backup;
+
+// Databases that a profile declares.
+
+// Databases without an operator.
+pub(super) mod plain;
+pub(super) mod engine;
+mod container_summary;
+pub(super) mod workload_role;
+pub(super) mod role;
+pub(super) mod pod_set;
+mod sentinel;
+mod search_cluster;
+pub(super) mod release;
+
+// Backups and restores, independent of the operator.
+pub(super) mod velero;
+mod velero_filters;
+
+mod explain;
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+pub(super) use super::backups::cron_job::BACKS_UP;
+pub(super) use super::backups::dumps::note_dumped_hosts;
+pub(super) use super::backups::volumes::VolumeCopies;
+use super::cache::world::World;
+use super::objects::lenient::count;
+use super::objects::workload;
+use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
+use crate::base::object::Object;
+pub(crate) use cnpg_archive::{changes_archive, other_archive_writer, starts_archiving};
+pub(super) use container_summary::ContainerSummary;
+pub use engine::engines;
+pub(super) use engine::{SENTINEL, by_name, engine_assumptions};
+pub(crate) use engine::{basename, by_image, chart_engine, default_ports};
+pub(super) use evidence::Evidence;
+pub(crate) use explain::Sources;
+use family::Family;
+pub(crate) use replication::{CommitWait, Replication, SYNCHRONOUS, SoleWriter};
+pub(crate) use supported::parse_major_minor;
+use supported::{SupportedVersions, VersionSource};
+pub(super) use velero_filters::{includes_namespace, may_include_volumes};
+pub(super) use zalando::zalando_keeps_claims;
+
+pub use role::ROLE_LABEL;
+pub(super) use role::is_primary_label;
+
+/// All supported operators.
+const FAMILIES: &[Family] = &[
+    pxc::FAMILY,
+    ps::FAMILY,
+    psmdb::FAMILY,
+    cnpg::FAMILY,
+    percona_pg::FAMILY,
+    crunchy::FAMILY,
+    zalando::FAMILY,
+    innodb_cluster::FAMILY,
+    mariadb::FAMILY,
+];
+
+/// Custom resource kind and supported versions of one operator.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FamilyKind {
+    /// API group.
+    pub group: &'static str,
+    /// Kind.
+    pub kind: &'static str,
+    /// Supported API versions.
+    pub api: &'static [&'static str],
+    /// Newest supported operator release, as major and minor version.
+    pub newest: (u32, u32),
+}
+
+/// Returns the custom resource kinds of all supported operators.
+pub fn families() -> impl Iterator<Item = FamilyKind> {
+    FAMILIES.iter().map(|family| FamilyKind {
+        group: family.resource.group(),
+        kind: family.resource.name(),
+        api: family.supported.api,
+        newest: family.supported.newest,
+    })
+}
+
+/// Returns all databases, in no particular order.
+pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
+    let families = FAMILIES.iter();
+    let mut groups: Vec<Group> = families.flat_map(|it| it.groups(world, pods)).collect();
+    let mut claimed = vec![false; pods.len()];
+    for id in groups.iter().flat_map(|group| &group.members) {
+        claimed[id.position()] = true;
+    }
+    for (claimed, pod) in claimed.iter_mut().zip(pods) {
+        *claimed |= innodb_cluster::is_read_replica(pod);
+    }
+    groups.extend(plain::groups(world, pods, &claimed));
+    groups
+}
+
+/// Returns the pods that operators would create for the databases in `world`, in addition to the
+/// recorded ones.
+pub(super) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
+    let families = FAMILIES.iter();
+    let pods = families.flat_map(|family| family.assumed(world, recorded));
+    let mut assumed: Vec<Pod> = pods.collect();
+    assumed.extend(mariadb_pods::proxies(world));
+    assumed.extend(cnpg_pods::poolers(world));
+    assumed
+}
+
+/// Whether a Job is evidence of a database backup or restore.
+pub(super) fn is_backup_or_restore_job(job: &Object) -> bool {
+    mariadb_backup::is_artifact(job)
+        || crate::model::inventory::backups::restore_job::is_restore_job(job)
+}
+
+/// Marks the primary as unknown if it is unhealthy while a standby is healthy. A failover may
+/// already have happened, and the label or status that names the primary is only as fresh as its
+/// last update.
+fn reset_stale_primary(database: &mut Database, is_healthy: impl Fn(PodId) -> bool) {
+    let Writer::Known(writers) = &database.writer else {
+        return;
+    };
+    let any_healthy = |pods: &[PodId]| pods.iter().any(|id| is_healthy(*id));
+    if !any_healthy(writers) && any_healthy(&database.standbys) {
+        let probable = writers.first().copied();
+        database.writer = Writer::Untold { probable };
+    }
+}
+
+/// Returns the total desired pod count of the workloads that own `members`.
+fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
+    let mut owners = BTreeMap::<(&str, Option<&Owner>), usize>::new();
+    for pod in members.iter().filter_map(|id| pods.get(id.position())) {
+        *owners.entry((&pod.namespace, pod.owner.as_deref())).or_default() += 1;
+    }
+    let sizes = owners.into_iter().map(|((ns, owner), present)| {
+        let desired = owner.map(|owner| workload::size(world, ns, owner, present));
+        desired.unwrap_or(0).max(to_u32(present))
+    });
+    sizes.fold(0, u32::saturating_add)
+}
+
+/// Returns the ordinal of a pod for sorting. Pods without one come last.
+pub(super) fn ordinal(pod: &Pod) -> u32 {
+    pod.ordinal().unwrap_or(u32::MAX)
+}
+
+/// Returns the pod count at `pointer`, or `default`, capped at the limit for assumed pods.
+fn desired_pods(resource: &Value, pointer: &str, default: u32) -> u32 {
+    count(resource, pointer).unwrap_or(default).min(super::manifests::expand::MAX_EXPANDED_PODS)
+}

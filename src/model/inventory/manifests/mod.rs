@@ -1,0 +1,9 @@
+//! What only manifests show: the databases, pods and backups that they would create.
+
+pub(super) mod expand;
+pub(super) mod definition;
+pub(super) mod helm_values;
+pub(super) mod helm;
+pub(super) mod declared;
+pub(super) mod declared_members;
+pub(super) mod planned_backups;

@@ -1,0 +1,163 @@
+//! The backups that manifests schedule with tools other than a database's operator.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use super::helm::releases;
+use crate::base::object::Object;
+use crate::model::inventory::cache::kinds::{CRON_JOB, VOLSYNC_SOURCE};
+use crate::model::inventory::cache::world::{World, namespace};
+use crate::model::inventory::database::{BACKS_UP, includes_namespace, may_include_volumes};
+use crate::model::inventory::objects::lenient::text;
+use crate::model::inventory::{BackupSchedule, Group, Inventory, Origin};
+
+/// An object that takes backups.
+#[derive(Debug, Clone)]
+pub(crate) struct PlannedBackup {
+    /// Its kind and name.
+    pub(crate) name: String,
+    pub(crate) link: BackupLink,
+    pub(crate) schedule: BackupSchedule,
+}
+
+/// What connects a planned backup with a database.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum BackupLink {
+    /// It names the database or its claim.
+    Target,
+    /// It is a backup tool's schedule for the namespace.
+    Namespace,
+    /// It runs in the namespace, and only its own name suggests a backup.
+    Name,
+}
+
+#[derive(Debug, Clone, Default)]
+pub(in crate::model::inventory) struct PlannedBackups {
+    /// By namespace, those of one claim or database, each with that name.
+    specific: BTreeMap<String, Vec<(String, PlannedBackup)>>,
+    /// The others, each with Velero's filters of the namespaces that it covers.
+    general: Vec<(Value, PlannedBackup)>,
+}
+
+impl PlannedBackups {
+    pub(in crate::model::inventory) fn of(world: &World<'_>) -> Self {
+        let mut all = Self::default();
+        if world.origin != Origin::Manifests {
+            return all;
+        }
+        all.add_jobs(world);
+        let store = world.store;
+        for source in world.all(VOLSYNC_SOURCE) {
+            let spec = &source.value()["spec"];
+            // A manual trigger copies the volume once.
+            let schedule = read_schedule(spec, "/trigger/schedule")
+                .paused_if(spec["trigger"]["manual"].is_string());
+            all.add_specific(namespace(source), text(spec, "/sourcePVC"), source, schedule);
+        }
+        for object in store.all("k8up.io", "Schedule") {
+            let spec = &object.value()["spec"];
+            let schedule =
+                read_schedule(spec, "/backup/schedule").paused_if(spec["backup"].is_null());
+            let filters = json!({"includedNamespaces": [namespace(object)]});
+            all.add_general(&filters, format!("the K8up {}", object.reference()), schedule);
+        }
+        for object in store.all("velero.io", "Schedule") {
+            all.add_velero(&object.value()["spec"], format!("the Velero {}", object.reference()));
+        }
+        for release in releases(world).iter().filter(|release| release.chart == "velero") {
+            for (name, spec) in release.values["schedules"].as_object().into_iter().flatten() {
+                all.add_velero(spec, format!("the Velero schedule {name}"));
+            }
+        }
+        let jobs = store.all("longhorn.io", "RecurringJob");
+        for job in jobs.filter(|job| text(job.value(), "/spec/task").starts_with("backup")) {
+            let schedule = read_schedule(&job.value()["spec"], "/cron");
+            all.add_general(&Value::Null, format!("the Longhorn {}", job.reference()), schedule);
+        }
+        all.general.sort_by_key(|(_, backup)| matches!(backup.link, BackupLink::Name));
+        all
+    }
+
+    fn add_jobs(&mut self, world: &World<'_>) {
+        let workflows = world.store.all("argoproj.io", "CronWorkflow").map(Arc::as_ref);
+        for job in world.all(CRON_JOB).chain(workflows) {
+            let schedule = read_schedule(&job.value()["spec"], "/schedule");
+            let listed = job.annotation(BACKS_UP).unwrap_or_default().split([',', ' ']);
+            for (namespace, name) in listed.filter_map(|name| name.split_once('/')) {
+                self.add_specific(namespace, name, job, schedule.clone());
+            }
+            // What a workflow does is in its scripts, so its name is the only hint.
+            let reference = job.reference();
+            if reference.kind != CRON_JOB.name()
+                && reference.name.contains("backup")
+                && job.annotation(BACKS_UP).is_none()
+            {
+                let filters = json!({"spec": {"includedNamespaces": [namespace(job)]}});
+                let name = format!("the {reference}");
+                self.general
+                    .push((filters, PlannedBackup { name, link: BackupLink::Name, schedule }));
+            }
+        }
+    }
+
+    fn add_velero(&mut self, spec: &Value, name: String) {
+        let has_volumes = may_include_volumes(&json!({"spec": spec["template"]}));
+        let mismatch = (!has_volumes).then(|| "its filters include no volumes".to_owned());
+        self.add_general(
+            &spec["template"],
+            name,
+            read_schedule(spec, "/schedule").with_mismatch(mismatch),
+        );
+    }
+
+    fn add_specific(
+        &mut self,
+        namespace: &str,
+        target: &str,
+        object: &Object,
+        schedule: BackupSchedule,
+    ) {
+        let backup = PlannedBackup {
+            name: object.reference().to_string(),
+            link: BackupLink::Target,
+            schedule,
+        };
+        self.specific.entry(namespace.to_owned()).or_default().push((target.to_owned(), backup));
+    }
+
+    fn add_general(&mut self, filters: &Value, name: String, schedule: BackupSchedule) {
+        let backup = PlannedBackup { name, link: BackupLink::Namespace, schedule };
+        self.general.push((json!({"spec": filters}), backup));
+    }
+}
+
+fn read_schedule(spec: &Value, cron: &str) -> BackupSchedule {
+    let is_paused = ["disabled", "paused", "suspend"].iter().any(|field| spec[field] == true);
+    BackupSchedule::new(text(spec, cron), "").paused_if(is_paused)
+}
+
+impl Inventory {
+    /// Returns the objects in the manifests that are meant to back up a database, the closest first.
+    pub(crate) fn planned_backups(&self, group: &Group) -> Vec<&PlannedBackup> {
+        let planned = &self.resources.planned_backups;
+        let is_own = |target: &str| {
+            let mut members = group.members.iter().map(|member| self.pod(*member));
+            // The claims of a chart are named after its release, and those of a subchart after both.
+            let subchart = group.unit.split('-').next().unwrap_or_default();
+            target == group.name.as_str()
+                || members.any(|member| member.mounts(target))
+                || group.members.is_empty()
+                    && format!("-{target}-").contains(&format!("-{}-", group.name))
+                    && target.contains(subchart)
+        };
+        let specific = planned.specific.get(group.namespace.as_str()).into_iter().flatten();
+        let specific = specific.filter(|(target, _)| is_own(target)).map(|(_, backup)| backup);
+        let general = planned
+            .general
+            .iter()
+            .filter(|(filters, _)| includes_namespace(filters, &group.namespace));
+        specific.chain(general.map(|(_, backup)| backup)).collect()
+    }
+}

@@ -1,0 +1,62 @@
+//! PersistentVolumeClaims, stored as facts.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::lenient::{list, text};
+use crate::base::object::{Object, group_version};
+use crate::cel::functions::approximate_quantity;
+use crate::model::inventory::Owner;
+use crate::model::inventory::cache::intern::Interner;
+
+/// A PersistentVolumeClaim.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::model::inventory) struct StoredClaim {
+    /// All of its owners, not only its controller. It is garbage-collected when the last one is gone.
+    pub(in crate::model::inventory) owners: Box<[Arc<Owner>]>,
+    pub(in crate::model::inventory) bytes: Option<u64>,
+    /// Whether it still waits for a volume.
+    pub(in crate::model::inventory) is_pending: bool,
+    /// Whether its volume is gone.
+    pub(in crate::model::inventory) is_lost: bool,
+    pub(in crate::model::inventory) is_terminating: bool,
+}
+
+impl StoredClaim {
+    pub(in crate::model::inventory) fn from_object(
+        object: &Object,
+        interner: &mut Interner,
+    ) -> Self {
+        let claim = object.value();
+        let owners = list(claim, "/metadata/ownerReferences").iter().map(|owner| {
+            interner.owner(Owner {
+                api_group: group_version(text(owner, "/apiVersion")).0.into(),
+                kind: text(owner, "/kind").into(),
+                name: text(owner, "/name").into(),
+            })
+        });
+        Self {
+            owners: owners.collect(),
+            bytes: storage_bytes(&claim["status"]["capacity"])
+                .or_else(|| storage_bytes(&claim["spec"]["resources"]["requests"])),
+            is_pending: claim["status"]["phase"] == "Pending",
+            is_lost: claim["status"]["phase"] == "Lost",
+            is_terminating: object.is_terminating(),
+        }
+    }
+}
+
+/// Returns the claims that the pods of a CronJob mount.
+pub(in crate::model::inventory) fn mounted_claims(cron_job: &Object) -> impl Iterator<Item = &str> {
+    let volumes = list(cron_job.value(), "/spec/jobTemplate/spec/template/spec/volumes").iter();
+    volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
+}
+
+/// Returns the `storage` in a list of resources.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "it saturates")]
+pub(super) fn storage_bytes(resources: &Value) -> Option<u64> {
+    let storage = &resources["storage"];
+    let bytes = storage.as_str().map_or(storage.as_f64(), approximate_quantity)?;
+    Some(bytes.round() as u64)
+}

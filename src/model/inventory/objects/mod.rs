@@ -1,0 +1,18 @@
+//! The facts that are extracted from Kubernetes' own kinds.
+
+pub(super) mod lenient;
+pub(super) mod template;
+pub(super) mod toleration;
+pub(super) mod spread;
+pub(super) mod claims;
+pub(super) mod scheduling;
+pub(super) mod pod;
+pub(super) mod node;
+pub(super) mod namespace;
+pub(super) mod service;
+pub(super) mod budget;
+pub(super) mod workload;
+pub(super) mod empty;
+pub(super) mod scaled;
+pub(super) mod jobs;
+pub(super) mod owners;

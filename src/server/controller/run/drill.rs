@@ -1,0 +1,159 @@
+//! Reconciles a restore drill in the same order as any other run: observe, decide, store the status,
+//! and only then act.
+
+use serde_json::{Value, json};
+
+use super::checks::preflight_checks;
+use super::drill_observe::{restore_test_ref, scratch_of};
+use super::emergency_stop::{Stops, stop_reason};
+use super::observe::unobserved;
+use super::{ReplicaRole, Scheduler};
+use crate::api::experiment::status::RunPhase;
+use crate::api::restore_test::{
+    FAILED_EXPERIMENTS, FAILURE_FIELDS, RestoreTestSpec, TestedDatabase,
+};
+use crate::base::object::Object;
+use crate::cluster::k8s::dynamic::ApiError;
+use crate::cluster::k8s::stored_runs::{LoadedRun, resource_version};
+use crate::model::inventory::UNCHECKED_ANNOTATION;
+use crate::run::advance::{DrillEffect, advance_drill};
+use crate::run::observed::{Observation, Observed};
+use crate::run::restore::diagnosis::failure_record;
+use crate::run::restore::warnings::checks_nothing;
+use crate::run::restore::{Scratch, failed_experiments};
+use crate::server::controller::queue::Requeue;
+
+impl Scheduler {
+    /// Advances a drill by one step. A replica that is not the leader only ends it.
+    pub(super) async fn reconcile_drill(
+        &self,
+        mut loaded: LoadedRun,
+        stops: &Stops,
+        role: ReplicaRole,
+    ) -> Result<Requeue, ApiError> {
+        // A drill whose spec cannot be read is aborted, and its instance is still deleted.
+        let spec = loaded.spec.restore().cloned().unwrap_or_default();
+        let (drill, probes) = match self.observe_drill(&loaded, &spec, role).await {
+            Ok((drill, probes)) => (Observation::Seen(drill), probes),
+            Err(failure) => (Observation::Blind(failure.to_string()), Vec::new()),
+        };
+        let inventory = self.views.view((self.now)()).inventory;
+        let observed = Observed {
+            stopped: stop_reason(stops, &loaded.spec, &loaded.run.namespace, &[], &inventory),
+            checks: preflight_checks(&loaded, &inventory, self.skew.ahead()),
+            probes,
+            ..unobserved()
+        };
+        let (step, effect) = advance_drill(&loaded.run, &spec, &observed, &drill, (self.now)());
+        let may_act = role == ReplicaRole::Leader || step.status.phase == RunPhase::Reverting;
+        if !may_act || !self.store(&mut loaded, &step).await? {
+            return Ok(self.requeue_at(Some((self.now)())));
+        }
+        if step.status.phase >= RunPhase::Reverting {
+            self.prober.stop_run(&loaded.run.uid);
+        }
+        for effect in &step.effects {
+            self.execute(&loaded, effect).await;
+        }
+        match effect {
+            Some(DrillEffect::Create(objects)) if self.is_unchanged(&loaded).await? => {
+                for object in &objects {
+                    self.client.create(object, false).await?;
+                }
+            }
+            Some(DrillEffect::Delete(objects)) => {
+                for object in objects.iter().rev() {
+                    self.delete_scratch(scratch_of(&loaded), object).await?;
+                }
+            }
+            Some(DrillEffect::Nudge(object, patch)) => {
+                self.client.patch(object.reference(), &patch).await?;
+            }
+            Some(DrillEffect::Record) => self.record_restore_test(&loaded).await?,
+            Some(DrillEffect::Create(_)) | None => {}
+        }
+        Ok(self.requeue_at(step.wake))
+    }
+
+    /// Deletes an object of a scratch instance.
+    pub(super) async fn delete_scratch(
+        &self,
+        scratch: Scratch<'_>,
+        object: &Object,
+    ) -> Result<(), ApiError> {
+        let it = object.reference();
+        if let Some(patch) = scratch.patch_before_deletion(object) {
+            self.client.patch(it, &patch).await?;
+        }
+        let uid = object.uid().unwrap_or_default();
+        self.client.delete(it, uid, None).await
+    }
+
+    /// Writes the RestoreTest. The database owns it, so that it outlives the run and the experiment.
+    async fn record_restore_test(&self, loaded: &LoadedRun) -> Result<(), ApiError> {
+        let run = &loaded.run;
+        let status = &loaded.run.status;
+        let restore = status.restore.as_ref();
+        let source = restore.and_then(|it| it.source.as_ref());
+        let (Some(restore), Some(source), Some(revert)) = (restore, source, &status.revert) else {
+            return Ok(());
+        };
+        let target = restore_test_ref(&run.namespace, source);
+        let stored = self.client.get(&target).await?;
+        let stored_spec = stored.as_ref().map_or(&Value::Null, |record| &record.value()["spec"]);
+        let list_after = |failure| {
+            failed_experiments::after_drill(
+                &stored_spec[FAILED_EXPERIMENTS],
+                &run.spec.experiment,
+                failure,
+                |name| self.may_have_experiment(&run.namespace, name),
+            )
+        };
+        let failure = failure_record(&run.name, status);
+        let mut patch = if let Some(spec) = &failure {
+            let mut patch = json!({"spec": spec});
+            if let Some(other_failure) = spec.get("otherFailure") {
+                patch["spec"][FAILED_EXPERIMENTS] = list_after(Some(other_failure));
+            }
+            patch
+        } else {
+            let spec = RestoreTestSpec {
+                database: TestedDatabase { name: source.name.clone(), uid: source.uid.clone() },
+                restored_at: revert.requested_at,
+                run: run.name.clone(),
+                restore_seconds: restore.restore_seconds,
+                data_age_seconds: restore.data_age_seconds,
+            };
+            let unchecked = checks_nothing(&loaded.spec).then_some("true");
+            let mut patch = json!({"metadata": {"annotations": {UNCHECKED_ANNOTATION: unchecked}}, "spec": spec});
+            // Null removes what an earlier drill found.
+            patch["spec"]["dataAgeSeconds"] = json!(spec.data_age_seconds);
+            for field in FAILURE_FIELDS {
+                patch["spec"][field] = Value::Null;
+            }
+            patch["spec"][FAILED_EXPERIMENTS] = list_after(None);
+            patch
+        };
+        if let Some(stored) = &stored {
+            // Another drill of the database may end at the same time.
+            patch["metadata"]["resourceVersion"] = json!(resource_version(stored));
+            return self.client.patch(&target, &patch).await;
+        }
+        let mut object = json!({"apiVersion": target.api_version(), "kind": target.kind,
+            "metadata": {"name": target.name, "namespace": target.namespace, "ownerReferences": [source]}});
+        json_patch::merge(&mut object, &patch);
+        let object =
+            Object::new(object).map_err(|error| ApiError::Unavailable(error.to_string()))?;
+        self.client.create(&object, false).await.map(drop)
+    }
+
+    /// Whether a SanctionedExperiment exists, or the cache cannot show that it does not.
+    fn may_have_experiment(&self, namespace: &str, name: &str) -> bool {
+        self.caches.experiments.last_known().is_none_or(|experiments| {
+            experiments.iter().any(|experiment| {
+                let reference = experiment.reference();
+                reference.namespace == namespace && reference.name == name
+            })
+        })
+    }
+}
