@@ -14,6 +14,9 @@ const TIERS_WITH_AREAS: [(&str, &[&str]); 3] = [
     ("cluster", &["benches", "controlplane", "harness", "playground", "soak", "support"]),
 ];
 
+/// The areas whose subject is not in `src`.
+const OTHER_AREAS: [&str; 3] = ["docs", "manifests", "releases"];
+
 /// Returns the names of the directories in `dir` that have a source file somewhere below them.
 fn directories(dir: &str) -> BTreeSet<String> {
     let files = sources(dir);
@@ -30,6 +33,18 @@ fn every_directory_of_tests_is_documented() {
     assert!(names.contains("integration"), "{names:?}");
     names.retain(|name| !page.contains(&format!("\n| `tests/{name}` |")));
     assert!(names.is_empty(), "add these to a tier, or to the table in testing.md: {names:?}");
+}
+
+#[test]
+fn areas_are_directories_of_src() {
+    let subjects = directories("src");
+    for (tier, others) in TIERS_WITH_AREAS {
+        let mut areas = directories(&format!("tests/{tier}"));
+        assert!(!areas.is_empty(), "tests/{tier} has no areas");
+        areas.retain(|area| !subjects.contains(area));
+        areas.retain(|area| !OTHER_AREAS.iter().chain(others).any(|other| area == other));
+        assert!(areas.is_empty(), "tests/{tier} has {areas:?}, which src does not");
+    }
 }
 
 #[test]
