@@ -1,4 +1,4 @@
-//! Parsing of cron fields, compatible with robfig/cron.
+//! Parsing of cron fields. The syntax is that of robfig/cron, by Rob Figueiredo.
 
 use jiff::civil::Date;
 

@@ -1,20 +1,23 @@
-//! Port of robfig/cron's search for the next tick.
+//! Finds the next tick of a schedule as tools that use robfig/cron do.
 //!
-//! The tools whose schedules firebreak reads advance month by month, day by day and hour by hour in
-//! elapsed time, and check the wall time after each step. Around clock changes this has quirks that
-//! no simple rule describes (a half-hour change makes it miss a whole hour), so the algorithm is
-//! reproduced step by step.
+//! The algorithm is that of <https://github.com/robfig/cron>, by Rob Figueiredo (MIT licence): move
+//! a candidate time forward by the largest unit that does not match, until all match. Around a clock
+//! change it skips or adds ticks in ways that no simple rule describes, so the tick cannot be
+//! computed from the fields alone. `tests/data/cron` has the answers that this module must give.
 
-use jiff::Timestamp;
-use jiff::civil::{Date, DateTime};
+use jiff::civil::DateTime;
 use jiff::tz::{Offset, TimeZone};
+use jiff::{SignedDuration, Timestamp};
 
 use super::field::CronExpression;
+use super::span::floor_second;
 
-const SECONDS_PER_DAY: i64 = 86_400;
+const MINUTE: i64 = 60;
+const HOUR: i64 = 60 * MINUTE;
+const DAY: i64 = 24 * HOUR;
 
 /// Number of years searched ahead.
-pub(super) const MAX_YEARS_AHEAD: i16 = 5;
+const MAX_YEARS_AHEAD: i16 = 5;
 
 /// Returns the first tick after `after`, or `None` if there is none within five years.
 pub(super) fn next(
@@ -26,135 +29,138 @@ pub(super) fn next(
     if !fields.is_possible() {
         return None;
     }
-    let now = super::span::floor_second(after).checked_add(1)?;
-    let mut cursor = Cursor { fields, zone, now, truncated: false };
-    let last_year = cursor.wall_time()?.year().checked_add(MAX_YEARS_AHEAD)?;
-    while cursor.wall_time()?.year() <= last_year {
-        if cursor.seek_month()?
-            && cursor.seek_day()?
-            && cursor.seek_hour()?
-            && cursor.seek_minute()?
-            && cursor.seek_second()?
-        {
-            return Timestamp::from_second(cursor.now).ok();
+    let mut candidate = Candidate::at(zone, floor_second(after) + 1)?;
+    let last_year = candidate.wall.year() + MAX_YEARS_AHEAD;
+    let Some(mut unit) = Unit::Month.largest_mismatch(fields, candidate.wall) else {
+        return candidate.timestamp();
+    };
+    // Later steps are not aligned again, so a half-hour clock change shifts all that follow it.
+    candidate = candidate.start_of(unit)?;
+    loop {
+        candidate = candidate.plus_one(unit)?;
+        // Larger units count as matching until this one starts over. If a clock change skips that
+        // value, the tick can fall on a day that the fields exclude.
+        if unit.starts_over_at(candidate.wall) {
+            if candidate.wall.year() > last_year {
+                return None;
+            }
+            unit = Unit::Month;
+        }
+        match unit.largest_mismatch(fields, candidate.wall) {
+            Some(mismatch) => unit = mismatch,
+            None => return candidate.timestamp(),
         }
     }
-    None
 }
 
-/// Current position of the search. Each step returns true once its field matches, or false if a
-/// larger unit rolled over and the search must restart at the month.
-struct Cursor<'a> {
-    fields: &'a CronExpression,
-    zone: &'a TimeZone,
+/// A unit of wall time that a schedule restricts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Unit {
+    Second,
+    Minute,
+    Hour,
+    Day,
+    Month,
+}
+
+impl Unit {
+    /// Returns the largest unit, up to this one, in which the schedule excludes `wall`.
+    fn largest_mismatch(self, fields: &CronExpression, wall: DateTime) -> Option<Self> {
+        [Self::Month, Self::Day, Self::Hour, Self::Minute, Self::Second]
+            .into_iter()
+            .find(|unit| *unit <= self && !unit.matches(fields, wall))
+    }
+
+    fn matches(self, fields: &CronExpression, wall: DateTime) -> bool {
+        match self {
+            Self::Second => fields.second.contains(wall.second()),
+            Self::Minute => fields.minute.contains(wall.minute()),
+            Self::Hour => fields.hour.contains(wall.hour()),
+            Self::Day => fields.matches_date(wall.date()),
+            Self::Month => fields.month.contains(wall.month()),
+        }
+    }
+
+    /// Whether this unit has its lowest value at `wall`.
+    fn starts_over_at(self, wall: DateTime) -> bool {
+        match self {
+            Self::Second => wall.second() == 0,
+            Self::Minute => wall.minute() == 0,
+            Self::Hour => wall.hour() == 0,
+            Self::Day => wall.day() == 1,
+            Self::Month => wall.month() == 1,
+        }
+    }
+}
+
+/// A time that may be a tick.
+#[derive(Clone, Copy)]
+struct Candidate<'z> {
+    zone: &'z TimeZone,
     /// Seconds since the epoch.
-    now: i64,
-    /// Whether the smaller units have been reset to their minimum, which happens only once.
-    truncated: bool,
+    second: i64,
+    wall: DateTime,
 }
 
-impl Cursor<'_> {
-    fn wall_time(&self) -> Option<DateTime> {
-        let now = Timestamp::from_second(self.now).ok()?;
-        Some(self.zone.to_offset(now).to_datetime(now))
+impl<'z> Candidate<'z> {
+    fn at(zone: &'z TimeZone, second: i64) -> Option<Self> {
+        let wall = zone.to_datetime(Timestamp::from_second(second).ok()?);
+        Some(Self { zone, second, wall })
     }
 
-    /// Moves to a wall time. As in Go, a skipped or repeated time is resolved by reading it as UTC,
-    /// shifting it by the offset at that time, and using the offset in effect at the result.
-    fn set(&mut self, wall: DateTime) -> Option<()> {
-        let utc = Offset::UTC.to_timestamp(wall).ok()?.as_second();
-        let guess = self.offset(utc)?;
-        let offset = if guess == 0 { 0 } else { self.offset(utc.checked_sub(guess)?)? };
-        self.now = utc.checked_sub(offset)?;
-        Some(())
+    fn timestamp(self) -> Option<Timestamp> {
+        Timestamp::from_second(self.second).ok()
     }
 
-    fn offset(&self, second: i64) -> Option<i64> {
-        let timestamp = Timestamp::from_second(second).ok()?;
-        Some(i64::from(self.zone.to_offset(timestamp).seconds()))
-    }
-
-    fn truncate_once(&mut self, wall: DateTime) -> Option<()> {
-        if !self.truncated {
-            self.truncated = true;
-            self.set(wall)?;
+    fn start_of(self, unit: Unit) -> Option<Self> {
+        let date = self.wall.date();
+        match unit {
+            Unit::Second => Some(self),
+            Unit::Minute => self.plus_seconds(-self.second.rem_euclid(MINUTE)),
+            Unit::Hour => self.with_wall_time(date.at(self.wall.hour(), 0, 0, 0)),
+            Unit::Day => self.with_wall_time(date.into()),
+            Unit::Month => self.with_wall_time(date.first_of_month().into()),
         }
-        Some(())
     }
 
-    fn seek_month(&mut self) -> Option<bool> {
-        while !self.fields.month.contains(self.wall_time()?.month()) {
-            self.truncate_once(self.wall_time()?.date().first_of_month().at(0, 0, 0, 0))?;
-            let wall = self.wall_time()?;
-            self.set(same_day_next_month(wall.date())?.to_datetime(wall.time()))?;
-            if self.wall_time()?.month() == 1 {
-                return Some(false);
-            }
+    /// Units up to an hour are elapsed time. Days and months follow the calendar.
+    fn plus_one(self, unit: Unit) -> Option<Self> {
+        match unit {
+            Unit::Second => self.plus_seconds(1),
+            Unit::Minute => self.plus_seconds(MINUTE),
+            Unit::Hour => self.plus_seconds(HOUR),
+            Unit::Day => self.next_midnight(),
+            Unit::Month => self.plus_calendar_days(self.wall.days_in_month()),
         }
-        Some(true)
     }
 
-    fn seek_day(&mut self) -> Option<bool> {
-        while !self.fields.matches_date(self.wall_time()?.date()) {
-            self.truncate_once(self.wall_time()?.date().at(0, 0, 0, 0))?;
-            let wall = self.wall_time()?;
-            let before = self.now;
-            self.set(wall.date().tomorrow().ok()?.to_datetime(wall.time()))?;
-            // Midnight may not exist: round 23:00 forward and 01:00 back.
-            let hour = i64::from(self.wall_time()?.hour());
-            let midnight = if hour > 12 { 24 - hour } else { -hour };
-            self.now = self.now.checked_add(midnight * 3_600)?;
-            // A whole day may not exist either. robfig/cron loops forever in that case.
-            if self.now <= before {
-                self.now = before.checked_add(SECONDS_PER_DAY)?;
-            }
-            if self.wall_time()?.day() == 1 {
-                return Some(false);
-            }
-        }
-        Some(true)
+    fn plus_seconds(self, seconds: i64) -> Option<Self> {
+        Self::at(self.zone, self.second + seconds)
     }
 
-    fn seek_hour(&mut self) -> Option<bool> {
-        while !self.fields.hour.contains(self.wall_time()?.hour()) {
-            let wall = self.wall_time()?;
-            self.truncate_once(wall.date().at(wall.hour(), 0, 0, 0))?;
-            self.now = self.now.checked_add(3_600)?;
-            if self.wall_time()?.hour() == 0 {
-                return Some(false);
-            }
-        }
-        Some(true)
+    fn plus_calendar_days(self, days: i8) -> Option<Self> {
+        let days = SignedDuration::from_secs(i64::from(days) * DAY);
+        self.with_wall_time(self.wall.checked_add(days).ok()?)
     }
 
-    fn seek_minute(&mut self) -> Option<bool> {
-        while !self.fields.minute.contains(self.wall_time()?.minute()) {
-            if !self.truncated {
-                self.truncated = true;
-                self.now -= self.now.rem_euclid(60);
-            }
-            self.now = self.now.checked_add(60)?;
-            if self.wall_time()?.minute() == 0 {
-                return Some(false);
-            }
-        }
-        Some(true)
+    fn next_midnight(self) -> Option<Self> {
+        let tomorrow = self.plus_calendar_days(1)?;
+        // Where a clock change skips midnight, the hour is off by -11 to 12.
+        let hours_off = (i64::from(tomorrow.wall.hour()) + 11) % 24 - 11;
+        let midnight = tomorrow.second - hours_off * HOUR;
+        // A clock change can skip a whole day. robfig/cron never returns then.
+        Self::at(self.zone, if midnight > self.second { midnight } else { self.second + DAY })
     }
 
-    fn seek_second(&mut self) -> Option<bool> {
-        while !self.fields.second.contains(self.wall_time()?.second()) {
-            self.truncated = true;
-            self.now = self.now.checked_add(1)?;
-            if self.wall_time()?.second() == 0 {
-                return Some(false);
-            }
-        }
-        Some(true)
+    /// Resolves a wall time as Go does, also one that is skipped or repeated: the offset at that
+    /// time in UTC gives an estimate, and the offset at the estimate is used.
+    fn with_wall_time(self, wall: DateTime) -> Option<Self> {
+        let offset_at = |second| {
+            let timestamp = Timestamp::from_second(second).ok()?;
+            Some(i64::from(self.zone.to_offset(timestamp).seconds()))
+        };
+        let as_utc = Offset::UTC.to_timestamp(wall).ok()?.as_second();
+        let estimate = as_utc - offset_at(as_utc)?;
+        Self::at(self.zone, as_utc - offset_at(estimate)?)
     }
-}
-
-/// Returns the same day of the next month. Days that the month lacks overflow into the month after.
-fn same_day_next_month(date: Date) -> Option<Date> {
-    let first = date.last_of_month().tomorrow().ok()?;
-    first.checked_add(jiff::Span::new().days(i64::from(date.day()) - 1)).ok()
 }
