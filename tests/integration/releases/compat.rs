@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::sync::{Mutex, PoisonError};
 
 use firebreak::calendar::parse_duration;
 use firebreak::ledger::Ledger;
@@ -29,14 +30,22 @@ fn run(arguments: &[&str]) -> CommandOutput {
     firebreak_command(arguments).current_dir(root()).output().unwrap().into()
 }
 
+/// Under `make released`, writes a file to the subdirectory of `parent` that `RELEASED` names.
+pub(super) fn record_if_releasing(parent: &str, file: &str, text: impl FnOnce() -> String) {
+    if let Some(release) = std::env::var_os("RELEASED") {
+        let directory = root().join(parent).join(release);
+        fs::create_dir_all(&directory).unwrap();
+        fs::write(directory.join(file), text()).unwrap();
+    }
+}
+
 /// Returns the file of this name from the baseline of each release. `make released` first records
 /// `now` in the baseline that `RELEASED` names.
 pub(super) fn released(file: &str, now: impl FnOnce() -> String) -> Vec<ProjectFile> {
-    if let Some(release) = std::env::var_os("RELEASED") {
-        let directory = root().join(BASELINES).join(release);
-        fs::create_dir_all(&directory).unwrap();
-        fs::write(directory.join(file), now()).unwrap();
-    }
+    // Two tests record the same file, and neither may read it while the other writes.
+    static FILES: Mutex<()> = Mutex::new(());
+    let _lock = FILES.lock().unwrap_or_else(PoisonError::into_inner);
+    record_if_releasing(BASELINES, file, now);
     let entries = fs::read_dir(root().join(BASELINES)).unwrap();
     let files: Vec<_> = entries
         .map(Result::unwrap)

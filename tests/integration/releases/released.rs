@@ -2,11 +2,17 @@
 //! be accepted: no field is removed, narrowed or newly required, unless `BREAKING` gives a reason.
 //! `make released` records the current manifests as one step of a release.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Value, json};
 
-use super::compat::released;
+use super::compat::{record_if_releasing, released};
 use crate::manifests::install::documents;
 use crate::manifests::webhook_config::as_string;
+use crate::support::source::source;
+
+/// Directory with what the product embeds of each release, named by its commit.
+const EMBEDDED: &str = "src/compat/releases";
 
 /// Breaking changes, each with its reason.
 const BREAKING: &[(&str, &str)] = &[];
@@ -209,6 +215,32 @@ fn crds_accept_what_each_release_accepted() {
          would leave behind. These break upgrades: revert them, or add a reason to BREAKING \
          and a step to docs/upgrading.md"
     );
+}
+
+/// Serializes the schema of each CRD by its kind, one per line.
+fn record_schemas(mut objects: Vec<Value>) -> String {
+    objects.retain(|object| object["kind"] == "CustomResourceDefinition");
+    objects.iter_mut().for_each(strip_descriptions);
+    let mut schemas = BTreeMap::new();
+    for spec in objects.iter().map(|crd| &crd["spec"]) {
+        let schema = &spec["versions"][0]["schema"]["openAPIV3Schema"];
+        schemas.insert(as_string(&spec["names"]["kind"]), schema);
+    }
+    let lines: Vec<String> =
+        schemas.iter().map(|(kind, schema)| format!("\"{kind}\":{schema}")).collect();
+    format!("{{\n{}\n}}\n", lines.join(",\n"))
+}
+
+#[test]
+fn rollback_check_embeds_the_schemas_that_each_release_installed() {
+    let now = documents("manifests/install.yaml");
+    record_if_releasing(EMBEDDED, "schemas.json", || record_schemas(now.clone()));
+    for recorded in released("install.yaml", || record(now.clone())) {
+        let commit = recorded.path.rsplit('/').nth(1).unwrap();
+        let embedded = source(&format!("{EMBEDDED}/{commit}/schemas.json"));
+        let is_same = embedded.text == record_schemas(documents(&recorded.path));
+        assert!(is_same, "{} differs from the CRDs in {}", embedded.path, recorded.path);
+    }
 }
 
 /// Each row is a change to this schema, with the expected findings.

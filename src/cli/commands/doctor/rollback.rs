@@ -1,6 +1,6 @@
 //! Finds the stored objects that an earlier release would reject or misread.
 //!
-//! Objects are validated against the CRD schemas that were recorded with each release, so a new
+//! Objects are validated against the CRD schemas of each release, in `src/compat/releases`, so a new
 //! field or value needs no entry here.
 
 use std::collections::BTreeMap;
@@ -68,38 +68,30 @@ struct Baseline {
 
 impl Release {
     fn baseline(self) -> Baseline {
-        let (version, manifests, profiles) = match self {
+        let (version, schemas, profiles) = match self {
             Self::V0_4 => (
                 "0.4.0",
-                include_str!("../../../../tests/data/released/299a4912/install.yaml"),
-                Some(include_str!("../../../../tests/data/released/299a4912/profiles.txt")),
+                include_str!("../../../compat/releases/299a4912/schemas.json"),
+                Some(include_str!("../../../compat/releases/299a4912/profiles.txt")),
             ),
             Self::V0_3 => (
                 "0.3.0",
-                include_str!("../../../../tests/data/released/61910003/install.yaml"),
-                Some(include_str!("../../../../tests/data/released/61910003/profiles.txt")),
+                include_str!("../../../compat/releases/61910003/schemas.json"),
+                Some(include_str!("../../../compat/releases/61910003/profiles.txt")),
             ),
             Self::V0_2 => (
                 "0.2.0",
-                include_str!("../../../../tests/data/released/f56bf154/install.yaml"),
-                Some(include_str!("../../../../tests/data/released/f56bf154/profiles.txt")),
+                include_str!("../../../compat/releases/f56bf154/schemas.json"),
+                Some(include_str!("../../../compat/releases/f56bf154/profiles.txt")),
             ),
-            Self::V0_1 => (
-                "0.1.0",
-                include_str!("../../../../tests/data/released/6695b20/install.yaml"),
-                None,
-            ),
-        };
-        // Each recorded object is one line of JSON.
-        let schema_of = |line: &str| {
-            let mut crd: Value = serde_json::from_str(line).ok()?;
-            let kind = crd.pointer("/spec/names/kind")?.as_str()?.to_owned();
-            let schema = crd.pointer_mut("/spec/versions/0/schema/openAPIV3Schema")?;
-            Some((kind, schema.take()))
+            Self::V0_1 => {
+                ("0.1.0", include_str!("../../../compat/releases/6695b20/schemas.json"), None)
+            }
         };
         Baseline {
             version,
-            schemas: manifests.lines().filter_map(schema_of).collect(),
+            // Without schemas, every object is reported as being of an unknown kind.
+            schemas: serde_json::from_str(schemas).unwrap_or_default(),
             profiles,
             stops_all_chaos: self != Self::V0_1,
             has_added_steps: self == Self::V0_4,
