@@ -182,3 +182,39 @@ fn chaos_on_a_dependency_warns_unless_the_policy_denies_it() {
         assert_output(&denial, 1, &["DependencyLost", consequence]);
     }
 }
+
+#[test]
+fn proxy_or_operator_is_down_if_none_of_its_pods_is_ready() {
+    let pooler = json!({"cnpg.io/cluster": "pg", "cnpg.io/podRole": "pooler", "cnpg.io/poolerName": "pooler"});
+    let operator = json!({"app.kubernetes.io/name": "cloudnative-pg"});
+    let unready = json!({"status": {"conditions": [{"type": "Ready", "status": "False"}]}});
+    for (name, labels) in [("pooler", pooler), ("operator", operator)] {
+        let mut world = World::with_postgres(&[0, 1, 2]);
+        world.labelled(name, &[2, 3], &labels);
+        world.patch(&format!("{name}-0"), &unready);
+        assert_eq!(world.evidence("DependencyDown"), "", "{name}");
+        world.patch(&format!("{name}-1"), &unready);
+        let evidence = world.evidence("DependencyDown");
+        assert!(evidence.contains(&format!("Deployment db/{name} is down")), "{name}: {evidence}");
+    }
+}
+
+#[test]
+fn storage_is_down_if_it_reports_a_failure() {
+    for (health, expected) in
+        [("HEALTH_ERR", "the Ceph pool db/blocks: it reports HEALTH_ERR"), ("HEALTH_WARN", "")]
+    {
+        let mut world = World::on_ceph(&[3, 4, 5], &json!({"replicated": {"size": 3}}));
+        let status = json!({"status": {"ceph": {"health": health}}});
+        world.add("ceph.rook.io/v1", "CephCluster", "ceph", status);
+        assert_eq!(world.evidence("DependencyDown"), expected, "{health}");
+    }
+    let failed = "the Longhorn volume of db/data-pg-0: it has no healthy replica";
+    for (failed_at, expected) in [("2026-11-20T00:00:00Z", failed), ("", "")] {
+        let mut world = World::with_postgres(&[0]);
+        world.store("pg-0", &json!({"driver": "driver.longhorn.io", "volumeHandle": "volume"}));
+        let spec = json!({"volumeName": "volume", "nodeID": "n2", "healthyAt": "2026-11-01T00:00:00Z", "failedAt": failed_at});
+        world.add("longhorn.io/v1beta2", "Replica", "only", json!({"spec": spec}));
+        assert_eq!(world.evidence("DependencyDown"), expected, "{failed_at}");
+    }
+}

@@ -7,6 +7,7 @@ mod drains;
 mod findings;
 pub(crate) mod fixes;
 mod signal;
+mod volumes;
 
 use regex::Regex;
 use serde_json::{Value, json};
@@ -161,5 +162,12 @@ impl World {
             .map(|finding| finding["reason"].as_str().unwrap())
             .collect::<Vec<_>>()
             .join(" ")
+    }
+
+    /// Returns their evidence, separated by semicolons.
+    fn evidence(&self, part: &str) -> String {
+        let findings = self.findings(part);
+        let evidence = findings.iter().flat_map(|finding| items(&finding["evidence"]));
+        evidence.map(|text| text.as_str().unwrap()).collect::<Vec<_>>().join("; ")
     }
 }
