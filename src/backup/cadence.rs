@@ -14,19 +14,19 @@ use crate::base::calendar::{Dialect, Schedule};
 
 /// The cron syntax that an operator accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct CronSyntax {
+pub(crate) struct CronSyntax {
     /// Whether `@every 6h` is supported. Operators that cast the parsed schedule to cron fields
     /// crash on it.
-    pub(super) every: bool,
+    pub(crate) every: bool,
     /// Whether descriptors such as `@daily` are supported.
-    pub(super) descriptors: bool,
+    pub(crate) descriptors: bool,
     /// Format of the cron fields.
-    pub(super) fields: CronFields,
+    pub(crate) fields: CronFields,
 }
 
 /// Format of the fields of a cron expression.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum CronFields {
+pub(crate) enum CronFields {
     /// The five standard fields.
     Five,
     /// Six fields, seconds first. A five-field expression would be parsed as the first five of
@@ -37,7 +37,7 @@ pub(super) enum CronFields {
 }
 
 /// Five fields or a descriptor, as accepted by CronJobs and most operators.
-pub(super) const FIVE_FIELDS: CronSyntax =
+pub(crate) const FIVE_FIELDS: CronSyntax =
     CronSyntax { every: false, descriptors: true, fields: CronFields::Five };
 
 /// Descriptors and their five-field equivalents.
@@ -126,7 +126,7 @@ pub(crate) fn hash(bytes: impl Iterator<Item = u8>) -> u64 {
 
 /// Returns the longest time that `keep` consecutive backups can cover. Retaining backups up to this
 /// age retains at least `keep` of them.
-pub(super) fn retention_age(schedule: &ScheduleSpec) -> Option<Duration> {
+pub(crate) fn retention_age(schedule: &ScheduleSpec) -> Option<Duration> {
     // Start half a year before a leap day, so that the sampled ticks include a leap year.
     const SAMPLE_START: i64 = 1_819_756_800;
     let parsed =
@@ -149,14 +149,14 @@ pub(super) fn retention_age(schedule: &ScheduleSpec) -> Option<Duration> {
 }
 
 /// Returns the shortest retention window, in days, that satisfies every schedule, such as `366d`.
-pub(super) fn retention_window(schedules: &[ScheduleSpec]) -> Option<String> {
+pub(crate) fn retention_window(schedules: &[ScheduleSpec]) -> Option<String> {
     const DAY: u64 = 24 * 60 * 60;
     let longest = schedules.iter().filter_map(retention_age).max()?;
     Some(format!("{}d", longest.as_secs().div_ceil(DAY).max(1)))
 }
 
 /// Sorts the schedules, most frequent first.
-pub(super) fn by_frequency(schedules: &[ScheduleSpec]) -> Vec<&ScheduleSpec> {
+pub(crate) fn by_frequency(schedules: &[ScheduleSpec]) -> Vec<&ScheduleSpec> {
     let period =
         |schedule: &&ScheduleSpec| retention_age(&ScheduleSpec { keep: 1, ..(*schedule).clone() });
     let mut sorted: Vec<&ScheduleSpec> = schedules.iter().collect();

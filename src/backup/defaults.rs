@@ -264,7 +264,7 @@ impl CompiledDefaults {
     }
 
     /// Returns the Secret and the key of the storage's private CA, as operators refer to them.
-    pub(super) fn ca_selector(&self) -> Option<Value> {
+    pub(crate) fn ca_selector(&self) -> Option<Value> {
         let key = self.ca_key.as_ref()?;
         Some(json!({"name": self.spec.storage.s3.credentials_secret, "key": key}))
     }
@@ -300,7 +300,7 @@ impl CompiledDefaults {
     }
 
     /// Whether point-in-time recovery is enabled.
-    pub(super) fn pitr_enabled(&self) -> bool {
+    pub(crate) fn pitr_enabled(&self) -> bool {
         self.spec.point_in_time.as_ref().is_some_and(|it| it.enabled)
     }
 

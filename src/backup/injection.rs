@@ -143,7 +143,7 @@ pub struct BackupSkip {
 }
 
 impl BackupSkip {
-    pub(super) fn new(reason: BackupSkipReason, message: impl Into<String>) -> Self {
+    pub(crate) fn new(reason: BackupSkipReason, message: impl Into<String>) -> Self {
         Self { why: reason, message: message.into() }
     }
 }
@@ -174,7 +174,7 @@ impl Injection {
     }
 
     /// Creates a result that applies `patch`.
-    pub(super) fn added(patch: Patch, warnings: Vec<String>, defaults: Option<String>) -> Self {
+    pub(crate) fn added(patch: Patch, warnings: Vec<String>, defaults: Option<String>) -> Self {
         Self {
             patch,
             warnings: warnings.into_iter().map(truncate_warning).collect(),
@@ -193,7 +193,7 @@ impl Injection {
         Self { left: skip, ..Self::added(difference(object.value(), after), warnings, None) }
     }
 
-    pub(super) fn warn(&mut self, warning: String) {
+    pub(crate) fn warn(&mut self, warning: String) {
         self.warnings.push(truncate_warning(warning));
     }
 

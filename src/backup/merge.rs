@@ -15,23 +15,23 @@ use super::record::ANNOTATION;
 
 /// Values to add to an object, keyed by field path.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(super) struct Additions(BTreeMap<Vec<String>, Value>);
+pub(crate) struct Additions(BTreeMap<Vec<String>, Value>);
 
 /// Path at which nothing can be added, because a parent field is not a map.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct InvalidParent(pub(crate) String);
 
 impl Additions {
-    pub(super) fn add(&mut self, path: &[&str], value: Value) {
+    pub(crate) fn add(&mut self, path: &[&str], value: Value) {
         let path = path.iter().map(|key| (*key).to_owned()).collect();
         self.0.insert(path, value);
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = (&[String], &Value)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&[String], &Value)> {
         self.0.iter().map(|(path, value)| (path.as_slice(), value))
     }
 
@@ -110,7 +110,7 @@ fn collect_changes(before: &Value, after: &Value, at: &PointerBuf, out: &mut Vec
 }
 
 /// Sets the value at a JSON pointer, creating its parent maps as needed.
-pub(super) fn set(root: &mut Value, pointer: &str, value: Value) {
+pub(crate) fn set(root: &mut Value, pointer: &str, value: Value) {
     let pointer = PointerBuf::parse(pointer).ok();
     if let Some(at) = pointer.and_then(|pointer| entry_at(root, &pointer)) {
         *at = value;
@@ -209,7 +209,7 @@ fn pointer(path: &[String]) -> PointerBuf {
 }
 
 /// Returns the value at a path of keys.
-pub(super) fn at<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
+pub(crate) fn at<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
     path.iter().try_fold(value, |value, key| value.get(key))
 }
 

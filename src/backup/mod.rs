@@ -7,19 +7,18 @@
 //! If a required fact is unknown, nothing is added: a database without backups is reported, but one
 //! that its operator rejects is lost.
 
-mod archive;
-mod cadence;
+pub(crate) mod cadence;
 mod validate;
-mod defaults;
-mod dialect;
-mod injection;
+pub(crate) mod defaults;
+pub(crate) mod dialect;
+pub(crate) mod injection;
 mod preserve;
-mod context;
+pub(crate) mod context;
 mod merge;
 mod ownership;
 mod pending;
-mod record;
-mod stamp;
+pub(crate) mod record;
+pub(crate) mod stamp;
 mod skip;
 mod schema;
 
@@ -165,7 +164,7 @@ pub fn inject(request: &Request, defaults: &Defaults, context: &InjectionContext
         injection.warn(warning);
     }
     preserve::warn_of_lost_backups(request, dialect, context, &mut injection);
-    archive::warn(request, context.around, &mut injection);
+    crate::operators::cnpg::archive_warnings::warn(request, context.around, &mut injection);
     injection
 }
 

@@ -18,10 +18,10 @@ const MERGED_LIST: &str = "/pgbackrest/repos";
 #[derive(Clone, Copy)]
 pub(super) struct Ownership<'a> {
     /// The record of the stored database.
-    pub(super) record: &'a Record,
-    pub(super) stored: &'a Object,
+    pub(crate) record: &'a Record,
+    pub(crate) stored: &'a Object,
     /// The database in the request.
-    pub(super) sent: &'a Object,
+    pub(crate) sent: &'a Object,
 }
 
 /// One field in each of the documents that show who set it.

@@ -23,18 +23,18 @@ pub const ANNOTATION: &str = "firebreak.dev/backup-injected";
 ///
 /// Release 0.1.0 wrote only the first three.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct Record(Value);
+pub(crate) struct Record(Value);
 
 impl Record {
     /// Reads the record of a database. Returns `None` if there is none in firebreak's format.
-    pub(super) fn of(database: &Object) -> Option<Self> {
+    pub(crate) fn of(database: &Object) -> Option<Self> {
         let value: Value = serde_json::from_str(database.annotation(ANNOTATION)?).ok()?;
         value.get("added")?.is_array().then_some(Self(value))
     }
 
     /// Extends `previous` with the `additions` that `object` lacks. Fields that it already sets
     /// belong to the user, who may remove them.
-    pub(super) fn extended(
+    pub(crate) fn extended(
         previous: Option<Self>,
         defaults: &CompiledDefaults,
         additions: &Additions,
@@ -102,11 +102,11 @@ impl Record {
     }
 
     /// Returns the injected values, nested as in the spec.
-    pub(super) fn spec(&self) -> Option<&Value> {
+    pub(crate) fn spec(&self) -> Option<&Value> {
         self.0.get("spec")
     }
 
-    pub(super) fn stamp(&self) -> Option<&str> {
+    pub(crate) fn stamp(&self) -> Option<&str> {
         self.stamp_at("stamp")
     }
 
@@ -133,7 +133,7 @@ impl Record {
     }
 
     /// Writes the record to a database.
-    pub(super) fn store(&self, database: &mut Value) {
+    pub(crate) fn store(&self, database: &mut Value) {
         let pointer = format!("/metadata/annotations/{}", ANNOTATION.replace('/', "~1"));
         merge::set(database, &pointer, self.to_annotation());
     }

@@ -22,7 +22,7 @@ use crate::base::request::{Operation, Request};
 pub(super) const PLACEHOLDER: &str = "YYYYMMDD-xxxxxxxx";
 
 /// Returns the stamp of a database, such as `20261121-1a2b3c4d`.
-pub(super) fn of(database: &Object) -> String {
+pub(crate) fn of(database: &Object) -> String {
     let Some(uid) = database.uid().filter(|it| !it.is_empty()) else {
         return PLACEHOLDER.to_owned();
     };

@@ -3,21 +3,26 @@
 //! Code that reads or writes an operator's own objects is in a file of its name: in
 //! `inventory::database`, `backup::dialect` and `run::restore`.
 
-mod settings;
-mod data;
+mod interface;
 pub(crate) mod cnpg;
 pub(crate) mod crunchy;
 pub(crate) mod mariadb;
-mod oracle;
-mod percona;
-mod zalando;
+pub(crate) mod oracle;
+pub(crate) mod percona;
+pub(crate) mod zalando;
+pub(crate) mod percona_postgresql;
+mod pgbackrest;
+pub(crate) mod percona_mysql;
+pub(crate) mod percona_mongodb;
+pub(crate) mod percona_xtradb;
+pub(crate) mod velero;
 
 use serde_json::Value;
 
 use crate::base::object::Object;
-pub(crate) use data::{ClaimDeletion, LogicalDatabase};
-use data::{DataFacts, RestoreResource};
-pub(crate) use settings::{BudgetSetting, Settings, SpreadSetting, values_at};
+pub(crate) use interface::data::{ClaimDeletion, LogicalDatabase};
+use interface::data::{DataFacts, RestoreResource};
+pub(crate) use interface::settings::{BudgetSetting, Settings, SpreadSetting, values_at};
 
 /// A database operator, and the custom resource with which it describes a database.
 #[derive(Debug)]

@@ -26,30 +26,30 @@ const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 
 /// A database that is a candidate for injection, with its defaults, CRD schema and cluster state.
 #[derive(Clone, Copy)]
-pub(in crate::backup) struct DialectContext<'a> {
-    pub(in crate::backup) dialect: &'static Dialect,
-    pub(in crate::backup) object: &'a Object,
+pub(crate) struct DialectContext<'a> {
+    pub(crate) dialect: &'static Dialect,
+    pub(crate) object: &'a Object,
     /// The stored database on update, and otherwise `object`.
     stored: &'a Object,
-    pub(in crate::backup) namespace: &'a str,
-    pub(in crate::backup) name: &'a str,
-    pub(in crate::backup) defaults: &'a CompiledDefaults,
-    pub(in crate::backup) schema: &'a Schema,
-    pub(in crate::backup) cluster: &'a dyn ClusterLookup,
+    pub(crate) namespace: &'a str,
+    pub(crate) name: &'a str,
+    pub(crate) defaults: &'a CompiledDefaults,
+    pub(crate) schema: &'a Schema,
+    pub(crate) cluster: &'a dyn ClusterLookup,
 }
 
 /// The additions that a dialect proposes.
 #[derive(Debug, Default)]
-pub(in crate::backup) struct Proposal {
-    pub(in crate::backup) additions: Additions,
-    pub(in crate::backup) warnings: Vec<String>,
+pub(crate) struct Proposal {
+    pub(crate) additions: Additions,
+    pub(crate) warnings: Vec<String>,
     /// Whether the operator restarts a running database to apply the additions.
-    pub(in crate::backup) restarts: bool,
+    pub(crate) restarts: bool,
     /// Whether the additions are hard to take back, so that `onUpdate: Inject` does not add them to
     /// a database that is older than its defaults.
-    pub(in crate::backup) is_permanent: bool,
+    pub(crate) is_permanent: bool,
     /// Reason to report if there are no additions.
-    pub(in crate::backup) skip: Option<BackupSkip>,
+    pub(crate) skip: Option<BackupSkip>,
 }
 
 /// Separate objects that schedule the backups of a database.
@@ -64,22 +64,22 @@ pub struct Companions {
 }
 
 impl Companions {
-    pub(super) fn warn(&mut self, warning: impl Into<String>) {
+    pub(crate) fn warn(&mut self, warning: impl Into<String>) {
         self.warnings.push(truncate_warning(warning.into()));
     }
 }
 
 impl Proposal {
-    pub(super) fn add(&mut self, path: &[&str], value: Value) {
+    pub(crate) fn add(&mut self, path: &[&str], value: Value) {
         self.additions.add(path, value);
     }
 
-    pub(super) fn warn(&mut self, warning: impl Into<String>) {
+    pub(crate) fn warn(&mut self, warning: impl Into<String>) {
         self.warnings.push(warning.into());
     }
 
     /// Records that a field is left unchanged, and warns the user with `reason`.
-    pub(super) fn warn_unchanged(&mut self, reason: impl Into<String>) {
+    pub(crate) fn warn_unchanged(&mut self, reason: impl Into<String>) {
         let reason = reason.into();
         self.warnings.push(reason.clone());
         self.skip.get_or_insert(BackupSkip::new(BackupSkipReason::Off, reason));
@@ -93,13 +93,13 @@ impl From<Unreadable> for BackupSkip {
 }
 
 /// Returns the skip for a backup section that the operator would reject because of `field`.
-pub(super) fn incomplete(field: &Field<'_>, reason: &str) -> BackupSkip {
+pub(crate) fn incomplete(field: &Field<'_>, reason: &str) -> BackupSkip {
     let message = format!("{}: {reason}; no backups are added", field.path());
     BackupSkip::new(BackupSkipReason::Incomplete, message)
 }
 
 impl<'a> DialectContext<'a> {
-    pub(in crate::backup) fn new(
+    pub(crate) fn new(
         request: &'a Request,
         object: &'a Object,
         dialect: &'static Dialect,
@@ -123,12 +123,12 @@ impl<'a> DialectContext<'a> {
         }
     }
 
-    pub(super) fn spec(&self) -> Field<'a> {
+    pub(crate) fn spec(&self) -> Field<'a> {
         self.object.spec()
     }
 
     /// Returns the name of the database. Fails if the API server has not generated it yet.
-    pub(super) fn require_name(&self) -> Result<&'a str, BackupSkip> {
+    pub(crate) fn require_name(&self) -> Result<&'a str, BackupSkip> {
         if self.name.is_empty() {
             let message =
                 "metadata.name: empty, but required for a unique backup path; no backups are added";
@@ -139,7 +139,7 @@ impl<'a> DialectContext<'a> {
 
     /// Returns the epoch from the database's annotation or else from the defaults, or `None` if
     /// neither sets one.
-    pub(super) fn pinned_epoch(&self) -> Result<Option<&'a str>, BackupSkip> {
+    pub(crate) fn pinned_epoch(&self) -> Result<Option<&'a str>, BackupSkip> {
         let annotated = self.object.annotation(BACKUP_PATH_EPOCH_ANNOTATION);
         let epoch = annotated.or(self.defaults.spec.storage.epoch.as_deref());
         match epoch {
@@ -156,18 +156,18 @@ impl<'a> DialectContext<'a> {
     }
 
     /// Returns the path segment that distinguishes this database from others of the same name.
-    pub(super) fn unique_segment(&self) -> Result<String, BackupSkip> {
+    pub(crate) fn unique_segment(&self) -> Result<String, BackupSkip> {
         let epoch = self.pinned_epoch()?.map(|it| format!("{it}-"));
         Ok(epoch.unwrap_or_default() + &stamp::of(self.stored))
     }
 
     /// Returns the path of this database within the bucket.
-    pub(super) fn storage_path(&self) -> Result<String, BackupSkip> {
+    pub(crate) fn storage_path(&self) -> Result<String, BackupSkip> {
         self.path_ending_in(&self.unique_segment()?)
     }
 
     /// Returns the path that the prefix of the defaults and `segment` form.
-    pub(super) fn path_ending_in(&self, segment: &str) -> Result<String, BackupSkip> {
+    pub(crate) fn path_ending_in(&self, segment: &str) -> Result<String, BackupSkip> {
         let prefix = self.defaults.spec.storage.s3.prefix.as_deref();
         let prefix = prefix.unwrap_or("{namespace}/{name}");
         let prefix =
@@ -177,12 +177,12 @@ impl<'a> DialectContext<'a> {
 
     /// Checks that the storage Secret exists and has `keys`. If not, returns a warning with
     /// `missingSecret: Inject`, and fails otherwise.
-    pub(super) fn check_secret(&self, keys: &[&str]) -> Result<Option<String>, BackupSkip> {
+    pub(crate) fn check_secret(&self, keys: &[&str]) -> Result<Option<String>, BackupSkip> {
         self.check_named_secret(&self.defaults.spec.storage.s3.credentials_secret, keys)
     }
 
     /// Checks that the Secret `name` exists and has `keys`.
-    pub(super) fn check_named_secret(
+    pub(crate) fn check_named_secret(
         &self,
         name: &str,
         keys: &[&str],
@@ -195,7 +195,7 @@ impl<'a> DialectContext<'a> {
     }
 
     /// Checks that the storage Secret has a key that ends in `suffix`. Other files are not read.
-    pub(super) fn check_secret_file(&self, suffix: &str) -> Result<Option<String>, BackupSkip> {
+    pub(crate) fn check_secret_file(&self, suffix: &str) -> Result<Option<String>, BackupSkip> {
         self.check_secret_with(&self.defaults.spec.storage.s3.credentials_secret, |present| {
             let any = present.iter().any(|key| key.ends_with(suffix));
             (!any).then(|| format!("has no key that ends in {suffix}, and other keys are ignored"))
@@ -236,7 +236,7 @@ impl<'a> DialectContext<'a> {
 
     /// Builds a companion object without its spec. The labels of the database are not copied,
     /// because a tool that tracks objects by label would adopt the companion and prune it.
-    pub(super) fn companion(&self, api_version: &str, kind: &str, schedule: &str) -> Value {
+    pub(crate) fn companion(&self, api_version: &str, kind: &str, schedule: &str) -> Value {
         let mut metadata = json!({
             "name": companion_name(self.name, schedule),
             "namespace": self.namespace,
@@ -258,14 +258,14 @@ impl<'a> DialectContext<'a> {
     }
 
     /// Whether `object` is a companion that firebreak created for this database.
-    pub(super) fn is_managed(&self, object: &Object) -> bool {
+    pub(crate) fn is_managed(&self, object: &Object) -> bool {
         object.label(MANAGED_BY) == Some("firebreak")
             && is_companion_name(&object.reference().name, self.name)
     }
 
     /// Checks that the user has none of their own among the scheduled backup objects `existing`.
     /// Only one that is not suspended replaces the companions.
-    pub(super) fn check_no_own_schedule<'o>(
+    pub(crate) fn check_no_own_schedule<'o>(
         &self,
         existing: impl Iterator<Item = &'o Object>,
         is_suspended: fn(&Object) -> bool,
@@ -283,7 +283,7 @@ impl<'a> DialectContext<'a> {
 
     /// Checks that the storage was verified to be reachable. Logs that cannot be archived fill the
     /// disk until the database stops.
-    pub(super) fn check_storage_reachable(&self) -> Result<(), BackupSkip> {
+    pub(crate) fn check_storage_reachable(&self) -> Result<(), BackupSkip> {
         if self.cluster.is_reachable(&self.defaults.name) {
             return Ok(());
         }
@@ -296,7 +296,7 @@ impl<'a> DialectContext<'a> {
     }
 
     /// Renders a schedule of the defaults in the operator's cron syntax, with jitter applied.
-    pub(super) fn cron(&self, schedule: &ScheduleSpec) -> Result<String, BackupSkip> {
+    pub(crate) fn cron(&self, schedule: &ScheduleSpec) -> Result<String, BackupSkip> {
         let jitter = self.defaults.spec.jitter_minutes;
         let offset = cadence::jitter_offset(self.namespace, self.name, jitter);
         let rendered = self.dialect.cron_syntax.render(&schedule.schedule, offset);
@@ -310,13 +310,13 @@ impl<'a> DialectContext<'a> {
     }
 
     /// Returns a field of the `overrides` for this kind, verbatim.
-    pub(super) fn override_field(&self, key: &str) -> Option<&'a Value> {
+    pub(crate) fn override_field(&self, key: &str) -> Option<&'a Value> {
         self.defaults.overrides_for(self.dialect)?.get(key)
     }
 
     /// Returns the `overrides` for this kind that are valid under `section` of the CRD schema, and
     /// a warning for each one that is not.
-    pub(super) fn overrides(&self, section: &[&str]) -> (Map<String, Value>, Vec<String>) {
+    pub(crate) fn overrides(&self, section: &[&str]) -> (Map<String, Value>, Vec<String>) {
         let mut valid = Map::new();
         let mut warnings = Vec::new();
         for (key, value) in self.defaults.overrides_for(self.dialect).into_iter().flatten() {
@@ -337,7 +337,7 @@ impl<'a> DialectContext<'a> {
 
     /// Returns the credentials, region and endpoint in the format of the Percona operators' S3
     /// storage.
-    pub(super) fn s3_settings(&self) -> Map<String, Value> {
+    pub(crate) fn s3_settings(&self) -> Map<String, Value> {
         let s3 = &self.defaults.spec.storage.s3;
         let mut map = Map::new();
         map.insert("credentialsSecret".to_owned(), json!(s3.credentials_secret));
@@ -351,21 +351,21 @@ impl<'a> DialectContext<'a> {
     }
 
     /// Returns the interval between log uploads, in seconds.
-    pub(super) fn pitr_interval_secs(&self) -> Option<u64> {
+    pub(crate) fn pitr_interval_secs(&self) -> Option<u64> {
         let interval = self.defaults.spec.point_in_time.as_ref()?.interval?;
         Some(interval.0.as_secs().max(1))
     }
 
     /// Builds the `retention` field that keeps `keep` backups. With `deleteFromStorage`, any
     /// deletion of a Backup object deletes its data, also that of its namespace.
-    pub(super) fn retention(&self, keep: u32) -> Value {
+    pub(crate) fn retention(&self, keep: u32) -> Value {
         let deletes = self.defaults.spec.storage.delete_data.unwrap_or(false);
         json!({"type": "count", "count": keep, "deleteFromStorage": deletes})
     }
 
     /// Whether `spec.crVersion` is at least `minimum`. An unset value means the operator's own
     /// version, and passes.
-    pub(super) fn cr_version_is_at_least(&self, minimum: Release) -> Result<bool, BackupSkip> {
+    pub(crate) fn cr_version_is_at_least(&self, minimum: Release) -> Result<bool, BackupSkip> {
         let field = self.spec().get("crVersion");
         match field.string()? {
             None | Some("") => Ok(true),

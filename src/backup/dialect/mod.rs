@@ -1,30 +1,17 @@
 //! Operator-specific backup configuration. Each operator has one file and one entry in [`ALL`].
 
-mod context;
-mod cnpg;
-mod crunchy;
-mod image;
-mod innodb_cluster;
-mod mariadb;
-mod names;
-mod object_store;
-mod percona;
-mod percona_pg;
-mod pgbackrest;
+pub(crate) mod context;
+pub(crate) mod names;
 mod prerequisites;
-mod ps;
-mod psmdb;
-mod pxc;
-mod release;
-mod zalando;
+pub(crate) mod release;
 
 use std::fmt;
 
 use serde_json::Value;
 
-pub(crate) use cnpg::plugin_rollout;
+pub(crate) use crate::operators::cnpg::defaults::plugin_rollout;
 pub use context::Companions;
-pub(super) use context::{DialectContext, Proposal};
+pub(crate) use context::{DialectContext, Proposal};
 pub use names::is_companion_name;
 pub(crate) use prerequisites::{
     Prerequisites, VERIFY_STORAGE, needs_verified_storage, storage_step,
@@ -39,72 +26,72 @@ use crate::base::object::{Field, Object};
 
 /// All operators that support backup injection.
 pub(super) static ALL: &[Dialect] = &[
-    pxc::DIALECT,
-    ps::DIALECT,
-    psmdb::DIALECT,
-    cnpg::DIALECT,
-    percona_pg::DIALECT,
-    crunchy::DIALECT,
-    zalando::DIALECT,
-    innodb_cluster::DIALECT,
-    mariadb::DIALECT,
+    crate::operators::percona_xtradb::defaults::DIALECT,
+    crate::operators::percona_mysql::defaults::DIALECT,
+    crate::operators::percona_mongodb::defaults::DIALECT,
+    crate::operators::cnpg::defaults::DIALECT,
+    crate::operators::percona_postgresql::defaults::DIALECT,
+    crate::operators::crunchy::defaults::DIALECT,
+    crate::operators::zalando::defaults::DIALECT,
+    crate::operators::oracle::defaults::DIALECT,
+    crate::operators::mariadb::defaults::DIALECT,
 ];
 
 /// The backup configuration format of one operator.
 #[derive(Clone, Copy)]
-pub(super) struct Dialect {
+pub(crate) struct Dialect {
     /// API group.
-    pub(super) group: &'static str,
+    pub(crate) group: &'static str,
     /// Kind.
-    pub(super) kind: &'static str,
+    pub(crate) kind: &'static str,
     /// Supported API versions.
-    pub(super) versions: &'static [&'static str],
+    pub(crate) versions: &'static [&'static str],
     /// Cron syntax that the operator accepts.
-    pub(super) cron_syntax: CronSyntax,
+    pub(crate) cron_syntax: CronSyntax,
     /// Database kinds that create objects of this kind as their components.
-    pub(super) parent_kinds: &'static [&'static str],
+    pub(crate) parent_kinds: &'static [&'static str],
     /// Objects that restore a database of this kind in place.
-    pub(super) restores: Option<RestoreKind>,
+    pub(crate) restores: Option<RestoreKind>,
     /// Returns why a database is inactive, for example paused or a standby.
-    pub(super) inactive_reason: fn(&Object) -> Option<String>,
+    pub(crate) inactive_reason: fn(&Object) -> Option<String>,
     /// Returns a field of the defaults that the operator can never support, and the accepted
     /// values.
-    pub(super) unsupported_setting: fn(&BackupDefaultsSpec) -> Option<(&'static str, &'static str)>,
+    pub(crate) unsupported_setting: fn(&BackupDefaultsSpec) -> Option<(&'static str, &'static str)>,
     /// Returns a caveat about how the operator handles the defaults.
-    pub(super) caveat: fn(&BackupDefaultsSpec) -> Option<String>,
+    pub(crate) caveat: fn(&BackupDefaultsSpec) -> Option<String>,
     /// Computes the additions to a database.
-    pub(super) propose: fn(&DialectContext<'_>) -> Result<Proposal, BackupSkip>,
+    pub(crate) propose: fn(&DialectContext<'_>) -> Result<Proposal, BackupSkip>,
     /// Computes the companion objects that schedule the backups of a database.
-    pub(super) companions: fn(&DialectContext<'_>) -> Result<Companions, BackupSkip>,
+    pub(crate) companions: fn(&DialectContext<'_>) -> Result<Companions, BackupSkip>,
     /// Returns a conflict between the backup fields of a `spec` that the operator would reject.
     /// Conflicts arise when the user changes some fields after others were injected.
-    pub(super) find_conflict: fn(&Field<'_>) -> Option<String>,
+    pub(crate) find_conflict: fn(&Field<'_>) -> Option<String>,
     /// Interprets a database without its injected settings. The second argument is the stored
     /// database with them.
-    pub(super) owner_settings: fn(&Object, &Object) -> OwnerSettings,
+    pub(crate) owner_settings: fn(&Object, &Object) -> OwnerSettings,
     /// Returns why the backups that a database names cannot work in this cluster.
-    pub(super) check_prerequisites: Option<DatabaseCheck>,
+    pub(crate) check_prerequisites: Option<DatabaseCheck>,
     /// Looks up `spec.backup.image`, if the operator has that field.
-    pub(super) backup_image: Option<ImageLookup>,
+    pub(crate) backup_image: Option<ImageLookup>,
     /// Returns why a database has no backups.
-    pub(super) unprotected_reason: fn(&Object, &dyn ClusterLookup) -> Option<String>,
+    pub(crate) unprotected_reason: fn(&Object, &dyn ClusterLookup) -> Option<String>,
 }
 
-type DatabaseCheck = fn(&Object, &dyn ClusterLookup) -> Option<String>;
-type ImageLookup = for<'a> fn(&DialectContext<'a>) -> Result<&'a str, BackupSkip>;
+pub(crate) type DatabaseCheck = fn(&Object, &dyn ClusterLookup) -> Option<String>;
+pub(crate) type ImageLookup = for<'a> fn(&DialectContext<'a>) -> Result<&'a str, BackupSkip>;
 
 /// The meaning of the backup settings that the owner of a database wrote.
 #[derive(Debug, Default)]
-pub(super) struct OwnerSettings {
-    pub(super) intent: Intent,
+pub(crate) struct OwnerSettings {
+    pub(crate) intent: Intent,
     /// JSON pointers of the fields that cannot be removed, because these settings or the operator
     /// need them.
-    pub(super) needs: Vec<String>,
+    pub(crate) needs: Vec<String>,
 }
 
 /// The owner's decision about backups.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum Intent {
+pub(crate) enum Intent {
     /// The owner has no settings, or only adjusts the injected ones.
     #[default]
     Unspecified,
@@ -115,7 +102,7 @@ pub(super) enum Intent {
 }
 
 impl Intent {
-    fn new(is_disabled: bool, has_own: bool) -> Self {
+    pub(crate) fn new(is_disabled: bool, has_own: bool) -> Self {
         match (is_disabled, has_own) {
             (true, _) => Self::Disabled,
             (false, true) => Self::Own,
@@ -125,19 +112,19 @@ impl Intent {
 }
 
 /// Whether a field is neither missing nor an empty list or map.
-fn has_content(field: &Field<'_>) -> bool {
+pub(crate) fn has_content(field: &Field<'_>) -> bool {
     field.value().is_some_and(|it| !is_blank(it))
 }
 
 /// A kind of object that restores a database in place.
 #[derive(Clone, Copy)]
-pub(super) struct RestoreKind {
+pub(crate) struct RestoreKind {
     /// Kind, in the same API group as the database.
-    pub(super) kind: &'static str,
+    pub(crate) kind: &'static str,
     /// JSON pointer to the name of the database.
-    pub(super) database_pointer: &'static str,
+    pub(crate) database_pointer: &'static str,
     /// Returns whether a restore has finished.
-    pub(super) is_finished: fn(&Object) -> bool,
+    pub(crate) is_finished: fn(&Object) -> bool,
 }
 
 impl Dialect {
@@ -150,12 +137,12 @@ impl Dialect {
     }
 
     /// Returns the dialect for the group and kind of `object`, regardless of its version.
-    pub(super) fn of(object: &Object) -> Option<&'static Self> {
+    pub(crate) fn of(object: &Object) -> Option<&'static Self> {
         ALL.iter().find(|it| object.is(it.group, it.kind))
     }
 
     /// Whether `text` is `Kind` or `Kind.group` for this dialect.
-    pub(super) fn is_named(&self, text: &str) -> bool {
+    pub(crate) fn is_named(&self, text: &str) -> bool {
         let group = text.strip_prefix(self.kind);
         group.is_some_and(|rest| rest.is_empty() || rest.strip_prefix('.') == Some(self.group))
     }
@@ -176,23 +163,25 @@ impl fmt::Debug for Dialect {
 }
 
 /// Whether the state of a restore, at `pointer`, is one of `states`.
-fn has_state(restore: &Object, pointer: &str, states: &[&str]) -> bool {
+pub(crate) fn has_state(restore: &Object, pointer: &str, states: &[&str]) -> bool {
     let state = restore.value().pointer(pointer).and_then(Value::as_str);
     state.is_some_and(|state| states.contains(&state))
 }
 
 /// For operators that support every setting of the defaults.
-fn no_unsupported_setting(_: &BackupDefaultsSpec) -> Option<(&'static str, &'static str)> {
+pub(crate) fn no_unsupported_setting(
+    _: &BackupDefaultsSpec,
+) -> Option<(&'static str, &'static str)> {
     None
 }
 
 /// For operators without caveats.
-fn no_caveat(_: &BackupDefaultsSpec) -> Option<String> {
+pub(crate) fn no_caveat(_: &BackupDefaultsSpec) -> Option<String> {
     None
 }
 
 /// For operators whose injected fields refer to no other fields.
-fn no_conflict(_: &Field<'_>) -> Option<String> {
+pub(crate) fn no_conflict(_: &Field<'_>) -> Option<String> {
     None
 }
 
@@ -201,12 +190,12 @@ fn no_conflict(_: &Field<'_>) -> Option<String> {
     clippy::unnecessary_wraps,
     reason = "must match the signature of `Dialect::companions`, which can fail for other operators"
 )]
-fn no_companions(_: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
+pub(crate) fn no_companions(_: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
     Ok(Companions::default())
 }
 
 /// Returns a reason if `spec.pause` is true.
-fn paused_reason(object: &Object) -> Option<String> {
+pub(crate) fn paused_reason(object: &Object) -> Option<String> {
     let paused = object.spec().get("pause").boolean() == Ok(Some(true));
     paused.then(|| "spec.pause is true".to_owned())
 }

@@ -40,7 +40,7 @@ pub fn is_companion_name(name: &str, database: &str) -> bool {
 
 /// Checks the length of the name that the operator would give a CronJob. If it is too long, the
 /// CronJob is never created and no backups are taken.
-pub(super) fn check_cron_job_name(name: &str) -> Result<(), BackupSkip> {
+pub(crate) fn check_cron_job_name(name: &str) -> Result<(), BackupSkip> {
     if name.len() <= MAX_CRON_JOB_NAME_LEN {
         return Ok(());
     }

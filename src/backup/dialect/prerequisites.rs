@@ -3,14 +3,22 @@
 
 use serde_json::{Value, json};
 
-use super::object_store::{barman_configuration, is_probed_bucket, object_stores, secret_keys_of};
-use super::{ALL, Dialect, cnpg, crunchy, innodb_cluster, percona, percona_pg, zalando};
+use super::{ALL, Dialect};
 use crate::api::backup_defaults::MissingSecret;
 use crate::backup::context::{ClusterLookup, STORAGE_REACHABLE, SecretState};
 use crate::backup::defaults::CompiledDefaults;
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::object::Object;
 use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
+use crate::operators::cnpg::defaults as cnpg;
+use crate::operators::cnpg::object_store::{
+    barman_configuration, is_probed_bucket, object_stores, secret_keys_of,
+};
+use crate::operators::crunchy::defaults as crunchy;
+use crate::operators::oracle::defaults as innodb_cluster;
+use crate::operators::percona::defaults as percona;
+use crate::operators::percona_postgresql::defaults as percona_pg;
+use crate::operators::zalando::defaults as zalando;
 
 /// Annotation of a BackupDefaults that enables the test of its storage.
 pub(crate) const VERIFY_STORAGE: &str = "firebreak.dev/verify-storage";

@@ -2,12 +2,12 @@
 
 /// The leading numbers of a release, such as 8.4.7 in `8.4.7-7.1`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Release(pub(super) u32, pub(super) u32, pub(super) u32);
+pub(crate) struct Release(pub(crate) u32, pub(crate) u32, pub(crate) u32);
 
 impl Release {
     /// Parses `1.19.0`, `8.4.7-7.1`, `v1.18` or `18`. Returns `None` if `text` does not start with
     /// a number.
-    pub(super) fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let text = text.strip_prefix('v').unwrap_or(text);
         let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
         let mut numbers = text[..end].split('.').map(str::parse::<u32>);
@@ -18,7 +18,7 @@ impl Release {
 
     /// Parses the release from an image tag. Returns `None` if the image has a digest or the tag is
     /// not a release.
-    pub(super) fn from_image(image: &str) -> Option<Self> {
+    pub(crate) fn from_image(image: &str) -> Option<Self> {
         if image.contains('@') {
             return None;
         }
@@ -28,7 +28,7 @@ impl Release {
     }
 
     /// Returns `major.minor`, the form in which BackupDefaults name a release.
-    pub(super) fn series(self) -> String {
+    pub(crate) fn series(self) -> String {
         format!("{}.{}", self.0, self.1)
     }
 }

@@ -5,14 +5,14 @@
 
 #![allow(clippy::disallowed_fields, reason = "this module reads the facts about databases")]
 
-mod cache;
-mod objects;
+pub(crate) mod cache;
+pub(crate) mod objects;
 mod group;
-mod backups;
+pub(crate) mod backups;
 mod profile;
-mod database;
+pub(crate) mod database;
 pub(crate) mod data;
-mod manifests;
+pub(crate) mod manifests;
 mod chaos;
 
 pub(crate) use backups::facts::{
@@ -365,6 +365,6 @@ impl Inventory {
 }
 
 /// Converts an index to an ID. No inventory has more than `u32::MAX` entries.
-fn to_u32(position: usize) -> u32 {
+pub(crate) fn to_u32(position: usize) -> u32 {
     u32::try_from(position).unwrap_or(u32::MAX)
 }

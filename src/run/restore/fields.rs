@@ -23,19 +23,19 @@ pub(crate) fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
-pub(super) fn time(value: &Value) -> Option<Timestamp> {
+pub(crate) fn time(value: &Value) -> Option<Timestamp> {
     value.as_str()?.parse().ok()
 }
 
 /// Returns the condition of this type, or null.
-pub(super) fn condition<'v>(object: &'v Value, of_type: &str) -> &'v Value {
+pub(crate) fn condition<'v>(object: &'v Value, of_type: &str) -> &'v Value {
     let found = items(&object["status"]["conditions"]).find(|it| it["type"] == of_type);
     found.unwrap_or(&Value::Null)
 }
 
 impl Restore<'_> {
     /// Returns the spec of a claim for a new, empty volume like that of `source`.
-    pub(super) fn claim(&self, source: &Value) -> Value {
+    pub(crate) fn claim(&self, source: &Value) -> Value {
         let allowed = ["accessModes", "resources", "storageClassName", "volumeMode"];
         let class = self.spec.storage_class.as_deref().map(Value::from);
         let class = class.unwrap_or_else(|| source["storageClassName"].clone());
@@ -43,13 +43,13 @@ impl Restore<'_> {
     }
 
     /// Returns the ending of a drill whose source has no backup.
-    pub(super) fn no_backup(&self, detail: &str) -> Ending {
+    pub(crate) fn no_backup(&self, detail: &str) -> Ending {
         let name = self.source.name;
         Ending::new(NO_BACKUP, format!("{name} has no backup: {detail}"))
     }
 }
 
 /// Returns the spec of a claim with the access mode that operators default to.
-pub(super) fn with_access_mode(claim: &Value) -> Value {
+pub(crate) fn with_access_mode(claim: &Value) -> Value {
     merged(json!({"accessModes": ["ReadWriteOnce"]}), claim)
 }

@@ -71,7 +71,7 @@ pub(crate) fn validate(job: &Field<'_>) -> Vec<Unreadable> {
     errors
 }
 
-pub(super) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
+pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let template = &restore.spec.job.as_ref().unwrap_or(&Value::Null)["template"];
     let pod = &template["spec"];
     reject_data_volumes(pod, &restore.source)?;

@@ -8,12 +8,8 @@ pub(crate) mod reason;
 pub(crate) mod fields;
 pub(crate) mod portable;
 pub(crate) mod recipe;
-mod postgres;
+pub(crate) mod postgres;
 pub(crate) mod network;
-mod cnpg;
-mod cnpg_auto_conf;
-mod crunchy;
-mod pxc;
 pub(crate) mod job;
 
 pub(crate) mod diagnosis;
@@ -37,8 +33,8 @@ use crate::backup::OPT_OUT;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::selector::{LabelSelector, Labelled};
 use crate::model::inventory::{Pod, RESTORE_DRILL_LABEL, SCRATCH_PREFIX, SCRATCH_UID_LEN};
+pub(crate) use crate::operators::percona_xtradb::drill::orphaned_job;
 use network::{Direction, Isolation, NamespacePolicies};
-pub(crate) use pxc::orphaned_job;
 use reason::{Ending, NOT_ISOLATED, UNSUPPORTED};
 
 /// API group, version and kind.
@@ -93,9 +89,12 @@ impl RestoreMethod {
     /// Returns the kinds of an instance's objects, in the order of their creation.
     pub(crate) fn kinds(self) -> &'static [Kind] {
         match self {
-            Self::CloudNativePG => &[cnpg::CLUSTER],
-            Self::Crunchy => &[crunchy::CLUSTER],
-            Self::PerconaXtraDB => &[pxc::CLUSTER, pxc::RESTORE],
+            Self::CloudNativePG => &[crate::operators::cnpg::drill::CLUSTER],
+            Self::Crunchy => &[crate::operators::crunchy::drill::CLUSTER],
+            Self::PerconaXtraDB => &[
+                crate::operators::percona_xtradb::drill::CLUSTER,
+                crate::operators::percona_xtradb::drill::RESTORE,
+            ],
             Self::Job => &[job::JOB],
         }
     }
@@ -103,8 +102,8 @@ impl RestoreMethod {
     /// Returns the kind of the operator's backup objects.
     pub(crate) fn backup_kind(self) -> Option<Kind> {
         match self {
-            Self::CloudNativePG => Some(cnpg::BACKUP),
-            Self::PerconaXtraDB => Some(pxc::BACKUP),
+            Self::CloudNativePG => Some(crate::operators::cnpg::drill::BACKUP),
+            Self::PerconaXtraDB => Some(crate::operators::percona_xtradb::drill::BACKUP),
             Self::Crunchy | Self::Job => None,
         }
     }
@@ -148,11 +147,17 @@ impl<'a> Scratch<'a> {
     }
 
     /// Returns the label of the instance's pods and PersistentVolumeClaims.
-    fn label(self, method: RestoreMethod) -> (&'static str, String) {
+    pub(super) fn label(self, method: RestoreMethod) -> (&'static str, String) {
         match method {
-            RestoreMethod::CloudNativePG => (cnpg::CLUSTER_LABEL, self.name()),
-            RestoreMethod::Crunchy => (crunchy::CLUSTER_LABEL, self.name()),
-            RestoreMethod::PerconaXtraDB => (pxc::CLUSTER_LABEL, self.name()),
+            RestoreMethod::CloudNativePG => {
+                (crate::operators::cnpg::drill::CLUSTER_LABEL, self.name())
+            }
+            RestoreMethod::Crunchy => {
+                (crate::operators::crunchy::drill::CLUSTER_LABEL, self.name())
+            }
+            RestoreMethod::PerconaXtraDB => {
+                (crate::operators::percona_xtradb::drill::CLUSTER_LABEL, self.name())
+            }
             RestoreMethod::Job => (RESTORE_DRILL_LABEL, self.uid.to_owned()),
         }
     }
@@ -165,7 +170,7 @@ impl<'a> Scratch<'a> {
 
     /// Returns the patch that an object of the instance needs before it is deleted.
     pub(crate) fn patch_before_deletion(self, object: &Object) -> Option<Value> {
-        pxc::patch_before_deletion(object, &self.name())
+        crate::operators::percona_xtradb::drill::patch_before_deletion(object, &self.name())
     }
 
     /// Returns the patch for an object of an instance that has been terminating for `elapsed`.
@@ -173,10 +178,10 @@ impl<'a> Scratch<'a> {
         object: &Object,
         elapsed: std::time::Duration,
     ) -> Option<Value> {
-        crunchy::nudge(object, elapsed)
+        crate::operators::crunchy::drill::nudge(object, elapsed)
     }
 
-    fn object(self, kind: Kind, spec: &Value) -> Result<Object, Ending> {
+    pub(crate) fn object(self, kind: Kind, spec: &Value) -> Result<Object, Ending> {
         self.named_object(kind, &self.name(), spec)
     }
 
@@ -237,25 +242,27 @@ pub(crate) struct Manifests {
 }
 
 /// An instance, as one method describes it.
-struct Blueprint {
+pub(crate) struct Blueprint {
     /// One spec for each of the method's kinds.
-    specs: Vec<Value>,
+    pub(crate) specs: Vec<Value>,
     /// Specs of the PersistentVolumeClaims that the operator will create.
-    claims: Vec<Value>,
+    pub(crate) claims: Vec<Value>,
     /// Labels that the instance's pod will have.
-    pod_labels: Value,
+    pub(crate) pod_labels: Value,
     /// Labels that the pods of the operator's restore Jobs will have.
-    job_labels: Option<Value>,
-    backup_finished_at: Option<Timestamp>,
+    pub(crate) job_labels: Option<Value>,
+    pub(crate) backup_finished_at: Option<Timestamp>,
 }
 
 impl Restore<'_> {
     /// Builds the objects of the instance, or returns why the drill cannot start.
     pub(crate) fn manifests(&self, method: RestoreMethod) -> Result<Manifests, Ending> {
         let blueprint = match method {
-            RestoreMethod::CloudNativePG => cnpg::blueprint(self),
-            RestoreMethod::Crunchy => crunchy::blueprint(self),
-            RestoreMethod::PerconaXtraDB => pxc::blueprint(self),
+            RestoreMethod::CloudNativePG => crate::operators::cnpg::drill::blueprint(self),
+            RestoreMethod::Crunchy => crate::operators::crunchy::drill::blueprint(self),
+            RestoreMethod::PerconaXtraDB => {
+                crate::operators::percona_xtradb::drill::blueprint(self)
+            }
             RestoreMethod::Job => job::blueprint(self),
         }?;
         let labels = strings(&blueprint.pod_labels);
@@ -305,21 +312,21 @@ impl Restore<'_> {
     }
 
     /// Returns the point in time as PostgreSQL and pgBackRest read it.
-    fn postgres_target_time(&self) -> Option<String> {
+    pub(crate) fn postgres_target_time(&self) -> Option<String> {
         Some(self.target_time()?.strftime("%F %T+00").to_string())
     }
 }
 
 pub(crate) const CLAIM: Kind = ("", "v1", "PersistentVolumeClaim");
 
-fn strings(map: &Value) -> BTreeMap<String, String> {
+pub(super) fn strings(map: &Value) -> BTreeMap<String, String> {
     let entries = map.as_object().into_iter().flatten();
     let entries = entries.filter_map(|(key, it)| Some((key.clone(), it.as_str()?.to_owned())));
     entries.collect()
 }
 
 /// Whether a Service selects a pod with these labels.
-fn selects(service: &Object, labels: &impl Labelled) -> bool {
+pub(super) fn selects(service: &Object, labels: &impl Labelled) -> bool {
     let selector = strings(&service.value()["spec"]["selector"]);
     !selector.is_empty() && LabelSelector::equalities(&selector).matches(labels)
 }

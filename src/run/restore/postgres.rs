@@ -4,7 +4,7 @@ use serde_json::{Map, Value};
 
 /// Parameters that turn off what the data starts. A restored subscription would consume the
 /// source's replication slot on its publisher, and the source would never get those rows.
-pub(super) const INERT_PARAMETERS: [(&str, &str); 3] = [
+pub(crate) const INERT_PARAMETERS: [(&str, &str); 3] = [
     ("max_logical_replication_workers", "0"),
     ("timescaledb.max_background_workers", "0"),
     ("timescaledb.telemetry_level", "off"),
@@ -35,7 +35,7 @@ const DROPPED_PREFIXES: [&str; 5] =
     ["archive_", "pg_failover_slots.", "recovery_", "synchronous_standby_names", LIBRARIES];
 
 /// Returns the source's parameters for an instance that neither archives, waits nor replicates.
-pub(super) fn parameters(source: &Value) -> Value {
+pub(crate) fn parameters(source: &Value) -> Value {
     let mut parameters: Map<String, Value> = source.as_object().cloned().unwrap_or_default();
     parameters.retain(|key, _| {
         let key = key.to_lowercase();
@@ -47,7 +47,7 @@ pub(super) fn parameters(source: &Value) -> Value {
 
 /// Returns those of the source's libraries that the instance may load. `settings` has
 /// `shared_preload_libraries` as a list or as PostgreSQL's comma-separated string.
-pub(super) fn libraries(settings: &Value) -> Vec<&str> {
+pub(crate) fn libraries(settings: &Value) -> Vec<&str> {
     let listed = &settings[LIBRARIES];
     let entries = listed.as_array().into_iter().flatten().chain([listed]);
     entries

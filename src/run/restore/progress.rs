@@ -6,12 +6,15 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::fields::{condition, items, time};
+use super::job;
 use super::reason::{
     Ending, POD_NOT_STARTED, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED, UNSCHEDULABLE, one_line,
 };
-use super::{cnpg, crunchy, job, pxc};
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::base::object::Object;
+use crate::operators::cnpg::drill as cnpg;
+use crate::operators::crunchy::drill as crunchy;
+use crate::operators::percona_xtradb::drill as pxc;
 use crate::run::observed::Member;
 
 /// Number of failed pods after which a Job with the default `backoffLimit` has given up. Not every
@@ -176,7 +179,7 @@ impl Instance {
     }
 
     /// Returns `Up` if a pod with this label is ready.
-    pub(super) fn ready_server(
+    pub(crate) fn ready_server(
         &self,
         (key, value): (&str, &str),
         after: Option<Timestamp>,
@@ -232,16 +235,16 @@ impl Instance {
     }
 }
 
-pub(super) fn text(value: &Value) -> String {
+pub(crate) fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-pub(super) fn failure(cause: &str) -> Progress {
+pub(crate) fn failure(cause: &str) -> Progress {
     let message = format!("the restore failed: {cause}");
     Progress::Ended(Ending::new(RESTORE_FAILED, message))
 }
 
-pub(super) fn reported(kind: &str, state: &str) -> Progress {
+pub(crate) fn reported(kind: &str, state: &str) -> Progress {
     Progress::Waiting(match state.trim() {
         "" => format!("the operator has not reported on the {kind}"),
         state => format!("the {kind} reports: {state}"),

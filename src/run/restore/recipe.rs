@@ -178,7 +178,7 @@ pub(crate) fn server_name(cluster: &Object) -> Option<&str> {
 
 /// Returns the spec of a CloudNativePG Cluster that starts from its own object store, if it has one. A drill takes its
 /// scratch instance from this too, so that it proves the same restore.
-pub(super) fn restored_spec(spec: &Value, name: &str) -> Option<Value> {
+pub(crate) fn restored_spec(spec: &Value, name: &str) -> Option<Value> {
     let (pointer, settings) = archive_of(spec)?;
     let server =
         settings["serverName"].as_str().filter(|server| !server.is_empty()).unwrap_or(name);
@@ -222,7 +222,11 @@ pub(crate) fn manifests(definition: &Definition, left_out: &mut Vec<String>) -> 
     let suffix = format!("-after-{:.8}", cluster.uid().unwrap_or("deletion"));
     let mut manifest = portable::manifest(cluster, left_out);
     manifest["spec"] = if cluster.reference().group == crunchy::GROUP {
-        super::crunchy::restored_spec(&manifest["spec"], &cluster.value()["status"], &suffix)?
+        crate::operators::crunchy::drill::restored_spec(
+            &manifest["spec"],
+            &cluster.value()["status"],
+            &suffix,
+        )?
     } else {
         let mut spec = restored_spec(&manifest["spec"], name)?;
         let (pointer, _) = archive_of(&spec)?;

@@ -34,7 +34,7 @@ const MIN_START_INTERVAL: Duration = Duration::from_secs(10);
 const MAX_START_INTERVAL: Duration = Duration::from_hours(1);
 
 /// The reason and message of a suite that starts no runs.
-type Halt = (&'static str, String);
+pub(crate) type Halt = (&'static str, String);
 
 #[derive(Default)]
 pub(crate) struct SuitePlan {

@@ -4,7 +4,7 @@ use super::records::CompletedOperation;
 use crate::base::object::Object;
 
 /// Annotation that holds the completion time of a database's last backup.
-pub(in crate::model::inventory) const LAST_BACKUP: &str = "firebreak.dev/last-backup-time";
+pub(crate) const LAST_BACKUP: &str = "firebreak.dev/last-backup-time";
 
 /// Returns the backup attested by the annotation on `resource`, unless the resource is being
 /// deleted.

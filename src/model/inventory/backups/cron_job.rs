@@ -18,17 +18,15 @@ use crate::model::inventory::{
 pub(in crate::model::inventory) const BACKS_UP: &str = "firebreak.dev/backs-up";
 
 /// The CronJobs that back up one database.
-pub(in crate::model::inventory) struct BackupCronJobs<'c>(
-    pub(in crate::model::inventory) Vec<&'c Object>,
-);
+pub(crate) struct BackupCronJobs<'c>(pub(crate) Vec<&'c Object>);
 
 /// Labels by which a Helm chart's CronJob is matched to a database.
 pub(super) struct ChartSelector<'c> {
-    pub(in crate::model::inventory) namespace: &'c str,
-    pub(in crate::model::inventory) instance: &'c str,
+    pub(crate) namespace: &'c str,
+    pub(crate) instance: &'c str,
     /// Chart name, which distinguishes the databases of one release.
-    pub(in crate::model::inventory) name: &'c str,
-    pub(in crate::model::inventory) engine: &'c str,
+    pub(crate) name: &'c str,
+    pub(crate) engine: &'c str,
     /// Whether this is the only database in its release. If so, a CronJob without a name label
     /// matches too.
     pub(super) only_database: bool,
@@ -36,7 +34,7 @@ pub(super) struct ChartSelector<'c> {
 
 impl<'c> BackupCronJobs<'c> {
     /// Returns the CronJobs whose annotation lists the database, or whose command dumps it.
-    pub(in crate::model::inventory) fn of(world: &World<'c>, database: &NamedDatabase<'_>) -> Self {
+    pub(crate) fn of(world: &World<'c>, database: &NamedDatabase<'_>) -> Self {
         let mut cron_jobs = database.listing(CRON_JOB, BACKS_UP, world);
         cron_jobs.extend(super::dumps::dumping_only(world, database));
         Self(cron_jobs)
@@ -71,7 +69,7 @@ impl<'c> BackupCronJobs<'c> {
         self
     }
 
-    pub(in crate::model::inventory) fn running(&self, world: &World<'_>) -> Vec<RunningBackup> {
+    pub(crate) fn running(&self, world: &World<'_>) -> Vec<RunningBackup> {
         let of_cron_job = |cron_job: &&Object| {
             let is_active = !list(cron_job.value(), "/status/active").is_empty();
             is_active
@@ -81,7 +79,7 @@ impl<'c> BackupCronJobs<'c> {
         self.0.iter().filter_map(of_cron_job).collect()
     }
 
-    pub(in crate::model::inventory) fn schedules(
+    pub(crate) fn schedules(
         &self,
         members: &[&Pod],
         world: &World<'_>,
@@ -96,11 +94,7 @@ impl<'c> BackupCronJobs<'c> {
     }
 
     /// Adds the last successful run of each CronJob that has one.
-    pub(in crate::model::inventory) fn add_successes(
-        &self,
-        world: &World<'_>,
-        facts: &mut BackupFacts,
-    ) {
+    pub(crate) fn add_successes(&self, world: &World<'_>, facts: &mut BackupFacts) {
         for cron_job in self
             .0
             .iter()
@@ -125,11 +119,11 @@ impl<'c> BackupCronJobs<'c> {
         }
     }
 
-    pub(in crate::model::inventory) fn first(&self) -> Option<&'c Object> {
+    pub(crate) fn first(&self) -> Option<&'c Object> {
         self.0.first().copied()
     }
 
-    pub(in crate::model::inventory) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 }
@@ -149,15 +143,15 @@ impl ChartSelector<'_> {
 }
 
 /// Returns the namespace and name of a CronJob.
-pub(in crate::model::inventory) fn namespaced_name(cron_job: &Object) -> (String, String) {
+pub(crate) fn namespaced_name(cron_job: &Object) -> (String, String) {
     let name = cron_job.reference().name.clone();
     (namespace(cron_job).to_owned(), name)
 }
 
 /// A database that the annotation of a Job or CronJob may list.
-pub(in crate::model::inventory) struct NamedDatabase<'d> {
-    pub(in crate::model::inventory) namespace: &'d str,
-    pub(in crate::model::inventory) names: Vec<&'d str>,
+pub(crate) struct NamedDatabase<'d> {
+    pub(crate) namespace: &'d str,
+    pub(crate) names: Vec<&'d str>,
     /// Values of its annotation that lists trusted namespaces.
     pub(in crate::model::inventory) trusted: Vec<&'d str>,
 }

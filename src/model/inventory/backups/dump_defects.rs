@@ -46,11 +46,7 @@ pub(in crate::model::inventory) fn note(job: &Value, stored: &mut Value) {
 }
 
 /// Says why a CronJob takes no backup of the database with these members, if that is certain.
-pub(in crate::model::inventory) fn find(
-    cron_job: &Object,
-    members: &[&Pod],
-    world: &World<'_>,
-) -> Option<String> {
+pub(crate) fn find(cron_job: &Object, members: &[&Pod], world: &World<'_>) -> Option<String> {
     let notes = &cron_job.value()[NOTES];
     let defect = if notes["isDiscarded"] == true {
         "keeps its dump only as long as its pod".to_owned()

@@ -67,13 +67,13 @@ const SERVICE_SUFFIXES: [&str; 12] = [
 
 /// K8up's snapshots of what a member's backup command printed.
 pub(super) struct K8upDumps {
-    pub(in crate::model::inventory) own: Option<CompletedOperation>,
+    pub(crate) own: Option<CompletedOperation>,
     /// Describes a snapshot that another pod may have written.
     pub(super) ambiguous: Option<String>,
 }
 
 impl K8upDumps {
-    pub(in crate::model::inventory) fn of(world: &World<'_>, members: &[&Pod]) -> Self {
+    pub(crate) fn of(world: &World<'_>, members: &[&Pod]) -> Self {
         let mut dumps = Self { own: None, ambiguous: None };
         for member in members {
             let Some(path) = k8up_path(member) else {

@@ -12,10 +12,10 @@ use crate::model::inventory::database::Evidence;
 use crate::model::inventory::database::engine::SENTINEL;
 use crate::model::inventory::database::pod_set::{NAME_LABELS, PodSet};
 use crate::model::inventory::database::release::DatabaseRelease;
-use crate::model::inventory::database::velero::VeleroOperations;
 use crate::model::inventory::{
     BackupFacts, BackupSource, Database, Lack, Origin, Pod, TRUSTED_NAMESPACES, Unseen,
 };
+use crate::operators::velero::backups::VeleroOperations;
 
 /// The tools that may back up one database.
 struct Tools<'t> {

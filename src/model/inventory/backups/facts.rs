@@ -95,11 +95,11 @@ pub(crate) enum LogArchive {
 }
 
 impl LogArchive {
-    pub(in crate::model::inventory) fn broken(reason: &str) -> Self {
+    pub(crate) fn broken(reason: &str) -> Self {
         Self::Broken(reason.to_owned())
     }
 
-    pub(in crate::model::inventory) fn unknown(reason: &str) -> Self {
+    pub(crate) fn unknown(reason: &str) -> Self {
         Self::Unknown(reason.to_owned())
     }
 }
@@ -115,11 +115,11 @@ impl BackupSchedule {
         }
     }
 
-    pub(in crate::model::inventory) fn paused_if(self, is_paused: bool) -> Self {
+    pub(crate) fn paused_if(self, is_paused: bool) -> Self {
         if is_paused { Self { state: ScheduleState::Paused, ..self } } else { self }
     }
 
-    pub(in crate::model::inventory) fn with_mismatch(self, mismatch: Option<String>) -> Self {
+    pub(crate) fn with_mismatch(self, mismatch: Option<String>) -> Self {
         match mismatch.filter(|_| self.state == ScheduleState::Active) {
             Some(mismatch) => Self { state: ScheduleState::Mismatched(mismatch), ..self },
             None => self,

@@ -31,7 +31,7 @@ pub(in crate::model::inventory) struct ForeignClaims {
 }
 
 impl ForeignClaims {
-    pub(in crate::model::inventory) fn of(world: &World<'_>) -> Option<Arc<Self>> {
+    pub(crate) fn of(world: &World<'_>) -> Option<Arc<Self>> {
         let claims = world.claims.take();
         (!claims.is_empty() && world.rejected_claims.is_empty()).then(|| {
             Arc::new(Self {
@@ -45,7 +45,7 @@ impl ForeignClaims {
 }
 
 /// Whether a value of [`TRUSTED_NAMESPACES`] lists a namespace.
-pub(in crate::model::inventory) fn lists(annotation: &str, namespace: &str) -> bool {
+pub(crate) fn lists(annotation: &str, namespace: &str) -> bool {
     annotation.split([',', ' ']).any(|name| name == namespace)
 }
 

@@ -56,7 +56,7 @@ impl MountedClaims {
 
 impl World<'_> {
     /// Whether the pods in the namespaces of a backup mount no more claims than `limit`.
-    pub(in crate::model::inventory) fn mounts_at_most(&self, backup: &Value, limit: usize) -> bool {
+    pub(crate) fn mounts_at_most(&self, backup: &Value, limit: usize) -> bool {
         let included = &backup["spec"]["includedNamespaces"];
         let excluded = &backup["spec"]["excludedNamespaces"];
         let text = format!("{included} {excluded}");

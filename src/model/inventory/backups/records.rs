@@ -14,21 +14,21 @@ use crate::model::inventory::{
 
 /// Schema of a kind that records backups or restores. Fields are given as JSON pointers, and states
 /// are compared exactly.
-pub(in crate::model::inventory) struct OperationSchema {
-    pub(in crate::model::inventory) kind: Kind,
+pub(crate) struct OperationSchema {
+    pub(crate) kind: Kind,
     /// Pointer to the name of the database.
-    pub(in crate::model::inventory) database_name: &'static str,
-    pub(in crate::model::inventory) state: &'static str,
-    pub(in crate::model::inventory) succeeded: &'static str,
-    pub(in crate::model::inventory) failed: &'static [&'static str],
+    pub(crate) database_name: &'static str,
+    pub(crate) state: &'static str,
+    pub(crate) succeeded: &'static str,
+    pub(crate) failed: &'static [&'static str],
     /// Pointer to the completion time.
-    pub(in crate::model::inventory) finished_at: &'static str,
+    pub(crate) finished_at: &'static str,
 }
 
 /// A successful backup or restore, with its completion time if that could be parsed.
-pub(in crate::model::inventory) struct CompletedOperation {
-    pub(in crate::model::inventory) description: String,
-    pub(in crate::model::inventory) finished_at: Option<Timestamp>,
+pub(crate) struct CompletedOperation {
+    pub(crate) description: String,
+    pub(crate) finished_at: Option<Timestamp>,
 }
 
 /// Times in a restore that are no later than its end.
@@ -51,7 +51,7 @@ const BACKUP_STARTS: [&str; 5] = [
 impl CompletedOperation {
     /// Reads a successful restore. Some operators write no completion time at `finished_at`, and
     /// then the last time that the object does record stands in for it.
-    pub(in crate::model::inventory) fn restore(object: &Object, finished_at: &str) -> Self {
+    pub(crate) fn restore(object: &Object, finished_at: &str) -> Self {
         let value = object.value();
         let conditions = list(value, "/status/conditions").iter();
         let conditions = conditions.map(|it| timestamp(it, "/lastTransitionTime"));
@@ -66,7 +66,7 @@ impl CompletedOperation {
 
 impl OperationSchema {
     /// Returns the objects of the successful operations, excluding those that are being deleted.
-    pub(in crate::model::inventory) fn succeeded<'e>(
+    pub(crate) fn succeeded<'e>(
         &self,
         evidence: &Evidence<'e>,
     ) -> impl Iterator<Item = &'e Object> {
@@ -75,7 +75,7 @@ impl OperationSchema {
     }
 
     /// Reads a successful backup.
-    pub(in crate::model::inventory) fn completed(&self, object: &Object) -> CompletedOperation {
+    pub(crate) fn completed(&self, object: &Object) -> CompletedOperation {
         CompletedOperation {
             description: kind_and_name(object),
             finished_at: timestamp(object.value(), self.finished_at),
@@ -83,18 +83,12 @@ impl OperationSchema {
     }
 
     /// Describes a restore that has neither succeeded nor failed yet.
-    pub(in crate::model::inventory) fn unfinished(
-        &self,
-        evidence: &Evidence<'_>,
-    ) -> Option<String> {
+    pub(crate) fn unfinished(&self, evidence: &Evidence<'_>) -> Option<String> {
         self.running(evidence).into_iter().next().map(|running| running.description)
     }
 
     /// Returns the operations that have neither succeeded nor failed yet.
-    pub(in crate::model::inventory) fn running(
-        &self,
-        evidence: &Evidence<'_>,
-    ) -> Vec<RunningBackup> {
+    pub(crate) fn running(&self, evidence: &Evidence<'_>) -> Vec<RunningBackup> {
         let objects = evidence.referencing(self.kind, self.database_name);
         let describe = |object: &Object| {
             let progress = match self.state(object.value()) {
@@ -118,18 +112,18 @@ impl OperationSchema {
 }
 
 /// Returns the latest completion time.
-pub(in crate::model::inventory) fn latest(successes: &[CompletedOperation]) -> Option<Timestamp> {
+pub(crate) fn latest(successes: &[CompletedOperation]) -> Option<Timestamp> {
     successes.iter().filter_map(|it| it.finished_at).max()
 }
 
 /// Formats an object as `Kind name` for messages.
-pub(in crate::model::inventory) fn kind_and_name(object: &Object) -> String {
+pub(crate) fn kind_and_name(object: &Object) -> String {
     format!("{} {}", object.reference().kind, object.reference().name)
 }
 
 impl RunningBackup {
     /// Describes the object of a backup in progress. The phrase follows its name.
-    pub(in crate::model::inventory) fn of(object: &Object, progress: &str) -> Self {
+    pub(crate) fn of(object: &Object, progress: &str) -> Self {
         let time = |pointer| timestamp(object.value(), pointer);
         let started = if object.reference().kind == "CronJob" {
             // A Job that was created by hand leaves the time of an earlier one.
@@ -161,7 +155,7 @@ impl BackupFacts {
 
     /// Adds a backup, and returns it for more details. One of an earlier database with the same name,
     /// or from before the last restore, holds other data and is left out.
-    pub(in crate::model::inventory) fn add(
+    pub(crate) fn add(
         &mut self,
         backup: CompletedOperation,
         source: BackupSource,
@@ -178,15 +172,12 @@ impl BackupFacts {
     }
 
     /// Records why there may be more backups, unless there is a reason already.
-    pub(in crate::model::inventory) fn may_have_more(&mut self, reason: Option<String>) {
+    pub(crate) fn may_have_more(&mut self, reason: Option<String>) {
         self.unseen = self.unseen.take().or(reason.map(Unseen::Other));
     }
 
     /// Returns the time of the oldest complete backup after a time that the log can be replayed on.
-    pub(in crate::model::inventory) fn oldest_base(
-        &self,
-        after: Option<Timestamp>,
-    ) -> Option<Timestamp> {
+    pub(crate) fn oldest_base(&self, after: Option<Timestamp>) -> Option<Timestamp> {
         self.points
             .iter()
             .filter(|point| point.log_use != LogUse::None && point.lack.is_none())

@@ -151,7 +151,7 @@ impl BackupSource {
     }
 
     /// Returns the source of a Backup object of Percona's operators.
-    pub(in crate::model::inventory) fn of_percona(backup: &Object, database: &str) -> Self {
+    pub(crate) fn of_percona(backup: &Object, database: &str) -> Self {
         if !Self::is_finalized(backup) {
             return Self::Operator;
         }
@@ -161,7 +161,7 @@ impl BackupSource {
 
     /// Returns the source of a VolumeSnapshot. Any owner may go with the database, except for a
     /// CloudNativePG Backup that has no owner itself.
-    pub(in crate::model::inventory) fn of_snapshot(snapshot: &Object, world: &World<'_>) -> Self {
+    pub(crate) fn of_snapshot(snapshot: &Object, world: &World<'_>) -> Self {
         let is_lasting = |(kind, name): (&str, &str)| {
             let backup = world.find(CNPG_BACKUP, namespace(snapshot), name);
             kind == CNPG_BACKUP.name() && backup.is_some_and(|backup| owners(backup).count() == 0)

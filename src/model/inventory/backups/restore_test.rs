@@ -46,7 +46,7 @@ pub struct DatabaseIdentity {
 }
 
 impl DatabaseIdentity {
-    pub(in crate::model::inventory) fn of(object: &Object) -> Option<Self> {
+    pub(crate) fn of(object: &Object) -> Option<Self> {
         let reference = object.reference();
         Some(Self {
             api_version: reference.api_version(),
@@ -102,7 +102,7 @@ pub(crate) struct Drills {
 }
 
 impl Drills {
-    pub(in crate::model::inventory) fn of(world: &World<'_>, group: &Group) -> Self {
+    pub(crate) fn of(world: &World<'_>, group: &Group) -> Self {
         let records = group.identity().into_iter().flat_map(|identity| {
             world.with_field(
                 kinds::RESTORE_TEST,

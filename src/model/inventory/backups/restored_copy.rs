@@ -13,7 +13,7 @@ const CREATED: &str = "/metadata/creationTimestamp";
 /// Returns the creation time of the newest copy of this database, ignoring copies that are older
 /// than the database. The end of a restore is not recorded, so the creation time serves as a lower
 /// bound.
-pub(in crate::model::inventory) fn latest_copy<'e>(
+pub(crate) fn latest_copy<'e>(
     evidence: &Evidence<'e>,
     candidates: impl IntoIterator<Item = &'e Object>,
     is_copy: impl Fn(&'e Object) -> bool,
@@ -27,10 +27,7 @@ pub(in crate::model::inventory) fn latest_copy<'e>(
 
 /// Whether `at` is no earlier than the creation of the database. Anything earlier may belong to a
 /// previous database with the same name.
-pub(in crate::model::inventory) fn is_since_creation(
-    evidence: &Evidence<'_>,
-    at: Timestamp,
-) -> bool {
+pub(crate) fn is_since_creation(evidence: &Evidence<'_>, at: Timestamp) -> bool {
     evidence.created().is_none_or(|created| created <= at)
 }
 

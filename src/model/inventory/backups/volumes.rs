@@ -100,7 +100,7 @@ struct ClaimCopies {
 
 /// The complete copies in the cluster.
 #[derive(Debug, Default)]
-pub(in crate::model::inventory) struct VolumeCopies {
+pub(crate) struct VolumeCopies {
     /// By namespace and PersistentVolumeClaim.
     claims: BTreeMap<String, BTreeMap<String, ClaimCopies>>,
     /// The number of copies in each Velero Backup.
@@ -109,7 +109,7 @@ pub(in crate::model::inventory) struct VolumeCopies {
 
 impl VolumeCopies {
     /// Indexes the copies. A kind that cannot be listed only means fewer backups.
-    pub(in crate::model::inventory) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let mut copies = Self::default();
         for source in &COPY_KINDS {
             for object in store.all(source.kind.group, source.kind.name) {
@@ -170,7 +170,7 @@ impl VolumeCopies {
         }
     }
 
-    pub(in crate::model::inventory) fn count_in(&self, velero_backup: &str) -> usize {
+    pub(crate) fn count_in(&self, velero_backup: &str) -> usize {
         self.counts.get(velero_backup).copied().unwrap_or(0)
     }
 
@@ -187,8 +187,8 @@ fn differing_keys<'m, T: PartialEq>(
 }
 
 /// The PersistentVolumeClaims of a database's members.
-pub(in crate::model::inventory) struct DataVolumes {
-    pub(in crate::model::inventory) namespace: String,
+pub(crate) struct DataVolumes {
+    pub(crate) namespace: String,
     /// The claims of each member that holds data.
     members: Vec<Vec<String>>,
     /// The claims of members that are down while others go on, each with the time at which its data stopped.
@@ -300,11 +300,7 @@ impl DataVolumes {
 
     /// Returns the number of volumes that a Velero Backup needs and has neither a PodVolumeBackup
     /// nor a DataUpload of. Returns `None` if the data is not on PersistentVolumeClaims.
-    pub(in crate::model::inventory) fn missing_from(
-        &self,
-        world: &World<'_>,
-        backup: &str,
-    ) -> Option<usize> {
+    pub(crate) fn missing_from(&self, world: &World<'_>, backup: &str) -> Option<usize> {
         let is_missing = |claim: &&String| {
             let copies = world.volume_copies().get(&self.namespace, claim);
             copies.is_none_or(|copies| !copies.velero_backups.contains(backup))

@@ -23,10 +23,7 @@ use crate::model::inventory::{
 };
 
 /// Builds an inventory in which the declared databases have members too.
-pub(in crate::model::inventory) fn inventory(
-    world: &World<'_>,
-    referenced: Arc<ReferencedObjects>,
-) -> Inventory {
+pub(crate) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventory {
     let mut inventory = as_written(world, Arc::clone(&referenced));
     let mut declarations = crate::model::inventory::manifests::declared::find(world, &inventory);
     if !declarations.implied.is_empty() {
@@ -143,7 +140,7 @@ pub(in crate::model::inventory) fn groups_only(
 
 /// Returns the pods, sorted by namespace and name. A recorded pod overrides an assumed pod with the
 /// same name.
-pub(in crate::model::inventory) fn pods(world: &World<'_>) -> Vec<Pod> {
+pub(crate) fn pods(world: &World<'_>) -> Vec<Pod> {
     let recorded = |facts: &Arc<PodFacts>| Pod::from_facts(facts, workload::owner(world, facts));
     let mut pods: Vec<Pod> = world.pods().map(recorded).collect();
     if world.origin == Origin::Manifests {

@@ -19,7 +19,7 @@ use crate::model::inventory::{Inventory, Origin};
 /// stored with the fields that their readers use.
 #[derive(Debug, Clone, Default)]
 pub struct ClusterCache {
-    pub(in crate::model::inventory) store: Box<Store>,
+    pub(crate) store: Box<Store>,
     referenced: Arc<ReferencedObjects>,
     pub(in crate::model::inventory) unlistable: UnlistableKinds,
     /// Trimmed source objects, if recording is enabled.
@@ -174,11 +174,7 @@ impl ClusterCache {
     }
 
     /// Adds the live chaos among these objects, and the effects of kinds that cannot be listed.
-    pub(in crate::model::inventory) fn complete(
-        &self,
-        inventory: Inventory,
-        objects: &[&Object],
-    ) -> Inventory {
+    pub(crate) fn complete(&self, inventory: Inventory, objects: &[&Object]) -> Inventory {
         let mut live = find_live_among(objects, &inventory);
         if let Some(reason) = self.unlistable.rbac() {
             live.mark_rbac_unknown(&reason);

@@ -16,14 +16,14 @@ pub(in crate::model::inventory) type PodRange = Range<u32>;
 
 /// Pods by namespace and by label.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct PodIndex {
+pub(crate) struct PodIndex {
     spans: BTreeMap<SharedStr, PodRange>,
     labels: HashMap<SharedStr, HashMap<SharedStr, Vec<PodId>>>,
 }
 
 impl PodIndex {
     /// Indexes pods that are sorted by namespace and name.
-    pub(in crate::model::inventory) fn new(first_id: u32, pods: &[Pod]) -> Self {
+    pub(crate) fn new(first_id: u32, pods: &[Pod]) -> Self {
         let mut index = Self::default();
         for (id, pod) in (first_id..).zip(pods) {
             match index.spans.get_mut(&pod.namespace) {
@@ -39,9 +39,7 @@ impl PodIndex {
     }
 
     /// Returns the namespaces that have pods.
-    pub(in crate::model::inventory) fn namespaces(
-        &self,
-    ) -> impl ExactSizeIterator<Item = &SharedStr> {
+    pub(crate) fn namespaces(&self) -> impl ExactSizeIterator<Item = &SharedStr> {
         self.spans.keys()
     }
 

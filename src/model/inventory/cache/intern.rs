@@ -126,7 +126,7 @@ impl Labels {
 
     /// Merges the labels or annotations of workloads with those at `pointer` in their custom resource
     /// that start with `prefix`, which take precedence.
-    pub(in crate::model::inventory) fn merged<'a>(
+    pub(crate) fn merged<'a>(
         workloads: impl IntoIterator<Item = &'a Self>,
         resource: Option<&'a crate::base::object::Object>,
         pointer: &str,
@@ -148,7 +148,7 @@ impl Labels {
     }
 
     /// Returns a copy with the key set to this value.
-    pub(in crate::model::inventory) fn with(&self, key: &str, value: &str) -> Self {
+    pub(crate) fn with(&self, key: &str, value: &str) -> Self {
         let other_entries = self.0.iter().filter(|(own, _)| own != key).cloned();
         let mut all: Vec<(SharedStr, SharedStr)> = other_entries.collect();
         let at = all.partition_point(|(own, _)| own.as_str() < key);
@@ -171,7 +171,7 @@ impl Labelled for Labels {
 
 /// Pools of interned values. Unreferenced entries are removed periodically.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct Interner {
+pub(crate) struct Interner {
     strings: HashSet<SharedStr>,
     labels: HashSet<Labels>,
     owners: HashSet<Arc<Owner>>,
@@ -196,21 +196,18 @@ impl Interner {
         new
     }
 
-    pub(in crate::model::inventory) fn labels(&mut self, labels: &BTreeMap<&str, &str>) -> Labels {
+    pub(crate) fn labels(&mut self, labels: &BTreeMap<&str, &str>) -> Labels {
         let labels = labels.iter();
         let labels = labels.map(|(key, value)| (self.string(key), self.string(value)));
         let labels = Labels(labels.collect());
         intern(&mut self.labels, labels)
     }
 
-    pub(in crate::model::inventory) fn owner(&mut self, owner: Owner) -> Arc<Owner> {
+    pub(crate) fn owner(&mut self, owner: Owner) -> Arc<Owner> {
         intern(&mut self.owners, Arc::new(owner))
     }
 
-    pub(in crate::model::inventory) fn template(
-        &mut self,
-        template: SharedPodSpec,
-    ) -> Arc<SharedPodSpec> {
+    pub(crate) fn template(&mut self, template: SharedPodSpec) -> Arc<SharedPodSpec> {
         intern(&mut self.templates, Arc::new(template))
     }
 

@@ -6,9 +6,9 @@
 
 /// API group and kind of objects that an inventory is built from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::model::inventory) struct Kind {
-    pub(in crate::model::inventory) group: &'static str,
-    pub(in crate::model::inventory) name: &'static str,
+pub(crate) struct Kind {
+    pub(crate) group: &'static str,
+    pub(crate) name: &'static str,
 }
 
 impl Kind {
@@ -16,11 +16,11 @@ impl Kind {
         Self { group, name }
     }
 
-    pub(in crate::model::inventory) const fn group(self) -> &'static str {
+    pub(crate) const fn group(self) -> &'static str {
         self.group
     }
 
-    pub(in crate::model::inventory) const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         self.name
     }
 
@@ -53,7 +53,7 @@ pub(super) enum UnlistableEffect {
 
 /// A watched kind, its purpose, and the effect if it cannot be listed.
 pub(super) struct KindRow {
-    pub(in crate::model::inventory) kind: Kind,
+    pub(crate) kind: Kind,
     pub(super) why: &'static str,
     pub(super) unlisted: UnlistableEffect,
 }
@@ -75,7 +75,7 @@ pub(super) fn unlistable_effect(group: &str, kind: &str) -> UnlistableEffect {
 /// Declares a table row and a constant for each kind. Entries are sorted by group and kind.
 macro_rules! kinds {
     ($($constant:ident = ($group:literal, $name:literal), $unlisted:ident, $why:literal;)+) => {
-        $(pub(in crate::model::inventory) const $constant: Kind = Kind::new($group, $name);)+
+        $(pub(crate) const $constant: Kind = Kind::new($group, $name);)+
 
         /// All kinds that an inventory is built from.
         pub(super) const ROWS: &[KindRow] = &[

@@ -15,18 +15,18 @@ use crate::model::inventory::{Inventory, NodeId, SharedStr, to_u32};
 
 /// Something that a section has read outside its own namespaces, as a hash. A collision only causes a needless build.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::model::inventory) struct Input(u64);
+pub(crate) struct Input(u64);
 
 impl Input {
     fn of(name: impl Hash) -> Self {
         Self(BuildHasherDefault::<DefaultHasher>::new().hash_one(name))
     }
 
-    pub(in crate::model::inventory) fn kind(kind: (&str, &str)) -> Self {
+    pub(crate) fn kind(kind: (&str, &str)) -> Self {
         Self::of(kind)
     }
 
-    pub(in crate::model::inventory) fn namespace(kind: (&str, &str), namespace: &str) -> Self {
+    pub(crate) fn namespace(kind: (&str, &str), namespace: &str) -> Self {
         Self::of((kind, namespace))
     }
 
@@ -34,7 +34,7 @@ impl Input {
         Self::of((kind.pair(), index, key))
     }
 
-    pub(in crate::model::inventory) fn copies_in(velero_backup: &str) -> Self {
+    pub(crate) fn copies_in(velero_backup: &str) -> Self {
         Self::of(velero_backup)
     }
 
@@ -46,7 +46,7 @@ impl Input {
 /// What changes have made out of date.
 #[derive(Default)]
 pub(in crate::model::inventory) struct Outdated {
-    pub(in crate::model::inventory) namespaces: BTreeSet<SharedStr>,
+    pub(crate) namespaces: BTreeSet<SharedStr>,
     pub(in crate::model::inventory) inputs: BTreeSet<Input>,
 }
 
@@ -96,7 +96,7 @@ impl Index {
 #[derive(Default)]
 pub(in crate::model::inventory) struct Indexes {
     by_name: RefCell<BTreeMap<IndexName, Index>>,
-    pub(in crate::model::inventory) volume_copies: OnceCell<VolumeCopies>,
+    pub(crate) volume_copies: OnceCell<VolumeCopies>,
     pub(in crate::model::inventory) mounted_claims: RefCell<Option<MountedClaims>>,
 }
 
@@ -116,14 +116,14 @@ impl Indexes {
 }
 
 /// Returns the key of something in a namespace.
-pub(in crate::model::inventory) fn key_of(namespace: &str, name: &str) -> String {
+pub(crate) fn key_of(namespace: &str, name: &str) -> String {
     format!("{namespace}/{name}")
 }
 
 impl<'a> World<'a> {
     /// Returns the objects of a kind that have any of the `wanted` keys, sorted by namespace and name.
     /// `keys_of` must be the same whenever the index of this name is used.
-    pub(in crate::model::inventory) fn lookup(
+    pub(crate) fn lookup(
         &self,
         kind: Kind,
         index: &'static str,
@@ -134,7 +134,7 @@ impl<'a> World<'a> {
     }
 
     /// Like [`Self::lookup`], for keys that depend on other objects of the same namespace.
-    pub(in crate::model::inventory) fn lookup_with_neighbours(
+    pub(crate) fn lookup_with_neighbours(
         &self,
         kind: Kind,
         index: &'static str,
@@ -173,7 +173,7 @@ impl<'a> World<'a> {
     }
 
     /// Returns the objects of a kind in a namespace that have this string at `pointer`.
-    pub(in crate::model::inventory) fn with_field(
+    pub(crate) fn with_field(
         &self,
         kind: Kind,
         ns: &str,

@@ -1,13 +1,13 @@
 //! The source objects of an inventory: which kinds are watched, what is stored of them, and how an
 //! inventory is built from them and kept current.
 
-pub(super) mod kinds;
+pub(crate) mod kinds;
 pub(super) mod watched;
 pub(super) mod unlistable;
 pub(super) mod cluster;
-pub(super) mod store;
-pub(super) mod world;
-pub(super) mod lookup;
+pub(crate) mod store;
+pub(crate) mod world;
+pub(crate) mod lookup;
 pub(super) mod intern;
 pub(super) mod section;
 pub(super) mod build;

@@ -31,21 +31,21 @@ const fn position(id: u32) -> usize {
 }
 
 impl PodId {
-    pub(in crate::model::inventory) const fn position(self) -> usize {
+    pub(crate) const fn position(self) -> usize {
         position(self.0)
     }
 }
 
 impl GroupId {
-    pub(in crate::model::inventory) const fn position(self) -> usize {
+    pub(crate) const fn position(self) -> usize {
         position(self.0)
     }
 }
 
 /// The namespaces of a section. The default has all.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct Scope {
-    pub(in crate::model::inventory) number: usize,
+pub(crate) struct Scope {
+    pub(crate) number: usize,
     start: SharedStr,
     end: Option<SharedStr>,
 }
@@ -59,12 +59,12 @@ impl Scope {
         self.number == 0 && self.end.is_none()
     }
 
-    pub(in crate::model::inventory) fn contains(&self, namespace: &str) -> bool {
+    pub(crate) fn contains(&self, namespace: &str) -> bool {
         self.start.as_str() <= namespace && self.end.as_deref().is_none_or(|end| namespace < end)
     }
 
     /// Returns the part of a map that is in these namespaces.
-    pub(in crate::model::inventory) fn namespaces<'m, T>(
+    pub(crate) fn namespaces<'m, T>(
         &self,
         all: &'m BTreeMap<SharedStr, T>,
     ) -> std::collections::btree_map::Range<'m, SharedStr, T> {
@@ -88,16 +88,16 @@ impl Scope {
 pub(in crate::model::inventory) struct Section {
     pub(in crate::model::inventory) first_id: u32,
     /// They are shared separately, because verdicts change their health.
-    pub(in crate::model::inventory) pods: Arc<Vec<Pod>>,
+    pub(crate) pods: Arc<Vec<Pod>>,
     pub(in crate::model::inventory) contents: Arc<Contents>,
 }
 
 /// The state of a section other than its pods.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct Contents {
+pub(crate) struct Contents {
     pub(in crate::model::inventory) groups: Vec<Group>,
     pub(in crate::model::inventory) empty: Vec<EmptyWorkload>,
-    pub(in crate::model::inventory) paused: Vec<(GroupId, EmptyWorkload)>,
+    pub(crate) paused: Vec<(GroupId, EmptyWorkload)>,
     pub(in crate::model::inventory) budgets: Vec<DisruptionBudget>,
     /// The spec of each of the `budgets`.
     pub(in crate::model::inventory) budget_specs: Vec<PdbSpec>,
@@ -105,17 +105,17 @@ pub(in crate::model::inventory) struct Contents {
     pub(in crate::model::inventory) network_policies: BTreeMap<String, Vec<NetworkPolicy>>,
     pub(in crate::model::inventory) owners: OwnerFacts,
     pub(in crate::model::inventory) definitions: BTreeMap<GroupId, Definition>,
-    pub(in crate::model::inventory) data: DataIndex,
+    pub(crate) data: DataIndex,
     /// The groups that may be a part of a database's dependency.
     pub(in crate::model::inventory) supporting: OnceLock<BTreeSet<GroupId>>,
     /// Namespace and name of the CronJobs that are labelled as chaos.
     pub(in crate::model::inventory) chaos_cron_jobs: BTreeSet<(String, String)>,
     pub(in crate::model::inventory) scalable: Vec<Scalable>,
     /// Job names by namespace.
-    pub(in crate::model::inventory) jobs: BTreeMap<SharedStr, BTreeSet<SharedStr>>,
+    pub(crate) jobs: BTreeMap<SharedStr, BTreeSet<SharedStr>>,
     /// Namespaces that contain a pod with `hostNetwork`.
     pub(in crate::model::inventory) host_network_namespaces: BTreeSet<SharedStr>,
-    pub(in crate::model::inventory) index: PodIndex,
+    pub(crate) index: PodIndex,
 }
 
 impl Section {
@@ -123,7 +123,7 @@ impl Section {
         self.first_id..self.first_id + to_u32(self.pods.len())
     }
 
-    pub(in crate::model::inventory) fn pods(&self) -> impl Iterator<Item = (PodId, &Pod)> {
+    pub(crate) fn pods(&self) -> impl Iterator<Item = (PodId, &Pod)> {
         self.pod_range().map(PodId).zip(self.pods.iter())
     }
 
@@ -137,7 +137,7 @@ impl Section {
 pub(in crate::model::inventory) struct Sections {
     /// The first namespace of each section but the first.
     bounds: Arc<[SharedStr]>,
-    pub(in crate::model::inventory) all: Vec<Section>,
+    pub(crate) all: Vec<Section>,
 }
 
 impl Default for Sections {
@@ -155,7 +155,7 @@ impl Sections {
         self.bounds.partition_point(|bound| bound.as_str() <= namespace)
     }
 
-    pub(in crate::model::inventory) fn scope(&self, number: usize) -> Scope {
+    pub(crate) fn scope(&self, number: usize) -> Scope {
         let start = number.checked_sub(1).map(|previous| self.bounds[previous].clone());
         Scope { number, start: start.unwrap_or_default(), end: self.bounds.get(number).cloned() }
     }
@@ -168,7 +168,7 @@ pub(in crate::model::inventory) struct Joined {
     /// The position in `budgets` of each section's first one.
     pub(in crate::model::inventory) budget_starts: OnceLock<Vec<usize>>,
     pub(in crate::model::inventory) empty: OnceLock<Vec<EmptyWorkload>>,
-    pub(in crate::model::inventory) paused: OnceLock<Vec<(GroupId, EmptyWorkload)>>,
+    pub(crate) paused: OnceLock<Vec<(GroupId, EmptyWorkload)>>,
 }
 
 /// An iterator whose length is known.
@@ -239,7 +239,7 @@ impl Inventory {
     }
 
     /// Returns the lists of all sections as one.
-    pub(in crate::model::inventory) fn join<'i, T: Clone>(
+    pub(crate) fn join<'i, T: Clone>(
         &'i self,
         joined: &'i OnceLock<Vec<T>>,
         list: fn(&Contents) -> &[T],

@@ -22,29 +22,28 @@ use crate::model::inventory::profile::{StoredProfile, is_custom_group, stored_pr
 use crate::model::inventory::{Namespace, Node, PERCONA_KEEP_JOB, database};
 
 /// Entries by namespace and name. Objects without a namespace share one key.
-pub(in crate::model::inventory) type ByNamespace<T> = BTreeMap<SharedStr, BTreeMap<SharedStr, T>>;
+pub(crate) type ByNamespace<T> = BTreeMap<SharedStr, BTreeMap<SharedStr, T>>;
 
 /// Entries by API group and kind.
-pub(in crate::model::inventory) type ByKind<T> =
-    BTreeMap<SharedStr, BTreeMap<SharedStr, ByNamespace<T>>>;
+pub(crate) type ByKind<T> = BTreeMap<SharedStr, BTreeMap<SharedStr, ByNamespace<T>>>;
 
 /// Cached facts and objects that an inventory is built from.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct Store {
+pub(crate) struct Store {
     interner: Interner,
-    pub(in crate::model::inventory) pods: ByNamespace<Arc<PodFacts>>,
+    pub(crate) pods: ByNamespace<Arc<PodFacts>>,
     pub(in crate::model::inventory) workloads: ByKind<Workload>,
     pub(in crate::model::inventory) services: ByNamespace<ServiceFacts>,
     pub(in crate::model::inventory) budgets: ByNamespace<PdbSpec>,
     pub(in crate::model::inventory) claims: ByNamespace<StoredClaim>,
-    pub(in crate::model::inventory) nodes: BTreeMap<SharedStr, Node>,
+    pub(crate) nodes: BTreeMap<SharedStr, Node>,
     pub(in crate::model::inventory) scheduling: StoredScheduling,
-    pub(in crate::model::inventory) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
-    pub(in crate::model::inventory) profiles: BTreeMap<SharedStr, StoredProfile>,
+    pub(crate) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
+    pub(crate) profiles: BTreeMap<SharedStr, StoredProfile>,
     pub(in crate::model::inventory) role_labels:
         crate::model::inventory::manifests::declared_members::RoleLabels,
     /// Objects of all other kinds, and objects of the kinds above that may be chaos.
-    pub(in crate::model::inventory) objects: ByKind<Arc<Object>>,
+    pub(crate) objects: ByKind<Arc<Object>>,
 }
 
 impl Store {
@@ -202,7 +201,7 @@ impl Store {
     }
 
     /// Returns the number of stored objects of a kind.
-    pub(in crate::model::inventory) fn count(&self, group: &str, kind: &str) -> usize {
+    pub(crate) fn count(&self, group: &str, kind: &str) -> usize {
         let objects = of_kind(&self.objects, group, kind).map_or(0, size);
         if (group, kind) == kinds::POD {
             size(&self.pods)
@@ -224,7 +223,7 @@ impl Store {
     }
 
     /// Returns the full objects of a kind, sorted by namespace and name.
-    pub(in crate::model::inventory) fn all(
+    pub(crate) fn all(
         &self,
         group: &str,
         kind: &str,
@@ -234,12 +233,7 @@ impl Store {
         by_namespace.flat_map(BTreeMap::values)
     }
 
-    pub(in crate::model::inventory) fn find(
-        &self,
-        kind: kinds::Kind,
-        namespace: &str,
-        name: &str,
-    ) -> Option<&Object> {
+    pub(crate) fn find(&self, kind: kinds::Kind, namespace: &str, name: &str) -> Option<&Object> {
         of_kind(&self.objects, kind.group, kind.name)?.get(namespace)?.get(name).map(Arc::as_ref)
     }
 

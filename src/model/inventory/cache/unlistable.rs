@@ -9,17 +9,12 @@ use crate::model::inventory::{Database, GroupId, Inventory, LogArchive, Unseen};
 
 /// Served kinds that cannot be listed, with the reasons.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub(in crate::model::inventory) struct UnlistableKinds {
+pub(crate) struct UnlistableKinds {
     kinds: BTreeMap<(String, String), String>,
 }
 
 impl UnlistableKinds {
-    pub(in crate::model::inventory) fn set(
-        &mut self,
-        group: &str,
-        kind: &str,
-        reason: Option<String>,
-    ) {
+    pub(crate) fn set(&mut self, group: &str, kind: &str, reason: Option<String>) {
         let kind = (group.to_owned(), kind.to_owned());
         match reason {
             Some(reason) => drop(self.kinds.insert(kind, reason)),
@@ -28,12 +23,12 @@ impl UnlistableKinds {
     }
 
     /// Returns the kinds that cannot be listed, with the reasons.
-    pub(in crate::model::inventory) fn kinds(&self) -> &BTreeMap<(String, String), String> {
+    pub(crate) fn kinds(&self) -> &BTreeMap<(String, String), String> {
         &self.kinds
     }
 
     /// Returns the reason if a kind cannot be listed.
-    pub(in crate::model::inventory) fn reason(&self, group: &str, kind: &str) -> Option<&str> {
+    pub(crate) fn reason(&self, group: &str, kind: &str) -> Option<&str> {
         let reason = self.kinds.get(&(group.to_owned(), kind.to_owned()));
         reason.map(String::as_str)
     }
@@ -99,7 +94,7 @@ pub(in crate::model::inventory) struct UnlistableLookups<'u> {
 }
 
 impl<'u> UnlistableLookups<'u> {
-    pub(in crate::model::inventory) fn new(unlistable: &'u UnlistableKinds) -> Self {
+    pub(crate) fn new(unlistable: &'u UnlistableKinds) -> Self {
         Self { unlistable: Some(unlistable), last: Cell::new(None) }
     }
 
@@ -111,7 +106,7 @@ impl<'u> UnlistableLookups<'u> {
     }
 
     /// Returns a message if a kind that cannot be listed was looked up since the last call.
-    pub(in crate::model::inventory) fn take(&self) -> Option<String> {
+    pub(crate) fn take(&self) -> Option<String> {
         let kind = self.last.take()?;
         Some(list_error_message(kind.group, kind.name, self.reason(kind)?))
     }

@@ -19,15 +19,15 @@ use crate::model::inventory::{Origin, Owner, SharedStr};
 
 /// The objects that an inventory is built from. Of two objects with the same name, the later one
 /// wins.
-pub(in crate::model::inventory) struct World<'a> {
-    pub(in crate::model::inventory) store: &'a Store,
+pub(crate) struct World<'a> {
+    pub(crate) store: &'a Store,
     /// Source of the objects.
-    pub(in crate::model::inventory) origin: Origin,
+    pub(crate) origin: Origin,
     pub(in crate::model::inventory) unlistable: &'a UnlistableKinds,
     /// Lookups of kinds that cannot be listed.
     pub(in crate::model::inventory) unlistable_lookups: UnlistableLookups<'a>,
     /// The namespaces that are being built.
-    pub(in crate::model::inventory) scope: Scope,
+    pub(crate) scope: Scope,
     /// What has been read outside them. Code that reads another namespace from `store` must add to it.
     pub(in crate::model::inventory) inputs: RefCell<BTreeSet<Input>>,
     pub(in crate::model::inventory) indexes: Indexes,
@@ -37,11 +37,7 @@ pub(in crate::model::inventory) struct World<'a> {
 }
 
 impl<'a> World<'a> {
-    pub(in crate::model::inventory) fn new(
-        store: &'a Store,
-        origin: Origin,
-        unlistable: &'a UnlistableKinds,
-    ) -> Self {
+    pub(crate) fn new(store: &'a Store, origin: Origin, unlistable: &'a UnlistableKinds) -> Self {
         Self {
             store,
             origin,
@@ -55,7 +51,7 @@ impl<'a> World<'a> {
         }
     }
 
-    pub(in crate::model::inventory) fn volume_copies(&self) -> &VolumeCopies {
+    pub(crate) fn volume_copies(&self) -> &VolumeCopies {
         self.indexes.volume_copies.get_or_init(|| VolumeCopies::of(self.store))
     }
 
@@ -64,7 +60,7 @@ impl<'a> World<'a> {
         self.scope.first_id()..
     }
 
-    pub(in crate::model::inventory) fn depends_on(&self, input: Input) {
+    pub(crate) fn depends_on(&self, input: Input) {
         if !self.scope.is_everything() {
             self.inputs.borrow_mut().insert(input);
         }
@@ -86,17 +82,14 @@ impl<'a> World<'a> {
     }
 
     /// Returns all objects of a kind, sorted by namespace and name.
-    pub(in crate::model::inventory) fn all(
-        &self,
-        kind: Kind,
-    ) -> impl Iterator<Item = &'a Object> + use<'a> {
+    pub(crate) fn all(&self, kind: Kind) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.depends_on(Input::kind(kind.pair()));
         self.unlistable_lookups.record(kind);
         self.store.all(kind.group, kind.name).map(Arc::as_ref)
     }
 
     /// Returns the objects of a kind in one namespace, sorted by name.
-    pub(in crate::model::inventory) fn in_namespace(
+    pub(crate) fn in_namespace(
         &self,
         kind: Kind,
         ns: &str,
@@ -109,7 +102,7 @@ impl<'a> World<'a> {
 
     /// Returns the objects of a kind in one namespace by name, for a fact that a database can do without
     /// if they cannot be listed.
-    pub(in crate::model::inventory) fn readable_in(
+    pub(crate) fn readable_in(
         &self,
         kind: Kind,
         ns: &str,
@@ -119,12 +112,7 @@ impl<'a> World<'a> {
     }
 
     /// Looks up an object by kind, namespace and name.
-    pub(in crate::model::inventory) fn find(
-        &self,
-        kind: Kind,
-        ns: &str,
-        name: &str,
-    ) -> Option<&'a Object> {
+    pub(crate) fn find(&self, kind: Kind, ns: &str, name: &str) -> Option<&'a Object> {
         self.reads(kind.pair(), ns);
         let found = self.of_kind(kind)?.get(ns)?.get(name);
         found.map(Arc::as_ref)
@@ -169,28 +157,19 @@ impl<'a> World<'a> {
     }
 
     /// Returns the pods in scope, sorted by namespace and name.
-    pub(in crate::model::inventory) fn pods(
-        &self,
-    ) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
+    pub(crate) fn pods(&self) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
         self.scope.entries(Some(&self.store.pods))
     }
 
     /// Returns the pods of a namespace, sorted by name.
-    pub(in crate::model::inventory) fn pods_in(
-        &self,
-        ns: &str,
-    ) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
+    pub(crate) fn pods_in(&self, ns: &str) -> impl Iterator<Item = &'a Arc<PodFacts>> + use<'a> {
         self.reads(POD.pair(), ns);
         let names = self.store.pods.get(ns);
         names.into_iter().flat_map(BTreeMap::values)
     }
 
     /// Looks up a pod by namespace and name.
-    pub(in crate::model::inventory) fn pod(
-        &self,
-        ns: &str,
-        name: &str,
-    ) -> Option<&'a Arc<PodFacts>> {
+    pub(crate) fn pod(&self, ns: &str, name: &str) -> Option<&'a Arc<PodFacts>> {
         self.reads(POD.pair(), ns);
         self.store.pods.get(ns)?.get(name)
     }
@@ -215,11 +194,7 @@ impl<'a> World<'a> {
     }
 
     /// Looks up the workload that an owner reference in this namespace points to.
-    pub(in crate::model::inventory) fn workload(
-        &self,
-        ns: &str,
-        owner: &Owner,
-    ) -> Option<&'a Workload> {
+    pub(crate) fn workload(&self, ns: &str, owner: &Owner) -> Option<&'a Workload> {
         self.reads(owner.resource(), ns);
         let by_namespace = self.workloads_of(&owner.api_group, &owner.kind)?;
         by_namespace.get(ns)?.get(owner.name.as_str())
@@ -243,6 +218,6 @@ impl<'a> World<'a> {
 }
 
 /// Returns the namespace of an object, defaulted as by `kubectl`.
-pub(in crate::model::inventory) fn namespace(object: &Object) -> &str {
+pub(crate) fn namespace(object: &Object) -> &str {
     namespace_or_default(&object.reference().namespace)
 }

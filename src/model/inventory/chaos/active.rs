@@ -40,7 +40,7 @@ pub struct PastExperiment {
 #[derive(Debug, Clone, PartialEq)]
 pub struct PausedRun {
     /// Name of the Schedule. Chaos Mesh matches it in all namespaces.
-    pub(in crate::model::inventory) schedule: String,
+    pub(crate) schedule: String,
     /// Its faults, aimed at the recorded pods.
     pub(crate) faults: Vec<chaos::Fault>,
     /// Time at which its duration is over. Time spent paused counts.
@@ -48,10 +48,7 @@ pub struct PausedRun {
 }
 
 impl PausedRun {
-    pub(in crate::model::inventory) fn read(
-        object: &Object,
-        inventory: &Inventory,
-    ) -> Option<Self> {
+    pub(crate) fn read(object: &Object, inventory: &Inventory) -> Option<Self> {
         let is_paused = chaos::is_paused(object) && !chaos::records(object).is_empty();
         let is_run = is_paused && object.controller().is_some() && !object.is_terminating();
         let schedule = object.label("managed-by").filter(|_| is_run)?;
@@ -70,7 +67,7 @@ impl PausedRun {
 pub(in crate::model::inventory) struct History {
     pub(in crate::model::inventory) past: Vec<PastExperiment>,
     pub(in crate::model::inventory) steps: BTreeMap<ObjectRef, ObjectRef>,
-    pub(in crate::model::inventory) paused: Vec<PausedRun>,
+    pub(crate) paused: Vec<PausedRun>,
 }
 
 impl Inventory {
@@ -105,7 +102,7 @@ impl PastExperiment {
 impl ActiveExperiment {
     /// Whether this experiment is the given object. Compares names, and creation times if both are
     /// set.
-    pub(in crate::model::inventory) fn is(&self, object: &Object) -> bool {
+    pub(crate) fn is(&self, object: &Object) -> bool {
         let own = &self.experiment.object;
         let other = object.reference();
         let created_at = creation_time(object);
@@ -198,16 +195,13 @@ fn listed_namespaces(selection: &Selection) -> Option<Vec<&str>> {
 /// its targets.
 #[derive(Debug, Clone, Default)]
 pub(in crate::model::inventory) struct ActiveIndex {
-    pub(in crate::model::inventory) all: Vec<ActiveExperiment>,
+    pub(crate) all: Vec<ActiveExperiment>,
     by_namespace: HashMap<String, Vec<usize>>,
     cluster_wide: Vec<usize>,
 }
 
 impl ActiveIndex {
-    pub(in crate::model::inventory) fn new(
-        all: Vec<ActiveExperiment>,
-        inventory: &Inventory,
-    ) -> Self {
+    pub(crate) fn new(all: Vec<ActiveExperiment>, inventory: &Inventory) -> Self {
         let mut by_namespace = HashMap::<String, Vec<usize>>::new();
         let mut anywhere = Vec::new();
         for (index, active) in all.iter().enumerate() {

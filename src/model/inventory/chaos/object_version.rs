@@ -13,7 +13,7 @@ pub struct ObjectVersion {
 impl ObjectVersion {
     /// Reads the version of an object. Returns `None` if it has neither a UID nor a
     /// `resourceVersion`.
-    pub(in crate::model::inventory) fn of(object: &Object) -> Option<Self> {
+    pub(crate) fn of(object: &Object) -> Option<Self> {
         let uid = object.uid().map(str::to_owned);
         let version = version(object);
         let is_set = uid.is_some() || version.is_some();

@@ -20,7 +20,7 @@ pub(crate) fn injection_times(records: &[Value]) -> impl Iterator<Item = Timesta
 }
 
 /// Returns the Chaos Mesh records of the pods that an experiment affects.
-pub(in crate::model::inventory) fn records(object: &Object) -> Option<&[Value]> {
+pub(crate) fn records(object: &Object) -> Option<&[Value]> {
     let records = object.value().pointer("/status/experiment/containerRecords");
     records.and_then(Value::as_array).map(Vec::as_slice)
 }
@@ -41,7 +41,7 @@ pub(super) fn hits_machines(experiment: &Experiment) -> bool {
 }
 
 /// Returns the pods that the records name, as `namespace/pod` or `namespace/pod/container`.
-pub(in crate::model::inventory) fn pods(records: &[Value], inventory: &Inventory) -> Vec<PodId> {
+pub(crate) fn pods(records: &[Value], inventory: &Inventory) -> Vec<PodId> {
     let found = records.iter().filter_map(|record| pod(record, inventory));
     let mut pods: Vec<PodId> = found.collect();
     pods.sort_unstable();
@@ -49,7 +49,7 @@ pub(in crate::model::inventory) fn pods(records: &[Value], inventory: &Inventory
     pods
 }
 
-pub(in crate::model::inventory) fn pod(record: &Value, inventory: &Inventory) -> Option<PodId> {
+pub(crate) fn pod(record: &Value, inventory: &Inventory) -> Option<PodId> {
     let mut parts = record.get("id")?.as_str()?.split('/');
     inventory.find_pod(parts.next()?, parts.next()?)
 }

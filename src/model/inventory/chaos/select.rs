@@ -382,11 +382,7 @@ pub(in crate::model::inventory) fn label_selection(
 }
 
 /// Finds a pod by name among those of one namespace, which are sorted by name.
-pub(in crate::model::inventory) fn find(
-    pods: &[Pod],
-    span: &Range<u32>,
-    name: &str,
-) -> Option<PodId> {
+pub(crate) fn find(pods: &[Pod], span: &Range<u32>, name: &str) -> Option<PodId> {
     let namespace = pods.get(PodId(span.start).position()..PodId(span.end).position())?;
     let at = namespace.binary_search_by(|pod| pod.name.as_str().cmp(name));
     u32::try_from(at.ok()?).ok().map(|at| PodId(span.start + at))

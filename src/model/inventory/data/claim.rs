@@ -28,7 +28,7 @@ fn has_auxiliary_part(name: &str) -> bool {
 impl Inventory {
     /// Returns true if a pod mounts a PVC, and, for a database member, none of its other PVCs is more likely to hold its
     /// data.
-    pub(in crate::model::inventory) fn holds_data(&self, pod: &Pod, claim: &str) -> bool {
+    pub(crate) fn holds_data(&self, pod: &Pod, claim: &str) -> bool {
         if !pod.mounts(claim) {
             return false;
         }

@@ -75,14 +75,14 @@ impl DatabaseData {
 
 /// The data of all databases.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct DataIndex {
-    pub(in crate::model::inventory) databases: BTreeMap<GroupId, DatabaseData>,
+pub(crate) struct DataIndex {
+    pub(crate) databases: BTreeMap<GroupId, DatabaseData>,
     /// The database of each volume and repository, by namespace and claim.
     claims: BTreeMap<SharedStr, BTreeMap<SharedStr, GroupId>>,
 }
 
 impl DataIndex {
-    pub(in crate::model::inventory) fn of(world: &World<'_>, inventory: &Inventory) -> Self {
+    pub(crate) fn of(world: &World<'_>, inventory: &Inventory) -> Self {
         let mut index = Self::default();
         let databases: Vec<(GroupId, &Group)> = inventory
             .section_of(world.scope.first_id())

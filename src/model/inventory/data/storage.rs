@@ -26,7 +26,7 @@ pub(in crate::model::inventory) enum Backend {
 }
 
 impl Backend {
-    pub(in crate::model::inventory) fn of(volume: &Object) -> Option<Self> {
+    pub(crate) fn of(volume: &Object) -> Option<Self> {
         let csi = &volume.value()["spec"]["csi"];
         let driver = text(csi, "/driver");
         if driver == "driver.longhorn.io" {
@@ -106,10 +106,9 @@ pub(super) fn serves_volumes(pod: &Pod, inventory: &Inventory) -> bool {
 pub(in crate::model::inventory) struct StorageObjects(BTreeMap<Kind, Vec<Arc<Object>>>);
 
 impl StorageObjects {
-    pub(in crate::model::inventory) const KINDS: [Kind; 3] =
-        [CEPH_CLUSTER, CEPH_POOL, LONGHORN_REPLICA];
+    pub(crate) const KINDS: [Kind; 3] = [CEPH_CLUSTER, CEPH_POOL, LONGHORN_REPLICA];
 
-    pub(in crate::model::inventory) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         Self(
             Self::KINDS
                 .map(|kind| (kind, store.all(kind.group, kind.name).cloned().collect()))
@@ -136,7 +135,7 @@ pub(super) struct Storage<'a> {
 }
 
 impl<'a> Storage<'a> {
-    pub(in crate::model::inventory) fn new(inventory: &'a Inventory) -> Self {
+    pub(crate) fn new(inventory: &'a Inventory) -> Self {
         Self {
             objects: &inventory.resources.storage,
             inventory,
@@ -146,7 +145,7 @@ impl<'a> Storage<'a> {
     }
 
     /// Adds the storage of a database. Ceph's own monitors stand for all of its pools.
-    pub(in crate::model::inventory) fn add(&mut self, id: GroupId, found: &mut Dependencies) {
+    pub(crate) fn add(&mut self, id: GroupId, found: &mut Dependencies) {
         let inventory = self.inventory;
         let group = inventory.group(id);
         let holds_monitors = group.database.as_ref().is_some_and(|own| own.engine == CEPH_MONITORS);

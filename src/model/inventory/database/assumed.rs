@@ -11,30 +11,30 @@ use crate::model::inventory::manifests::expand::with_stateful_set_labels;
 use crate::model::inventory::objects::lenient::map;
 use crate::model::inventory::{Owner, Pod};
 
-pub(super) const NAME: &str = "app.kubernetes.io/name";
-pub(super) const INSTANCE: &str = "app.kubernetes.io/instance";
-pub(super) const COMPONENT: &str = "app.kubernetes.io/component";
-pub(super) const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
-pub(super) const PART_OF: &str = "app.kubernetes.io/part-of";
+pub(crate) const NAME: &str = "app.kubernetes.io/name";
+pub(crate) const INSTANCE: &str = "app.kubernetes.io/instance";
+pub(crate) const COMPONENT: &str = "app.kubernetes.io/component";
+pub(crate) const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
+pub(crate) const PART_OF: &str = "app.kubernetes.io/part-of";
 
 /// A component of a custom resource, for which the operator creates one workload.
-pub(super) struct Component<'p> {
+pub(crate) struct Component<'p> {
     /// Kind of the workload, `StatefulSet` or `Deployment`.
-    pub(in crate::model::inventory) workload: &'static str,
+    pub(crate) workload: &'static str,
     /// Name of the workload.
-    pub(in crate::model::inventory) name: String,
+    pub(crate) name: String,
     /// JSON pointer to the component's labels, annotations and size in the resource.
-    pub(in crate::model::inventory) spec: String,
+    pub(crate) spec: String,
     /// Default pod count.
-    pub(in crate::model::inventory) size: u32,
+    pub(crate) size: u32,
     /// Labels set by the operator. They override the user's.
-    pub(in crate::model::inventory) labels: Vec<(&'p str, &'p str)>,
-    pub(in crate::model::inventory) containers: Vec<&'p str>,
+    pub(crate) labels: Vec<(&'p str, &'p str)>,
+    pub(crate) containers: Vec<&'p str>,
 }
 
 impl Component<'_> {
     /// Returns the pods of this component of `object`.
-    pub(in crate::model::inventory) fn pods(&self, object: &Object) -> Vec<Pod> {
+    pub(crate) fn pods(&self, object: &Object) -> Vec<Pod> {
         let template = self.template(object.value());
         let pod = |index: u32| {
             let owner = Owner::app(self.workload, self.name.clone());

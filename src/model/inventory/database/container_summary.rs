@@ -14,13 +14,13 @@ use crate::model::inventory::objects::lenient::{list, text};
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub(in crate::model::inventory) struct ContainerSummary {
     /// Container name.
-    pub(in crate::model::inventory) name: SharedStr,
+    pub(crate) name: SharedStr,
     /// Container image.
     pub(in crate::model::inventory) image: SharedStr,
     /// Declared container ports.
     pub(super) ports: Vec<ContainerPort>,
     /// Whether its environment marks it as a dedicated coordinator that holds no data.
-    pub(super) dedicated: bool,
+    pub(crate) dedicated: bool,
     /// Whether it is a Sentinel.
     pub(super) sentinel: bool,
     /// Whether it starts the server of its image, although it declares no port.
@@ -49,7 +49,7 @@ fn starts_server(container: &Value) -> bool {
 }
 
 impl ContainerSummary {
-    pub(in crate::model::inventory) fn read(container: &Value, interner: &mut Interner) -> Self {
+    pub(crate) fn read(container: &Value, interner: &mut Interner) -> Self {
         let ports = list(container, "/ports").iter();
         let ports = ports.filter_map(|port| ContainerPort::read(port, interner));
         let mut summary = Self {
@@ -66,7 +66,7 @@ impl ContainerSummary {
     }
 
     /// Returns the container trimmed to the fields that `read` uses, and its memory limit.
-    pub(in crate::model::inventory) fn trim(container: &Value) -> Value {
+    pub(crate) fn trim(container: &Value) -> Value {
         let mut trimmed = Map::new();
         for key in ["name", "image", "ports"] {
             trimmed.extend(container.get(key).map(|it| (key.to_owned(), it.clone())));

@@ -148,7 +148,7 @@ pub(in crate::model::inventory) fn engine_assumptions(engine: &str) -> &'static 
 }
 
 /// Whether a sharded engine has a primary in each shard.
-pub(super) fn has_primary(engine: &str) -> bool {
+pub(crate) fn has_primary(engine: &str) -> bool {
     ENGINES[engine]["hasPrimary"] == true
 }
 

@@ -11,43 +11,40 @@ use crate::model::inventory::objects::lenient::{is_set, timestamp};
 use crate::model::inventory::{BackupFacts, Origin, Owner, Pod, PodId, Unseen, to_u32};
 
 /// The objects and pods in the inventory that belong to one database.
-pub(in crate::model::inventory) struct Evidence<'e> {
-    pub(in crate::model::inventory) world: &'e World<'e>,
-    pub(in crate::model::inventory) pods: &'e [Pod],
-    pub(in crate::model::inventory) namespace: &'e str,
-    pub(in crate::model::inventory) name: &'e str,
+pub(crate) struct Evidence<'e> {
+    pub(crate) world: &'e World<'e>,
+    pub(crate) pods: &'e [Pod],
+    pub(crate) namespace: &'e str,
+    pub(crate) name: &'e str,
     /// Name of the unit if the resource has several, otherwise empty.
-    pub(in crate::model::inventory) unit: &'e str,
+    pub(crate) unit: &'e str,
     /// The custom resource, if it is in the inventory.
-    pub(in crate::model::inventory) resource: Option<&'e Object>,
-    pub(in crate::model::inventory) members: Vec<PodId>,
+    pub(crate) resource: Option<&'e Object>,
+    pub(crate) members: Vec<PodId>,
     /// Desired number of members.
-    pub(in crate::model::inventory) size: u32,
+    pub(crate) size: u32,
 }
 
 impl<'e> Evidence<'e> {
     /// Returns the custom resource as JSON, or null if it is not in the inventory.
-    pub(in crate::model::inventory) fn value(&self) -> &'e Value {
+    pub(crate) fn value(&self) -> &'e Value {
         const ABSENT: &Value = &Value::Null;
         self.resource.map_or(ABSENT, Object::value)
     }
 
     /// Returns an annotation of the resource, or an empty string if it is not set.
-    pub(in crate::model::inventory) fn annotation(&self, key: &str) -> &'e str {
+    pub(crate) fn annotation(&self, key: &str) -> &'e str {
         let found = self.resource.and_then(|it| it.annotation(key));
         found.unwrap_or_default()
     }
 
     /// Returns the creation time of the resource.
-    pub(in crate::model::inventory) fn created(&self) -> Option<Timestamp> {
+    pub(crate) fn created(&self) -> Option<Timestamp> {
         timestamp(self.value(), "/metadata/creationTimestamp")
     }
 
     /// Starts the facts about its backups.
-    pub(in crate::model::inventory) fn backup_facts(
-        &self,
-        restores: &[CompletedOperation],
-    ) -> BackupFacts {
+    pub(crate) fn backup_facts(&self, restores: &[CompletedOperation]) -> BackupFacts {
         let mut facts = BackupFacts::starting(self.created(), restores);
         if !self.is_recorded() {
             facts.unseen.get_or_insert(Unseen::Manifests);
@@ -56,20 +53,20 @@ impl<'e> Evidence<'e> {
     }
 
     /// Returns the members with their IDs.
-    pub(in crate::model::inventory) fn members(&self) -> impl Iterator<Item = (PodId, &'e Pod)> {
+    pub(crate) fn members(&self) -> impl Iterator<Item = (PodId, &'e Pod)> {
         let pods = self.pods;
         let pod = move |id: &PodId| Some((*id, pods.get(id.position())?));
         self.members.iter().filter_map(pod)
     }
 
     /// Returns the members that satisfy `predicate`.
-    pub(super) fn members_where(&self, predicate: impl Fn(&Pod) -> bool) -> Vec<PodId> {
+    pub(crate) fn members_where(&self, predicate: impl Fn(&Pod) -> bool) -> Vec<PodId> {
         let matching = self.members().filter(|(_, pod)| predicate(pod));
         matching.map(|(id, _)| id).collect()
     }
 
     /// Describes how the database was recognised.
-    pub(in crate::model::inventory) fn recognised_by(&self, labels: &str) -> String {
+    pub(crate) fn recognised_by(&self, labels: &str) -> String {
         match self.resource {
             Some(_) => "its custom resource".to_owned(),
             None => format!("the labels {labels} of its pods"),
@@ -78,7 +75,7 @@ impl<'e> Evidence<'e> {
 
     /// Returns why the health of the database is unknown: its resource is missing, is being deleted
     /// or has no status yet. Manifests are not expected to have a status.
-    pub(super) fn unknown_health(&self) -> Option<String> {
+    pub(crate) fn unknown_health(&self) -> Option<String> {
         let Some(resource) = self.resource else {
             return Some("its custom resource is not in the inventory".to_owned());
         };
@@ -90,24 +87,24 @@ impl<'e> Evidence<'e> {
 
     /// Whether the resource has a status. Without one, its health is
     /// [unknown](Self::unknown_health) or it is assumed healthy.
-    pub(super) fn has_status(&self) -> bool {
+    pub(crate) fn has_status(&self) -> bool {
         is_set(self.value(), "/status")
     }
 
     /// Returns the number of voting members: the desired count, or the actual count during a
     /// scale-down.
-    pub(super) fn votes(&self) -> u32 {
+    pub(crate) fn votes(&self) -> u32 {
         self.size.max(to_u32(self.members.len()))
     }
 
     /// Whether the inventory comes from a cluster, where objects have a status, and not from
     /// manifests.
-    pub(super) fn is_recorded(&self) -> bool {
+    pub(crate) fn is_recorded(&self) -> bool {
         self.world.origin == Origin::Recorded
     }
 
     /// Describes an unfinished rollout of the StatefulSet `set`.
-    pub(super) fn rollout(&self, set: &str) -> Option<String> {
+    pub(crate) fn rollout(&self, set: &str) -> Option<String> {
         let owner = Owner::app("StatefulSet", set);
         let found = self.world.workload(self.namespace, &owner)?;
         let (updated, pods) = found.rollout?;
@@ -115,7 +112,7 @@ impl<'e> Evidence<'e> {
     }
 
     /// Returns the objects of `kind` in the database's namespace whose field at `pointer` names it.
-    pub(in crate::model::inventory) fn referencing(
+    pub(crate) fn referencing(
         &self,
         kind: Kind,
         pointer: &'static str,

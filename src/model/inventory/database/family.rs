@@ -19,31 +19,31 @@ use crate::model::inventory::{
 };
 
 /// Support for the databases of one operator.
-pub(super) struct Family {
+pub(crate) struct Family {
     /// API group and kind of the custom resource that represents a database.
-    pub(in crate::model::inventory) resource: Kind,
+    pub(crate) resource: Kind,
     /// Supported API and operator versions.
-    pub(super) supported: SupportedVersions,
+    pub(crate) supported: SupportedVersions,
     /// Returns the name of the resource that a pod is a member of, or `None` for any other pod,
     /// such as a proxy or a backup. The world is needed to distinguish operators that use the same
     /// pod labels.
-    pub(super) member_of: for<'p> fn(&World<'_>, &'p Pod) -> Option<&'p str>,
+    pub(crate) member_of: for<'p> fn(&World<'_>, &'p Pod) -> Option<&'p str>,
     /// Returns the desired number of members.
-    pub(in crate::model::inventory) size: fn(&Value) -> Option<u32>,
+    pub(crate) size: fn(&Value) -> Option<u32>,
     /// How to split a resource into units, if it can have more than one.
-    pub(super) units: Option<Units>,
+    pub(crate) units: Option<Units>,
     /// Computes the state of the database.
-    pub(in crate::model::inventory) database: fn(&Evidence<'_>) -> Database,
+    pub(crate) database: fn(&Evidence<'_>) -> Database,
     /// Returns the pods that the operator would create, including non-members.
-    pub(super) expand: fn(&Object) -> Vec<Pod>,
+    pub(crate) expand: fn(&Object) -> Vec<Pod>,
 }
 
 /// Splits a resource into units, each with its own primary and quorum.
-pub(super) struct Units {
+pub(crate) struct Units {
     /// Returns the name and desired size of each unit.
-    pub(in crate::model::inventory) desired: fn(&Value) -> Vec<(String, u32)>,
+    pub(crate) desired: fn(&Value) -> Vec<(String, u32)>,
     /// Returns the unit that a member belongs to.
-    pub(super) unit_of: fn(&Pod) -> String,
+    pub(crate) unit_of: fn(&Pod) -> String,
 }
 
 /// Namespace, resource name and unit.
@@ -79,7 +79,7 @@ impl Family {
 
     /// Returns the pods that the operator would create. If a database has recorded members, none
     /// are assumed for it, because the operator generates their names and owners.
-    pub(super) fn assumed(&self, world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
+    pub(crate) fn assumed(&self, world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
         let recorded = recorded.iter().filter_map(|pod| self.database_of(world, pod));
         let recorded: BTreeSet<(&str, &str)> = recorded.collect();
         let expanded = self.resources(world).flat_map(|resource| {

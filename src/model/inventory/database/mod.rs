@@ -5,45 +5,21 @@
 //! `plain`.
 
 // The interface that every family implements, and its inputs.
-mod family;
-mod supported;
-mod evidence;
-pub(super) mod assumed;
-mod replication;
+pub(crate) mod family;
+pub(crate) mod supported;
+pub(crate) mod evidence;
+pub(crate) mod assumed;
+pub(crate) mod replication;
 
 // PostgreSQL.
-mod cnpg;
-mod cnpg_pods;
-mod cnpg_archive;
-mod cnpg_backup;
-mod cnpg_first_backup;
-mod cnpg_restore;
-mod cnpg_schedule;
-mod cnpg_timeline;
-mod cnpg_replica;
-mod crunchy;
-mod percona_pg;
-mod instances;
-mod pgbackrest;
-mod zalando;
-mod patroni;
+pub(crate) mod topology;
+pub(crate) mod patroni;
 
 // MySQL and MariaDB.
-mod pxc;
-mod ps;
-mod innodb_cluster;
-mod innodb_restore;
-mod mariadb;
-mod mariadb_pods;
-mod mariadb_backup;
 
 // MongoDB.
-mod psmdb;
-mod replset;
 
 // Code shared by all Percona operators.
-mod percona;
-mod percona_backup;
 
 // Databases that a profile declares.
 
@@ -59,8 +35,6 @@ mod search_cluster;
 pub(super) mod release;
 
 // Backups and restores, independent of the operator.
-pub(super) mod velero;
-mod velero_filters;
 
 mod explain;
 
@@ -76,34 +50,36 @@ use super::objects::lenient::count;
 use super::objects::workload;
 use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
 use crate::base::object::Object;
-pub(crate) use cnpg_archive::{changes_archive, other_archive_writer, starts_archiving};
+pub(crate) use crate::operators::cnpg::archive::{
+    changes_archive, other_archive_writer, starts_archiving,
+};
+pub(crate) use crate::operators::velero::filters::{includes_namespace, may_include_volumes};
+pub(crate) use crate::operators::zalando::members::zalando_keeps_claims;
 pub(super) use container_summary::ContainerSummary;
 pub use engine::engines;
 pub(super) use engine::{SENTINEL, by_name, engine_assumptions};
 pub(crate) use engine::{basename, by_image, chart_engine, default_ports};
-pub(super) use evidence::Evidence;
+pub(crate) use evidence::Evidence;
 pub(crate) use explain::Sources;
-use family::Family;
+pub(crate) use family::Family;
 pub(crate) use replication::{CommitWait, Replication, SYNCHRONOUS, SoleWriter};
 pub(crate) use supported::parse_major_minor;
-use supported::{SupportedVersions, VersionSource};
-pub(super) use velero_filters::{includes_namespace, may_include_volumes};
-pub(super) use zalando::zalando_keeps_claims;
+pub(crate) use supported::{SupportedVersions, VersionSource};
 
 pub use role::ROLE_LABEL;
 pub(super) use role::is_primary_label;
 
 /// All supported operators.
 const FAMILIES: &[Family] = &[
-    pxc::FAMILY,
-    ps::FAMILY,
-    psmdb::FAMILY,
-    cnpg::FAMILY,
-    percona_pg::FAMILY,
-    crunchy::FAMILY,
-    zalando::FAMILY,
-    innodb_cluster::FAMILY,
-    mariadb::FAMILY,
+    crate::operators::percona_xtradb::members::FAMILY,
+    crate::operators::percona_mysql::members::FAMILY,
+    crate::operators::percona_mongodb::members::FAMILY,
+    crate::operators::cnpg::members::FAMILY,
+    crate::operators::percona_postgresql::members::FAMILY,
+    crate::operators::crunchy::members::FAMILY,
+    crate::operators::zalando::members::FAMILY,
+    crate::operators::oracle::members::FAMILY,
+    crate::operators::mariadb::members::FAMILY,
 ];
 
 /// Custom resource kind and supported versions of one operator.
@@ -138,7 +114,7 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
         claimed[id.position()] = true;
     }
     for (claimed, pod) in claimed.iter_mut().zip(pods) {
-        *claimed |= innodb_cluster::is_read_replica(pod);
+        *claimed |= crate::operators::oracle::members::is_read_replica(pod);
     }
     groups.extend(plain::groups(world, pods, &claimed));
     groups
@@ -146,18 +122,18 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
 
 /// Returns the pods that operators would create for the databases in `world`, in addition to the
 /// recorded ones.
-pub(super) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
+pub(crate) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
     let families = FAMILIES.iter();
     let pods = families.flat_map(|family| family.assumed(world, recorded));
     let mut assumed: Vec<Pod> = pods.collect();
-    assumed.extend(mariadb_pods::proxies(world));
-    assumed.extend(cnpg_pods::poolers(world));
+    assumed.extend(crate::operators::mariadb::pods::proxies(world));
+    assumed.extend(crate::operators::cnpg::pods::poolers(world));
     assumed
 }
 
 /// Whether a Job is evidence of a database backup or restore.
 pub(super) fn is_backup_or_restore_job(job: &Object) -> bool {
-    mariadb_backup::is_artifact(job)
+    crate::operators::mariadb::backups::is_artifact(job)
         || crate::model::inventory::backups::restore_job::is_restore_job(job)
 }
 
@@ -176,7 +152,7 @@ fn reset_stale_primary(database: &mut Database, is_healthy: impl Fn(PodId) -> bo
 }
 
 /// Returns the total desired pod count of the workloads that own `members`.
-fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
+pub(crate) fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
     let mut owners = BTreeMap::<(&str, Option<&Owner>), usize>::new();
     for pod in members.iter().filter_map(|id| pods.get(id.position())) {
         *owners.entry((&pod.namespace, pod.owner.as_deref())).or_default() += 1;
@@ -189,11 +165,11 @@ fn replicas(world: &World<'_>, pods: &[Pod], members: &[PodId]) -> u32 {
 }
 
 /// Returns the ordinal of a pod for sorting. Pods without one come last.
-pub(super) fn ordinal(pod: &Pod) -> u32 {
+pub(crate) fn ordinal(pod: &Pod) -> u32 {
     pod.ordinal().unwrap_or(u32::MAX)
 }
 
 /// Returns the pod count at `pointer`, or `default`, capped at the limit for assumed pods.
-fn desired_pods(resource: &Value, pointer: &str, default: u32) -> u32 {
+pub(crate) fn desired_pods(resource: &Value, pointer: &str, default: u32) -> u32 {
     count(resource, pointer).unwrap_or(default).min(super::manifests::expand::MAX_EXPANDED_PODS)
 }

@@ -17,7 +17,7 @@ const FOLLOWERS: &[&str] = &["replica", "sync_standby", "quorum_standby"];
 const STATUS: &str = "status";
 
 /// Determines the leader from its label. Right after a failover there may be two.
-pub(in crate::model::inventory) fn writer(evidence: &Evidence<'_>, label: &str) -> Writer {
+pub(crate) fn writer(evidence: &Evidence<'_>, label: &str) -> Writer {
     let leaders = evidence.members_where(|pod| is_leader(pod, label));
     if leaders.is_empty() {
         return Writer::Untold { probable: None };
@@ -26,13 +26,13 @@ pub(in crate::model::inventory) fn writer(evidence: &Evidence<'_>, label: &str) 
 }
 
 /// Whether a member is labelled as the leader.
-pub(super) fn is_leader(pod: &Pod, label: &str) -> bool {
+pub(crate) fn is_leader(pod: &Pod, label: &str) -> bool {
     LEADERS.contains(&pod.label(label))
 }
 
 /// Returns the members eligible for promotion: replicas whose tags allow it, provided that Patroni
 /// is not paused.
-pub(in crate::model::inventory) fn standbys(evidence: &Evidence<'_>, label: &str) -> Vec<PodId> {
+pub(crate) fn standbys(evidence: &Evidence<'_>, label: &str) -> Vec<PodId> {
     if is_paused(evidence) {
         return Vec::new();
     }
@@ -42,7 +42,7 @@ pub(in crate::model::inventory) fn standbys(evidence: &Evidence<'_>, label: &str
 }
 
 /// Returns why there would be no failover even though the pods are running.
-pub(in crate::model::inventory) fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
+pub(crate) fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     let paused = is_paused(evidence);
     paused.then(|| "Patroni is paused, so there would be no failover".to_owned())
 }
@@ -64,7 +64,7 @@ fn member_status(pod: &Pod) -> Value {
 }
 
 /// Applies what the members report: their timelines, and the tag `nosync`.
-pub(super) fn apply_member_status<'p>(
+pub(crate) fn apply_member_status<'p>(
     database: &mut Database,
     members: impl Iterator<Item = (PodId, &'p Pod)>,
 ) {
@@ -85,7 +85,7 @@ pub(super) fn apply_member_status<'p>(
 
 /// Returns the standbys that a commit waits for. In synchronous mode, Patroni overrides
 /// `synchronous_standby_names`.
-pub(super) fn commit_wait(
+pub(crate) fn commit_wait(
     evidence: &Evidence<'_>,
     patroni: &str,
     parameters: &[&str],
@@ -116,11 +116,7 @@ fn synchronous_node_count(settings: &Value) -> u32 {
 
 /// Returns how many replicas must remain, based on the Patroni settings and the PostgreSQL
 /// parameters.
-pub(in crate::model::inventory) fn quorum(
-    evidence: &Evidence<'_>,
-    patroni: &str,
-    parameters: &[&str],
-) -> Quorum {
+pub(crate) fn quorum(evidence: &Evidence<'_>, patroni: &str, parameters: &[&str]) -> Quorum {
     let resource = evidence.value();
     let by_names = parameters.iter().map(|pointer| required_by_standby_names(resource, pointer));
     let needed = by_names.chain([required_by_sync_mode(evidence, patroni)]).max();

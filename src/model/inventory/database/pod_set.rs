@@ -28,12 +28,12 @@ const BATCH_KINDS: [&str; 3] = ["CronJob", "Job", "Workflow"];
 
 /// The pods of one workload that belong to no operator-managed database.
 pub(in crate::model::inventory) struct PodSet<'s> {
-    pub(in crate::model::inventory) namespace: &'s str,
-    pub(in crate::model::inventory) owner: Owner,
-    pub(in crate::model::inventory) workload: Option<&'s Workload>,
+    pub(crate) namespace: &'s str,
+    pub(crate) owner: Owner,
+    pub(crate) workload: Option<&'s Workload>,
     /// Best description of all pods: the workload's template, or else one of the pods.
     template: Option<&'s PodFacts>,
-    pub(in crate::model::inventory) pods: Vec<(PodId, &'s Pod)>,
+    pub(crate) pods: Vec<(PodId, &'s Pod)>,
     /// Whether it holds all of the workload's pods.
     is_whole: bool,
 }
@@ -138,7 +138,7 @@ impl<'s> PodSet<'s> {
     }
 
     /// Returns the controller of the workload.
-    pub(in crate::model::inventory) fn controller(&self) -> Option<&'s Owner> {
+    pub(crate) fn controller(&self) -> Option<&'s Owner> {
         self.workload?.controller.as_deref()
     }
 
@@ -148,12 +148,12 @@ impl<'s> PodSet<'s> {
     }
 
     /// Returns the pods with their IDs.
-    pub(in crate::model::inventory) fn members(&self) -> impl Iterator<Item = (PodId, &'s Pod)> {
+    pub(crate) fn members(&self) -> impl Iterator<Item = (PodId, &'s Pod)> {
         self.pods.iter().copied()
     }
 
     /// Returns the desired number of pods.
-    pub(in crate::model::inventory) fn size(&self, world: &World<'_>) -> u32 {
+    pub(crate) fn size(&self, world: &World<'_>) -> u32 {
         let present = self.pods.len();
         workload::size(world, self.namespace, &self.owner, present).max(to_u32(present))
     }
@@ -186,7 +186,7 @@ impl<'s> PodSet<'s> {
 
     /// Returns a label from the pods, the template or the workload, in that order. Empty if it is
     /// not set.
-    pub(in crate::model::inventory) fn label(&self, key: &str) -> &'s str {
+    pub(crate) fn label(&self, key: &str) -> &'s str {
         let of_pods = self.pods.iter().map(|(_, pod)| pod.label(key));
         let of_workload = self.workload.and_then(|it| it.labels.get(key));
         let of_template = self.template_label(key);
@@ -207,7 +207,7 @@ impl<'s> PodSet<'s> {
     }
 
     /// Returns its `app` label, if the workload is named after that and its role, as in `APP-replica-north`.
-    pub(super) fn application(&self) -> Option<&'s str> {
+    pub(crate) fn application(&self) -> Option<&'s str> {
         let name = self.first_label(&NAME_LABELS);
         let suffix = self.owner.name.strip_prefix(name)?.strip_prefix('-')?;
         self.components().iter().any(|role| suffix.starts_with(role)).then_some(name)
@@ -219,7 +219,7 @@ impl<'s> PodSet<'s> {
     }
 
     /// Returns the label values that identify the workload's component in its release.
-    pub(super) fn components(&self) -> Vec<&'s str> {
+    pub(crate) fn components(&self) -> Vec<&'s str> {
         let components = COMPONENT_LABELS.iter().map(|key| self.label(key));
         // A role label that moves between pods does not identify a component.
         let role = self.workload.and_then(|_| self.template_label("role"));
@@ -273,7 +273,7 @@ impl<'s> PodSet<'s> {
     }
 
     /// Returns the containers of the pods.
-    pub(in crate::model::inventory) fn containers(&self) -> &'s [ContainerSummary] {
+    pub(crate) fn containers(&self) -> &'s [ContainerSummary] {
         self.template.map_or(&[], |it| it.programs.as_slice())
     }
 
@@ -316,7 +316,7 @@ impl<'s> PodSet<'s> {
     }
 
     /// Returns the creation time of the workload.
-    pub(in crate::model::inventory) fn created(&self) -> Option<jiff::Timestamp> {
+    pub(crate) fn created(&self) -> Option<jiff::Timestamp> {
         self.workload?.created
     }
 }

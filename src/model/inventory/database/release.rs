@@ -23,34 +23,34 @@ use crate::model::inventory::{
 
 /// One workload of a database, and the reason it was detected as such.
 pub(in crate::model::inventory) struct DatabaseWorkload<'s> {
-    pub(in crate::model::inventory) set: PodSet<'s>,
-    pub(in crate::model::inventory) engine: String,
-    pub(in crate::model::inventory) role: WorkloadRole,
+    pub(crate) set: PodSet<'s>,
+    pub(crate) engine: String,
+    pub(crate) role: WorkloadRole,
     /// Desired number of pods.
-    pub(in crate::model::inventory) size: u32,
+    pub(crate) size: u32,
     /// Whether its pods also coordinate the other members.
     pub(in crate::model::inventory) coordinates: bool,
-    pub(in crate::model::inventory) reason: String,
+    pub(crate) reason: String,
     pub(in crate::model::inventory) doubt: Option<String>,
 }
 
 /// The workloads of one database without an operator.
 pub(in crate::model::inventory) struct DatabaseRelease<'s> {
-    pub(in crate::model::inventory) engine: String,
+    pub(crate) engine: String,
     /// Desired number of pods over all workloads.
-    pub(in crate::model::inventory) size: u32,
-    pub(in crate::model::inventory) name: String,
-    pub(in crate::model::inventory) unit: String,
+    pub(crate) size: u32,
+    pub(crate) name: String,
+    pub(crate) unit: String,
     pub(in crate::model::inventory) workloads: Vec<DatabaseWorkload<'s>>,
     /// The profile that declares it, if any.
-    pub(in crate::model::inventory) profile: Option<ProfileMatch<'s>>,
+    pub(crate) profile: Option<ProfileMatch<'s>>,
 }
 
 /// A member and the workload that it belongs to.
 pub(in crate::model::inventory) struct ReleaseMember<'m> {
-    pub(in crate::model::inventory) workload: &'m DatabaseWorkload<'m>,
-    pub(in crate::model::inventory) id: PodId,
-    pub(in crate::model::inventory) pod: &'m Pod,
+    pub(crate) workload: &'m DatabaseWorkload<'m>,
+    pub(crate) id: PodId,
+    pub(crate) pod: &'m Pod,
 }
 
 impl DatabaseWorkload<'_> {
@@ -112,7 +112,7 @@ impl<'s> DatabaseRelease<'s> {
 
     /// Returns the database as a group. `all` holds the releases in its namespace, which may
     /// include its Sentinels. `evaluators` has one entry for each profile.
-    pub(in crate::model::inventory) fn group(
+    pub(crate) fn group(
         &self,
         world: &World<'_>,
         all: &[Self],
@@ -191,20 +191,20 @@ impl<'s> DatabaseRelease<'s> {
         }
     }
 
-    pub(in crate::model::inventory) fn namespace(&self) -> &'s str {
+    pub(crate) fn namespace(&self) -> &'s str {
         self.workloads.first().map_or("", |it| it.set.namespace)
     }
 
-    pub(in crate::model::inventory) fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         &self.name
     }
 
-    pub(in crate::model::inventory) fn instance(&self) -> &'s str {
+    pub(crate) fn instance(&self) -> &'s str {
         let first = self.workloads.first();
         first.map_or("", |it| it.set.first_label(&INSTANCE_LABELS))
     }
 
-    pub(in crate::model::inventory) fn members(&self) -> impl Iterator<Item = ReleaseMember<'_>> {
+    pub(crate) fn members(&self) -> impl Iterator<Item = ReleaseMember<'_>> {
         let of_workload = |workload| DatabaseWorkload::members(workload);
         self.workloads.iter().flat_map(of_workload)
     }

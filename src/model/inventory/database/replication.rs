@@ -1,8 +1,8 @@
 //! The members that a commit waits for, and the replicas that can never confirm one.
 
-use super::cnpg_replica::Topology;
 use super::patroni;
 use super::release::DatabaseRelease;
+use super::topology::Topology;
 use crate::model::inventory::profile::VoterSet;
 use crate::model::inventory::{Database, PodId, Writer, to_u32};
 

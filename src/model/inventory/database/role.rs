@@ -14,7 +14,7 @@ const PRIMARY_VALUES: &[&str] = &["primary", "master", "leader"];
 #[derive(Debug, Clone, Default)]
 pub(super) struct LabelledPrimary {
     /// Members labelled as primary.
-    pub(super) writers: Vec<PodId>,
+    pub(crate) writers: Vec<PodId>,
     /// Whether the label moves to the new primary on failover.
     pub(super) moves: bool,
     /// Why the user's role label annotation is invalid.

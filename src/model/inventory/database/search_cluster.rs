@@ -14,14 +14,14 @@ pub(super) const SETTINGS: [&str; 4] = ["cluster.name", "node.data", "node.maste
 /// The place of a container in a search cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) struct SearchNode {
-    pub(super) cluster: SharedStr,
+    pub(crate) cluster: SharedStr,
     is_master: bool,
     holds_data: bool,
 }
 
 impl SearchNode {
     /// Returns `None` unless the container names its cluster. By default, a node has every role.
-    pub(super) fn read(container: &Value) -> Option<Self> {
+    pub(crate) fn read(container: &Value) -> Option<Self> {
         let setting = |name: &str| {
             let mut variables = list(container, "/env").iter();
             variables.find(|variable| variable["name"] == name).map(|own| text(own, "/value"))
@@ -40,13 +40,13 @@ impl SearchNode {
         })
     }
 
-    pub(in crate::model::inventory) fn of<'s>(set: &PodSet<'s>, engine: &str) -> Option<&'s Self> {
+    pub(crate) fn of<'s>(set: &PodSet<'s>, engine: &str) -> Option<&'s Self> {
         let is_search = ["elasticsearch", "opensearch"].contains(&engine);
         set.containers().iter().filter(|_| is_search).find_map(|own| own.search_node.as_ref())
     }
 
     /// Whether it votes or holds data, and does not only route requests.
-    pub(in crate::model::inventory) fn is_member(&self) -> bool {
+    pub(crate) fn is_member(&self) -> bool {
         self.is_master || self.holds_data
     }
 

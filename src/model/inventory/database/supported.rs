@@ -7,20 +7,20 @@ use super::evidence::Evidence;
 use crate::model::inventory::{Database, Writer};
 
 /// Versions of an operator that firebreak supports.
-pub(super) struct SupportedVersions {
+pub(crate) struct SupportedVersions {
     /// Supported API versions of the custom resource.
-    pub(super) api: &'static [&'static str],
+    pub(crate) api: &'static [&'static str],
     /// Where the operator reports its own version, or the version whose behaviour it follows.
-    pub(super) version_sources: &'static [VersionSource],
+    pub(crate) version_sources: &'static [VersionSource],
     /// Newest supported release, as major and minor version.
-    pub(in crate::model::inventory) newest: (u32, u32),
+    pub(crate) newest: (u32, u32),
     /// Whether the status is understood and confirms the primary. The loss of a replica must not
     /// change the result, or every experiment would make the primary unknown.
-    pub(super) status_agrees: fn(&Evidence<'_>) -> bool,
+    pub(crate) status_agrees: fn(&Evidence<'_>) -> bool,
 }
 
 /// Where an operator reports its version.
-pub(super) enum VersionSource {
+pub(crate) enum VersionSource {
     /// A field of the resource, as a JSON pointer.
     Field(&'static str),
     /// A label on the members.

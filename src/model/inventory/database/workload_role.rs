@@ -86,7 +86,7 @@ pub(in crate::model::inventory) fn backs_up(component: &str, engine: &str) -> bo
 }
 
 /// Whether these component labels mark a fixed primary.
-pub(super) fn is_primary(engine: &str, components: &[&str]) -> bool {
+pub(crate) fn is_primary(engine: &str, components: &[&str]) -> bool {
     replication_model(engine) == ReplicationModel::PrimaryReplica
         && components.iter().any(|component| PRIMARY_COMPONENTS.contains(component))
 }
@@ -103,7 +103,7 @@ pub(super) fn votes_with_others(engine: &str, components: &[&str]) -> bool {
 }
 
 /// Strips the component suffix from a workload name.
-pub(super) fn stem(name: &str) -> &str {
+pub(crate) fn stem(name: &str) -> &str {
     const SUFFIXES: &[&str] = &["arbiter", "data", "hidden", "replicas", "witness"];
     match name.rsplit_once('-') {
         Some((stem, suffix))

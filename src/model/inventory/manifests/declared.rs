@@ -50,13 +50,13 @@ pub(crate) struct Declared {
 
 /// What manifests declare besides their workloads.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct Declarations {
+pub(crate) struct Declarations {
     databases: Vec<Declared>,
     /// The charts in which no database was found, although their templates were not read.
     unread_charts: BTreeSet<String>,
     /// The objects that install a chart whose databases are known.
     releases: BTreeSet<ObjectRef>,
-    pub(in crate::model::inventory) implied: Vec<Implied>,
+    pub(crate) implied: Vec<Implied>,
     /// The groups of those objects.
     pub(in crate::model::inventory) groups: BTreeSet<GroupId>,
 }
@@ -168,7 +168,7 @@ impl Declaration<'_> {
     }
 }
 
-pub(in crate::model::inventory) fn find(world: &World<'_>, inventory: &Inventory) -> Declarations {
+pub(crate) fn find(world: &World<'_>, inventory: &Inventory) -> Declarations {
     let mut all = Declarations::default();
     if world.origin != Origin::Manifests {
         return all;

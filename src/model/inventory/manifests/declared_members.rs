@@ -42,8 +42,8 @@ pub(super) struct MemberTemplates {
 
 /// An object that a declaration results in.
 #[derive(Debug, Clone)]
-pub(in crate::model::inventory) struct Implied {
-    pub(in crate::model::inventory) object: Object,
+pub(crate) struct Implied {
+    pub(crate) object: Object,
     roles: [Map<String, Value>; 2],
 }
 
@@ -241,7 +241,7 @@ impl Implied {
         })
     }
 
-    pub(in crate::model::inventory) fn replicas(&self) -> Option<u32> {
+    pub(crate) fn replicas(&self) -> Option<u32> {
         u32::try_from(self.object.value()["spec"]["replicas"].as_u64()?).ok()
     }
 

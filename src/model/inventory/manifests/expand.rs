@@ -30,11 +30,7 @@ const CONTROLLERS: &[(Kind, Naming)] = &[
 ];
 
 /// Returns the pods that the controllers would have, for each controller without recorded pods.
-pub(in crate::model::inventory) fn pods(
-    world: &World<'_>,
-    nodes: &[Node],
-    recorded: &[Pod],
-) -> Vec<Pod> {
+pub(crate) fn pods(world: &World<'_>, nodes: &[Node], recorded: &[Pod]) -> Vec<Pod> {
     let owners = recorded.iter().filter_map(|pod| Some((&pod.namespace, pod.owner.as_deref()?)));
     let owners: BTreeSet<_> = owners.collect();
     let controllers = CONTROLLERS.iter().flat_map(|(kind, naming)| {
@@ -91,7 +87,7 @@ fn expand_workload(kind: Kind, workload: &Workload, slots: Vec<PodSlot>) -> Vec<
 }
 
 /// Adds the labels that the StatefulSet controller sets on its pods.
-pub(in crate::model::inventory) fn with_stateful_set_labels(pod: Pod) -> Pod {
+pub(crate) fn with_stateful_set_labels(pod: Pod) -> Pod {
     let stateful = pod.owner.as_ref().is_some_and(|owner| owner.kind == "StatefulSet");
     let name = pod.name.clone();
     match name.rsplit_once('-') {
@@ -145,7 +141,7 @@ fn replicas(workload: &Workload) -> u32 {
 }
 
 /// Returns a deterministic five-character suffix that is distinct for each index.
-pub(in crate::model::inventory) fn suffix(name: &str, index: u32) -> String {
+pub(crate) fn suffix(name: &str, index: u32) -> String {
     const LETTERS: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
     // One step of a full-period generator over the 27^5 suffixes, seeded by the name.
     const PERIOD: u64 = 14_348_907;

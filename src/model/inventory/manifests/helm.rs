@@ -21,11 +21,11 @@ pub(crate) const RELEASE_CONTENTS: &str = "firebreak.dev/contents";
 
 /// A chart as one object installs it.
 pub(in crate::model::inventory) struct Release<'w> {
-    pub(in crate::model::inventory) object: &'w Object,
+    pub(crate) object: &'w Object,
     pub(in crate::model::inventory) chart: &'w str,
-    pub(in crate::model::inventory) name: String,
-    pub(in crate::model::inventory) namespace: &'w str,
-    pub(in crate::model::inventory) values: Value,
+    pub(crate) name: String,
+    pub(crate) namespace: &'w str,
+    pub(crate) values: Value,
     /// Whether it has no other values, so that the chart's defaults apply to the rest.
     pub(in crate::model::inventory) is_complete: bool,
 }

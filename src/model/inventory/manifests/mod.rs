@@ -1,6 +1,6 @@
 //! What only manifests show: the databases, pods and backups that they would create.
 
-pub(super) mod expand;
+pub(crate) mod expand;
 pub(super) mod definition;
 pub(super) mod helm_values;
 pub(super) mod helm;

@@ -42,7 +42,7 @@ pub(in crate::model::inventory) struct PlannedBackups {
 }
 
 impl PlannedBackups {
-    pub(in crate::model::inventory) fn of(world: &World<'_>) -> Self {
+    pub(crate) fn of(world: &World<'_>) -> Self {
         let mut all = Self::default();
         if world.origin != Origin::Manifests {
             return all;

@@ -15,12 +15,12 @@ use crate::model::inventory::cache::intern::Interner;
 pub(in crate::model::inventory) struct StoredClaim {
     /// All of its owners, not only its controller. It is garbage-collected when the last one is gone.
     pub(in crate::model::inventory) owners: Box<[Arc<Owner>]>,
-    pub(in crate::model::inventory) bytes: Option<u64>,
+    pub(crate) bytes: Option<u64>,
     /// Whether it still waits for a volume.
-    pub(in crate::model::inventory) is_pending: bool,
+    pub(crate) is_pending: bool,
     /// Whether its volume is gone.
     pub(in crate::model::inventory) is_lost: bool,
-    pub(in crate::model::inventory) is_terminating: bool,
+    pub(crate) is_terminating: bool,
 }
 
 impl StoredClaim {

@@ -83,10 +83,7 @@ impl From<&Group> for Owner {
 
 /// Returns the databases without members: paused, or scaled to zero. Their future pod labels are
 /// known only if there is a pod template; operators do not declare them in advance.
-pub(in crate::model::inventory) fn databases(
-    world: &World<'_>,
-    groups: &[Group],
-) -> Vec<(GroupId, EmptyWorkload)> {
+pub(crate) fn databases(world: &World<'_>, groups: &[Group]) -> Vec<(GroupId, EmptyWorkload)> {
     let all = world.ids().map(GroupId).zip(groups);
     let empty = all.filter(|(_, it)| it.database.is_some() && it.members.is_empty());
     let described = |group: &Group| {

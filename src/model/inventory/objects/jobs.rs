@@ -9,9 +9,7 @@ use crate::model::inventory::cache::intern::SharedStr;
 use crate::model::inventory::cache::kinds;
 use crate::model::inventory::cache::world::{World, namespace};
 
-pub(in crate::model::inventory) fn jobs(
-    world: &World<'_>,
-) -> BTreeMap<SharedStr, BTreeSet<SharedStr>> {
+pub(crate) fn jobs(world: &World<'_>) -> BTreeMap<SharedStr, BTreeSet<SharedStr>> {
     let mut found = BTreeMap::<SharedStr, BTreeSet<SharedStr>>::new();
     for job in world.workloads(kinds::JOB) {
         let namespace_name = job.namespace.clone();

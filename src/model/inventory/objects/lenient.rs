@@ -33,58 +33,55 @@ fn at<'v>(value: &'v Value, pointer: &str) -> Option<&'v Value> {
 }
 
 /// Returns the string at a JSON pointer, or an empty string.
-pub(in crate::model::inventory) fn text<'v>(value: &'v Value, pointer: &str) -> &'v str {
+pub(crate) fn text<'v>(value: &'v Value, pointer: &str) -> &'v str {
     let found = at(value, pointer).and_then(Value::as_str);
     found.unwrap_or_default()
 }
 
 /// Returns the non-negative integer at a JSON pointer. In a manifest, which no API server has
 /// validated, it may be in quotes.
-pub(in crate::model::inventory) fn count(value: &Value, pointer: &str) -> Option<u32> {
+pub(crate) fn count(value: &Value, pointer: &str) -> Option<u32> {
     let found = at(value, pointer)?;
     let number = found.as_u64().or_else(|| found.as_str()?.parse().ok())?;
     Some(u32::try_from(number).unwrap_or(u32::MAX))
 }
 
 /// Whether the value at a JSON pointer is `true`.
-pub(in crate::model::inventory) fn is_true(value: &Value, pointer: &str) -> bool {
+pub(crate) fn is_true(value: &Value, pointer: &str) -> bool {
     at(value, pointer) == Some(&Value::Bool(true))
 }
 
 /// Whether the value at a JSON pointer is present and not null.
-pub(in crate::model::inventory) fn is_set(value: &Value, pointer: &str) -> bool {
+pub(crate) fn is_set(value: &Value, pointer: &str) -> bool {
     at(value, pointer).is_some_and(|value| !value.is_null())
 }
 
 /// Returns the elements of the array at a JSON pointer.
-pub(in crate::model::inventory) fn list<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
+pub(crate) fn list<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
     let found = at(value, pointer).and_then(Value::as_array);
     found.map_or(&[], Vec::as_slice)
 }
 
 /// Returns the string entries of the map at a JSON pointer.
-pub(in crate::model::inventory) fn string_map<'v>(
-    value: &'v Value,
-    pointer: &str,
-) -> BTreeMap<&'v str, &'v str> {
+pub(crate) fn string_map<'v>(value: &'v Value, pointer: &str) -> BTreeMap<&'v str, &'v str> {
     let entries = at(value, pointer).and_then(Value::as_object);
     let text = |(key, value): (&'v String, &'v Value)| Some((key.as_str(), value.as_str()?));
     entries.into_iter().flatten().filter_map(text).collect()
 }
 
 /// Returns an owned copy of the string entries of the map at a JSON pointer.
-pub(in crate::model::inventory) fn map(value: &Value, pointer: &str) -> BTreeMap<String, String> {
+pub(crate) fn map(value: &Value, pointer: &str) -> BTreeMap<String, String> {
     let texts = string_map(value, pointer).into_iter();
     texts.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
 /// Returns the timestamp at a JSON pointer.
-pub(in crate::model::inventory) fn timestamp(value: &Value, pointer: &str) -> Option<Timestamp> {
+pub(crate) fn timestamp(value: &Value, pointer: &str) -> Option<Timestamp> {
     text(value, pointer).parse().ok()
 }
 
 /// Returns the status of the condition with this type in `status.conditions`.
-pub(in crate::model::inventory) fn condition<'v>(object: &'v Value, kind: &str) -> Option<&'v str> {
+pub(crate) fn condition<'v>(object: &'v Value, kind: &str) -> Option<&'v str> {
     let conditions = list(object, "/status/conditions").iter();
     let mut found = conditions.filter(|condition| text(condition, "/type") == kind);
     found.next().map(|condition| text(condition, "/status"))

@@ -1,6 +1,6 @@
 //! The facts that are extracted from Kubernetes' own kinds.
 
-pub(super) mod lenient;
+pub(crate) mod lenient;
 pub(super) mod template;
 pub(super) mod toleration;
 pub(super) mod spread;
@@ -11,7 +11,7 @@ pub(super) mod node;
 pub(super) mod namespace;
 pub(super) mod service;
 pub(super) mod budget;
-pub(super) mod workload;
+pub(crate) mod workload;
 pub(super) mod empty;
 pub(super) mod scaled;
 pub(super) mod jobs;

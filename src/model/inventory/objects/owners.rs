@@ -29,11 +29,7 @@ pub(in crate::model::inventory) struct OwnerFacts {
 }
 
 impl OwnerFacts {
-    pub(in crate::model::inventory) fn of(
-        world: &World<'_>,
-        pods: &[Pod],
-        groups: &[Group],
-    ) -> Self {
+    pub(crate) fn of(world: &World<'_>, pods: &[Pod], groups: &[Group]) -> Self {
         let mut facts = Self::default();
         for (id, group) in world.ids().map(GroupId).zip(groups) {
             let mut members = group.members.iter().filter_map(|pod| pods.get(pod.position()));

@@ -48,11 +48,11 @@ pub struct PodFacts {
     /// Unix time at which its Ready condition last changed.
     pub(super) ready_changed: Option<NonZeroU32>,
     /// Controller from its `ownerReferences`.
-    pub(in crate::model::inventory) controller: Option<Arc<Owner>>,
+    pub(crate) controller: Option<Arc<Owner>>,
     /// Owner of its controller, as inferred from its labels.
     pub(super) controller_owner: Option<Arc<Owner>>,
     /// Whether it is Ready and not terminating.
-    pub(in crate::model::inventory) serves: bool,
+    pub(crate) serves: bool,
     /// Whether it is being deleted.
     pub(in crate::model::inventory) terminating: bool,
     template: Arc<SharedPodSpec>,
@@ -89,7 +89,7 @@ pub struct Owner {
 
 impl Owner {
     /// Creates an owner in the API group `apps`.
-    pub(in crate::model::inventory) fn app(kind: &str, name: impl Into<SharedStr>) -> Self {
+    pub(crate) fn app(kind: &str, name: impl Into<SharedStr>) -> Self {
         Self { api_group: "apps".into(), kind: kind.into(), name: name.into() }
     }
 
@@ -178,7 +178,7 @@ impl PodFacts {
     }
 
     /// Returns when a pod that is Ready became so.
-    pub(in crate::model::inventory) fn ready_since(&self) -> Option<Timestamp> {
+    pub(crate) fn ready_since(&self) -> Option<Timestamp> {
         Timestamp::from_second(self.ready_changed?.get().into()).ok()
     }
 
@@ -247,17 +247,12 @@ impl Pod {
     }
 
     /// Returns the number that ends its name, as in a StatefulSet.
-    pub(in crate::model::inventory) fn ordinal(&self) -> Option<u32> {
+    pub(crate) fn ordinal(&self) -> Option<u32> {
         self.name.rsplit_once('-')?.1.parse().ok()
     }
 
     /// Creates the pod that a controller would create from `template`.
-    pub(in crate::model::inventory) fn assumed(
-        template: &Value,
-        namespace: &str,
-        name: String,
-        owner: Owner,
-    ) -> Self {
+    pub(crate) fn assumed(template: &Value, namespace: &str, name: String, owner: Owner) -> Self {
         let from_spec = PodFacts::from_spec(template, &mut Interner::default());
         Self::from_template(&from_spec, namespace, name, owner)
     }
@@ -281,7 +276,7 @@ impl Pod {
     }
 
     /// Sets a label.
-    pub(in crate::model::inventory) fn with_label(mut self, key: &str, value: &str) -> Self {
+    pub(crate) fn with_label(mut self, key: &str, value: &str) -> Self {
         let facts = Arc::make_mut(&mut self.facts);
         facts.labels = facts.labels.with(key, value);
         self
@@ -302,7 +297,7 @@ impl Pod {
     }
 
     /// Returns the workload it belongs to. A bare pod is its own workload.
-    pub(in crate::model::inventory) fn workload(&self) -> Owner {
+    pub(crate) fn workload(&self) -> Owner {
         let owner = self.owner.as_deref().cloned();
         owner.unwrap_or_else(|| Owner::bare(self))
     }
@@ -314,7 +309,7 @@ impl Pod {
     }
 
     /// Whether it reports that it serves, and is not known to be down.
-    pub(in crate::model::inventory) fn serves(&self) -> bool {
+    pub(crate) fn serves(&self) -> bool {
         self.facts.serves && !self.is_down
     }
 

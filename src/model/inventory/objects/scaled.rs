@@ -60,7 +60,7 @@ pub(in crate::model::inventory) struct ScaleMatcher<'s> {
 impl<'s> ScaleMatcher<'s> {
     /// Prepares the scaling of workloads of a kind, given in lower case. If their order can change
     /// before injection, any matching workload may be chosen.
-    pub(in crate::model::inventory) fn new(
+    pub(crate) fn new(
         kind: &str,
         scaling: &Scaling,
         namespaces: &Namespaces,

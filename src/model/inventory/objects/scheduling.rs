@@ -93,7 +93,7 @@ pub(crate) struct PodNeeds {
 }
 
 impl PodNeeds {
-    pub(in crate::model::inventory) fn read(pod: &Value) -> Self {
+    pub(crate) fn read(pod: &Value) -> Self {
         let spec = &pod["spec"];
         let requests = requests(spec);
         // Such a pod never moves, and has an affinity for its node, which would defeat interning.
@@ -191,14 +191,14 @@ pub(crate) enum Keeping {
 
 /// A PersistentVolume.
 #[derive(Debug, Clone, PartialEq)]
-pub(in crate::model::inventory) struct Volume {
+pub(crate) struct Volume {
     /// Namespace and name of the PVC that it is bound to.
     claim: Option<(SharedStr, SharedStr)>,
     affinity: NodeAffinity,
-    pub(in crate::model::inventory) bytes: Option<u64>,
-    pub(in crate::model::inventory) name: SharedStr,
+    pub(crate) bytes: Option<u64>,
+    pub(crate) name: SharedStr,
     pub(in crate::model::inventory) keeping: Keeping,
-    pub(in crate::model::inventory) created: Option<jiff::Timestamp>,
+    pub(crate) created: Option<jiff::Timestamp>,
     released: Option<Box<ReleasedVolume>>,
     /// Its name, if its owner has chosen that it outlives its claim.
     pub(in crate::model::inventory) retained_as: Option<SharedStr>,
@@ -249,8 +249,8 @@ impl Volume {
 /// The nodes and volumes of a cluster, by name.
 #[derive(Debug, Clone, Default)]
 pub(in crate::model::inventory) struct StoredScheduling {
-    pub(in crate::model::inventory) nodes: BTreeMap<SharedStr, Arc<NodeOffer>>,
-    pub(in crate::model::inventory) volumes: BTreeMap<SharedStr, Arc<Volume>>,
+    pub(crate) nodes: BTreeMap<SharedStr, Arc<NodeOffer>>,
+    pub(crate) volumes: BTreeMap<SharedStr, Arc<Volume>>,
 }
 
 /// The volumes of an inventory.
@@ -275,7 +275,7 @@ impl Volumes {
             .map(|((namespace, _), _)| namespace)
     }
 
-    pub(in crate::model::inventory) fn of(stored: &StoredScheduling) -> Self {
+    pub(crate) fn of(stored: &StoredScheduling) -> Self {
         let bound = |volume: &Arc<Volume>| Some((volume.claim.clone()?, Arc::clone(volume)));
         Self {
             bound: stored.volumes.values().filter_map(bound).collect(),

@@ -15,22 +15,22 @@ use crate::model::inventory::{Inventory, Pod, PodId};
 /// Service data that is needed to resolve addresses.
 #[derive(Debug, Clone, Default)]
 pub(in crate::model::inventory) struct Service {
-    pub(in crate::model::inventory) facts: ServiceFacts,
+    pub(crate) facts: ServiceFacts,
     /// Backend pods, in ascending order.
-    pub(in crate::model::inventory) pods: Vec<PodId>,
+    pub(crate) pods: Vec<PodId>,
 }
 
 /// A Service's own fields.
 #[derive(Debug, Clone, Default)]
 pub(in crate::model::inventory) struct ServiceFacts {
-    pub(in crate::model::inventory) namespace: SharedStr,
-    pub(in crate::model::inventory) name: SharedStr,
+    pub(crate) namespace: SharedStr,
+    pub(crate) name: SharedStr,
     /// Cluster, external and load balancer IPs.
     addresses: Arc<[IpAddr]>,
     /// Pod selector. If it is empty, another controller manages the endpoints.
-    pub(in crate::model::inventory) selector: Labels,
+    pub(crate) selector: Labels,
     /// The Service's own labels, which identify its database if it has no selector.
-    pub(in crate::model::inventory) labels: Labels,
+    pub(crate) labels: Labels,
     /// `spec.externalName` of an `ExternalName` Service.
     pub(in crate::model::inventory) external_name: SharedStr,
 }
@@ -84,7 +84,7 @@ pub(in crate::model::inventory) struct ResolvedAddresses {
 
 impl ResolvedAddresses {
     /// Resolves IP addresses, CIDR blocks and Service names.
-    pub(in crate::model::inventory) fn new<'s>(
+    pub(crate) fn new<'s>(
         addresses: &[String],
         services: &(impl Iterator<Item = &'s Service> + Clone),
     ) -> Self {
@@ -110,7 +110,7 @@ impl ResolvedAddresses {
     }
 
     /// Whether any of the addresses resolves to this pod.
-    pub(in crate::model::inventory) fn covers(&self, id: PodId, pod: &Pod) -> bool {
+    pub(crate) fn covers(&self, id: PodId, pod: &Pod) -> bool {
         let covered = |ip: IpAddr| self.blocks.iter().any(|block| block.contains(ip));
         let mut own = [&pod.ip, &pod.second_ip].into_iter();
         own.any(|it| it.parse().is_ok_and(covered)) || self.pods.binary_search(&id).is_ok()
@@ -227,7 +227,7 @@ pub(in crate::model::inventory) struct IpBlock {
 
 impl IpBlock {
     /// Parses `10.0.0.0/8`, `10.0.0.1`, `10.0.0.1:5432`, `[::1]:5432` and similar forms.
-    pub(in crate::model::inventory) fn read(text: &str) -> Option<Self> {
+    pub(crate) fn read(text: &str) -> Option<Self> {
         if let Some((address, prefix)) = text.split_once('/') {
             let address = address.parse().ok()?;
             let prefix = prefix.parse().ok()?;
@@ -250,7 +250,7 @@ impl IpBlock {
         is_pod.then_some(Self { ip: address, prefix: u32::MAX })
     }
 
-    pub(in crate::model::inventory) fn contains(self, ip: IpAddr) -> bool {
+    pub(crate) fn contains(self, ip: IpAddr) -> bool {
         let same = |differing: u32, length: u32| differing >= self.prefix.min(length);
         match (self.ip, ip) {
             (IpAddr::V4(a), IpAddr::V4(b)) => same((a.to_bits() ^ b.to_bits()).leading_zeros(), 32),

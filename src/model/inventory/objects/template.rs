@@ -80,7 +80,7 @@ impl SharedPodSpec {
     }
 
     /// Reads the spec of a pod or pod template, applying API defaults.
-    pub(in crate::model::inventory) fn read(value: &Value, interner: &mut Interner) -> Self {
+    pub(crate) fn read(value: &Value, interner: &mut Interner) -> Self {
         let containers = list(value, "/spec/containers");
         let names = containers.iter().map(|it| interner.string(text(it, "/name")));
         let names = names.collect();
@@ -150,7 +150,7 @@ fn ports(container: &Value) -> &[Value] {
 
 impl ContainerPort {
     /// Reads a container port. Returns `None` if it has no number.
-    pub(in crate::model::inventory) fn read(port: &Value, interner: &mut Interner) -> Option<Self> {
+    pub(crate) fn read(port: &Value, interner: &mut Interner) -> Option<Self> {
         Some(Self {
             name: interner.string(text(port, "/name")),
             number: count(port, "/containerPort")?,

@@ -36,7 +36,7 @@ impl Toleration {
     }
 
     /// Whether it tolerates this taint.
-    pub(in crate::model::inventory) fn covers(&self, taint: &Taint) -> bool {
+    pub(crate) fn covers(&self, taint: &Taint) -> bool {
         let same = |own: &Option<String>, other: &str| own.as_ref().is_none_or(|it| it == other);
         same(&self.key, &taint.key) && same(&self.value, &taint.value)
     }

@@ -26,25 +26,25 @@ const TEMPLATE_HASH_LABELS: [(&str, &str, &str); 2] = [
 /// Workload data that verdicts need.
 #[derive(Debug, Clone, PartialEq, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent fields of the object")]
-pub(in crate::model::inventory) struct Workload {
-    pub(in crate::model::inventory) namespace: SharedStr,
-    pub(in crate::model::inventory) name: SharedStr,
+pub(crate) struct Workload {
+    pub(crate) namespace: SharedStr,
+    pub(crate) name: SharedStr,
     pub(in crate::model::inventory) api_version: SharedStr,
-    pub(in crate::model::inventory) uid: Option<SharedStr>,
-    pub(in crate::model::inventory) labels: Labels,
-    pub(in crate::model::inventory) annotations: Labels,
+    pub(crate) uid: Option<SharedStr>,
+    pub(crate) labels: Labels,
+    pub(crate) annotations: Labels,
     /// Controller from its `ownerReferences`.
-    pub(in crate::model::inventory) controller: Option<Arc<Owner>>,
+    pub(crate) controller: Option<Arc<Owner>>,
     /// Pod template.
-    pub(in crate::model::inventory) template: Option<Arc<PodFacts>>,
+    pub(crate) template: Option<Arc<PodFacts>>,
     /// Desired number of pods, if specified.
-    pub(in crate::model::inventory) desired: Option<u32>,
+    pub(crate) desired: Option<u32>,
     /// `spec.replicas`.
-    pub(in crate::model::inventory) replicas: Option<u32>,
+    pub(crate) replicas: Option<u32>,
     /// Ordinal of its first pod, if its pods have ordinals.
     pub(in crate::model::inventory) first_ordinal: u32,
     /// `spec.suspend`.
-    pub(in crate::model::inventory) suspended: bool,
+    pub(crate) suspended: bool,
     /// Whether it is a Job that has succeeded or failed.
     pub(in crate::model::inventory) has_finished: bool,
     /// Names of its `volumeClaimTemplates`.
@@ -53,8 +53,8 @@ pub(in crate::model::inventory) struct Workload {
     pub(in crate::model::inventory) deletes_claims: bool,
     /// Whether the claims of the pods that a scale-down removes are deleted.
     pub(in crate::model::inventory) deletes_scaled_claims: bool,
-    pub(in crate::model::inventory) created: Option<Timestamp>,
-    pub(in crate::model::inventory) generation: Option<i64>,
+    pub(crate) created: Option<Timestamp>,
+    pub(crate) generation: Option<i64>,
     /// Whether it is being deleted.
     pub(in crate::model::inventory) terminating: bool,
     /// Whether a change of its template leaves some pods as they are until they are deleted.
@@ -62,7 +62,7 @@ pub(in crate::model::inventory) struct Workload {
     /// Whether its `spec.strategy`, if it has one, starts a new pod before the old one has stopped.
     pub(in crate::model::inventory) overlaps_pods: Option<bool>,
     /// Number of updated pods and of all pods, during a rollout.
-    pub(in crate::model::inventory) rollout: Option<(u32, u32)>,
+    pub(crate) rollout: Option<(u32, u32)>,
 }
 
 impl Workload {
@@ -138,7 +138,7 @@ fn rollout(workload: &Value) -> Option<(u32, u32)> {
 }
 
 /// Returns the controller in an object's `ownerReferences`.
-pub(in crate::model::inventory) fn controller(object: &Object) -> Option<Owner> {
+pub(crate) fn controller(object: &Object) -> Option<Owner> {
     let owners = list(object.value(), "/metadata/ownerReferences").iter();
     let mut controllers = owners.filter(|owner| is_true(owner, "/controller"));
     let owner = controllers.next()?;
@@ -152,7 +152,7 @@ pub(in crate::model::inventory) fn controller(object: &Object) -> Option<Owner> 
 
 /// Returns the workload of a recorded pod: its controller, or the controller of its ReplicaSet or
 /// ReplicationController. A static pod has none: its Node owner only indicates where it runs.
-pub(in crate::model::inventory) fn owner(world: &World<'_>, pod: &PodFacts) -> Option<Arc<Owner>> {
+pub(crate) fn owner(world: &World<'_>, pod: &PodFacts) -> Option<Arc<Owner>> {
     let owner = pod.controller.as_ref().filter(|it| it.kind != "Node")?;
     if !INTERMEDIATE_KINDS.contains(&owner.kind.as_str()) {
         return Some(Arc::clone(owner));
@@ -190,12 +190,7 @@ fn desired_pods(workload: &Value, kind: &str) -> Option<u32> {
 }
 
 /// Returns the desired size of a workload, or else its current number of pods.
-pub(in crate::model::inventory) fn size(
-    world: &World<'_>,
-    ns: &str,
-    owner: &Owner,
-    present: usize,
-) -> u32 {
+pub(crate) fn size(world: &World<'_>, ns: &str, owner: &Owner, present: usize) -> u32 {
     let desired = world.workload(ns, owner).and_then(|it| it.desired);
     desired.unwrap_or_else(|| to_u32(present))
 }

@@ -164,8 +164,8 @@ impl Expression {
 /// A pod as expressions see it.
 #[derive(Clone, Copy)]
 pub(in crate::model::inventory) struct MemberView<'p> {
-    pub(in crate::model::inventory) pod: &'p Pod,
-    pub(in crate::model::inventory) nodes: &'p BTreeMap<SharedStr, Node>,
+    pub(crate) pod: &'p Pod,
+    pub(crate) nodes: &'p BTreeMap<SharedStr, Node>,
 }
 
 impl RecordView for MemberView<'_> {
@@ -206,7 +206,7 @@ impl RecordView for Labels {
 pub(in crate::model::inventory) type Resource<'w> = Result<Option<&'w Object>, String>;
 
 /// The objects of a profile's related kinds in one namespace.
-pub(in crate::model::inventory) struct Related<'w>(pub(in crate::model::inventory) Vec<&'w Object>);
+pub(in crate::model::inventory) struct Related<'w>(pub(crate) Vec<&'w Object>);
 
 impl ListView for Related<'_> {
     fn len(&self) -> usize {
@@ -221,13 +221,13 @@ impl ListView for Related<'_> {
 /// The values of the variables for one evaluation.
 #[derive(Clone, Copy, Default)]
 pub(in crate::model::inventory) struct Bindings<'a> {
-    pub(in crate::model::inventory) pod: Option<&'a MemberView<'a>>,
-    pub(in crate::model::inventory) members: Option<&'a (dyn ListView + 'a)>,
-    pub(in crate::model::inventory) resource: Option<&'a Resource<'a>>,
+    pub(crate) pod: Option<&'a MemberView<'a>>,
+    pub(crate) members: Option<&'a (dyn ListView + 'a)>,
+    pub(crate) resource: Option<&'a Resource<'a>>,
     pub(in crate::model::inventory) related: Option<&'a Result<Related<'a>, String>>,
     pub(in crate::model::inventory) leaders: Option<&'a (dyn ListView + 'a)>,
-    pub(in crate::model::inventory) database: &'a str,
-    pub(in crate::model::inventory) voters: u32,
+    pub(crate) database: &'a str,
+    pub(crate) voters: u32,
 }
 
 impl<'a> Scope<'a> for Bindings<'a> {
@@ -329,7 +329,7 @@ impl Evaluator {
     }
 
     /// Returns a string; empty for `false` and `null`, and the expression itself for `true`.
-    pub(in crate::model::inventory) fn text<'a>(
+    pub(crate) fn text<'a>(
         &self,
         expression: &'a Expression,
         bindings: Bindings<'a>,
@@ -343,7 +343,7 @@ impl Evaluator {
     }
 
     /// Returns a count, or `None` for `null`.
-    pub(in crate::model::inventory) fn count<'a>(
+    pub(crate) fn count<'a>(
         &self,
         expression: &'a Expression,
         bindings: Bindings<'a>,
@@ -374,7 +374,7 @@ impl Evaluator {
     }
 
     /// Returns a timestamp, or `None` for `null` and the empty string.
-    pub(in crate::model::inventory) fn time<'a>(
+    pub(crate) fn time<'a>(
         &self,
         expression: &'a Expression,
         bindings: Bindings<'a>,

@@ -22,12 +22,12 @@ const NONE_MISSING: &str = "no member is missing, because its desired size is un
 
 /// The inputs of a profile's expressions for one database.
 pub(in crate::model::inventory) struct ProfileContext<'c> {
-    pub(in crate::model::inventory) profile: &'c Arc<Profile>,
+    pub(crate) profile: &'c Arc<Profile>,
     name: &'c str,
-    pub(in crate::model::inventory) release: &'c DatabaseRelease<'c>,
+    pub(crate) release: &'c DatabaseRelease<'c>,
     pub(in crate::model::inventory) evaluator: &'c Evaluator,
     /// The members, sorted by ID. `views` and `resources` are in the same order.
-    pub(in crate::model::inventory) members: Vec<ReleaseMember<'c>>,
+    pub(crate) members: Vec<ReleaseMember<'c>>,
     views: Vec<MemberView<'c>>,
     resources: Vec<Resource<'c>>,
     /// The different values in `resources`. There is at least one.
@@ -38,7 +38,7 @@ pub(in crate::model::inventory) struct ProfileContext<'c> {
 }
 
 impl<'c> ProfileContext<'c> {
-    pub(in crate::model::inventory) fn new(
+    pub(crate) fn new(
         world: &World<'c>,
         release: &'c DatabaseRelease<'c>,
         matched: &'c ProfileMatch<'c>,
@@ -79,11 +79,7 @@ impl<'c> ProfileContext<'c> {
     }
 
     /// Returns the state of the database and its desired size.
-    pub(in crate::model::inventory) fn database(
-        &mut self,
-        world: &World<'_>,
-        mut backups: Database,
-    ) -> (Database, u32) {
+    pub(crate) fn database(&mut self, world: &World<'_>, mut backups: Database) -> (Database, u32) {
         let mut errors = Vec::new();
         let writer = record(self.writer(world), &mut errors);
         let writer = writer.unwrap_or_else(|| self.unknown_writer());
@@ -184,7 +180,7 @@ impl<'c> ProfileContext<'c> {
     }
 
     /// Evaluates an expression that reads `voters`, once for each custom resource.
-    pub(in crate::model::inventory) fn counts(
+    pub(crate) fn counts(
         &self,
         expression: Option<&Expression>,
         voters: u32,

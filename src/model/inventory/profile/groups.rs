@@ -16,10 +16,10 @@ use crate::model::inventory::{Labels, Pod, PodId, to_u32};
 
 /// The profile of a database, and the name that the profile gives it.
 pub(in crate::model::inventory) struct ProfileMatch<'s> {
-    pub(in crate::model::inventory) profile: &'s Arc<Profile>,
+    pub(crate) profile: &'s Arc<Profile>,
     /// Position of the profile in the index.
-    pub(in crate::model::inventory) position: usize,
-    pub(in crate::model::inventory) name: String,
+    pub(crate) position: usize,
+    pub(crate) name: String,
 }
 
 /// Identifies a database or one of its units.

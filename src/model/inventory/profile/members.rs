@@ -18,10 +18,7 @@ pub(super) struct Membership<'m> {
 }
 
 impl<'m> Membership<'m> {
-    pub(in crate::model::inventory) fn new(
-        index: &'m ProfileIndex<'m>,
-        set: &'m PodSet<'m>,
-    ) -> Self {
+    pub(crate) fn new(index: &'m ProfileIndex<'m>, set: &'m PodSet<'m>) -> Self {
         let mut of_chart = Vec::new();
         if set.is_stateful() {
             let labelled = set.first_label(&CHART_LABELS);

@@ -13,12 +13,12 @@ use crate::model::inventory::{PodId, Quorum, to_u32};
 /// The members that a database has, and those that it needs.
 pub(super) struct Quorums {
     /// Desired number of members.
-    pub(in crate::model::inventory) size: u32,
+    pub(crate) size: u32,
     /// Whether `size` only counts the pods that exist.
     pub(super) is_size_assumed: bool,
     pub(in crate::model::inventory) down: Vec<PodId>,
     /// The quorum of all members.
-    pub(in crate::model::inventory) quorum: Quorum,
+    pub(crate) quorum: Quorum,
     pub(in crate::model::inventory) voter_sets: Vec<VoterSet>,
     /// A message for each rule of a user's profile that has no voters.
     unmatched: Vec<String>,

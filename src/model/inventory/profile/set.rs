@@ -17,7 +17,7 @@ pub(crate) const PROFILE: &str = "DatabaseProfile";
 static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/profiles");
 
 /// A user's profile, or a message that says why it is invalid.
-pub(in crate::model::inventory) type StoredProfile = Result<Arc<Profile>, String>;
+pub(crate) type StoredProfile = Result<Arc<Profile>, String>;
 
 pub(in crate::model::inventory) fn stored_profile(object: &Object) -> StoredProfile {
     Profile::read(object).map(Arc::new).map_err(|errors| {
@@ -73,7 +73,7 @@ pub(crate) fn profile_resources<'o>(
 /// The profiles in force, indexed by one label that each requires.
 pub(in crate::model::inventory) struct ProfileIndex<'s> {
     /// The profiles, in order of precedence.
-    pub(in crate::model::inventory) profiles: Vec<&'s Arc<Profile>>,
+    pub(crate) profiles: Vec<&'s Arc<Profile>>,
     /// Positions in `profiles` by label key.
     by_label: BTreeMap<&'s str, Vec<usize>>,
     /// Bit set of the lengths of those keys, modulo 64. It rules out most labels without a lookup.
@@ -83,7 +83,7 @@ pub(in crate::model::inventory) struct ProfileIndex<'s> {
 }
 
 impl<'s> ProfileIndex<'s> {
-    pub(in crate::model::inventory) fn new(own: &'s BTreeMap<SharedStr, StoredProfile>) -> Self {
+    pub(crate) fn new(own: &'s BTreeMap<SharedStr, StoredProfile>) -> Self {
         let shipped = shipped_profiles().iter();
         let shipped = shipped.filter(|it| !own.contains_key(it.name.as_str()));
         let all = own.values().flatten().chain(shipped);

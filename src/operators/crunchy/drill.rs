@@ -1,0 +1,220 @@
+//! Restores a Crunchy PostgresCluster from one of its pgBackRest repositories.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::base::object::Object;
+use crate::run::restore::fields::{condition, items, merged, pick, time};
+use crate::run::restore::progress::{Instance, Progress, failure, text};
+use crate::run::restore::reason::Ending;
+use crate::run::restore::{Blueprint, Kind, Restore, postgres};
+
+pub(crate) const CLUSTER: Kind =
+    ("postgres-operator.crunchydata.com", "v1beta1", "PostgresCluster");
+pub(crate) const CLUSTER_LABEL: &str = "postgres-operator.crunchydata.com/cluster";
+const ROLE_LABEL: &str = "postgres-operator.crunchydata.com/role";
+pub(crate) const RESTORE_LABEL: &str = "postgres-operator.crunchydata.com/pgbackrest-restore";
+
+const COPIED: [&str; 8] = [
+    "image",
+    "imagePullPolicy",
+    "imagePullSecrets",
+    "openshift",
+    "port",
+    "postGISVersion",
+    "postgresVersion",
+    "supplementalGroups",
+];
+
+fn is_bucket(repo: &Value) -> bool {
+    ["azure", "gcs", "s3"].iter().any(|provider| repo[provider].is_object())
+}
+
+/// Returns the repository to restore from, with the status of its latest backup if that has one.
+fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<(&Value, Option<&Value>)> {
+    let settings = &cluster["spec"]["backups"]["pgbackrest"];
+    let status = &cluster["status"]["pgbackrest"];
+    let repos = || items(&settings["repos"]).filter(|repo| is_usable(repo));
+    let find = |name: &Value| repos().find(|repo| repo["name"] == *name);
+    let latest = items(&status["scheduledBackups"])
+        .map(|backup| (&backup["repo"], backup))
+        .chain([(&settings["manual"]["repoName"], &status["manualBackup"])])
+        .filter(|(_, backup)| backup["succeeded"].as_u64() > Some(0))
+        .filter_map(|(name, backup)| Some((find(name)?, backup)))
+        .max_by_key(|(_, backup)| time(&backup["completionTime"]));
+    if let Some((repo, backup)) = latest {
+        return Some((repo, Some(backup)));
+    }
+    let initial = items(&status["repos"])
+        .filter(|repo| repo["replicaCreateBackupComplete"] == true)
+        .find_map(|repo| find(&repo["name"]));
+    Some((initial.or_else(|| repos().next())?, None))
+}
+
+/// Returns the `dataSource` that reads a bucket, with these settings for its Job. It needs nothing of the cluster that
+/// wrote there, so a drill proves the restore of a deleted one.
+fn from_bucket(spec: &Value, repo: &Value, job: &Value) -> Value {
+    let settings = &spec["backups"]["pgbackrest"];
+    let own = repo["name"].as_str().unwrap_or_default();
+    let mut global = settings["global"].as_object().cloned().unwrap_or_default();
+    global.retain(|option, _| !option.starts_with("repo") || option.starts_with(own));
+    let source = json!({"stanza": "db", "global": global, "configuration": settings["configuration"], "repo": pick(repo, &["azure", "gcs", "name", "s3"])});
+    json!({"pgbackrest": merged(job.clone(), &source)})
+}
+
+/// Returns the spec that restores a deleted cluster from a bucket. Each bucket gets a new path that ends in `suffix`, so
+/// that the retention of new backups expires no old one.
+pub(crate) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Option<Value> {
+    let cluster = json!({"spec": spec, "status": status});
+    let (repo, _) =
+        newest_repo(&cluster, is_bucket).filter(|_| spec["standby"]["enabled"] != true)?;
+    let settings = &spec["backups"]["pgbackrest"];
+    let mut paths = json!({});
+    for name in items(&settings["repos"])
+        .filter(|repo| is_bucket(repo))
+        .filter_map(|repo| repo["name"].as_str())
+    {
+        let option = format!("{name}-path");
+        let old = settings["global"][&option]
+            .as_str()
+            .map_or_else(|| format!("/pgbackrest/{name}"), str::to_owned);
+        paths[option] = format!("/{}{suffix}", old.trim_matches('/')).into();
+    }
+    let mut restored = merged(
+        spec.clone(),
+        &json!({"shutdown": null, "backups": {"pgbackrest": {"global": paths, "restore": null}}}),
+    );
+    restored["dataSource"] = from_bucket(
+        spec,
+        repo,
+        &pick(&spec["instances"][0], &["affinity", "resources", "tolerations"]),
+    );
+    Some(restored)
+}
+
+pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
+    let cluster = restore.source.resource;
+    let name = restore.scratch.name();
+    let source = &cluster["spec"];
+    let Some((repo, latest)) = newest_repo(cluster, |_| true) else {
+        return Err(restore.no_backup("it has no pgBackRest repository"));
+    };
+    if latest.is_none() && restore.source.never_backed_up {
+        return Err(restore.no_backup("none has completed"));
+    }
+    let (instance, claims) = instance(restore, &source["instances"][0]);
+    let postgresql = &source["patroni"]["dynamicConfiguration"]["postgresql"];
+    let parameters = json!({"parameters": postgres::parameters(&postgresql["parameters"])});
+    let overrides = source["config"].get("parameters");
+    let libraries = overrides.into_iter().chain([&postgresql["parameters"]]);
+    let options =
+        json!({"options": restore_options(restore, libraries.flat_map(postgres::libraries))});
+    let job = merged(pick(&instance, &["resources", "tolerations"]), &options);
+    let data_source = if is_bucket(repo) {
+        from_bucket(source, repo, &job)
+    } else {
+        json!({"postgresCluster": merged(job, &json!({"clusterName": restore.source.name, "repoName": repo["name"]}))})
+    };
+    let overrides = overrides.map(postgres::parameters);
+    let own = json!({
+        // Annotations carry cloud identities. Labels could match the source's Services.
+        "metadata": pick(&source["metadata"], &["annotations"]),
+        "config": merged(pick(&source["config"], &["files"]), &json!({"parameters": overrides})),
+        "instances": [instance],
+        // Without any repository, the operator forgets that it has restored, and restores again
+        // over the running server. This one has no key and no address, so it stays empty.
+        "backups": {"pgbackrest": {
+            "image": source["backups"]["pgbackrest"]["image"],
+            "repos": [{"name": "repo1",
+                "s3": {"bucket": "none", "endpoint": "none.invalid", "region": "none"}}],
+        }},
+        // The restored users keep their passwords.
+        "users": [],
+        "patroni": {"dynamicConfiguration": {
+            "postgresql": merged(pick(postgresql, &["pg_hba"]), &parameters)}},
+        "dataSource": data_source,
+    });
+    Ok(Blueprint {
+        specs: vec![merged(pick(source, &COPIED), &own)],
+        claims,
+        pod_labels: json!({
+            CLUSTER_LABEL: name, ROLE_LABEL: "master",
+            "postgres-operator.crunchydata.com/data": "postgres",
+            "postgres-operator.crunchydata.com/instance-set": "scratch",
+            "postgres-operator.crunchydata.com/patroni": format!("{name}-ha"),
+        }),
+        job_labels: Some(json!({
+            CLUSTER_LABEL: name, RESTORE_LABEL: "",
+        })),
+        backup_finished_at: latest.and_then(|it| time(&it["completionTime"])),
+    })
+}
+
+/// Returns the options of `pgbackrest restore`. The operator's restore Job promotes PostgreSQL with a
+/// configuration of its own, before Patroni's applies. pgBackRest appends these settings to
+/// `postgresql.auto.conf`, where they override both, and the source's `ALTER SYSTEM` too.
+fn restore_options<'l>(
+    restore: &Restore<'_>,
+    libraries: impl Iterator<Item = &'l str>,
+) -> Vec<String> {
+    // The operator needs pgaudit.
+    let libraries: Vec<&str> = ["pgaudit"].into_iter().chain(libraries).collect();
+    let libraries = libraries.join(",");
+    let settings = postgres::INERT_PARAMETERS.into_iter().chain([
+        ("shared_preload_libraries", libraries.as_str()),
+        ("archive_cleanup_command", "true"),
+        ("recovery_end_command", "true"),
+    ]);
+    let target = restore.postgres_target_time().into_iter();
+    target
+        .flat_map(|time| ["--type=time".to_owned(), format!("--target=\"{time}\"")])
+        .chain(["--archive-mode=off".to_owned()])
+        .chain(settings.map(|(key, value)| format!("--recovery-option={key}={value}")))
+        .collect()
+}
+
+/// Returns an instance set with one member like the source's, and its claims.
+fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
+    let mut claims = Vec::new();
+    let mut claim = |source: &Value| {
+        let claim = source.is_object().then(|| restore.claim(source))?;
+        claims.push(claim.clone());
+        Some(claim)
+    };
+    let tablespace = |it: &Value| json!({"name": it["name"], "dataVolumeClaimSpec": claim(&it["dataVolumeClaimSpec"])});
+    let tablespaces: Vec<Value> = items(&source["tablespaceVolumes"]).map(tablespace).collect();
+    let own = json!({
+        "name": "scratch",
+        "replicas": 1,
+        "affinity": pick(&source["affinity"], &["nodeAffinity"]),
+        "dataVolumeClaimSpec": claim(&source["dataVolumeClaimSpec"]),
+        "walVolumeClaimSpec": claim(&source["walVolumeClaimSpec"]),
+        "tablespaceVolumes": (!tablespaces.is_empty()).then_some(tablespaces),
+    });
+    let copied = pick(source, &["resources", "tolerations"]);
+    (merged(copied, &own), claims)
+}
+
+/// Returns a patch for a scratch cluster that has been terminating for `elapsed`, which changes every
+/// 45 seconds. The operator may still see the last pod in its cache when it gets its last event, and
+/// then keeps its finalizer until the cluster changes.
+pub(crate) fn nudge(object: &Object, elapsed: Duration) -> Option<Value> {
+    const ANNOTATION: &str = "firebreak.dev/deletion-retries";
+    let retries = elapsed.as_secs() / 45;
+    let is_held = object.is(CLUSTER.0, CLUSTER.2) && object.is_terminating() && retries > 0;
+    let retries = retries.to_string();
+    (is_held && object.annotation(ANNOTATION) != Some(&retries))
+        .then(|| json!({"metadata": {"uid": object.uid(), "annotations": {ANNOTATION: retries}}}))
+}
+
+pub(crate) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+    let restored = condition(cluster, "PostgresDataInitialized");
+    if restored["status"] == "True" {
+        instance.ready_server((ROLE_LABEL, "master"), None)
+    } else if restored["reason"] == "PGBackRestRestoreFailed" {
+        failure(&text(&restored["message"]))
+    } else {
+        Progress::Waiting("pgBackRest has not restored the data".to_owned())
+    }
+}

@@ -1,0 +1,90 @@
+//! Crunchy's PGO.
+
+pub(crate) mod defaults;
+pub(crate) mod members;
+pub(super) mod pods;
+pub(crate) mod drill;
+
+use serde_json::Value;
+
+use super::interface::settings::{BudgetSetting, Settings, SpreadSetting};
+use super::{
+    ClaimDeletion, DataFacts, DatabaseOperator, DefaultLogin, FactSources, LoginNames, ProxyLabels,
+    SqlDefaults, name_in,
+};
+
+pub(crate) const GROUP: &str = "postgres-operator.crunchydata.com";
+
+pub(super) const PGBOUNCER: Option<ProxyLabels> = Some(ProxyLabels {
+    database: "postgres-operator.crunchydata.com/cluster",
+    role: "postgres-operator.crunchydata.com/role",
+    roles: &["pgbouncer"],
+});
+
+pub(super) const SQL: SqlDefaults = SqlDefaults {
+    is_mysql: false,
+    service: "{name}-primary",
+    server_name: None,
+    database: "{name}",
+    secret: "{name}-pguser-{name}",
+    login: DefaultLogin::Application("user"),
+    ca_secrets: &["{name}-cluster-cert"],
+    own_names: login_names,
+};
+
+pub(super) const SETTINGS: Settings = Settings {
+    size: Some("spec.instances[].replicas"),
+    spread: SpreadSetting::Affinity("spec.instances[].affinity"),
+    budget: BudgetSetting::MinAvailable("spec.instances[].minAvailable"),
+    backups: "first create a bucket, and a Secret with its credentials; then add a repository in it to `spec.backups.pgbackrest.repos[]`, with `schedules.full`; this may restart the members",
+    synchronous: "`spec.patroni.dynamicConfiguration`",
+    switchover: "kubectl exec --namespace {namespace} {pod} -- patronictl switchover --candidate {pod} --force",
+    is_switchover_command: true,
+    members: "spec.instances.*",
+    stores: &["spec.backups.pgbackrest.repos.*"],
+    ..Settings::WORKLOAD
+};
+
+pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    group: GROUP,
+    kind: "PostgresCluster",
+    singular: "postgrescluster",
+    app_names: &["pgo", "postgres-operator"],
+    watched: &[(
+        "postgres-operator.crunchydata.com",
+        &[("PGUpgrade", "pgupgrades"), ("PostgresCluster", "postgresclusters")],
+    )],
+    sources: FactSources {
+        leader: "the label postgres-operator.crunchydata.com/role",
+        quorum: "the synchronous standbys in its Patroni configuration",
+        backup: "status.pgbackrest",
+    },
+    needs_api_server: true,
+    proxies: PGBOUNCER,
+    sql: Some(SQL),
+    settings: SETTINGS,
+    data: DataFacts {
+        claims: ClaimDeletion::Owned,
+        restored_with: "create a PostgresCluster whose `spec.dataSource.pgbackrest` names the repository, its path and the stanza `db`",
+        ..DataFacts::NONE
+    },
+    ..DatabaseOperator::PLAIN
+};
+
+/// With `spec.users`, the operator creates only those. The first that has a database is used, and the
+/// superuser only if no other has one. Percona's operator lets a user name its Secret.
+fn login_names(cluster: &Value) -> LoginNames {
+    let users = cluster["spec"]["users"].as_array().into_iter().flatten();
+    let with_database = users.filter(|user| user["databases"][0].is_string());
+    let Some(user) = with_database.min_by_key(|user| user["name"] == "postgres") else {
+        return LoginNames::default();
+    };
+    let generated = name_in(&cluster["metadata"]["name"])
+        .zip(name_in(&user["name"]))
+        .map(|(cluster, user)| format!("{cluster}-pguser-{user}"));
+    LoginNames {
+        proxy: None,
+        database: name_in(&user["databases"][0]),
+        secret: name_in(&user["secretName"]).or(generated),
+    }
+}

@@ -1,0 +1,4 @@
+//! What general code may ask of an operator.
+
+pub(super) mod settings;
+pub(super) mod data;

@@ -1,0 +1,108 @@
+//! The fields with which an operator's user makes a database resilient.
+//!
+//! In a path, `[]` stands for the entry of a list that holds the members.
+
+use serde_json::Value;
+
+/// An operator's own fields, and instructions for what has no single field.
+#[derive(Debug)]
+pub(crate) struct Settings {
+    /// Path of the number of members. `None` if more pods would not join the database by themselves.
+    pub(crate) size: Option<&'static str>,
+    pub(crate) spread: SpreadSetting,
+    pub(crate) budget: BudgetSetting,
+    /// Instruction to take backups, with its prerequisites first.
+    pub(crate) backups: &'static str,
+    /// Setting that decides which standbys a commit waits for.
+    pub(crate) synchronous: &'static str,
+    /// Instruction to promote `{pod}` of the database `{namespace}/{name}`.
+    pub(crate) switchover: &'static str,
+    /// Whether that instruction is a kubectl command.
+    pub(crate) is_switchover_command: bool,
+    /// Whether the operator switches over by itself when the primary's node is cordoned.
+    pub(crate) leaves_cordoned_node: bool,
+    /// Whether a former primary must archive its log before it starts as a standby.
+    pub(crate) archives_before_rejoining: bool,
+    /// Path, for [`values_at`], of the members' part of the resource.
+    pub(crate) members: &'static str,
+    /// Whether that part keeps members on different nodes. `None` if it does not decide that.
+    pub(crate) separates: fn(&Value) -> Option<bool>,
+    /// Paths of the backup stores, in the resource or in its backup objects.
+    pub(crate) stores: &'static [&'static str],
+}
+
+/// The way to make the scheduler keep members apart.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum SpreadSetting {
+    /// The pod template of the workload.
+    Template,
+    /// Path of a pod's `affinity`.
+    Affinity(&'static str),
+    /// Path of Percona's `affinity`, which takes a topology key unless it has `advanced` rules.
+    TopologyKey(&'static str),
+    /// CloudNativePG's `spec.affinity`.
+    AntiAffinityType,
+    /// An instruction that no patch of the resource can follow. `{key}` is a topology key.
+    Instruction(&'static str),
+}
+
+/// The way to allow one eviction at a time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BudgetSetting {
+    /// The user writes the PodDisruptionBudget.
+    Own,
+    /// Path of the flag for the operator's two budgets, of the primary and of the standbys.
+    Flag(&'static str),
+    /// Path of a spec that the operator keeps its budget equal to.
+    Spec(&'static str),
+    /// Path of a spec from which the operator creates its budget once.
+    InitialSpec(&'static str),
+    /// Path of the number of members that must stay available.
+    MinAvailable(&'static str),
+}
+
+impl Settings {
+    /// The settings of a database without a built-in operator.
+    pub(crate) const WORKLOAD: Self = Self {
+        size: None,
+        spread: SpreadSetting::Template,
+        budget: BudgetSetting::Own,
+        backups: "take backups to storage outside the cluster; if a CronJob stores them there, and not only in an emptyDir, give it the annotation `firebreak.dev/backs-up: NAMESPACE/NAME`",
+        synchronous: "the database's replication settings",
+        switchover: "promote {pod} with the database's own tools",
+        is_switchover_command: false,
+        leaves_cordoned_node: false,
+        archives_before_rejoining: false,
+        members: "spec",
+        separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),
+        stores: &[],
+    };
+}
+
+/// Whether an anti-affinity, or a spread constraint of the members, binds the scheduler.
+pub(in crate::operators) fn has_hard_rule(members: &Value, anti_affinity: &Value) -> bool {
+    let size = ["instances", "replicas", "size"].iter().find_map(|key| members[key].as_u64());
+    // Without enough `minDomains`, members may share a node once there are fewer nodes.
+    let binds = |rule: &&Value| {
+        rule["whenUnsatisfiable"] == "DoNotSchedule"
+            && rule["maxSkew"] == 1
+            && rule["minDomains"].as_u64() >= size.or(Some(2))
+    };
+    !anti_affinity["requiredDuringSchedulingIgnoredDuringExecution"][0].is_null()
+        || values_at(members, "topologySpreadConstraints.*").iter().any(binds)
+}
+
+/// Returns the values at a dotted path, in which `*` stands for every entry of a list or map.
+pub(crate) fn values_at<'v>(root: &'v Value, path: &str) -> Vec<&'v Value> {
+    let mut found = vec![root];
+    for key in path.split('.') {
+        for parent in std::mem::take(&mut found) {
+            match (key, parent) {
+                ("*", Value::Array(items)) => found.extend(items),
+                ("*", Value::Object(fields)) => found.extend(fields.values()),
+                _ => found.extend(parent.get(key).filter(|value| !value.is_null())),
+            }
+        }
+    }
+    found
+}

@@ -1,0 +1,5 @@
+//! Percona Operator for MongoDB.
+
+pub(crate) mod defaults;
+pub(crate) mod members;
+mod replset;

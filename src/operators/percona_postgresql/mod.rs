@@ -1,0 +1,4 @@
+//! Percona Operator for PostgreSQL.
+
+pub(crate) mod defaults;
+pub(crate) mod members;

@@ -1,0 +1,194 @@
+//! Restores a Percona XtraDB Cluster: an empty cluster is created first, and then a restore into it.
+
+use jiff::Timestamp;
+use serde_json::{Value, json};
+
+use crate::base::object::{Object, ObjectRef};
+use crate::model::inventory::{PERCONA_KEEP_JOB, is_scratch_name, parse_major_minor};
+use crate::run::restore::fields::{items, merged, pick, time, with_access_mode};
+use crate::run::restore::progress::{Instance, Progress, failure, reported, text};
+use crate::run::restore::reason::{Ending, UNSUPPORTED};
+use crate::run::restore::{Blueprint, Kind, Restore};
+
+const GROUP: &str = "pxc.percona.com";
+pub(crate) const CLUSTER: Kind = (GROUP, "v1", "PerconaXtraDBCluster");
+pub(crate) const RESTORE: Kind = (GROUP, "v1", "PerconaXtraDBClusterRestore");
+pub(crate) const BACKUP: Kind = (GROUP, "v1", "PerconaXtraDBClusterBackup");
+pub(crate) const CLUSTER_LABEL: &str = "app.kubernetes.io/instance";
+const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
+
+/// Older operators write back a cluster's earlier spec when a restore ends, which can undo
+/// `patch_before_deletion`. An operator is never older than the `crVersion` that it runs.
+const OLDEST_SAFE_VERSION: (u32, u32) = (1, 17);
+
+const COPIED: [&str; 4] = ["crVersion", "initContainer", "initImage", "platform"];
+const COPIED_FROM_MEMBERS: [&str; 11] = [
+    "containerSecurityContext",
+    "image",
+    "imagePullPolicy",
+    "imagePullSecrets",
+    "nodeSelector",
+    "podSecurityContext",
+    "resources",
+    "runtimeClassName",
+    "schedulerName",
+    "serviceAccountName",
+    "tolerations",
+];
+const COPIED_FROM_BACKUP: [&str; 5] =
+    ["image", "imagePullPolicy", "imagePullSecrets", "serviceAccountName", "storages"];
+
+/// Keeps restored replication channels and events from running, whatever `SET PERSIST` stored. The
+/// operator's prepare Job reads it too.
+const QUIET: &str = "[mysqld]
+loose-skip-slave-start
+loose-skip-replica-start
+loose-persisted-globals-load=OFF
+event_scheduler=OFF
+";
+
+pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
+    let source = &restore.source.resource["spec"];
+    let name = restore.scratch.name();
+    let version = source["crVersion"].as_str().and_then(parse_major_minor);
+    if version.is_some_and(|version| version < OLDEST_SAFE_VERSION) {
+        let message = "before crVersion 1.17, the operator can delete the source's Secret together \
+            with a scratch cluster; upgrade, or set native.restore.job";
+        return Err(Ending::new(UNSUPPORTED, message));
+    }
+    let (backup, finished) = backup(restore)?;
+    let volume = &source["pxc"]["volumeSpec"]["persistentVolumeClaim"];
+    if !volume.is_object() {
+        let message =
+            "the operator restores only into a PersistentVolumeClaim; set native.restore.job";
+        return Err(Ending::new(UNSUPPORTED, message));
+    }
+    let claim = with_access_mode(&restore.claim(volume));
+    let members = json!({"size": 1, "configuration": configuration(&source["pxc"]),
+        "volumeSpec": {"persistentVolumeClaim": claim}});
+    // The restored system users and encrypted tables need the source's Secrets.
+    let secret = |key: &str, suffix: &str| {
+        let set = source[key].as_str().filter(|it| !it.is_empty());
+        set.map_or_else(|| format!("{}-{suffix}", restore.source.name), str::to_owned)
+    };
+    let is_plain = source["tls"]["enabled"] == false;
+    let own = json!({
+        "secretsName": secret("secretsName", "secrets"),
+        "vaultSecretName": secret("vaultSecretName", "vault"),
+        "tls": is_plain.then(|| json!({"enabled": false})),
+        "unsafeFlags": {"pxcSize": true, "proxySize": true, "tls": is_plain},
+        "upgradeOptions": {"apply": "disabled"},
+        "haproxy": {"enabled": false},
+        "proxysql": {"enabled": false},
+        "pxc": merged(pick(&source["pxc"], &COPIED_FROM_MEMBERS), &members),
+        "backup": pick(&source["backup"], &COPIED_FROM_BACKUP),
+    });
+    let request = json!({"pxcCluster": name, "backupName": backup, "pitr": binary_logs(restore)?});
+    Ok(Blueprint {
+        specs: vec![merged(pick(source, &COPIED), &own), merged(json!({}), &request)],
+        claims: vec![claim],
+        pod_labels: json!({
+            CLUSTER_LABEL: name, COMPONENT_LABEL: "pxc",
+            "app.kubernetes.io/managed-by": "percona-xtradb-cluster-operator",
+            "app.kubernetes.io/name": "percona-xtradb-cluster",
+            "app.kubernetes.io/part-of": "percona-xtradb-cluster",
+        }),
+        job_labels: Some(json!({
+            CLUSTER_LABEL: name, "app.kubernetes.io/name": "percona-xtradb-cluster",
+        })),
+        backup_finished_at: Some(finished),
+    })
+}
+
+/// Returns the name and completion time of the latest backup before the point in time.
+fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r str, Timestamp), Ending> {
+    let until = restore.target_time().unwrap_or(restore.started_at);
+    let created = time(&restore.source.resource["metadata"]["creationTimestamp"]);
+    let usable = |backup: &'r Object| {
+        let it = backup.value();
+        let finished = time(&it["status"]["completed"])?;
+        let is_usable = it["spec"]["pxcCluster"] == restore.source.name
+            && it["status"]["state"] == "Succeeded"
+            && !backup.is_terminating()
+            && Some(finished) >= created
+            && finished <= until;
+        is_usable.then_some((backup.reference().name.as_str(), finished))
+    };
+    let all = restore.source.backups.iter().filter_map(usable);
+    let latest = all.max_by_key(|(_, finished)| *finished);
+    latest.ok_or_else(|| restore.no_backup(&format!("none succeeded before {until:.0}")))
+}
+
+/// Returns the `pitr` of the restore, if the source archives its binary logs.
+fn binary_logs(restore: &Restore<'_>) -> Result<Option<Value>, Ending> {
+    let pitr = &restore.source.resource["spec"]["backup"]["pitr"];
+    let from = json!({"storageName": pitr["storageName"]});
+    match (pitr["enabled"] == true, restore.target_time()) {
+        (false, None) => Ok(None),
+        (false, Some(_)) => Err(restore.no_backup("a point in time needs spec.backup.pitr")),
+        (true, None) => Ok(Some(json!({"type": "latest", "backupSource": from}))),
+        (true, Some(it)) => Ok(Some(json!({"type": "date", "backupSource": from,
+            "date": it.strftime("%F %T").to_string()}))),
+    }
+}
+
+/// Returns the source's `my.cnf` without Galera's settings, which could join the source.
+fn configuration(members: &Value) -> String {
+    let lines = members["configuration"].as_str().unwrap_or_default().lines();
+    let lines = lines.filter(|it| !it.to_lowercase().contains("wsrep"));
+    lines.chain([QUIET]).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns the patch that makes the operator delete a scratch cluster's volume and Secrets. The
+/// same finalizer deletes the Secret in `secretsName`, so one write replaces that name, and the
+/// cluster never has both the finalizer and the source's Secret.
+pub(crate) fn patch_before_deletion(object: &Object, name: &str) -> Option<Value> {
+    let secret = format!("{name}-secrets");
+    let current = object.value();
+    let finalizers = json!(["percona.com/delete-pxc-pvc", "percona.com/delete-ssl"]);
+    let is_patched =
+        current["spec"]["secretsName"] == secret && current["metadata"]["finalizers"] == finalizers;
+    let needs_patch = object.is(CLUSTER.0, CLUSTER.2) && !object.is_terminating() && !is_patched;
+    needs_patch.then(|| {
+        json!({"spec": {"secretsName": secret},
+            "metadata": {"uid": object.uid(), "finalizers": finalizers}})
+    })
+}
+
+/// For a deleted Job of a scratch restore that the operator's finalizer holds, returns that restore
+/// and the patch that releases the Job. The operator releases it only while the restore exists, so
+/// the patch is due once that is gone.
+pub(crate) fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
+    let (kind, name) = job.controller()?;
+    let metadata = &job.value()["metadata"];
+    let (held, others): (Vec<_>, Vec<_>) =
+        items(&metadata["finalizers"]).partition(|finalizer| *finalizer == PERCONA_KEEP_JOB);
+    if !job.is_terminating() || held.is_empty() || kind != RESTORE.2 || !is_scratch_name(name) {
+        return None;
+    }
+    let restore = ObjectRef {
+        group: RESTORE.0.to_owned(),
+        version: RESTORE.1.to_owned(),
+        kind: RESTORE.2.to_owned(),
+        namespace: job.reference().namespace.clone(),
+        name: name.to_owned(),
+    };
+    let patch = json!({"metadata": {"uid": job.uid(), "finalizers": others}});
+    Some((restore, patch))
+}
+
+pub(crate) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+    let state = text(&cluster["status"]["state"]);
+    let Some(restore) = instance.objects.get(1).map(|object| &object.value()["status"]) else {
+        // The operator restores into the volume of a cluster that has started.
+        return match state.as_str() {
+            "ready" => Progress::NeedsObject,
+            _ => reported(CLUSTER.2, &state),
+        };
+    };
+    match text(&restore["state"]).as_str() {
+        "Succeeded" => instance.ready_server((COMPONENT_LABEL, "pxc"), time(&restore["completed"])),
+        "Failed" => failure(&text(&restore["comments"])),
+        state => reported(RESTORE.2, state),
+    }
+}

@@ -1,0 +1,4 @@
+//! Velero, which backs up whole namespaces.
+
+pub(crate) mod backups;
+pub(crate) mod filters;
