@@ -131,8 +131,16 @@ dashboard: ### start the playground with Prometheus and the alerts, for your Gra
 PYTHON_SOURCES := --config ../pyproject.toml . ../cluster ../conformance ../../.ci
 RUSTDOC_JSON := $(TARGET_DIR)/semver/current.json
 
+# cargo fmt does not find the modules that a macro declares.
+OPERATOR_ROOTS := $(wildcard src/operators/*/mod.rs)
+
+format: ## format all Rust code
+	cargo fmt --all
+	rustfmt $(OPERATOR_ROOTS)
+
 lint: rustdoc ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
 	cargo fmt --all --check
+	rustfmt --check $(OPERATOR_ROOTS)
 	shellcheck --severity=warning $$(git grep --untracked -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
 	tests/e2e/python -m ruff format --check --quiet $(PYTHON_SOURCES)
 	tests/e2e/python -m ruff check --quiet $(PYTHON_SOURCES)

@@ -18,13 +18,14 @@ use crate::model::assessment::Assessment;
 use crate::model::inventory::{
     DatabaseData, DatabaseIdentity, Group, GroupId, Inventory, SharedStr, Writer,
 };
-use crate::operators::{cnpg, crunchy};
+use crate::operators::{BackupPlugin, Undelete};
 use crate::run::restore::fields::{merged, pick};
 use crate::run::restore::portable;
 
-/// The labels with which CloudNativePG and Crunchy tie claims and pods to a member.
-const MEMBER_LABELS: [&str; 2] =
-    ["cnpg.io/instanceName", "postgres-operator.crunchydata.com/instance"];
+/// Returns the labels with which operators tie claims and pods to a member.
+fn member_labels() -> impl Iterator<Item = &'static str> {
+    Undelete::all().map(|undelete| undelete.member_label)
+}
 
 /// The database of one resource, which may have several units.
 pub(crate) struct Recordable<'v> {
@@ -87,15 +88,17 @@ impl<'v> Recordable<'v> {
 
     /// Whether `undelete` can create it again by itself.
     pub(crate) fn is_recreatable(&self) -> bool {
-        ["apps", cnpg::GROUP, crunchy::GROUP].contains(&self.data.resource.api_group.as_str())
+        let group = &self.data.resource.api_group;
+        group.as_str() == "apps" || Undelete::of(group).is_some()
     }
 
     pub(crate) fn primary(&self) -> Primary {
-        if let Some(cluster) = self.cached_resource().filter(|own| own.is(cnpg::GROUP, "Cluster")) {
-            let status = &cluster.value()["status"];
-            let settled =
-                status["currentPrimary"].as_str().filter(|name| status["targetPrimary"] == *name);
-            return settled.map_or(Primary::Changing, |name| Primary::Settled(name.to_owned()));
+        if let Some(resource) = self.cached_resource()
+            && let Some(settled) =
+                Undelete::of_resource(resource).and_then(|own| own.settled_primary)
+        {
+            return settled(resource)
+                .map_or(Primary::Changing, |name| Primary::Settled(name.to_owned()));
         }
         let Some(Writer::Known(primaries)) =
             self.group.database.as_ref().map(|database| &database.writer)
@@ -107,8 +110,7 @@ impl<'v> Recordable<'v> {
             [only] => {
                 let pod = self.inventory.pod(only);
                 Primary::Settled(
-                    MEMBER_LABELS
-                        .iter()
+                    member_labels()
                         .find_map(|key| pod.labels.get(key))
                         .unwrap_or(&pod.name)
                         .to_owned(),
@@ -159,7 +161,7 @@ impl<'v> Recordable<'v> {
             .definition(self.units[0])
             .into_iter()
             .flat_map(|own| &own.backup_objects);
-        all.map(AsRef::as_ref).filter(|store| store.reference().kind == "ObjectStore")
+        all.map(AsRef::as_ref).filter(|store| BackupPlugin::is_store(&store.reference().kind))
     }
 
     /// Returns a record that has only its names.
@@ -233,8 +235,7 @@ impl<'v> Recordable<'v> {
         let is_repository = self.data.repositories.iter().any(|own| own == name);
         let mounted_by =
             self.data.volumes.iter().find(|own| own.claim == *name).and_then(|own| own.member);
-        let member = MEMBER_LABELS
-            .iter()
+        let member = member_labels()
             .find_map(|key| claim.label(key))
             .or(mounted_by.map(|pod| self.inventory.pod(pod).name.as_str()));
         RecordedVolume {

@@ -16,6 +16,7 @@ use crate::model::assessment::Assessment;
 use crate::model::inventory::{
     BackupSource, BackupStore, Definition, Group, Inventory, RestorePoint,
 };
+use crate::operators::BackupTool;
 use crate::operators::DatabaseOperator;
 use crate::run::restore::recipe;
 
@@ -114,8 +115,12 @@ fn location(point: &RestorePoint, group: &Group, definition: &Definition) -> Str
         BackupSource::Snapshot { name, .. } => {
             Some(format!("VolumeSnapshot {}/{name}", group.namespace))
         }
-        BackupSource::Velero => Some("a Velero Backup".to_owned()),
-        BackupSource::Repository => Some("the repository of VolSync or K8up".to_owned()),
+        BackupSource::Tool(tool) => Some(format!("a {tool} Backup")),
+        BackupSource::Repository => {
+            let tools = BackupTool::all().filter(|tool| tool.has_repository());
+            let names: Vec<&str> = tools.map(|tool| tool.name).collect();
+            Some(format!("the repository of {}", names.join(" or ")))
+        }
         BackupSource::CronJob | BackupSource::Declared => group
             .database
             .as_ref()

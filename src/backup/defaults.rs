@@ -10,7 +10,7 @@ use std::fmt;
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
-use super::dialect::{self, Dialect};
+use super::dialect::Dialect;
 use super::validate::validate_spec;
 use crate::api::backup_defaults::BackupDefaultsSpec;
 use crate::api::common::added::{CA_KEY, CaKey};
@@ -324,9 +324,9 @@ fn parse_kind(field: &Field<'_>) -> Result<KindSelector, Unreadable> {
     if text == "*" {
         return Ok(KindSelector::All);
     }
-    let found = dialect::ALL.iter().find(|dialect| dialect.is_named(text));
+    let found = Dialect::all().find(|dialect| dialect.is_named(text));
     found.map(KindSelector::Of).ok_or_else(|| {
-        let supported: Vec<&str> = dialect::ALL.iter().map(|dialect| dialect.kind).collect();
+        let supported: Vec<&str> = Dialect::all().map(|dialect| dialect.kind).collect();
         field.unreadable(format!("\"*\" or one of {}", supported.join(", ")))
     })
 }

@@ -38,8 +38,9 @@ pub(crate) use stamp::assign_provisional_identity;
 use serde_json::Value;
 
 use crate::api::backup_defaults::OnUpdate;
+pub(crate) use dialect::Dialect;
 pub use dialect::{Companions, is_companion_name};
-use dialect::{Dialect, DialectContext, Proposal};
+use dialect::{DialectContext, Proposal};
 pub(crate) use dialect::{
     Prerequisites, VERIFY_STORAGE, needs_verified_storage, plugin_rollout, storage_step,
 };
@@ -49,10 +50,10 @@ use record::Record;
 
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
-use crate::operators::{cnpg, mariadb};
 
 pub use crate::compat::api_paths::backup::*;
 pub use crate::compat::core_paths::backup::*;
+pub use crate::operators::COMPANIONS;
 
 /// A database kind that supports backup injection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -79,7 +80,7 @@ impl DatabaseKind {
 
 /// Returns all database kinds that support backup injection.
 pub fn kinds() -> impl Iterator<Item = DatabaseKind> {
-    dialect::ALL.iter().map(|dialect| DatabaseKind {
+    Dialect::all().map(|dialect| DatabaseKind {
         group: dialect.group,
         kind: dialect.kind,
         versions: dialect.versions,
@@ -137,10 +138,6 @@ pub fn offer(object: &Object, defaults: &Defaults, context: &InjectionContext<'_
     }
 }
 
-/// API group and kind of the companion objects, which schedule backups separately from the database
-/// object.
-pub const COMPANIONS: &[(&str, &str)] = &[mariadb::SCHEDULE, cnpg::SCHEDULE];
-
 /// Computes the patch that adds backups to the database in `request`.
 #[must_use]
 pub fn inject(request: &Request, defaults: &Defaults, context: &InjectionContext<'_>) -> Injection {
@@ -164,7 +161,9 @@ pub fn inject(request: &Request, defaults: &Defaults, context: &InjectionContext
         injection.warn(warning);
     }
     preserve::warn_of_lost_backups(request, dialect, context, &mut injection);
-    crate::operators::cnpg::archive_warnings::warn(request, context.around, &mut injection);
+    for dialect in Dialect::all() {
+        (dialect.extras.warn)(request, context.around, &mut injection);
+    }
     injection
 }
 

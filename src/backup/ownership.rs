@@ -5,14 +5,19 @@
 
 use serde_json::{Map, Value, json};
 
+use super::dialect::Dialect;
 use super::merge::{is_blank, is_superset, is_within};
 use super::record::{ANNOTATION, Record};
 use crate::base::object::Object;
 
 /// Annotation in which client-side `kubectl apply` stores the manifest.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
-/// Suffix of pgBackRest's list of repositories, whose entries server-side apply merges by name.
-const MERGED_LIST: &str = "/pgbackrest/repos";
+/// Whether server-side apply merges the entries of the list at a JSON pointer by name.
+fn is_merged_list(pointer: &str) -> bool {
+    Dialect::all()
+        .filter_map(|dialect| dialect.extras.merged_list)
+        .any(|end| pointer.ends_with(end))
+}
 
 /// An update of a database that has injected settings.
 #[derive(Clone, Copy)]
@@ -105,7 +110,7 @@ impl Ownership<'_> {
                 return (!is_leftover).then(|| value.clone());
             }
             Value::Object(map) => Value::Object(self.remaining_fields(map, at, kept)),
-            Value::Array(entries) if at.pointer.ends_with(MERGED_LIST) => {
+            Value::Array(entries) if is_merged_list(&at.pointer) => {
                 let each = entries.iter();
                 each.filter_map(|it| self.remaining_entry(it, at, kept)).collect()
             }

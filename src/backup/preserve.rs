@@ -19,11 +19,8 @@ use super::{matching_defaults, schema_violations};
 use crate::base::object::{Field, Object};
 use crate::base::request::Request;
 
-/// The backup image of the Percona operators for MySQL and MongoDB.
+/// The backup image, for the operators that have one.
 const IMAGE: &str = "/spec/backup/image";
-/// Fields that the backup image depends on.
-const VERSIONS: [&str; 3] = ["/spec/crVersion", "/spec/pxc/image", "/spec/mysql/image"];
-
 /// An update of a database that has injected settings.
 struct Update<'a> {
     request: &'a Request,
@@ -236,7 +233,7 @@ impl Update<'_> {
     /// Returns the injected backup image, if the update changes a version that it depends on.
     fn outdated_image(&self, database: &Value) -> Option<Value> {
         let stored = self.ownership.stored.value();
-        let versions = VERSIONS.iter();
+        let versions = self.dialect.extras.image_depends_on.iter();
         let mut versions = versions.filter_map(|it| stored.pointer(it).zip(database.pointer(it)));
         let own = self.ownership.without_injected(database, &[]);
         let is_outdated = own.pointer(IMAGE).is_none() && versions.any(|(old, new)| old != new);

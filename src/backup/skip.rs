@@ -2,7 +2,7 @@
 
 use super::context::InjectionContext;
 use super::defaults::opts_out;
-use super::dialect::{self, Dialect};
+use super::dialect::Dialect;
 use super::injection::{BackupSkip, BackupSkipReason};
 use crate::base::object::Object;
 use crate::base::request::{Request, matches_glob};
@@ -58,7 +58,7 @@ pub(super) fn opt_out_reason(object: &Object) -> Option<BackupSkip> {
 /// Returns the kind and name of the database that controls this one as a component.
 fn parent_database(object: &Object, dialect: &Dialect) -> Option<String> {
     let (kind, name) = object.controller()?;
-    let is_database = dialect::ALL.iter().any(|it| it.kind == kind);
+    let is_database = Dialect::all().any(|it| it.kind == kind);
     (is_database || dialect.parent_kinds.contains(&kind)).then(|| format!("{kind} {name}"))
 }
 

@@ -1,6 +1,6 @@
 //! Validation of BackupDefaults beyond what deserialization checks.
 
-use super::dialect::{self, Dialect};
+use super::dialect::Dialect;
 use crate::api::backup_defaults::{BackupDefaultsSpec, ScheduleSpec};
 use crate::base::object::{Field, Unreadable};
 
@@ -67,7 +67,7 @@ fn validate_settings(root: &Field<'_>, spec: &BackupDefaultsSpec) -> Vec<Unreada
     ];
     for (at, kinds) in by_kind {
         errors.extend(kinds.into_iter().filter_map(|kind| {
-            let is_supported = dialect::ALL.iter().any(|dialect| dialect.is_named(kind));
+            let is_supported = Dialect::all().any(|dialect| dialect.is_named(kind));
             error_if(!is_supported, &root.get(at).get(kind), "a supported database kind")
         }));
     }
@@ -106,8 +106,8 @@ fn validate_schedules(
 /// is enough.
 fn check_expressible(schedule: &ScheduleSpec, dialects: &[&Dialect]) -> Result<(), String> {
     let render = |dialect: &Dialect| dialect.cron_syntax.render(&schedule.schedule, 0);
-    if dialect::ALL.iter().all(|dialect| render(dialect).is_err()) {
-        let first = dialect::ALL.first().map_or(Ok(String::new()), render);
+    if Dialect::all().all(|dialect| render(dialect).is_err()) {
+        let first = Dialect::all().next().map_or(Ok(String::new()), render);
         return first.map(|_| ());
     }
     for dialect in dialects {

@@ -5,7 +5,7 @@
 
 use super::{CHAOS_MESH, CHAOSBLADE, LITMUS, ReferencedObjects, TOOL_GROUPS, argo};
 use crate::base::request::{User, matches_glob};
-use crate::operators::{DATABASE_OPERATORS, OPERATORS};
+use crate::operators::{DatabaseOperator, OPERATORS};
 
 /// The ServiceAccount with which Chaos Mesh creates the runs of Schedules and the steps of
 /// workflows.
@@ -141,8 +141,7 @@ pub(crate) fn has_tool_name(user: &User) -> bool {
 pub(crate) fn has_operator_name(user: &User) -> bool {
     let name = user.as_service_account().map_or("", |(_, name)| name);
     OPERATORS.contains(&name)
-        || DATABASE_OPERATORS
-            .iter()
+        || DatabaseOperator::by_group()
             .filter_map(|operator| operator.chart)
             .any(|chart| name.ends_with(chart))
 }

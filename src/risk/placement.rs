@@ -10,7 +10,7 @@ use super::loss::{Domain, Harm, Loss};
 use super::{Reason, Severity, Subject, healthy};
 use crate::api::experiment::sanctioned::TargetRole;
 use crate::model::inventory::{CommitWait, GroupId, Inventory, PodId, SYNCHRONOUS, Writer};
-use crate::operators::{cnpg, values_at};
+use crate::operators::{DatabaseOperator, Settings, values_at};
 
 const ENABLE_FAILOVER: &str = "enable automatic failover, or use an operator that has it";
 
@@ -128,13 +128,16 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
     check_replication(subject, &explain, findings);
 }
 
+fn operator_settings(subject: &Subject<'_>) -> &'static Settings {
+    DatabaseOperator::of(&subject.group.api_group).map_or(&Settings::WORKLOAD, |own| &own.settings)
+}
+
 fn check_replication(subject: &Subject<'_>, explain: &str, findings: &mut Findings) {
     let Subject { group, database, .. } = subject;
     if let Some(assumption) = subject.health.unverified_standbys() {
-        findings.add(Reason::ReplicationUnknown, assumption).fix(format!(
-            "set `spec.probes.readiness.type: streaming`, so that only a standby that streams is Ready; or look once, with `kubectl cnpg status --namespace {} {}`",
-group.namespace, group.name
-        ));
+        let fix = operator_settings(subject).verify_standbys;
+        let fix = fix.replace("{namespace}", &group.namespace).replace("{name}", &group.name);
+        findings.add(Reason::ReplicationUnknown, assumption).fix(fix);
     }
     // Only a running database labels its primary, and one member has nothing to replicate to.
     let is_hidden = subject.is_assumed && group.profile().is_some();
@@ -211,22 +214,24 @@ fn check_copies(
     if regions.clone().flatten().any(|other| other != region) {
         return true;
     }
-    let is_cnpg = subject.group.api_group == cnpg::GROUP;
-    if is_cnpg && copies.is_partial || regions.any(Option::is_none) {
+    let replica_cluster = operator_settings(subject).replica_cluster;
+    if replica_cluster.is_some() && copies.is_partial || regions.any(Option::is_none) {
         findings
             .add(Reason::PlacementUnknown, format!("a copy outside region/{region} may exist, in a cluster or on nodes that are unknown"))
             .fix("read all clusters with --contexts, and label their nodes with `topology.kubernetes.io/region`");
         return false;
     }
     findings
-        .add(Reason::NoCopyOutsideRegion, format!("every known copy is in region/{region}; backups are not counted"))
+        .add(
+            Reason::NoCopyOutsideRegion,
+            format!("every known copy is in region/{region}; backups are not counted"),
+        )
         .about(format!("region/{region}"))
         .proof(Proof::Restore)
-        .fix(if is_cnpg {
-            "create a Cluster with `spec.replica.source` in another region, and read both with --contexts"
-        } else {
-            "keep a replica or the backups in another region, and accept this risk"
-        });
+        .fix(
+            replica_cluster
+                .unwrap_or("keep a replica or the backups in another region, and accept this risk"),
+        );
     false
 }
 

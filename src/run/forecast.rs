@@ -1,16 +1,12 @@
 //! Warns of native faults that will fail or prove nothing, for a cause that is known beforehand.
 
-use std::time::Duration;
-
 use super::target;
 use crate::api::experiment::clients::ClientFields;
 use crate::api::experiment::sanctioned::{SanctionedExperimentSpec, TargetRole};
 use crate::base::calendar::format_duration;
 use crate::base::object::Object;
 use crate::model::inventory::Inventory;
-
-/// CloudNativePG's default for `smartShutdownTimeout`, in seconds.
-const SMART_SHUTDOWN: u64 = 180;
+use crate::operators::DatabaseOperator;
 
 pub(crate) fn warning(
     experiment: &Object,
@@ -24,18 +20,13 @@ pub(crate) fn warning(
         return Some("runs are inconclusive if the network plugin leaves established connections alone, as many do; a partition by Chaos Mesh also cuts replication".to_owned());
     }
     let deletion = native.pod_delete.as_ref().filter(|_| spec.targets == TargetRole::Primary)?;
-    let cluster = inventory
-        .definition(id)?
-        .resource
-        .as_ref()
-        .filter(|resource| resource.is("postgresql.cnpg.io", "Cluster"))?;
-    let timeout = Duration::from_secs(
-        cluster.value()["spec"]["smartShutdownTimeout"].as_u64().unwrap_or(SMART_SHUTDOWN),
-    );
+    let resource = inventory.definition(id)?.resource.as_deref()?;
+    let shutdown = DatabaseOperator::of_resource(resource)?.settings.smart_shutdown.as_ref()?;
+    let timeout = shutdown.timeout(Some(resource));
     let refusal = deletion.grace.map_or(timeout, |grace| grace.0.min(timeout));
     let objective = ClientFields::of(&experiment.value()["spec"]).objectives.max_downtime?.0;
     (refusal >= objective).then(|| format!(
-        "runs will miss the objective of {} if a client holds a connection, because {group} then refuses new ones for {}; lower its smartShutdownTimeout",
-        format_duration(objective), format_duration(refusal)
+        "runs will miss the objective of {} if a client holds a connection, because {group} then refuses new ones for {}; lower its {}",
+        format_duration(objective), format_duration(refusal), shutdown.field
     ))
 }

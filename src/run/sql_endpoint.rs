@@ -3,7 +3,7 @@
 
 use crate::api::experiment::probe::{SqlEngine, SqlProbeMode, SqlSpec, SqlTlsMode};
 use crate::api::experiment::sanctioned::SubjectSpec;
-use crate::operators::{DATABASE_OPERATORS, DefaultLogin, SqlDefaults};
+use crate::operators::{DatabaseOperator, DefaultLogin, SqlDefaults};
 
 /// Default Secret keys.
 pub(crate) const USERNAME_KEY: &str = "username";
@@ -70,8 +70,7 @@ struct Defaults<'a> {
 impl<'a> Defaults<'a> {
     fn of(database: &'a SubjectSpec, namespace: &'a str) -> Option<Self> {
         let (kind, group) = database.kind_and_group();
-        let operator = DATABASE_OPERATORS
-            .iter()
+        let operator = DatabaseOperator::all()
             .find(|operator| {
                 operator.kind == kind && group.is_none_or(|group| group == operator.group)
             })?
@@ -193,8 +192,7 @@ fn missing_fields(
         None => {
             let engine = ("engine", spec.engine_omitted, "PostgreSQL or MySQL");
             let host = ("host", spec.host.is_empty(), "a host");
-            let kinds = DATABASE_OPERATORS
-                .iter()
+            let kinds = DatabaseOperator::by_group()
                 .filter(|operator| operator.sql.is_some())
                 .map(|operator| operator.kind)
                 .collect::<Vec<_>>()

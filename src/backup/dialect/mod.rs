@@ -1,4 +1,4 @@
-//! Operator-specific backup configuration. Each operator has one file and one entry in [`ALL`].
+//! The interface through which backup defaults are added to an operator's databases.
 
 pub(crate) mod context;
 pub(crate) mod names;
@@ -9,7 +9,6 @@ use std::fmt;
 
 use serde_json::Value;
 
-pub(crate) use crate::operators::cnpg::defaults::plugin_rollout;
 pub use context::Companions;
 pub(crate) use context::{DialectContext, Proposal};
 pub use names::is_companion_name;
@@ -19,23 +18,12 @@ pub(crate) use prerequisites::{
 
 use super::cadence::CronSyntax;
 use super::context::ClusterLookup;
-use super::injection::BackupSkip;
+use super::injection::{BackupSkip, Injection};
 use super::merge::is_blank;
 use crate::api::backup_defaults::BackupDefaultsSpec;
 use crate::base::object::{Field, Object};
-
-/// All operators that support backup injection.
-pub(super) static ALL: &[Dialect] = &[
-    crate::operators::percona_xtradb::defaults::DIALECT,
-    crate::operators::percona_mysql::defaults::DIALECT,
-    crate::operators::percona_mongodb::defaults::DIALECT,
-    crate::operators::cnpg::defaults::DIALECT,
-    crate::operators::percona_postgresql::defaults::DIALECT,
-    crate::operators::crunchy::defaults::DIALECT,
-    crate::operators::zalando::defaults::DIALECT,
-    crate::operators::oracle::defaults::DIALECT,
-    crate::operators::mariadb::defaults::DIALECT,
-];
+use crate::base::request::Request;
+use crate::operators::DatabaseOperator;
 
 /// The backup configuration format of one operator.
 #[derive(Clone, Copy)]
@@ -75,6 +63,58 @@ pub(crate) struct Dialect {
     pub(crate) backup_image: Option<ImageLookup>,
     /// Returns why a database has no backups.
     pub(crate) unprotected_reason: fn(&Object, &dyn ClusterLookup) -> Option<String>,
+    pub(crate) extras: Extras,
+}
+
+/// The parts of a dialect that only some operators have.
+#[derive(Clone, Copy)]
+pub(crate) struct Extras {
+    /// Keys of the storage Secret. One that starts with `*` is a suffix.
+    pub(crate) secret_keys: &'static [&'static str],
+    /// Whether it gets no backups before its storage is verified, because its log would fill the disk.
+    pub(crate) needs_verified_storage: bool,
+    /// Returns the steps of its own that the defaults lack for all namespaces.
+    pub(crate) missing_everywhere: fn(Prerequisites<'_>) -> Vec<String>,
+    /// Returns the steps that the defaults lack in one namespace.
+    pub(crate) missing_in: fn(Prerequisites<'_>, &str) -> Vec<String>,
+    /// Returns the object that describes the store of a namespace, if one is needed and missing.
+    pub(crate) missing_store: fn(Prerequisites<'_>, &str) -> Option<Value>,
+    /// API group and kind of its companion objects.
+    pub(crate) companion_kinds: &'static [(&'static str, &'static str)],
+    /// Whether a companion has to wait until the operator has restarted the members of this database.
+    pub(crate) awaits_rollout: fn(&Object, &Value) -> bool,
+    /// API group and kind of the other objects that it looks up.
+    pub(crate) other_kinds: &'static [(&'static str, &'static str)],
+    /// JSON pointers to the versions that the backup image depends on.
+    pub(crate) image_depends_on: &'static [&'static str],
+    /// End of the JSON pointer to a list whose entries server-side apply merges by name.
+    pub(crate) merged_list: Option<&'static str>,
+    /// Adds the warnings about the object of a request as it will be stored, which may be of any kind.
+    pub(crate) warn: fn(&Request, &dyn ClusterLookup, &mut Injection),
+}
+
+/// The keys in which most operators expect their S3 credentials.
+pub(crate) const SECRET_KEYS: &[&str] = &["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"];
+
+impl Extras {
+    pub(crate) const NONE: Self = Self {
+        secret_keys: SECRET_KEYS,
+        needs_verified_storage: false,
+        missing_everywhere: |_| Vec::new(),
+        missing_in: |needs, namespace| Vec::from_iter(needs.storage_secret_step(namespace)),
+        missing_store: |_, _| None,
+        companion_kinds: &[],
+        awaits_rollout: |_, _| false,
+        other_kinds: &[],
+        image_depends_on: &[],
+        merged_list: None,
+        warn: |_, _, _| {},
+    };
+}
+
+/// Whether a companion has to wait until the operator has restarted the members of a database.
+pub(crate) fn plugin_rollout(database: &Object, companion: &Value) -> bool {
+    Dialect::all().any(|dialect| (dialect.extras.awaits_rollout)(database, companion))
 }
 
 pub(crate) type DatabaseCheck = fn(&Object, &dyn ClusterLookup) -> Option<String>;
@@ -128,6 +168,11 @@ pub(crate) struct RestoreKind {
 }
 
 impl Dialect {
+    /// Returns the dialects of all operators that support backup injection.
+    pub(crate) fn all() -> impl Iterator<Item = &'static Self> + Clone {
+        DatabaseOperator::all().filter_map(|operator| operator.dialect.as_ref())
+    }
+
     pub(super) fn missing_prerequisite(
         &self,
         database: &Object,
@@ -138,7 +183,7 @@ impl Dialect {
 
     /// Returns the dialect for the group and kind of `object`, regardless of its version.
     pub(crate) fn of(object: &Object) -> Option<&'static Self> {
-        ALL.iter().find(|it| object.is(it.group, it.kind))
+        Self::all().find(|it| object.is(it.group, it.kind))
     }
 
     /// Whether `text` is `Kind` or `Kind.group` for this dialect.
@@ -210,14 +255,14 @@ mod tests {
     fn empty_spec_has_no_conflict_in_any_dialect() {
         let value = json!({});
         let spec = Field::at("spec", &value);
-        for dialect in ALL {
+        for dialect in Dialect::all() {
             assert_eq!((dialect.find_conflict)(&spec), None, "{dialect:?}");
         }
     }
 
     #[test]
     fn debug_output_is_a_valid_kind_name() {
-        for dialect in ALL {
+        for dialect in Dialect::all() {
             let shown = format!("{dialect:?}");
             assert!(dialect.is_named(&shown), "{} as {shown:?}", dialect.kind);
         }

@@ -10,7 +10,7 @@ use crate::chaos::{
     Action, Effect, Fault, FaultTarget, Lifetime, Mode, Namespaces, NodeQuery, NodeTarget,
     OwnerQuery, POLICY_LABELS, PodField, PodQuery, Scaling, Target,
 };
-use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
+use crate::operators::DatabaseOperator;
 
 /// Subcommands that disrupt nothing.
 const HARMLESS_VERBS: &[&str] = &[
@@ -113,7 +113,7 @@ impl KubectlCall<'_> {
         let objects = self.objects(args)?;
         let mut faults = Vec::new();
         for (resource, names) in objects {
-            let supported = DATABASE_OPERATORS.iter();
+            let supported = DatabaseOperator::by_group();
             let databases: Vec<_> = supported.clone().filter(|it| it.is_called(resource)).collect();
             if !databases.is_empty() {
                 self.is_unfiltered().then_some(())?;

@@ -2,6 +2,7 @@
 
 use super::live::LiveClusterArgs;
 use crate::base::shell::shell_quote;
+use crate::operators::DatabaseOperator;
 
 /// The flags that select a cluster, each after a space.
 #[derive(Debug, Clone, Default)]
@@ -25,9 +26,9 @@ impl ClusterFlags {
     /// Adds the flags to each call of kubectl or `firebreak stop` in a command. Other text is returned as it is.
     pub(crate) fn add_to(&self, command: &str) -> String {
         // A plugin's name must come before any flag.
-        let program = ["kubectl cnpg", "kubectl", "firebreak stop"]
-            .into_iter()
-            .find(|name| command.starts_with(name));
+        let plugins = DatabaseOperator::all().filter_map(|operator| operator.kubectl_plugin);
+        let program =
+            plugins.chain(["kubectl", "firebreak stop"]).find(|name| command.starts_with(name));
         let Some((program, rest)) = program.map(|name| command.split_at(name.len())) else {
             return command.to_owned();
         };

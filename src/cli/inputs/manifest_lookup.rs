@@ -13,7 +13,7 @@ use crate::backup::{
     self, ClusterLookup, DatabaseKind, KIND, STORAGE_REACHABLE, Schema, SecretState,
 };
 use crate::base::object::{Object, ObjectRef};
-use crate::operators::cnpg::{BARMAN_PLUGIN, BARMAN_PLUGIN_GROUP, PLUGIN_LABEL};
+use crate::operators::BackupPlugin;
 
 /// API group and kind.
 type Kind = (String, String);
@@ -42,9 +42,9 @@ impl ManifestLookup {
         if object.is("", "Secret") {
             let key = (reference.namespace.clone(), reference.name.clone());
             self.secrets.insert(key, SecretState::Present(keys(object)));
-        } else if installs_plugin(object) {
+        } else if let Some(plugin) = BackupPlugin::all().find(|plugin| installs(object, plugin)) {
             let service = json!({"apiVersion": "v1", "kind": "Service", "metadata": {
-                "name": "barman-cloud", "namespace": reference.namespace, "labels": {PLUGIN_LABEL: BARMAN_PLUGIN}}});
+                "name": plugin.service, "namespace": reference.namespace, "labels": {plugin.label: plugin.name}}});
             self.objects
                 .entry((String::new(), "Service".to_owned()))
                 .or_default()
@@ -135,8 +135,8 @@ impl ClusterLookup for ManifestLookup {
     }
 }
 
-/// Whether an object is a release of the chart that has the Service of CloudNativePG's backup plugin.
-fn installs_plugin(object: &Object) -> bool {
+/// Whether an object is a release of the chart that has the Service of a backup plugin.
+fn installs(object: &Object, plugin: &BackupPlugin) -> bool {
     ["Application", "HelmRelease"].contains(&object.reference().kind.as_str())
         && [
             "/spec/chart/spec/chart",
@@ -145,9 +145,7 @@ fn installs_plugin(object: &Object) -> bool {
             "/spec/sources/0/chart",
         ]
         .iter()
-        .any(|field| {
-            object.value().pointer(field).is_some_and(|chart| chart == "plugin-barman-cloud")
-        })
+        .any(|field| object.value().pointer(field).is_some_and(|chart| chart == plugin.chart))
 }
 
 fn is_relevant(object: &Object) -> bool {
@@ -156,9 +154,9 @@ fn is_relevant(object: &Object) -> bool {
         return backup::kinds().any(|it| defines(object.value(), it.group, it.kind));
     }
     object.is("", "Namespace")
-        || (object.is("", "Service") && object.label(PLUGIN_LABEL).is_some())
+        || BackupPlugin::is_service(object)
         || object.is(GROUP, KIND)
-        || group == BARMAN_PLUGIN_GROUP
+        || BackupPlugin::all().any(|plugin| plugin.store.group() == group)
         || backup::kinds().any(|it| it.group == group)
 }
 

@@ -7,18 +7,9 @@ use crate::api::policy::GROUP;
 use crate::backup::{self, Defaults, DefaultsError, KIND, STORAGE_REACHABLE};
 use crate::base::object::Object;
 use crate::model::inventory::{ClusterCache, Namespace};
-use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
 /// API group and kind.
 type Kind = (&'static str, &'static str);
-
-/// Kinds needed in addition to databases, their restores and their companions.
-const EXTRA_KINDS: &[Kind] = &[
-    (GROUP, KIND),
-    (BARMAN_PLUGIN_GROUP, "ObjectStore"),
-    ("k8s.mariadb.com", "Backup"),
-    ("k8s.mariadb.com", "PointInTimeRecovery"),
-];
 
 /// Snapshot of the watched objects that backups depend on.
 #[derive(Debug, Default)]
@@ -38,7 +29,11 @@ fn kinds() -> impl Iterator<Item = Kind> {
         let restores = it.restores.map(|restores| (it.group, restores));
         [Some((it.group, it.kind)), restores].into_iter().flatten()
     });
-    databases.chain(backup::COMPANIONS.iter().copied()).chain(EXTRA_KINDS.iter().copied())
+    let others = backup::Dialect::all().flat_map(|dialect| dialect.extras.other_kinds);
+    databases
+        .chain(backup::COMPANIONS.iter().copied())
+        .chain([(GROUP, KIND)])
+        .chain(others.copied())
 }
 
 impl BackupCache {

@@ -10,7 +10,7 @@ use super::unguarded::UNGUARDED;
 use crate::api::policy::GROUP;
 use crate::chaos::UNSUPPORTED_KINDS;
 use crate::model::inventory::shipped_profiles;
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators;
 
 /// Wildcard for every kind or resource of a group.
 pub const ANY: &str = "*";
@@ -247,17 +247,13 @@ pub fn resources() -> impl Iterator<Item = Resource> {
         guard: Chaos,
     });
     let known = TABLE.iter().copied().chain(others).flat_map(rows);
-    let of_operators = DATABASE_OPERATORS.iter().flat_map(|operator| operator.watched).flat_map(
-        |&(group, kinds)| {
-            kinds.iter().map(move |&(kind, plural)| Resource {
-                group,
-                kind,
-                plural,
-                scope: Namespaced,
-                guard: AdmissionClass::Unguarded,
-            })
-        },
-    );
+    let of_operators = operators::resources().map(|(group, kind, plural)| Resource {
+        group,
+        kind,
+        plural,
+        scope: Namespaced,
+        guard: AdmissionClass::Unguarded,
+    });
     known.chain(of_operators).chain(unsupported).chain(PROFILE_RESOURCES.iter().copied())
 }
 

@@ -17,6 +17,7 @@ use crate::api::policy::GROUP;
 use crate::base::identity::{self, APPROVER};
 use crate::base::object::{Object, ObjectRef, group_version};
 use crate::chaos::ReferencedObjects;
+use crate::operators::BackupTool;
 use crate::run::availability;
 use crate::run::logins::only_read;
 use crate::run::narrative::Narrative;
@@ -137,7 +138,9 @@ impl StoredRun {
     /// Whether the run was restored from a backup, or copied in another way.
     fn is_copy(&self) -> bool {
         self.requested_at() < self.created()
-            || self.object.label("velero.io/restore-name").is_some()
+            || BackupTool::all()
+                .filter_map(|tool| tool.restored_label)
+                .any(|label| self.object.label(label).is_some())
     }
 
     /// Returns the time at which the run was requested. A copy, such as one restored from a backup

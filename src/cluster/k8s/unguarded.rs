@@ -5,7 +5,7 @@ use crate::api::policy::GROUP;
 
 use super::resources::Scope::{Cluster, Namespaced};
 
-/// API groups and their kinds, without those of the database operators.
+/// API groups and their kinds, without those of the database operators and backup tools.
 pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
     ("argoproj.io", &[("Rollout", "rollouts", Namespaced)]),
     (
@@ -37,21 +37,8 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
             ("VolumeSnapshotClass", "volumesnapshotclasses", Cluster),
         ],
     ),
-    (
-        "velero.io",
-        &[
-            ("Backup", "backups", Namespaced),
-            ("BackupStorageLocation", "backupstoragelocations", Namespaced),
-            ("DataUpload", "datauploads", Namespaced),
-            ("PodVolumeBackup", "podvolumebackups", Namespaced),
-            ("Restore", "restores", Namespaced),
-            ("Schedule", "schedules", Namespaced),
-        ],
-    ),
-    ("volsync.backube", &[("ReplicationSource", "replicationsources", Namespaced)]),
     ("ceph.rook.io", &[("CephBlockPool", "cephblockpools", Namespaced)]),
     ("longhorn.io", &[("Replica", "replicas", Namespaced)]),
-    ("k8up.io", &[("Snapshot", "snapshots", Namespaced)]),
     // The webhook writes these while it handles a request, which must not trigger another admission
     // request.
     (GROUP, &[("BlastLedger", "blastledgers", Namespaced)]),

@@ -12,7 +12,7 @@ use crate::base::request::{Operation, Request};
 use crate::base::shell::shell_quote;
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{BackupSource, BackupStore, Inventory};
-use crate::operators::{DatabaseOperator, cnpg};
+use crate::operators::{DatabaseOperator, values_at};
 
 /// Returns a command that takes a backup of a database now, if there is one whose result would count.
 pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Option<String> {
@@ -33,14 +33,18 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
     let resource = definition.resource.as_deref()?;
     let operator = DatabaseOperator::of(&loss.group.api_group)?;
     let helps = |request: &Value| {
-        would_count(BackupSource::Operator, requested_store(request, resource.value()))
+        would_count(BackupSource::Operator, requested_store(operator, request, resource))
     };
     let Some(backup) = &operator.backup else {
-        let manual = &resource.value()["spec"]["backups"]["pgbackrest"]["manual"];
-        return (manual.is_object() && helps(manual)).then(|| {
+        let manual = operator.manual_backup.as_ref()?;
+        let settings = *values_at(resource.value(), manual.settings).first()?;
+        return (settings.is_object() && helps(settings)).then(|| {
             format!(
-                "kubectl annotate --overwrite --namespace {namespace} {}.{}/{} {}/pgbackrest-backup=$(date +%s)",
-                operator.plural(), operator.group, loss.group.name, operator.group
+                "kubectl annotate --overwrite --namespace {namespace} {}.{}/{} {}=$(date +%s)",
+                operator.plural(),
+                operator.group,
+                loss.group.name,
+                manual.annotation
             )
         });
     };
@@ -48,8 +52,8 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
         definition.backup_objects.iter().map(|own| Object::clone(own)).collect();
     let mut spec = (backup.spec)(resource, &scheduled).filter(helps)?;
     // The backup of a standby is complete only once the primary has archived more WAL.
-    if operator.group == cnpg::GROUP {
-        spec["target"] = json!("primary");
+    if let Some((field, value)) = backup.from_primary {
+        spec[field] = json!(value);
     }
     let object = json!({
         "apiVersion": api_version(operator.group, backup.version),
@@ -61,13 +65,9 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
 }
 
 /// Returns the store that the request for a backup names.
-fn requested_store(request: &Value, resource: &Value) -> BackupStore {
-    let spec = &resource["spec"];
-    let mut repositories = spec["backups"]["pgbackrest"]["repos"].as_array().into_iter().flatten();
-    repositories
-        .find(|repository| repository["name"] == request["repoName"])
-        .or_else(|| spec["backup"]["storages"].get(request["storageName"].as_str()?))
-        .map_or(BackupStore::Unnamed, BackupStore::of)
+fn requested_store(operator: &DatabaseOperator, request: &Value, resource: &Object) -> BackupStore {
+    let store = (operator.data.requested_store)(request, &resource.value()["spec"]);
+    store.map_or(BackupStore::Unnamed, BackupStore::of)
 }
 
 /// Returns the value of the annotation with which the object of a request confirms these losses too.

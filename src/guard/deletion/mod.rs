@@ -29,7 +29,6 @@ use crate::model::inventory::{
 use crate::operators::DatabaseOperator;
 pub(crate) use describe::subject;
 pub(crate) use verdict::backup_gap;
-pub(crate) use writes::RESTORE_ANNOTATIONS;
 
 /// The controllers of Kubernetes that only finish what an earlier request began.
 pub(crate) const HOUSEKEEPERS: [&str; 7] = [

@@ -9,7 +9,7 @@ use crate::model::assessment::{Assessment, Loss};
 use crate::model::inventory::{
     BackupSource, CLAIM, DataVolume, FIRST_POLICY, GroupId, Inventory, Owner, Pod,
 };
-use crate::operators::{ClaimDeletion, DatabaseOperator, LogicalDatabase, cnpg};
+use crate::operators::{self, ClaimDeletion, DatabaseOperator, LogicalDatabase};
 
 const SNAPSHOT: (&str, &str) = ("snapshot.storage.k8s.io", "VolumeSnapshot");
 
@@ -295,7 +295,7 @@ impl<'i> Guarded<'i> {
         let best = Assessment::lasting(self.inventory, self.group)
             .and_then(|database| database.best_against(Loss::Resource));
         let is_finalized =
-            self.resource().is_some_and(|own| has_finalizer(own, &["percona.com/delete-backups"]));
+            self.resource().and_then(DatabaseOperator::repository_finalizer_of).is_some();
         let retains = |claim: &_| self.inventory.retains_volume_of(&self.group.namespace, claim);
         let is_retained = self.data.repositories.iter().any(|claim| retains(claim));
         is_finalized
@@ -328,17 +328,17 @@ impl<'i> Guarded<'i> {
                 is_operators && is_named(name) && object.is_none_or(is_finalized)
             }
             BackupSource::Snapshot { name, is_retained, .. } if *is_retained != Some(true) => {
-                let owner = "/spec/backup/volumeSnapshot/snapshotOwnerReference";
-                let owner = self.resource().and_then(|cluster| cluster.value().pointer(owner));
+                let owned = self.operator().zip(self.resource());
                 let is_owner = is_operators
-                    && group == cnpg::GROUP
                     && !orphans
-                    && owner.is_some_and(|owner| owner == "backup");
+                    && owned.is_some_and(|(operator, resource)| {
+                        (operator.data.backups_own_snapshots)(resource)
+                    });
                 ((group, kind) == SNAPSHOT || is_owner) && is_named(name)
             }
             BackupSource::Snapshot { .. }
             | BackupSource::Operator
-            | BackupSource::Velero
+            | BackupSource::Tool(_)
             | BackupSource::Repository
             | BackupSource::CronJob
             | BackupSource::Declared => false,
@@ -360,7 +360,7 @@ fn is_up_to_operator(Removal { owner, object, orphans }: Removal<'_>) -> bool {
         object.is_some_and(|own| !own.value()["metadata"]["finalizers"][0].is_null());
     owner.api_group.contains('.')
         && DatabaseOperator::of(&owner.api_group).is_none()
-        && !owner.api_group.ends_with("pgv2.percona.com")
+        && !operators::kinds().any(|kind| owner.api_group == kind.row.kind.group())
         && !POD_SETS.contains(&owner.kind.as_str())
         && !keeps
         && (!orphans || is_finalized)

@@ -10,13 +10,7 @@ use super::{DataLoss, Effect, Guarded};
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::model::inventory::{DataVolume, Inventory, Owner};
-use crate::operators::{ClaimDeletion, DatabaseOperator, LogicalDatabase, values_at};
-
-/// Annotations whose change starts a restore in place with pgBackRest.
-pub(crate) const RESTORE_ANNOTATIONS: [&str; 2] =
-    ["postgres-operator.crunchydata.com/pgbackrest-restore", "pgv2.percona.com/pgbackrest-restore"];
-
-const INSTANCE_SET_LABEL: &str = "postgres-operator.crunchydata.com/instance-set";
+use crate::operators::{ClaimDeletion, DatabaseOperator, InstanceSets, LogicalDatabase, values_at};
 
 pub(super) fn of_creation<'i>(new: &Object, inventory: &'i Inventory) -> Vec<DataLoss<'i>> {
     let reference = new.reference();
@@ -114,17 +108,15 @@ impl<'i> Guarded<'i> {
         old: &Object,
         new: &Object,
     ) -> Option<DataLoss<'i>> {
-        if pending_restore(new).is_some_and(|id| pending_restore(old) != Some(id))
-            || gets_data_source(old, new)
-        {
+        if (operator.data.restores_in_place)(old, new) {
             return Some(self.loss(Effect::Overwrite));
         }
-        if matches!(operator.data.claims, ClaimDeletion::Owned)
+        if let Some(sets) = &operator.data.instance_sets
             && new.value()["spec"]["instances"].is_array()
         {
-            return self
-                .without_instance_sets(old, new)
-                .or_else(|| removes_repositories(old, new).then(|| self.loss(Effect::Backup)));
+            return self.without_instance_sets(sets, old, new).or_else(|| {
+                (sets.removes_repositories)(old, new).then(|| self.loss(Effect::Backup))
+            });
         }
         let size = self.size_in(operator, new)?;
         if self.size_in(operator, old).is_none_or(|before| before <= size) {
@@ -158,65 +150,28 @@ impl<'i> Guarded<'i> {
         entries.iter().find(|entry| entry["name"] == *self.group.unit)?[field].as_u64()
     }
 
-    /// Crunchy's operator deletes every instance of a set that is removed or renamed, the primary too.
-    fn without_instance_sets(self, old: &Object, new: &Object) -> Option<DataLoss<'i>> {
-        let kept = instance_sets(new);
-        let removed: BTreeSet<String> = instance_sets(old).difference(&kept).cloned().collect();
+    /// Returns the loss of the members whose set is removed or renamed.
+    fn without_instance_sets(
+        self,
+        sets: &InstanceSets,
+        old: &Object,
+        new: &Object,
+    ) -> Option<DataLoss<'i>> {
+        let kept = (sets.names)(new);
+        let removed: BTreeSet<String> = (sets.names)(old).difference(&kept).cloned().collect();
         if removed.is_empty() {
             return None;
         }
         let is_removed = |volume: &DataVolume| {
             let member = volume.member.map(|member| self.inventory.pod(member));
-            member.is_some_and(|pod| removed.contains(pod.label(INSTANCE_SET_LABEL)))
+            member.is_some_and(|pod| removed.contains(pod.label(sets.label)))
         };
         let mut loss = self.without_claims(is_removed, None);
-        if self.data.volumes.is_empty() && removed.len() == instance_sets(old).len() {
+        if self.data.volumes.is_empty() && removed.len() == (sets.names)(old).len() {
             loss.effect = Effect::AllData;
         }
         loss.is_destructive().then_some(loss)
     }
-}
-
-/// Returns the names of the instance sets of a PostgresCluster. The default name is the set's position.
-fn instance_sets(cluster: &Object) -> BTreeSet<String> {
-    let sets = values_at(cluster.value(), "spec.instances.*").into_iter().enumerate();
-    sets.map(|(position, set)| match set["name"].as_str() {
-        None | Some("") => format!("{position:02}"),
-        Some(name) => name.to_owned(),
-    })
-    .collect()
-}
-
-/// Whether an update deletes the volume of a pgBackRest repository, and keeps no other repository.
-fn removes_repositories(old: &Object, new: &Object) -> bool {
-    let repositories = |cluster: &Object| -> BTreeSet<(String, bool)> {
-        let all = values_at(cluster.value(), "spec.backups.pgbackrest.repos.*").into_iter();
-        all.map(|repo| (repo["name"].to_string(), repo["volume"].is_object())).collect()
-    };
-    let before = repositories(old);
-    before.iter().any(|(_, is_volume)| *is_volume) && before.is_disjoint(&repositories(new))
-}
-
-/// Returns the ID of the restore in place that a resource asks pgBackRest for, unless that has begun.
-fn pending_restore(cluster: &Object) -> Option<&str> {
-    let value = cluster.value();
-    let id = RESTORE_ANNOTATIONS.iter().find_map(|key| cluster.annotation(key))?;
-    let is_enabled = value["spec"]["backups"]["pgbackrest"]["restore"]["enabled"] == true;
-    (is_enabled && !id.is_empty() && value["status"]["pgbackrest"]["restore"]["id"] != id)
-        .then_some(id)
-}
-
-/// Whether a running cluster of pgBackRest gets a `dataSource` that it was not created from. Its operator then restores
-/// that over the data.
-fn gets_data_source(old: &Object, new: &Object) -> bool {
-    let has_source = |cluster: &Object| {
-        ["pgbackrest", "postgresCluster"]
-            .iter()
-            .any(|key| cluster.value()["spec"]["dataSource"][key].is_object())
-    };
-    let last_restore =
-        old.value()["status"]["pgbackrest"]["restore"]["id"].as_str().unwrap_or_default();
-    has_source(new) && !has_source(old) && !last_restore.starts_with("~pgo-bootstrap-")
 }
 
 fn is_absent(object: &Object) -> bool {

@@ -15,7 +15,7 @@ use crate::chaos::{
 use crate::guard::blast;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{GroupId, Inventory, Pod};
-use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
+use crate::operators::DatabaseOperator;
 
 /// With more namespaces than this, the permission is checked cluster-wide.
 const MAX_NAMESPACES: usize = 16;
@@ -141,7 +141,7 @@ fn namespace_operator_checks(
             || api_group == Some(resource.group)
             || groups.any(|(_, group)| group.api_group == resource.group)
     };
-    let operators = DATABASE_OPERATORS.iter().filter(is_relevant);
+    let operators = DatabaseOperator::by_group().filter(is_relevant);
     operators
         .flat_map(|it| operator_checks(it, namespace, user))
         .chain(owner_checks(
@@ -231,7 +231,7 @@ fn pod_removal_controller_checks(request: &Request, inventory: &Inventory) -> Ve
         return Vec::new();
     };
     let database = inventory.group(inventory.pod(pod).group);
-    let operators = DATABASE_OPERATORS.iter();
+    let operators = DatabaseOperator::by_group();
     let operators = operators.filter(|it| database.api_group == it.group);
     let mut checks: Vec<Check> =
         operators.flat_map(|it| operator_checks(it, namespace, user)).collect();

@@ -12,7 +12,7 @@ use crate::chaos::{self, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, 
 use crate::guard::blast;
 use crate::guard::policy::{ReasonCode, Violation};
 use crate::model::inventory::{ActiveStop, Inventory, STOPPED_BY_STOP};
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators::DatabaseOperator;
 
 /// The result of reading an object.
 pub(crate) type Reading = Result<Option<Experiment>, Unreadable>;
@@ -51,8 +51,7 @@ fn is_lookalike(object: &Object) -> bool {
     // Operators copy the labels of a database to its Jobs.
     let owners = object.at(&["metadata", "ownerReferences"]).and_then(Value::as_array);
     let mut owners = owners.into_iter().flatten().filter_map(|it| it["apiVersion"].as_str());
-    let is_database =
-        |owner| DATABASE_OPERATORS.iter().any(|it| it.group == group_version(owner).0);
+    let is_database = |owner| DatabaseOperator::all().any(|it| it.group == group_version(owner).0);
     PASSIVE_KINDS.contains(&it.kind.as_str())
         || is_installed
         || chaos::is_workload(object) && owners.any(is_database)

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 
 use super::{Assessment, Placement, age_of};
 use crate::model::inventory::{BackupSource, CLAIM, Owner, Pod, UNDELETED_FROM};
+use crate::operators::BackupPlugin;
 use crate::operators::DatabaseOperator;
 
 /// Time for which a database counts as the successor of one whose volumes are gone.
@@ -37,7 +38,7 @@ impl Assessment<'_> {
     pub(crate) fn backup_needs(self, needed: &Owner) -> bool {
         let mut stores =
             self.definition().into_iter().flat_map(|definition| &definition.backup_objects);
-        let is_store = needed.kind == "ObjectStore"
+        let is_store = BackupPlugin::is_store(&needed.kind)
             && stores.any(|store| needed.name == store.reference().name);
         is_store && self.relied_on().any(|backup| backup.point.source.is_operators())
             || self.backup_parts().contains(needed)

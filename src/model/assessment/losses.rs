@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Archive, Assessment, Backup, Loss, NoBackup, Placement, age_of};
 use crate::model::inventory::{BackupStore, LogUse, PodId, Quorum, Writer};
+use crate::operators::DatabaseOperator;
 
 /// A loss, which includes the data volumes in it. Of claims, nodes and zones, the worst one is lost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -163,19 +164,11 @@ impl<'a> Assessment<'a> {
     /// Returns for how long before a deletion the acknowledged writes may be lost, if a backup of this age is left.
     pub(crate) fn writes_at_stake(self, scenario: Scenario, age: Duration) -> Duration {
         const USUAL_ARCHIVE_TIMEOUT: Duration = Duration::from_mins(5);
-        const USUAL_SHUTDOWN_SECONDS: u64 = 180;
         let resource = self.definition().and_then(|definition| definition.resource.as_deref());
         let setting = |field: &str| resource?.value().pointer(field);
-        // CloudNativePG serves open connections during its shutdown, and no longer archives.
-        let shutdown = setting("/spec/smartShutdownTimeout")
-            .and_then(serde_json::Value::as_u64)
-            .unwrap_or(USUAL_SHUTDOWN_SECONDS);
-        let shutdown =
-            Duration::from_secs(if self.group.api_group == crate::operators::cnpg::GROUP {
-                shutdown
-            } else {
-                0
-            });
+        let operator = DatabaseOperator::of(&self.group.api_group);
+        let shutdown = operator.and_then(|operator| operator.settings.smart_shutdown.as_ref());
+        let shutdown = shutdown.map_or(Duration::ZERO, |shutdown| shutdown.timeout(resource));
         let parse = |written: &str| {
             written.parse().map(Duration::from_secs).ok().or_else(|| {
                 crate::base::calendar::parse_own_duration(&written.replace("min", "m")).ok()

@@ -11,6 +11,7 @@ use crate::base::object::Unreadable;
 use crate::model::inventory::{
     BackupSchedule, BackupSource, Group, Inventory, LogUse, PlannedBackup, ScheduleState, Unseen,
 };
+use crate::operators::BackupPlugin;
 use crate::operators::DatabaseOperator;
 
 /// What the configuration of a database says about its future backups.
@@ -108,11 +109,11 @@ pub(crate) fn gap_beyond<'s>(
 }
 
 impl<'a> Assessment<'a> {
-    /// Returns the ObjectStore that its manifest names, if the manifests lack it.
+    /// Returns the store of a backup plugin that its manifest names, if the manifests lack it.
     pub(crate) fn undeclared_store(self) -> Option<&'a str> {
         let definition = self.definition().filter(|own| own.stores().is_empty())?;
-        let plugins = definition.resource.as_ref()?.value()["spec"]["plugins"].as_array()?;
-        plugins.iter().find_map(|plugin| plugin["parameters"]["barmanObjectName"].as_str())
+        let resource = definition.resource.as_ref()?;
+        BackupPlugin::all().find_map(|plugin| (plugin.store_of)(resource))
     }
 
     /// Returns its own schedules that take backups.

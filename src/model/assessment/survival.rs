@@ -4,13 +4,8 @@ use std::net::Ipv4Addr;
 use std::time::Duration;
 
 use super::{Assessment, Backup};
-use crate::model::inventory::{
-    BackupSource, BackupStore, Definition, PodId, RestorePoint, has_finalizer,
-};
-
-/// Finalizer of a PerconaPGCluster that empties all of its repositories.
-const DELETE_REPOSITORIES: &str = "percona.com/delete-backups";
-const DELETE_CLAIMS: &str = "percona.com/delete-pvc";
+use crate::model::inventory::{BackupSource, BackupStore, Definition, PodId, RestorePoint};
+use crate::operators::DatabaseOperator;
 
 /// An event that destroys a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -168,9 +163,10 @@ impl<'a> Assessment<'a> {
                     "a snapshot stays in the storage system of its volume",
                 ))
             }
-            BackupSource::Velero => {
-                Survival::unknown_from(Loss::Cluster, "Velero's storage may be in this cluster")
-            }
+            BackupSource::Tool(tool) => Survival::unknown_from(
+                Loss::Cluster,
+                &format!("{tool}'s storage may be in this cluster"),
+            ),
             BackupSource::Repository => {
                 elsewhere("the address and password of its repository are in the namespace")
             }
@@ -222,8 +218,7 @@ impl<'a> Assessment<'a> {
     /// Returns what a backup in one of the operator's stores would outlive.
     pub(super) fn survival_in(self, store: &BackupStore) -> Survival {
         let resource = self.definition().and_then(|definition| definition.resource.as_deref());
-        let is_finalized = |name| resource.is_some_and(|resource| has_finalizer(resource, name));
-        let kind = self.group.kind.as_str();
+        let operator = DatabaseOperator::of_kind(&self.group.kind);
         let unknown =
             || Survival::unknown_from(Loss::Namespace, "no object that was read names its store");
         let survival = match store {
@@ -234,8 +229,8 @@ impl<'a> Assessment<'a> {
                 .unwrap_or_else(unknown),
             BackupStore::Unknown => unknown(),
             BackupStore::Volume(_)
-                if kind == "PostgresCluster"
-                    || kind == "PerconaPGCluster" && is_finalized(DELETE_CLAIMS) =>
+                if operator
+                    .is_some_and(|operator| (operator.data.deletes_repositories)(resource)) =>
             {
                 Survival::lost_with(Loss::Resource, "its repository is a volume that goes with it")
             }
@@ -245,10 +240,10 @@ impl<'a> Assessment<'a> {
             BackupStore::Server(url) => self.survival_at(url),
             BackupStore::External => Survival::default(),
         };
-        if !is_finalized(DELETE_REPOSITORIES) {
+        let Some(finalizer) = resource.and_then(DatabaseOperator::repository_finalizer_of) else {
             return survival;
-        }
-        let cause = format!("its finalizer {DELETE_REPOSITORIES} empties the repositories");
+        };
+        let cause = format!("its finalizer {finalizer} empties the repositories");
         survival.and(Survival::deleted_with(Loss::Resource, &cause))
     }
 

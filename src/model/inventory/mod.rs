@@ -15,6 +15,8 @@ pub(crate) mod data;
 pub(crate) mod manifests;
 mod chaos;
 
+pub(crate) use backups::dumps::Dumps;
+pub(crate) use backups::external::NamespaceBackups;
 pub(crate) use backups::facts::{
     BackupFacts, BackupSchedule, LogArchive, RunningBackup, ScheduleState, Unseen,
 };
@@ -24,17 +26,20 @@ pub(crate) use backups::restore_point::{
 };
 pub use backups::restore_test::DatabaseIdentity;
 pub(crate) use backups::restore_test::{
-    Drills, FailedDrill, PERCONA_KEEP_JOB, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST,
-    SCRATCH_PREFIX, SCRATCH_UID_LEN, UNCHECKED_ANNOTATION, is_scratch_name,
+    Drills, FailedDrill, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, SCRATCH_PREFIX,
+    SCRATCH_UID_LEN, UNCHECKED_ANNOTATION, is_scratch_name,
 };
 pub(crate) use backups::store::BackupStore;
+pub(crate) use backups::volumes::{CopyKind, CopyRole, DataVolumes};
 pub use cache::cluster::ClusterCache;
 pub use cache::intern::{Labels, SharedStr};
+pub(crate) use cache::kinds::{Kind, KindRow, UnlistableEffect};
 pub(crate) use cache::section::Revision;
 pub use cache::trim::trim_for_recording;
 pub use cache::trimmed_objects::{TrimmedObjectRef, TrimmedObjects};
 pub(crate) use cache::updater::Updater;
 pub use cache::watched::{WatchedKind, watched_group_kinds, watched_kinds};
+pub(crate) use cache::world::World;
 pub use chaos::active::{ActiveExperiment, PastExperiment, PausedRun};
 pub(crate) use chaos::audited::is_audited;
 pub(crate) use chaos::live::is_finished;
@@ -46,16 +51,15 @@ pub(crate) use chaos::stops::{ActiveStop, STOPPED_BY_STOP, StopTarget};
 pub use chaos::traffic::{Traffic, TrafficDirection};
 pub(crate) use data::database::{DELETION_NOTICE, DatabaseData, UNDELETED_FROM};
 pub(crate) use data::departed::Departed;
+pub(crate) use data::dependencies::one_of;
 pub(crate) use data::dependencies::{Dependency, DependencyRole, Part};
 pub(crate) use data::owner_kinds::{owner_kinds, usual_plural};
 pub(crate) use data::storage::CEPH_MONITORS;
 pub(crate) use data::volume::{ClaimState, DataVolume};
 pub(crate) use database::{CommitWait, SYNCHRONOUS, SoleWriter};
+pub(crate) use database::{Family, parse_major_minor};
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub(crate) use database::{Sources, basename, by_image, chart_engine, default_ports};
-pub(crate) use database::{
-    changes_archive, other_archive_writer, parse_major_minor, starts_archiving,
-};
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, LastBackup, Quorum, Writer};
 pub(crate) use manifests::declared::Declared;
@@ -63,6 +67,7 @@ pub(crate) use manifests::definition::{ACCEPT_RISK, Definition};
 pub(crate) use manifests::expand::MAX_EXPANDED_PODS;
 pub(crate) use manifests::helm::{RELEASE_CONTENTS, RELEASE_KINDS, flux_release_name};
 pub(crate) use manifests::helm_values::{HelmValues, ValuesLayer};
+pub(crate) use manifests::planned_backups::PlannedBackups;
 pub(crate) use manifests::planned_backups::{BackupLink, PlannedBackup};
 pub use objects::budget::DisruptionBudget;
 pub(crate) use objects::budget::PdbSpec;
@@ -88,7 +93,6 @@ use cache::index::PodRange;
 use cache::section::{Counted, Joined, Section, Sections};
 use cache::store::Store;
 use cache::unlistable::UnlistableKinds;
-use cache::world::World;
 use chaos::active::{ActiveIndex, History};
 
 pub use crate::compat::core_paths::inventory::*;

@@ -7,9 +7,9 @@ use serde_json::Value;
 use super::backups::{ARCHIVING, IN_TREE, enabled};
 use crate::base::object::{Object, ObjectRef};
 use crate::model::inventory::BackupStore;
-use crate::model::inventory::cache::kinds::{CNPG, OBJECT_STORE};
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::{condition, list, text};
+use crate::operators::cnpg::{CNPG, OBJECT_STORE};
 
 /// Location of a server's backups and WAL.
 pub(crate) struct Archive<'w> {

@@ -1,12 +1,12 @@
 //! Warnings about the WAL archive that a request gives to a CloudNativePG Cluster.
 
+use super::OBJECT_STORE;
+use super::archive::{changes_archive, other_archive_writer, starts_archiving};
 use crate::backup::context::ClusterLookup;
 use crate::backup::injection::Injection;
 use crate::backup::record::Record;
 use crate::base::object::Object;
 use crate::base::request::Request;
-use crate::model::inventory::{changes_archive, other_archive_writer, starts_archiving};
-use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
 /// Adds the warnings about a database as it will be stored, with the patch of `injection`.
 pub(crate) fn warn(request: &Request, cluster: &dyn ClusterLookup, injection: &mut Injection) {
@@ -35,7 +35,7 @@ pub(crate) fn warn(request: &Request, cluster: &dyn ClusterLookup, injection: &m
     }
     let reference = after.reference();
     let others = cluster.objects(&reference.group, &reference.kind, "").unwrap_or_default();
-    let stores = cluster.objects(BARMAN_PLUGIN_GROUP, "ObjectStore", "").unwrap_or_default();
+    let stores = cluster.objects(OBJECT_STORE.group(), OBJECT_STORE.name(), "").unwrap_or_default();
     if let Some(other) = other_archive_writer(&after, &others, &stores) {
         injection.warn(format!(
             "{other} uses the same WAL archive, so the backups of both may be lost; give this Cluster a serverName of its own"

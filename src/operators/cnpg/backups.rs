@@ -8,7 +8,7 @@ use super::archive::{Archive, Store};
 use super::first_backup::may_precede_archive;
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::OperationSchema;
-use crate::model::inventory::cache::kinds::{CNPG_BACKUP, OBJECT_STORE, VOLUME_SNAPSHOT};
+use crate::model::inventory::cache::kinds::VOLUME_SNAPSHOT;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{
     condition, count, is_set, is_true, list, text, timestamp,
@@ -16,6 +16,7 @@ use crate::model::inventory::objects::lenient::{
 use crate::model::inventory::{
     BackupFacts, BackupSource, BackupStore, Lack, LogArchive, LogUse, RestorePoint,
 };
+use crate::operators::cnpg::{CNPG_BACKUP, OBJECT_STORE};
 
 pub(in crate::operators) const BACKUPS: OperationSchema = OperationSchema {
     kind: CNPG_BACKUP,

@@ -6,17 +6,18 @@
 use serde_json::{Value, json};
 
 use super::object_store::{barman_configuration, is_probed_bucket, object_stores, secret_keys_of};
+use super::{CNPG_SCHEDULE, OBJECT_STORE, archive_warnings, prerequisites};
 use crate::api::backup_defaults::BackupDefaultsSpec;
 use crate::backup::cadence::{CronFields, CronSyntax, by_frequency, retention_window};
 use crate::backup::context::ClusterLookup;
 use crate::backup::dialect::context::{Companions, DialectContext, Proposal};
 use crate::backup::dialect::{Dialect, Intent, OwnerSettings, has_content};
+use crate::backup::dialect::{Extras, SECRET_KEYS};
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::base::object::{Field, Object};
-use crate::operators::percona::defaults::SECRET_KEYS;
 
 const GROUP: &str = "postgresql.cnpg.io";
-pub(super) const PLUGIN: &str = crate::operators::cnpg::BARMAN_PLUGIN;
+pub(super) const PLUGIN: &str = super::plugin::PLUGIN.name;
 /// Field of the in-tree store. Setting it in the `overrides` of the defaults requests that store.
 pub(crate) const IN_TREE_STORE: &str = "barmanObjectStore";
 /// Name of both the volume snapshot field and the corresponding backup method.
@@ -40,6 +41,17 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: Some(missing_plugin),
     backup_image: None,
     unprotected_reason,
+    extras: Extras {
+        needs_verified_storage: true,
+        missing_everywhere: prerequisites::missing_everywhere,
+        missing_in: prerequisites::missing_in,
+        missing_store: prerequisites::missing_store,
+        companion_kinds: &[CNPG_SCHEDULE.pair()],
+        awaits_rollout: plugin_rollout,
+        other_kinds: &[OBJECT_STORE.pair()],
+        warn: archive_warnings::warn,
+        ..Extras::NONE
+    },
 };
 
 fn owner_settings(own: &Object, _: &Object) -> OwnerSettings {
@@ -152,7 +164,7 @@ fn wal_archiver(object: &Object) -> Option<&str> {
 /// Whether the Barman Cloud plugin is installed, if that is known.
 pub(crate) fn has_plugin(cluster: &dyn ClusterLookup) -> Option<bool> {
     let services = cluster.objects("", "Service", "")?;
-    Some(services.iter().any(|service| service.label("cnpg.io/pluginName") == Some(PLUGIN)))
+    Some(services.iter().any(|service| service.label(super::plugin::PLUGIN.label) == Some(PLUGIN)))
 }
 
 fn is_plugin_installed(ctx: &DialectContext<'_>) -> Result<bool, BackupSkip> {
@@ -183,7 +195,7 @@ fn missing_plugin(object: &Object, cluster: &dyn ClusterLookup) -> Option<String
 
 /// Whether a ScheduledBackup has to wait until the operator has restarted the members with the
 /// plugin's sidecar. Its first backup would fail before that, and the next one may be a day away.
-pub(crate) fn plugin_rollout(cluster: &Object, schedule: &Value) -> bool {
+fn plugin_rollout(cluster: &Object, schedule: &Value) -> bool {
     schedule["spec"]["method"] == "plugin"
         && schedule["spec"]["target"] == PRIMARY
         && cluster.at(&["status", "phase"]).is_some()

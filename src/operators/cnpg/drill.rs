@@ -5,14 +5,32 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::auto_conf::without_alter_system;
+use crate::api::experiment::restore::RestoreMethod;
+use crate::run::restore::Drill;
 use crate::run::restore::fields::{condition, items, merged, pick, time, with_access_mode};
 use crate::run::restore::progress::{Instance, Progress, failure, reported, text};
 use crate::run::restore::reason::{Ending, UNSUPPORTED};
 use crate::run::restore::{Blueprint, Kind, Restore, postgres};
+use crate::run::suite::experiments::POSTGRES_TABLES;
 
-pub(crate) const CLUSTER: Kind = ("postgresql.cnpg.io", "v1", "Cluster");
-pub(crate) const BACKUP: Kind = ("postgresql.cnpg.io", "v1", "Backup");
-pub(crate) const CLUSTER_LABEL: &str = "cnpg.io/cluster";
+const CLUSTER: Kind = ("postgresql.cnpg.io", "v1", "Cluster");
+const BACKUP: Kind = ("postgresql.cnpg.io", "v1", "Backup");
+const CLUSTER_LABEL: &str = "cnpg.io/cluster";
+
+pub(super) const DRILL: Drill = Drill {
+    method: RestoreMethod::CloudNativePG,
+    kinds: &[CLUSTER],
+    backup_kind: Some(BACKUP),
+    label: CLUSTER_LABEL,
+    tables_query: POSTGRES_TABLES,
+    blueprint,
+    progress,
+    retrying_label: None,
+    patch_before_deletion: None,
+    patch_while_terminating: None,
+    orphaned_job: |_| None,
+    caveat: None,
+};
 
 const COPIED: [&str; 15] = [
     "envFrom",
@@ -32,7 +50,7 @@ const COPIED: [&str; 15] = [
     "serviceAccountTemplate",
 ];
 
-pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
+fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let source = &restored_spec(restore)?;
     let name = restore.scratch.name();
     let backup_finished_at = latest_backup(restore);
@@ -90,7 +108,7 @@ pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
 
 fn restored_spec(restore: &Restore<'_>) -> Result<Value, Ending> {
     let source = &restore.source.resource["spec"];
-    crate::run::restore::recipe::restored_spec(source, restore.source.name).ok_or_else(|| {
+    super::recovery::restored_spec(source, restore.source.name).ok_or_else(|| {
         if source["backup"]["volumeSnapshot"].is_object() {
             Ending::new(
                 UNSUPPORTED,
@@ -147,7 +165,7 @@ fn latest_backup(restore: &Restore<'_>) -> Option<Timestamp> {
     times.filter(|it| Some(*it) >= created).max()
 }
 
-pub(crate) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+fn progress(instance: &Instance, cluster: &Value) -> Progress {
     let status = &cluster["status"];
     let phase = format!("{} {}", text(&status["phase"]), text(&status["phaseReason"]));
     if condition(cluster, "Ready")["status"] == "True" {

@@ -6,12 +6,11 @@ use super::backups::{self, ARCHIVE_FAILS, ARCHIVING};
 use super::pods::expand;
 use super::restores::{HEALTHY, restored};
 use crate::base::object::Object;
-use crate::model::inventory::cache::kinds::{CNPG, FAILOVER_QUORUM};
 use crate::model::inventory::database::replication::CommitWait;
-use crate::model::inventory::database::topology::Topology;
 use crate::model::inventory::database::{Evidence, Family, SupportedVersions, VersionSource};
 use crate::model::inventory::objects::lenient::{condition, count, is_true, list, text};
 use crate::model::inventory::{Database, Pod, PodId, Quorum, Writer, to_u32};
+use crate::operators::cnpg::{CNPG, FAILOVER_QUORUM};
 
 pub(crate) const FAMILY: Family = Family {
     resource: CNPG,
@@ -91,7 +90,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
     let synchronous = &evidence.value()["spec"]["postgresql"]["synchronous"];
     database.replication.is_relaxed =
         synchronous.is_null() || synchronous["dataDurability"] == "preferred";
-    database.replication.topology = Topology::of(evidence).map(Box::new);
+    database.replication.topology = super::topology::of(evidence).map(Box::new);
     super::timeline::apply(evidence, &mut database);
     database
 }

@@ -1,62 +1,67 @@
 //! CloudNativePG.
 
-pub(crate) mod archive_warnings;
-pub(crate) mod defaults;
-pub(crate) mod object_store;
-pub(crate) mod members;
-pub(crate) mod pods;
-pub(crate) mod archive;
+mod archive_warnings;
+mod defaults;
+mod object_store;
+mod members;
+mod topology;
+mod plugin;
+mod prerequisites;
+mod recovery;
+mod undelete;
+mod pods;
+mod archive;
 mod backups;
 mod first_backup;
-pub(crate) mod restores;
+mod restores;
 mod schedules;
 mod timeline;
-pub(crate) mod drill;
+mod drill;
 mod auto_conf;
 
 use serde_json::{Value, json};
 
-use super::interface::settings::{BudgetSetting, Settings, SpreadSetting, has_hard_rule};
 use super::{
-    BackupResource, ClaimDeletion, Completion, DataFacts, DatabaseOperator, DefaultLogin,
-    FactSources, LogicalDatabase, LoginNames, ProxyLabels, SqlDefaults, name_in,
+    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
+    DefaultLogin, FactSources, LogicalDatabase, LoginNames, PodHints, ProxyLabels, Settings,
+    SmartShutdown, SpreadSetting, SqlDefaults, has_hard_rule, kinds, name_in,
 };
 use crate::base::object::Object;
 
-/// API group of its resources.
-pub(crate) const GROUP: &str = "postgresql.cnpg.io";
-/// API group and kind of the object that schedules backups.
-pub(crate) const SCHEDULE: (&str, &str) = (GROUP, "ScheduledBackup");
-/// API group of CloudNativePG's Barman Cloud plugin.
-pub(crate) const BARMAN_PLUGIN_GROUP: &str = "barmancloud.cnpg.io";
-/// Label of the Service of a CloudNativePG plugin.
-pub(crate) const PLUGIN_LABEL: &str = "cnpg.io/pluginName";
-pub(crate) const BARMAN_PLUGIN: &str = "barman-cloud.cloudnative-pg.io";
+kinds! {
+    OBJECT_STORE = ("barmancloud.cnpg.io", "ObjectStore", "objectstores"), Records, "shows when a database was backed up";
+    CNPG_BACKUP = ("postgresql.cnpg.io", "Backup", "backups"), Records, "shows when a database was backed up";
+    CNPG = ("postgresql.cnpg.io", "Cluster", "clusters"), Unbounded, "defines a database";
+    FAILOVER_QUORUM = ("postgresql.cnpg.io", "FailoverQuorum", "failoverquorums"), Unbounded, "shows how many standbys a promotion needs";
+    POOLER = ("postgresql.cnpg.io", "Pooler", "poolers"), Nothing, "determines the pods that manifests would create";
+    CNPG_SCHEDULE = ("postgresql.cnpg.io", "ScheduledBackup", "scheduledbackups"), Records, "schedules database backups";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "the label cnpg.io/instanceRole, status.currentPrimary and status.targetPrimary",
+    quorum: "the synchronous standbys in its spec",
+    backup: "its Backups, and the status of its ObjectStore",
+};
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
-    group: GROUP,
-    kind: "Cluster",
-    singular: "cluster",
     app_names: &["cloudnative-pg"],
     chart: Some("cloudnative-pg"),
-    watched: &[
-        (
-            GROUP,
-            &[
-                ("Backup", "backups"),
-                ("Cluster", "clusters"),
-                ("FailoverQuorum", "failoverquorums"),
-                ("Pooler", "poolers"),
-                ("ScheduledBackup", "scheduledbackups"),
-            ],
-        ),
-        (BARMAN_PLUGIN_GROUP, &[("ObjectStore", "objectstores")]),
-    ],
-    sources: FactSources {
-        leader: "the label cnpg.io/instanceRole, status.currentPrimary and status.targetPrimary",
-        quorum: "the synchronous standbys in its spec",
-        backup: "its Backups, and the status of its ObjectStore",
+    resource_chart: Some(("cluster", "postgresql")),
+    // From its manifest, and from its chart with the documented release names.
+    service_accounts: &["cloudnative-pg", "cnpg-cloudnative-pg", "cnpg-manager"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    kubectl_plugin: Some("kubectl cnpg"),
+    pods: PodHints {
+        assumed: pods::poolers,
+        stable_labels: &["cnpg.io/cluster", "cnpg.io/podRole"],
+        member_role: Some(("cnpg.io/podRole", "instance")),
+        database_of_secret: |name| name.strip_suffix("-app").or(name.strip_suffix("-superuser")),
+        ..PodHints::NONE
     },
+    backup_plugin: Some(plugin::PLUGIN),
+    drill: Some(drill::DRILL),
+    undelete: Some(undelete::UNDELETE),
     cluster_scoped: &["ClusterImageCatalog"],
     needs_api_server: true,
     needs_grace_period: true,
@@ -82,6 +87,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         kind: "Backup",
         version: "v1",
         spec: |cluster, _| backup_spec(cluster),
+        from_primary: Some(("target", "primary")),
         completion: Completion::StateField {
             state: "/status/phase",
             succeeded: "completed",
@@ -89,7 +95,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             finished: "/status/stoppedAt",
         },
     }),
-    short_names: &[],
     data: DataFacts {
         claims: ClaimDeletion::Owned,
         logical_database: Some(LogicalDatabase {
@@ -100,6 +105,14 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         }),
         deletes_backups: true,
         restored_with: "create a Cluster whose `spec.bootstrap.recovery` names an entry of `spec.externalClusters` with this store and serverName",
+        backup_objects: plugin::stores,
+        snapshot_owner: Some(CNPG_BACKUP),
+        backups_own_snapshots: |cluster| {
+            cluster.value()["spec"]["backup"]["volumeSnapshot"]["snapshotOwnerReference"]
+                == "backup"
+        },
+        transient_annotations: &["cnpg.io/fencedInstances", "cnpg.io/hibernation"],
+        plain_fields: &["barmanObjectName"],
         ..DataFacts::NONE
     },
     settings: Settings {
@@ -120,7 +133,14 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             Some(is_required || has_hard_rule(spec, &affinity["additionalPodAntiAffinity"]))
         },
         stores: &["spec.backup.barmanObjectStore", "spec.configuration"],
+        versions: &["/imageCatalogRef/major", "/imageName"],
+        smart_shutdown: Some(SmartShutdown { field: "smartShutdownTimeout", default_seconds: 180 }),
+        verify_standbys: "set `spec.probes.readiness.type: streaming`, so that only a standby that streams is Ready; or look once, with `kubectl cnpg status --namespace {namespace} {name}`",
+        replica_cluster: Some(
+            "create a Cluster with `spec.replica.source` in another region, and read both with --contexts",
+        ),
     },
+    ..DatabaseOperator::new("CloudNativePG", "cluster", members::FAMILY, SOURCES)
 };
 
 fn backup_spec(cluster: &Object) -> Option<Value> {

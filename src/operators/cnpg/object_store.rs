@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use super::OBJECT_STORE;
 use crate::api::backup_defaults::S3Spec;
 use crate::backup::context::ClusterLookup;
 use crate::backup::defaults::CompiledDefaults;
 use crate::base::object::Object;
-use crate::operators::cnpg::BARMAN_PLUGIN_GROUP;
 
 pub(crate) fn object_stores(cluster: &dyn ClusterLookup, namespace: &str) -> Option<Vec<Object>> {
-    cluster.objects(BARMAN_PLUGIN_GROUP, "ObjectStore", namespace)
+    cluster.objects(OBJECT_STORE.group(), OBJECT_STORE.name(), namespace)
 }
 
 /// Whether `path` and `endpoint` refer to the bucket of the defaults, the only one that was

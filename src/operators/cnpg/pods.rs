@@ -6,11 +6,11 @@ use serde_json::{Value, json};
 
 use super::members::{CLUSTER, POD_ROLE, ROLE};
 use crate::base::object::Object;
-use crate::model::inventory::cache::kinds::{CNPG, POOLER};
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::database::desired_pods;
 use crate::model::inventory::objects::lenient::{map, text};
 use crate::model::inventory::{Owner, Pod};
+use crate::operators::cnpg::{CNPG, POOLER};
 
 pub(crate) fn expand(object: &Object) -> Vec<Pod> {
     let resource = object.value();

@@ -8,11 +8,11 @@ use super::archive::Archive;
 use super::backups::BACKUPS;
 use crate::base::object::Object;
 use crate::model::inventory::backups::restored_copy::{is_since_creation, latest_copy};
-use crate::model::inventory::cache::kinds::CNPG;
 use crate::model::inventory::cache::lookup::key_of;
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{condition, count, list, text, timestamp};
+use crate::operators::cnpg::CNPG;
 
 pub(super) const HEALTHY: &str = "Cluster in healthy state";
 

@@ -6,9 +6,9 @@ use super::backups::enabled;
 use crate::base::object::Object;
 use crate::model::inventory::BackupSchedule;
 use crate::model::inventory::backups::records::kind_and_name;
-use crate::model::inventory::cache::kinds::CNPG_SCHEDULE;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{is_true, list, text};
+use crate::operators::cnpg::CNPG_SCHEDULE;
 
 pub(crate) fn schedules(evidence: &Evidence<'_>) -> Vec<BackupSchedule> {
     let read = |schedule: &Object| {

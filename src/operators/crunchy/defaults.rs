@@ -38,6 +38,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     unprotected_reason: |object, _: &dyn ClusterLookup| {
         pgbackrest::unprotected_reason(&object.spec().get("backups"))
     },
+    extras: crate::operators::pgbackrest::defaults::EXTRAS,
 };
 
 fn inactive_reason(object: &Object) -> Option<String> {

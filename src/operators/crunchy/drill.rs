@@ -4,17 +4,34 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
+use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::Object;
+use crate::run::restore::Drill;
 use crate::run::restore::fields::{condition, items, merged, pick, time};
 use crate::run::restore::progress::{Instance, Progress, failure, text};
 use crate::run::restore::reason::Ending;
 use crate::run::restore::{Blueprint, Kind, Restore, postgres};
+use crate::run::suite::experiments::POSTGRES_TABLES;
 
-pub(crate) const CLUSTER: Kind =
-    ("postgres-operator.crunchydata.com", "v1beta1", "PostgresCluster");
-pub(crate) const CLUSTER_LABEL: &str = "postgres-operator.crunchydata.com/cluster";
+const CLUSTER: Kind = ("postgres-operator.crunchydata.com", "v1beta1", "PostgresCluster");
+const CLUSTER_LABEL: &str = "postgres-operator.crunchydata.com/cluster";
 const ROLE_LABEL: &str = "postgres-operator.crunchydata.com/role";
-pub(crate) const RESTORE_LABEL: &str = "postgres-operator.crunchydata.com/pgbackrest-restore";
+const RESTORE_LABEL: &str = "postgres-operator.crunchydata.com/pgbackrest-restore";
+
+pub(super) const DRILL: Drill = Drill {
+    method: RestoreMethod::Crunchy,
+    kinds: &[CLUSTER],
+    backup_kind: None,
+    label: CLUSTER_LABEL,
+    tables_query: POSTGRES_TABLES,
+    blueprint,
+    progress,
+    retrying_label: Some(RESTORE_LABEL),
+    patch_before_deletion: None,
+    patch_while_terminating: Some(nudge),
+    orphaned_job: |_| None,
+    caveat: None,
+};
 
 const COPIED: [&str; 8] = [
     "image",
@@ -65,7 +82,7 @@ fn from_bucket(spec: &Value, repo: &Value, job: &Value) -> Value {
 
 /// Returns the spec that restores a deleted cluster from a bucket. Each bucket gets a new path that ends in `suffix`, so
 /// that the retention of new backups expires no old one.
-pub(crate) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Option<Value> {
+pub(super) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Option<Value> {
     let cluster = json!({"spec": spec, "status": status});
     let (repo, _) =
         newest_repo(&cluster, is_bucket).filter(|_| spec["standby"]["enabled"] != true)?;
@@ -93,7 +110,7 @@ pub(crate) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Optio
     Some(restored)
 }
 
-pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
+fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let cluster = restore.source.resource;
     let name = restore.scratch.name();
     let source = &cluster["spec"];
@@ -199,7 +216,7 @@ fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
 /// Returns a patch for a scratch cluster that has been terminating for `elapsed`, which changes every
 /// 45 seconds. The operator may still see the last pod in its cache when it gets its last event, and
 /// then keeps its finalizer until the cluster changes.
-pub(crate) fn nudge(object: &Object, elapsed: Duration) -> Option<Value> {
+fn nudge(object: &Object, elapsed: Duration) -> Option<Value> {
     const ANNOTATION: &str = "firebreak.dev/deletion-retries";
     let retries = elapsed.as_secs() / 45;
     let is_held = object.is(CLUSTER.0, CLUSTER.2) && object.is_terminating() && retries > 0;
@@ -208,7 +225,7 @@ pub(crate) fn nudge(object: &Object, elapsed: Duration) -> Option<Value> {
         .then(|| json!({"metadata": {"uid": object.uid(), "annotations": {ANNOTATION: retries}}}))
 }
 
-pub(crate) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+fn progress(instance: &Instance, cluster: &Value) -> Progress {
     let restored = condition(cluster, "PostgresDataInitialized");
     if restored["status"] == "True" {
         instance.ready_server((ROLE_LABEL, "master"), None)

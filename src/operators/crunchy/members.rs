@@ -5,7 +5,6 @@ use serde_json::Value;
 use super::pods::{self, OperatorProfile, ROLE};
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::latest;
-use crate::model::inventory::cache::kinds::POSTGRES_CLUSTER;
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::evidence::Evidence;
 use crate::model::inventory::database::family::Family;
@@ -13,6 +12,7 @@ use crate::model::inventory::database::patroni;
 use crate::model::inventory::database::supported::SupportedVersions;
 use crate::model::inventory::objects::lenient::{condition, count, is_set, is_true, list, text};
 use crate::model::inventory::{Database, Pod};
+use crate::operators::crunchy::POSTGRES_CLUSTER;
 use crate::operators::percona_postgresql::members as percona_pg;
 use crate::operators::pgbackrest::backups as pgbackrest;
 

@@ -2,18 +2,21 @@
 
 pub(crate) mod defaults;
 pub(crate) mod members;
+mod instance_sets;
+mod manual_backup;
+mod undelete;
 pub(super) mod pods;
 pub(crate) mod drill;
 
 use serde_json::Value;
 
-use super::interface::settings::{BudgetSetting, Settings, SpreadSetting};
 use super::{
-    ClaimDeletion, DataFacts, DatabaseOperator, DefaultLogin, FactSources, LoginNames, ProxyLabels,
-    SqlDefaults, name_in,
+    BudgetSetting, ClaimDeletion, DataFacts, DatabaseOperator, DefaultLogin, FactSources,
+    LoginNames, PodHints, ProxyLabels, Settings, SpreadSetting, SqlDefaults, kinds, name_in,
+    pgbackrest,
 };
 
-pub(crate) const GROUP: &str = "postgres-operator.crunchydata.com";
+const GROUP: &str = POSTGRES_CLUSTER.group();
 
 pub(super) const PGBOUNCER: Option<ProxyLabels> = Some(ProxyLabels {
     database: "postgres-operator.crunchydata.com/cluster",
@@ -41,24 +44,35 @@ pub(super) const SETTINGS: Settings = Settings {
     switchover: "kubectl exec --namespace {namespace} {pod} -- patronictl switchover --candidate {pod} --force",
     is_switchover_command: true,
     members: "spec.instances.*",
+    versions: &["/postgresVersion"],
     stores: &["spec.backups.pgbackrest.repos.*"],
     ..Settings::WORKLOAD
 };
 
+kinds! {
+    POSTGRES_CLUSTER = ("postgres-operator.crunchydata.com", "PostgresCluster", "postgresclusters"), Unbounded, "defines a database";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "the label postgres-operator.crunchydata.com/role",
+    quorum: "the synchronous standbys in its Patroni configuration",
+    backup: "status.pgbackrest",
+};
+
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
-    group: GROUP,
-    kind: "PostgresCluster",
-    singular: "postgrescluster",
     app_names: &["pgo", "postgres-operator"],
-    watched: &[(
-        "postgres-operator.crunchydata.com",
-        &[("PGUpgrade", "pgupgrades"), ("PostgresCluster", "postgresclusters")],
-    )],
-    sources: FactSources {
-        leader: "the label postgres-operator.crunchydata.com/role",
-        quorum: "the synchronous standbys in its Patroni configuration",
-        backup: "status.pgbackrest",
+    service_accounts: &["pgo", "postgres-operator-crunchydata"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    other_resources: &[(GROUP, "PGUpgrade", "pgupgrades")],
+    pods: PodHints {
+        stable_labels: &["postgres-operator.crunchydata.com/cluster", instance_sets::LABEL],
+        database_of_secret: |name| Some(name.split_once("-pguser-")?.0),
+        ..PodHints::NONE
     },
+    manual_backup: Some(manual_backup::MANUAL_BACKUP),
+    drill: Some(drill::DRILL),
+    undelete: Some(undelete::UNDELETE),
     needs_api_server: true,
     proxies: PGBOUNCER,
     sql: Some(SQL),
@@ -66,9 +80,19 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     data: DataFacts {
         claims: ClaimDeletion::Owned,
         restored_with: "create a PostgresCluster whose `spec.dataSource.pgbackrest` names the repository, its path and the stanza `db`",
+        restore_annotations: pgbackrest::RESTORE_ANNOTATIONS,
+        restores_in_place: pgbackrest::restores_in_place,
+        requested_store: pgbackrest::requested_store,
+        repository_of: pgbackrest::repository_of,
+        instance_sets: Some(instance_sets::INSTANCE_SETS),
+        deletes_repositories: |_| true,
+        transient_annotations: &["postgres-operator.crunchydata.com/pgbackrest-"],
+        restart_caution: Some(
+            "Start it with one replica and without `dataSource`, and add the others once that is ready.",
+        ),
         ..DataFacts::NONE
     },
-    ..DatabaseOperator::PLAIN
+    ..DatabaseOperator::new("Crunchy", "postgrescluster", members::FAMILY, SOURCES)
 };
 
 /// With `spec.users`, the operator creates only those. The first that has a database is used, and the

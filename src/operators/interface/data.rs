@@ -1,7 +1,14 @@
 //! The requests by which an operator's user can destroy data, as the operator's source handles them.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use crate::base::object::Object;
+use crate::model::inventory::{Group, Kind, World};
+
 /// What an operator deletes, and when.
-#[derive(Debug)]
 pub(crate) struct DataFacts {
     pub(crate) claims: ClaimDeletion,
     /// The object that restores a backup over the live database.
@@ -11,6 +18,37 @@ pub(crate) struct DataFacts {
     pub(crate) deletes_backups: bool,
     /// Instruction to restore a backup whose database is gone.
     pub(crate) restored_with: &'static str,
+    /// Whether the StatefulSet of a database may be linked to it by nothing but its name.
+    pub(crate) may_lack_owner_references: bool,
+    /// Whether its own configuration has it keep the claims of a deleted database.
+    pub(crate) keeps_claims: fn(&World<'_>) -> bool,
+    /// Annotations whose change starts a restore over the live database.
+    pub(crate) restore_annotations: &'static [&'static str],
+    /// Whether the update from one resource to another starts such a restore.
+    pub(crate) restores_in_place: fn(&Object, &Object) -> bool,
+    pub(crate) instance_sets: Option<InstanceSets>,
+    /// Returns the other objects that say where the backups of a database are stored.
+    pub(crate) backup_objects: fn(&World<'_>, &Group, &Object) -> Vec<Arc<Object>>,
+    /// Takes the request for a backup and the spec of the database. Returns the store that the request names.
+    pub(crate) requested_store: for<'v> fn(&Value, &'v Value) -> Option<&'v Value>,
+    /// Finalizers of a backup object that delete the backup's data.
+    pub(crate) backup_finalizers: &'static [&'static str],
+    /// Finalizer of the database that empties all of its backup repositories.
+    pub(crate) repository_finalizer: Option<&'static str>,
+    /// Returns the name of the database whose backup repository a claim is.
+    pub(crate) repository_of: fn(&str) -> Option<&str>,
+    /// Whether a repository on a volume is deleted with this resource, which may be unknown.
+    pub(crate) deletes_repositories: fn(Option<&Object>) -> bool,
+    /// Kind of the backup objects that can own a VolumeSnapshot, and outlive the database.
+    pub(crate) snapshot_owner: Option<Kind>,
+    /// Whether a resource has those objects own their VolumeSnapshots.
+    pub(crate) backups_own_snapshots: fn(&Object) -> bool,
+    /// Starts of the annotations that belong to one life of a resource, and so are not recorded.
+    pub(crate) transient_annotations: &'static [&'static str],
+    /// Fields of its backup settings, besides the common ones, whose values are no secrets.
+    pub(crate) plain_fields: &'static [&'static str],
+    /// What a user must know to start the database on its old volumes by hand.
+    pub(crate) restart_caution: Option<&'static str>,
 }
 
 impl DataFacts {
@@ -20,6 +58,22 @@ impl DataFacts {
         logical_database: None,
         deletes_backups: false,
         restored_with: "",
+        may_lack_owner_references: false,
+        keeps_claims: |_| false,
+        restore_annotations: &[],
+        restores_in_place: |_, _| false,
+        instance_sets: None,
+        backup_objects: |_, _, _| Vec::new(),
+        requested_store: |_, _| None,
+        backup_finalizers: &[],
+        repository_finalizer: None,
+        repository_of: |_| None,
+        deletes_repositories: |_| false,
+        snapshot_owner: None,
+        backups_own_snapshots: |_| false,
+        transient_annotations: &[],
+        plain_fields: &[],
+        restart_caution: None,
     };
 }
 
@@ -42,6 +96,16 @@ pub(crate) struct RestoreResource {
     pub(crate) kind: &'static str,
     /// JSON pointer to the name of the database.
     pub(crate) database: &'static str,
+}
+
+/// Named sets of members. The operator deletes every member of a set that is removed or renamed, the primary too.
+pub(crate) struct InstanceSets {
+    /// Label of a member with the name of its set.
+    pub(crate) label: &'static str,
+    /// Returns the names of the sets of a resource.
+    pub(crate) names: fn(&Object) -> BTreeSet<String>,
+    /// Whether an update deletes the volume of a backup repository, and keeps no other repository.
+    pub(crate) removes_repositories: fn(&Object, &Object) -> bool,
 }
 
 /// The kind `Database`, which stands for one database inside the server.

@@ -2,7 +2,11 @@
 //!
 //! In a path, `[]` stands for the entry of a list that holds the members.
 
+use std::time::Duration;
+
 use serde_json::Value;
+
+use crate::base::object::Object;
 
 /// An operator's own fields, and instructions for what has no single field.
 #[derive(Debug)]
@@ -29,6 +33,30 @@ pub(crate) struct Settings {
     pub(crate) separates: fn(&Value) -> Option<bool>,
     /// Paths of the backup stores, in the resource or in its backup objects.
     pub(crate) stores: &'static [&'static str],
+    /// JSON pointers, below `spec`, to the server's version or to an image that has it.
+    pub(crate) versions: &'static [&'static str],
+    pub(crate) smart_shutdown: Option<SmartShutdown>,
+    /// Instruction to find out whether the standbys of `{namespace}/{name}` replicate.
+    pub(crate) verify_standbys: &'static str,
+    /// Instruction to create a replica cluster in another region, if firebreak can link one to its source.
+    pub(crate) replica_cluster: Option<&'static str>,
+}
+
+/// The time in which a primary that shuts down serves its open connections, but accepts no new one and
+/// no longer archives.
+#[derive(Debug)]
+pub(crate) struct SmartShutdown {
+    /// Field of the spec with the number of seconds.
+    pub(crate) field: &'static str,
+    pub(crate) default_seconds: u64,
+}
+
+impl SmartShutdown {
+    /// Returns the time for a resource, or the default if the resource is unknown.
+    pub(crate) fn timeout(&self, resource: Option<&Object>) -> Duration {
+        let seconds = resource.and_then(|resource| resource.value()["spec"][self.field].as_u64());
+        Duration::from_secs(seconds.unwrap_or(self.default_seconds))
+    }
 }
 
 /// The way to make the scheduler keep members apart.
@@ -76,6 +104,10 @@ impl Settings {
         members: "spec",
         separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),
         stores: &[],
+        versions: &[],
+        smart_shutdown: None,
+        verify_standbys: "check the replication with the database's own tools",
+        replica_cluster: None,
     };
 }
 

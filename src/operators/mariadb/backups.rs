@@ -7,10 +7,7 @@ use serde_json::Value;
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::{CompletedOperation, kind_and_name, latest};
 use crate::model::inventory::backups::restored_copy;
-use crate::model::inventory::cache::kinds::{
-    CRON_JOB, JOB, Kind, MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RECOVERY,
-    MARIADB_RESTORE, VOLUME_SNAPSHOT,
-};
+use crate::model::inventory::cache::kinds::{CRON_JOB, JOB, Kind, VOLUME_SNAPSHOT};
 use crate::model::inventory::cache::lookup::key_of;
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::Evidence;
@@ -21,6 +18,9 @@ use crate::model::inventory::objects::workload::controller;
 use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, BackupStore, LogArchive, LogUse, Origin,
     RestorePoint, RunningBackup,
+};
+use crate::operators::mariadb::{
+    MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RECOVERY, MARIADB_RESTORE,
 };
 
 const PHYSICAL: Kind = MARIADB_PHYSICAL_BACKUP;

@@ -3,6 +3,7 @@
 
 use serde_json::{Map, Value, json};
 
+use super::{MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RECOVERY};
 use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::{CronSyntax, FIVE_FIELDS, by_frequency, retention_age};
 use crate::backup::context::ClusterLookup;
@@ -11,10 +12,10 @@ use crate::backup::dialect::release::Release;
 use crate::backup::dialect::{
     Dialect, OwnerSettings, RestoreKind, no_caveat, no_conflict, no_unsupported_setting,
 };
+use crate::backup::dialect::{Extras, SECRET_KEYS};
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::backup::stamp;
 use crate::base::object::Object;
-use crate::operators::percona::defaults::SECRET_KEYS;
 
 const GROUP: &str = "k8s.mariadb.com";
 const KIND: &str = "MariaDB";
@@ -49,6 +50,11 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: None,
     backup_image: None,
     unprotected_reason,
+    extras: Extras {
+        companion_kinds: &[MARIADB_PHYSICAL_BACKUP.pair()],
+        other_kinds: &[MARIADB_BACKUP.pair(), MARIADB_RECOVERY.pair()],
+        ..Extras::NONE
+    },
 };
 
 /// Lists the backup objects of this MariaDB. Returns `None` if they are unknown.

@@ -8,12 +8,12 @@ use serde_json::Value;
 use super::backups;
 use super::pods::expand;
 use crate::base::object::Object;
-use crate::model::inventory::cache::kinds::{MARIADB, MAX_SCALE};
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::replication::{CommitWait, Replication, SoleWriter};
 use crate::model::inventory::database::{Evidence, Family, SupportedVersions, ordinal};
 use crate::model::inventory::objects::lenient::{condition, count, is_true, list, text};
 use crate::model::inventory::{Database, Pod, PodFacts, PodId, Quorum, Writer};
+use crate::operators::mariadb::{MARIADB, MAX_SCALE};
 
 pub(crate) const FAMILY: Family = Family {
     resource: MARIADB,

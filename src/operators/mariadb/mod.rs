@@ -1,26 +1,42 @@
 //! mariadb-operator.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
-pub(crate) mod pods;
-pub(crate) mod backups;
+mod defaults;
+mod members;
+mod pods;
+mod backups;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::interface::settings::{BudgetSetting, Settings, SpreadSetting, has_hard_rule};
 use super::{
-    BackupResource, ClaimDeletion, Completion, DataFacts, DatabaseOperator, FactSources,
-    LogicalDatabase, RestoreResource,
+    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
+    FactSources, LogicalDatabase, PodHints, RestoreResource, Settings, SpreadSetting,
+    has_hard_rule, kinds,
 };
 use crate::base::object::Object;
+use crate::base::selector::Requirement;
+use crate::model::inventory::database::assumed::{INSTANCE, NAME};
+use crate::model::inventory::objects::lenient::text;
+use crate::model::inventory::{Group, GroupId, Inventory, Pod, World, one_of};
 
-/// API group and kind of the object that schedules backups.
-pub(crate) const SCHEDULE: (&str, &str) = (OPERATOR.group, "PhysicalBackup");
+kinds! {
+    MARIADB_BACKUP = ("k8s.mariadb.com", "Backup", "backups"), Records, "shows when a database was backed up";
+    MARIADB = ("k8s.mariadb.com", "MariaDB", "mariadbs"), Unbounded, "defines a database";
+    MAX_SCALE = ("k8s.mariadb.com", "MaxScale", "maxscales"), Unbounded, "identifies the primary";
+    MARIADB_PHYSICAL_BACKUP = ("k8s.mariadb.com", "PhysicalBackup", "physicalbackups"), Records, "shows when a database was backed up";
+    MARIADB_RECOVERY = ("k8s.mariadb.com", "PointInTimeRecovery", "pointintimerecoveries"), Nothing, "backup defaults may assign its logs to a database";
+    MARIADB_RESTORE = ("k8s.mariadb.com", "Restore", "restores"), Records, "a restore invalidates earlier backups";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "status.currentPrimary and the label k8s.mariadb.com/role; with Galera, any member",
+    quorum: "spec.replication or spec.galera",
+    backup: "its PhysicalBackups and Backups",
+};
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
-    group: "k8s.mariadb.com",
-    kind: "MariaDB",
-    singular: "mariadb",
     short_names: &["mdb"],
     app_names: &["mariadb-operator"],
     performs_failover: true,
@@ -35,6 +51,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             drops_by_default: true,
         }),
         restored_with: "create a MariaDB whose `spec.bootstrapFrom` names the store",
+        backup_objects,
         ..DataFacts::NONE
     },
     settings: Settings {
@@ -54,30 +71,26 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         stores: &["spec.storage"],
         ..Settings::WORKLOAD
     },
-    watched: &[(
-        "k8s.mariadb.com",
-        &[
-            ("Backup", "backups"),
-            ("MariaDB", "mariadbs"),
-            ("MaxScale", "maxscales"),
-            ("PhysicalBackup", "physicalbackups"),
-            ("PointInTimeRecovery", "pointintimerecoveries"),
-            ("Restore", "restores"),
-        ],
-    )],
-    sources: FactSources {
-        leader: "status.currentPrimary and the label k8s.mariadb.com/role; with Galera, any member",
-        quorum: "spec.replication or spec.galera",
-        backup: "its PhysicalBackups and Backups",
+    resource_chart: Some(("mariadb-cluster", "mariadb")),
+    service_accounts: &["mariadb-operator", "mariadb-operator-controller-manager"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    pods: PodHints {
+        assumed: pods::proxies,
+        proxy_selector: Some(max_scale_labels),
+        proxy_fails_over: true,
+        needs_object: backups::is_artifact,
+        ..PodHints::NONE
     },
     snapshot_label: Some("physicalbackup.k8s.mariadb.com/name"),
     backup: Some(BackupResource {
         kind: "PhysicalBackup",
         version: "v1alpha1",
         spec: backup_spec,
+        from_primary: None,
         completion: Completion::CompleteCondition,
     }),
-    ..DatabaseOperator::PLAIN
+    ..DatabaseOperator::new("mariadb-operator", "mariadb", members::FAMILY, SOURCES)
 };
 
 /// Suffix added to the S3 prefix of a scheduled backup for backups that are taken before runs.
@@ -101,4 +114,24 @@ fn backup_spec(database: &Object, backups: &[Object]) -> Option<Value> {
         *prefix = json!(format!("{base}{BEFORE_RUNS_SUFFIX}"));
     }
     Some(spec)
+}
+
+fn max_scale_labels(inventory: &Inventory, id: GroupId, _: &Pod) -> Option<[Requirement; 2]> {
+    let resource = inventory.definition(id)?.resource.as_ref()?;
+    let name = match text(resource.value(), "/spec/maxScaleRef/name") {
+        "" => format!("{}-maxscale", inventory.group(id).name),
+        name => name.to_owned(),
+    };
+    Some([Requirement::equals(INSTANCE, name), one_of(NAME, &["maxscale"])])
+}
+
+/// Returns the Backups and PhysicalBackups of a database, each of which names its own store.
+fn backup_objects(world: &World<'_>, group: &Group, _: &Object) -> Vec<Arc<Object>> {
+    [MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP]
+        .into_iter()
+        .filter_map(|kind| world.shared_objects(kind, &group.namespace))
+        .flat_map(BTreeMap::values)
+        .filter(|backup| group.name == text(backup.value(), "/spec/mariaDbRef/name"))
+        .cloned()
+        .collect()
 }

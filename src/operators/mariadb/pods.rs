@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 
 use super::members::{GALERA, INSTANCE, NAME, REPLICATION, ROLE};
 use crate::base::object::Object;
-use crate::model::inventory::cache::kinds::MAX_SCALE;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::database::desired_pods;
 use crate::model::inventory::manifests::expand::with_stateful_set_labels;
 use crate::model::inventory::objects::lenient::{count, is_true, list, map, text};
 use crate::model::inventory::{Owner, Pod};
+use crate::operators::mariadb::MAX_SCALE;
 
 /// Pod template of one workload.
 struct Template<'t> {

@@ -6,6 +6,7 @@ use serde_json::{Map, Value, json};
 use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::FIVE_FIELDS;
 use crate::backup::context::ClusterLookup;
+use crate::backup::dialect::Extras;
 use crate::backup::dialect::context::{DialectContext, Proposal};
 use crate::backup::dialect::names::check_cron_job_name;
 use crate::backup::dialect::{
@@ -34,6 +35,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: None,
     backup_image: None,
     unprotected_reason,
+    extras: Extras { secret_keys: SECRET_KEYS, ..Extras::NONE },
 };
 
 fn owner_settings(own: &Object, _: &Object) -> OwnerSettings {

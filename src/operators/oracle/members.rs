@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use super::restores::{profile, restored};
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::OperationSchema;
-use crate::model::inventory::cache::kinds::{INNODB_CLUSTER, MYSQL_BACKUP};
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::{
     Evidence, Family, SupportedVersions, VersionSource, desired_pods,
@@ -18,6 +17,7 @@ use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, BackupStore, Database, LogArchive, Owner, Pod,
     PodId, Quorum, Writer,
 };
+use crate::operators::oracle::{INNODB_CLUSTER, MYSQL_BACKUP};
 use crate::operators::values_at;
 
 pub(crate) const FAMILY: Family = Family {

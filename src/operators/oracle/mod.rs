@@ -1,18 +1,28 @@
 //! Oracle's MySQL Operator.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
+mod defaults;
+mod members;
 mod restores;
 
 use serde_json::json;
 
-use super::interface::settings::{Settings, SpreadSetting};
-use super::{BackupResource, Completion, DataFacts, DatabaseOperator, FactSources, ProxyLabels};
+use super::{
+    BackupResource, Completion, DataFacts, DatabaseOperator, FactSources, PodHints, ProxyLabels,
+    Settings, SpreadSetting, kinds,
+};
+
+kinds! {
+    INNODB_CLUSTER = ("mysql.oracle.com", "InnoDBCluster", "innodbclusters"), Unbounded, "defines a database";
+    MYSQL_BACKUP = ("mysql.oracle.com", "MySQLBackup", "mysqlbackups"), Records, "shows when a database was backed up";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "the label mysql.oracle.com/cluster-role, or the annotation membership-info",
+    quorum: "a majority of spec.instances",
+    backup: "its MySQLBackups",
+};
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
-    group: "mysql.oracle.com",
-    kind: "InnoDBCluster",
-    singular: "innodbcluster",
     short_names: &["ic", "ics"],
     app_names: &["mysql-operator"],
     data: DataFacts {
@@ -33,14 +43,14 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         ],
         ..Settings::WORKLOAD
     },
-    watched: &[(
-        "mysql.oracle.com",
-        &[("InnoDBCluster", "innodbclusters"), ("MySQLBackup", "mysqlbackups")],
-    )],
-    sources: FactSources {
-        leader: "the label mysql.oracle.com/cluster-role, or the annotation membership-info",
-        quorum: "a majority of spec.instances",
-        backup: "its MySQLBackups",
+    resource_chart: Some(("mysql-innodbcluster", "mysql")),
+    service_accounts: &["mysql-operator-sa"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    pods: PodHints {
+        is_auxiliary: members::is_read_replica,
+        stable_labels: &["mysql.oracle.com/cluster"],
+        ..PodHints::NONE
     },
     proxies: Some(ProxyLabels {
         database: "mysql.oracle.com/cluster",
@@ -54,6 +64,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             let profile = database.value().pointer("/spec/backupProfiles/0/name")?;
             Some(json!({"clusterName": database.reference().name, "backupProfileName": profile}))
         },
+        from_primary: None,
         completion: Completion::StateField {
             state: "/status/status",
             succeeded: "Completed",
@@ -61,5 +72,5 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             finished: "/status/completionTime",
         },
     }),
-    ..DatabaseOperator::PLAIN
+    ..DatabaseOperator::new("MySQL Operator", "innodbcluster", members::FAMILY, SOURCES)
 };

@@ -7,10 +7,10 @@ use serde_json::Value;
 use super::members::BACKUPS;
 use crate::base::object::Object;
 use crate::model::inventory::backups::restored_copy::{is_since_creation, latest_copy};
-use crate::model::inventory::cache::kinds::INNODB_CLUSTER;
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{list, text, timestamp};
+use crate::operators::oracle::INNODB_CLUSTER;
 
 /// Dump storage types: the key, the field that names the bucket or volume, and whether that name is
 /// namespaced.

@@ -7,12 +7,12 @@ use serde_json::Value;
 
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::{CompletedOperation, OperationSchema, latest};
-use crate::model::inventory::cache::kinds::PSMDB_BACKUP;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{condition, text, timestamp};
 use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, BackupStore, Lack, LogArchive, RestorePoint,
 };
+use crate::operators::percona_mongodb::PSMDB_BACKUP;
 
 const STORAGE_TYPES: [&str; 5] = ["azure", "filesystem", "gcs", "minio", "s3"];
 const CREATED: &str = "/metadata/creationTimestamp";
@@ -49,7 +49,7 @@ impl BackupHistory {
         let mut facts = evidence.backup_facts(&restores);
         let mut bases = BTreeMap::new();
         for backup in &objects {
-            let source = BackupSource::of_percona(backup, evidence.name);
+            let source = BackupSource::of_backup_object(backup, evidence.name);
             if let Some(point) = facts.add(backups.completed(backup), source) {
                 locate(point, backup.value(), evidence);
                 link_to_base(point, backup.value(), &mut bases);

@@ -4,14 +4,12 @@
 use serde_json::{Map, Value, json};
 
 use crate::api::backup_defaults::BackupDefaultsSpec;
+use crate::backup::dialect::SECRET_KEYS;
 use crate::backup::dialect::context::{DialectContext, Proposal};
 use crate::backup::dialect::release::Release;
 use crate::backup::dialect::{Intent, OwnerSettings, has_content};
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::base::object::{Field, Object, Unreadable};
-
-/// Keys that backup jobs read from the storage Secret.
-pub(crate) const SECRET_KEYS: &[&str] = &["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"];
 
 /// Prefixes of the label `helm.sh/chart` that Percona's charts set.
 const CHARTS: [&str; 3] = ["pxc-db-", "ps-db-", "psmdb-db-"];

@@ -9,6 +9,7 @@ use serde_json::{Map, Value, json};
 use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::{CronSyntax, FIVE_FIELDS};
 use crate::backup::context::ClusterLookup;
+use crate::backup::dialect::Extras;
 use crate::backup::dialect::context::{DialectContext, Proposal, incomplete};
 use crate::backup::dialect::has_content;
 use crate::backup::dialect::release::Release;
@@ -48,6 +49,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: None,
     backup_image: Some(backup_image),
     unprotected_reason,
+    extras: Extras { image_depends_on: &["/spec/crVersion"], ..Extras::NONE },
 };
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {

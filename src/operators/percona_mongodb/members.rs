@@ -8,7 +8,6 @@ use super::replset::{
     replsets,
 };
 use crate::model::inventory::backups::records::OperationSchema;
-use crate::model::inventory::cache::kinds::{PSMDB, PSMDB_BACKUP, PSMDB_RESTORE};
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::assumed::{COMPONENT, INSTANCE, NAME};
 use crate::model::inventory::database::family::Units;
@@ -21,6 +20,7 @@ use crate::model::inventory::{
 };
 use crate::operators::percona::backups::BackupHistory;
 use crate::operators::percona::members as percona;
+use crate::operators::percona_mongodb::{PSMDB, PSMDB_BACKUP, PSMDB_RESTORE};
 
 pub(crate) const FAMILY: Family = Family {
     resource: PSMDB,

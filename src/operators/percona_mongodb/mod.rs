@@ -1,5 +1,79 @@
 //! Percona Operator for MongoDB.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
+mod defaults;
+mod members;
 mod replset;
+
+use serde_json::json;
+
+use super::{
+    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
+    FactSources, RestoreResource, Settings, SpreadSetting, kinds, percona,
+};
+
+kinds! {
+    PSMDB = ("psmdb.percona.com", "PerconaServerMongoDB", "perconaservermongodbs"), Unbounded, "defines a database";
+    PSMDB_BACKUP = ("psmdb.percona.com", "PerconaServerMongoDBBackup", "perconaservermongodbbackups"), Records, "shows when a database was backed up";
+    PSMDB_RESTORE = ("psmdb.percona.com", "PerconaServerMongoDBRestore", "perconaservermongodbrestores"), Records, "a restore invalidates earlier backups";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "the member states in status.replsets",
+    quorum: "a majority of the votes of the replica set",
+    backup: "its PerconaServerMongoDBBackups",
+};
+
+pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    short_names: &["psmdb"],
+    app_names: &["percona-server-mongodb-operator", "psmdb-operator"],
+    chart: Some("psmdb-operator"),
+    data: DataFacts {
+        claims: ClaimDeletion::Finalizers(&["percona.com/delete-psmdb-pvc", "delete-psmdb-pvc"]),
+        restored_with: "create a PerconaServerMongoDB with the same Secret of users, and a PerconaServerMongoDBRestore whose `spec.backupSource` names the destination and its store",
+        restore: Some(RestoreResource {
+            kind: "PerconaServerMongoDBRestore",
+            database: "/spec/clusterName",
+        }),
+        deletes_backups: true,
+        backup_finalizers: percona::DELETE_BACKUP,
+        requested_store: percona::requested_store,
+        restart_caution: Some("Its files can be read only with the old encryption key."),
+        ..DataFacts::NONE
+    },
+    settings: Settings {
+        size: Some("spec.replsets[].size"),
+        spread: SpreadSetting::TopologyKey("spec.replsets[].affinity"),
+        budget: BudgetSetting::Spec("spec.replsets[].podDisruptionBudget"),
+        members: "spec.replsets.*",
+        backups: "first create a bucket, and a Secret with its credentials; then set `spec.backup.enabled: true`, and add `spec.backup.image`, `spec.backup.storages` and `spec.backup.tasks`, which restarts every member",
+        switchover: "run rs.freeze() on the secondaries other than {pod}, and rs.stepDown() on the primary",
+        ..percona::SETTINGS
+    },
+    resource_chart: Some(("psmdb-db", "mongodb")),
+    service_accounts: &["percona-server-mongodb-operator"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    proxies: percona::PROXIES,
+    backup: Some(BackupResource {
+        kind: "PerconaServerMongoDBBackup",
+        version: "v1",
+        spec: |database, _| {
+            Some(
+                json!({"clusterName": database.reference().name, "storageName": percona::storage(database, "tasks")?}),
+            )
+        },
+        from_primary: None,
+        completion: Completion::StateField {
+            state: "/status/state",
+            succeeded: "ready",
+            failed: &["error"],
+            finished: "/status/completed",
+        },
+    }),
+    ..DatabaseOperator::new(
+        "Percona Server for MongoDB",
+        "perconaservermongodb",
+        members::FAMILY,
+        SOURCES,
+    )
+};

@@ -6,6 +6,7 @@ use serde_json::{Map, Value, json};
 use crate::api::backup_defaults::ScheduleSpec;
 use crate::backup::cadence::FIVE_FIELDS;
 use crate::backup::context::ClusterLookup;
+use crate::backup::dialect::Extras;
 use crate::backup::dialect::context::{DialectContext, Proposal};
 use crate::backup::dialect::has_content;
 use crate::backup::dialect::{
@@ -45,6 +46,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: None,
     backup_image: Some(backup_image),
     unprotected_reason,
+    extras: Extras { image_depends_on: &["/spec/crVersion", "/spec/mysql/image"], ..Extras::NONE },
 };
 
 fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> {

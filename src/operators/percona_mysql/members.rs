@@ -4,7 +4,6 @@ use serde_json::Value;
 
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::OperationSchema;
-use crate::model::inventory::cache::kinds::{PS, PS_BACKUP, PS_CLUSTER_SET, PS_RESTORE};
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::database::assumed::{
     COMPONENT, Component, INSTANCE, MANAGED_BY, NAME, PART_OF,
@@ -14,6 +13,7 @@ use crate::model::inventory::objects::lenient::{count, is_set, is_true, list, te
 use crate::model::inventory::{BackupStore, Database, LogArchive, Pod, PodId, Quorum, Writer};
 use crate::operators::percona::backups::BackupHistory;
 use crate::operators::percona::members as percona;
+use crate::operators::percona_mysql::{PS, PS_BACKUP, PS_CLUSTER_SET, PS_RESTORE};
 
 pub(crate) const FAMILY: Family = Family {
     resource: PS,

@@ -1,4 +1,81 @@
 //! Percona Operator for MySQL, which runs Percona Server.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
+mod defaults;
+mod members;
+
+use serde_json::json;
+
+use super::{
+    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
+    FactSources, RestoreResource, Settings, SpreadSetting, SqlDefaults, kinds, percona,
+};
+
+kinds! {
+    PS = ("ps.percona.com", "PerconaServerMySQL", "perconaservermysqls"), Unbounded, "defines a database";
+    PS_BACKUP = ("ps.percona.com", "PerconaServerMySQLBackup", "perconaservermysqlbackups"), Records, "shows when a database was backed up";
+    PS_CLUSTER_SET = ("ps.percona.com", "PerconaServerMySQLClusterSet", "perconaservermysqlclustersets"), Records, "shows a database operation in progress";
+    PS_RESTORE = ("ps.percona.com", "PerconaServerMySQLRestore", "perconaservermysqlrestores"), Records, "a restore invalidates earlier backups";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "the label mysql.percona.com/primary",
+    quorum: "spec.mysql.clusterType and spec.mysql.size",
+    backup: "its PerconaServerMySQLBackups",
+};
+
+pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    short_names: &["ps"],
+    app_names: &["percona-server-mysql-operator", "ps-operator"],
+    chart: Some("ps-operator"),
+    data: DataFacts {
+        claims: ClaimDeletion::Finalizers(&["percona.com/delete-mysql-pvc"]),
+        restored_with: "create a PerconaServerMySQL with the same Secret of users, and a PerconaServerMySQLRestore whose `spec.backupSource` names the destination and its store",
+        restore: Some(RestoreResource {
+            kind: "PerconaServerMySQLRestore",
+            database: "/spec/clusterName",
+        }),
+        deletes_backups: true,
+        backup_finalizers: percona::DELETE_BACKUP,
+        requested_store: percona::requested_store,
+        ..DataFacts::NONE
+    },
+    settings: Settings {
+        size: Some("spec.mysql.size"),
+        spread: SpreadSetting::TopologyKey("spec.mysql.affinity"),
+        budget: BudgetSetting::Spec("spec.mysql.podDisruptionBudget"),
+        members: "spec.mysql",
+        ..percona::SETTINGS
+    },
+    resource_chart: Some(("ps-db", "mysql")),
+    service_accounts: &["percona-server-mysql-operator"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    proxies: percona::PROXIES,
+    sql: Some(SqlDefaults {
+        server_name: Some("{name}-mysql-0.{name}-mysql.{namespace}.svc"),
+        ca_secrets: &["{name}-ssl"],
+        ..percona::SQL
+    }),
+    backup: Some(BackupResource {
+        kind: "PerconaServerMySQLBackup",
+        version: "v1",
+        spec: |database, _| {
+            Some(
+                json!({"clusterName": database.reference().name, "storageName": percona::storage(database, "schedule")?}),
+            )
+        },
+        from_primary: None,
+        completion: Completion::StateField {
+            state: "/status/state",
+            succeeded: "Succeeded",
+            failed: &["Failed", "Error"],
+            finished: "/status/completed",
+        },
+    }),
+    ..DatabaseOperator::new(
+        "Percona Server for MySQL",
+        "perconaservermysql",
+        members::FAMILY,
+        SOURCES,
+    )
+};

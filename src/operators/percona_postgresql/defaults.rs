@@ -38,6 +38,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: None,
     backup_image: None,
     unprotected_reason,
+    extras: crate::operators::pgbackrest::defaults::EXTRAS,
 };
 
 /// A standby reads the backups of another cluster, and would look for them in its own repository.

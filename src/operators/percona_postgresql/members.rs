@@ -5,9 +5,6 @@ use serde_json::Value;
 
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::OperationSchema;
-use crate::model::inventory::cache::kinds::{
-    PERCONA_PG, PERCONA_PG_BACKUP, PERCONA_PG_OWN, PERCONA_PG_RESTORE, PERCONA_PG_UPGRADE,
-};
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::evidence::Evidence;
 use crate::model::inventory::database::family::Family;
@@ -21,6 +18,9 @@ use crate::operators::crunchy::pods as instances;
 use crate::operators::crunchy::pods::{OperatorProfile, ROLE};
 use crate::operators::percona::backups::BackupHistory;
 use crate::operators::percona::members as percona;
+use crate::operators::percona_postgresql::{
+    PERCONA_PG, PERCONA_PG_BACKUP, PERCONA_PG_OWN, PERCONA_PG_RESTORE, PERCONA_PG_UPGRADE,
+};
 use crate::operators::pgbackrest::backups as pgbackrest;
 
 pub(crate) const FAMILY: Family = Family {

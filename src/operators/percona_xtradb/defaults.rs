@@ -10,11 +10,12 @@ use crate::backup::dialect::release::Release;
 use crate::backup::dialect::{
     Dialect, RestoreKind, has_state, no_companions, no_unsupported_setting, paused_reason,
 };
+use crate::backup::dialect::{Extras, SECRET_KEYS};
 use crate::backup::dialect::{Intent, OwnerSettings, has_content};
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::base::object::{Field, Object};
 use crate::operators::percona::defaults::{
-    SECRET_KEYS, TargetStorage, add_section, check_storage_references, fill_overrides, is_declined,
+    TargetStorage, add_section, check_storage_references, fill_overrides, is_declined,
     section_conflict, supports_retention, user_storage,
 };
 use crate::operators::percona::{defaults as percona, image};
@@ -51,6 +52,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: None,
     backup_image: Some(backup_image),
     unprotected_reason,
+    extras: Extras { image_depends_on: &["/spec/crVersion", "/spec/pxc/image"], ..Extras::NONE },
 };
 
 /// Whether the chart value `backup.enabled` is false, for which the chart omits the section.

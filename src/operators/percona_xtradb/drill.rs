@@ -3,23 +3,46 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
+use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::{Object, ObjectRef};
-use crate::model::inventory::{PERCONA_KEEP_JOB, is_scratch_name, parse_major_minor};
+use crate::model::inventory::{is_scratch_name, parse_major_minor};
+use crate::run::restore::Drill;
 use crate::run::restore::fields::{items, merged, pick, time, with_access_mode};
 use crate::run::restore::progress::{Instance, Progress, failure, reported, text};
 use crate::run::restore::reason::{Ending, UNSUPPORTED};
 use crate::run::restore::{Blueprint, Kind, Restore};
+use crate::run::suite::experiments::MYSQL_TABLES;
 
 const GROUP: &str = "pxc.percona.com";
-pub(crate) const CLUSTER: Kind = (GROUP, "v1", "PerconaXtraDBCluster");
-pub(crate) const RESTORE: Kind = (GROUP, "v1", "PerconaXtraDBClusterRestore");
-pub(crate) const BACKUP: Kind = (GROUP, "v1", "PerconaXtraDBClusterBackup");
-pub(crate) const CLUSTER_LABEL: &str = "app.kubernetes.io/instance";
+const CLUSTER: Kind = (GROUP, "v1", "PerconaXtraDBCluster");
+const RESTORE: Kind = (GROUP, "v1", "PerconaXtraDBClusterRestore");
+const BACKUP: Kind = (GROUP, "v1", "PerconaXtraDBClusterBackup");
+const CLUSTER_LABEL: &str = "app.kubernetes.io/instance";
 const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
 
 /// Older operators write back a cluster's earlier spec when a restore ends, which can undo
 /// `patch_before_deletion`. An operator is never older than the `crVersion` that it runs.
 const OLDEST_SAFE_VERSION: (u32, u32) = (1, 17);
+
+/// Finalizer of the operator's restore Jobs, which can outlast a drill's restore.
+const KEEP_JOB: &str = "internal.percona.com/keep-job";
+
+pub(super) const DRILL: Drill = Drill {
+    method: RestoreMethod::PerconaXtraDB,
+    kinds: &[CLUSTER, RESTORE],
+    backup_kind: Some(BACKUP),
+    label: CLUSTER_LABEL,
+    tables_query: MYSQL_TABLES,
+    blueprint,
+    progress,
+    retrying_label: None,
+    patch_before_deletion: Some(patch_before_deletion),
+    patch_while_terminating: None,
+    orphaned_job,
+    caveat: Some(
+        "drills of Percona XtraDB Cluster have never run with a real database; try this one outside production first",
+    ),
+};
 
 const COPIED: [&str; 4] = ["crVersion", "initContainer", "initImage", "platform"];
 const COPIED_FROM_MEMBERS: [&str; 11] = [
@@ -47,7 +70,7 @@ loose-persisted-globals-load=OFF
 event_scheduler=OFF
 ";
 
-pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
+fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let source = &restore.source.resource["spec"];
     let name = restore.scratch.name();
     let version = source["crVersion"].as_str().and_then(parse_major_minor);
@@ -142,7 +165,7 @@ fn configuration(members: &Value) -> String {
 /// Returns the patch that makes the operator delete a scratch cluster's volume and Secrets. The
 /// same finalizer deletes the Secret in `secretsName`, so one write replaces that name, and the
 /// cluster never has both the finalizer and the source's Secret.
-pub(crate) fn patch_before_deletion(object: &Object, name: &str) -> Option<Value> {
+fn patch_before_deletion(object: &Object, name: &str) -> Option<Value> {
     let secret = format!("{name}-secrets");
     let current = object.value();
     let finalizers = json!(["percona.com/delete-pxc-pvc", "percona.com/delete-ssl"]);
@@ -158,11 +181,11 @@ pub(crate) fn patch_before_deletion(object: &Object, name: &str) -> Option<Value
 /// For a deleted Job of a scratch restore that the operator's finalizer holds, returns that restore
 /// and the patch that releases the Job. The operator releases it only while the restore exists, so
 /// the patch is due once that is gone.
-pub(crate) fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
+fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
     let (kind, name) = job.controller()?;
     let metadata = &job.value()["metadata"];
     let (held, others): (Vec<_>, Vec<_>) =
-        items(&metadata["finalizers"]).partition(|finalizer| *finalizer == PERCONA_KEEP_JOB);
+        items(&metadata["finalizers"]).partition(|finalizer| *finalizer == KEEP_JOB);
     if !job.is_terminating() || held.is_empty() || kind != RESTORE.2 || !is_scratch_name(name) {
         return None;
     }
@@ -177,7 +200,7 @@ pub(crate) fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
     Some((restore, patch))
 }
 
-pub(crate) fn progress(instance: &Instance, cluster: &Value) -> Progress {
+fn progress(instance: &Instance, cluster: &Value) -> Progress {
     let state = text(&cluster["status"]["state"]);
     let Some(restore) = instance.objects.get(1).map(|object| &object.value()["status"]) else {
         // The operator restores into the volume of a cluster that has started.
@@ -191,4 +214,9 @@ pub(crate) fn progress(instance: &Instance, cluster: &Value) -> Progress {
         "Failed" => failure(&text(&restore["comments"])),
         state => reported(RESTORE.2, state),
     }
+}
+
+/// Whether a Job has the finalizer that [`orphaned_job`] may have to remove.
+pub(super) fn is_held_job(job: &Object) -> bool {
+    items(&job.value()["metadata"]["finalizers"]).any(|finalizer| *finalizer == KEEP_JOB)
 }

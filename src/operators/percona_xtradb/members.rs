@@ -2,7 +2,6 @@
 
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::OperationSchema;
-use crate::model::inventory::cache::kinds::{PXC, PXC_BACKUP, PXC_RESTORE};
 use crate::model::inventory::database::assumed::{
     COMPONENT, Component, INSTANCE, MANAGED_BY, NAME, PART_OF,
 };
@@ -14,6 +13,7 @@ use crate::model::inventory::objects::lenient::{count, is_true, text};
 use crate::model::inventory::{BackupStore, Database, LogArchive, Pod, PodId, Quorum, Writer};
 use crate::operators::percona::backups::BackupHistory;
 use crate::operators::percona::members as percona;
+use crate::operators::percona_xtradb::{PXC, PXC_BACKUP, PXC_RESTORE};
 
 pub(crate) const FAMILY: Family = Family {
     resource: PXC,

@@ -3,3 +3,78 @@
 pub(crate) mod defaults;
 pub(crate) mod members;
 pub(crate) mod drill;
+
+use serde_json::json;
+
+use super::{
+    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
+    FactSources, PodHints, RestoreResource, Settings, SpreadSetting, kinds, percona,
+};
+
+kinds! {
+    PXC = ("pxc.percona.com", "PerconaXtraDBCluster", "perconaxtradbclusters"), Unbounded, "defines a database";
+    PXC_BACKUP = ("pxc.percona.com", "PerconaXtraDBClusterBackup", "perconaxtradbclusterbackups"), Records, "shows when a database was backed up";
+    PXC_RESTORE = ("pxc.percona.com", "PerconaXtraDBClusterRestore", "perconaxtradbclusterrestores"), Records, "a restore invalidates earlier backups";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "Galera lets every member take writes",
+    quorum: "a majority of spec.pxc.size",
+    backup: "its PerconaXtraDBClusterBackups",
+};
+
+pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    short_names: &["pxc", "pxcs"],
+    app_names: &["percona-xtradb-cluster-operator", "pxc-operator"],
+    chart: Some("pxc-operator"),
+    data: DataFacts {
+        claims: ClaimDeletion::Finalizers(&["percona.com/delete-pxc-pvc", "delete-pxc-pvc"]),
+        restored_with: "create a PerconaXtraDBCluster with the same Secret of users, and a PerconaXtraDBClusterRestore whose `spec.backupSource` names the destination and its store",
+        restore: Some(RestoreResource {
+            kind: "PerconaXtraDBClusterRestore",
+            database: "/spec/pxcCluster",
+        }),
+        deletes_backups: true,
+        backup_finalizers: percona::DELETE_BACKUP,
+        requested_store: percona::requested_store,
+        ..DataFacts::NONE
+    },
+    settings: Settings {
+        size: Some("spec.pxc.size"),
+        spread: SpreadSetting::TopologyKey("spec.pxc.affinity"),
+        budget: BudgetSetting::Spec("spec.pxc.podDisruptionBudget"),
+        members: "spec.pxc",
+        versions: &["/pxc/image"],
+        ..percona::SETTINGS
+    },
+    resource_chart: Some(("pxc-db", "mysql")),
+    service_accounts: &["percona-xtradb-cluster-operator"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    drill: Some(drill::DRILL),
+    pods: PodHints { needs_object: drill::is_held_job, ..PodHints::NONE },
+    proxies: percona::PROXIES,
+    sql: Some(percona::SQL),
+    backup: Some(BackupResource {
+        kind: "PerconaXtraDBClusterBackup",
+        version: "v1",
+        spec: |database, _| {
+            Some(
+                json!({"pxcCluster": database.reference().name, "storageName": percona::storage(database, "schedule")?}),
+            )
+        },
+        from_primary: None,
+        completion: Completion::StateField {
+            state: "/status/state",
+            succeeded: "Succeeded",
+            failed: &["Failed"],
+            finished: "/status/completed",
+        },
+    }),
+    ..DatabaseOperator::new(
+        "Percona XtraDB Cluster",
+        "perconaxtradbcluster",
+        members::FAMILY,
+        SOURCES,
+    )
+};

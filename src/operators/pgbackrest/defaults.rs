@@ -6,7 +6,9 @@
 
 use serde_json::{Map, Value, json};
 
+use crate::backup::Prerequisites;
 use crate::backup::cadence::by_frequency;
+use crate::backup::dialect::Extras;
 use crate::backup::dialect::context::{DialectContext, Proposal};
 use crate::backup::dialect::{Intent, OwnerSettings};
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
@@ -200,4 +202,26 @@ pub(crate) fn unprotected_reason(backups: &Field<'_>) -> Option<String> {
     }
     let none_scheduled = !repos.iter().any(is_scheduled);
     none_scheduled.then(|| "spec.backups.pgbackrest.repos: no repository has schedules".to_owned())
+}
+
+pub(in crate::operators) const EXTRAS: Extras = Extras {
+    secret_keys: &["*.conf"],
+    needs_verified_storage: true,
+    missing_everywhere,
+    merged_list: Some("/pgbackrest/repos"),
+    ..Extras::NONE
+};
+
+fn missing_everywhere(needs: Prerequisites<'_>) -> Vec<String> {
+    let s3 = &needs.defaults.spec.storage.s3;
+    let mut steps = Vec::new();
+    if s3.endpoint_url.as_deref().unwrap_or_default().starts_with("http://") {
+        steps.push(
+            "use an https URL in spec.storage.s3.endpointUrl, as pgBackRest requires".to_owned(),
+        );
+    }
+    if s3.region.is_none() {
+        steps.push("set spec.storage.s3.region, as pgBackRest requires".to_owned());
+    }
+    steps
 }

@@ -2,3 +2,66 @@
 
 pub(super) mod defaults;
 pub(super) mod backups;
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use super::values_at;
+use crate::base::object::Object;
+
+/// Annotations whose change starts a restore in place.
+pub(super) const RESTORE_ANNOTATIONS: &[&str] = &[
+    "postgres-operator.crunchydata.com/pgbackrest-restore",
+    "pgv2.percona.com/pgbackrest-restore",
+];
+
+/// Whether an update makes the operator restore a backup over the live database.
+pub(super) fn restores_in_place(old: &Object, new: &Object) -> bool {
+    pending_restore(new).is_some_and(|id| pending_restore(old) != Some(id))
+        || gets_data_source(old, new)
+}
+
+/// Whether an update deletes the volume of a pgBackRest repository, and keeps no other repository.
+pub(super) fn removes_repositories(old: &Object, new: &Object) -> bool {
+    let repositories = |cluster: &Object| -> BTreeSet<(String, bool)> {
+        let all = values_at(cluster.value(), "spec.backups.pgbackrest.repos.*").into_iter();
+        all.map(|repo| (repo["name"].to_string(), repo["volume"].is_object())).collect()
+    };
+    let before = repositories(old);
+    before.iter().any(|(_, is_volume)| *is_volume) && before.is_disjoint(&repositories(new))
+}
+
+/// Returns the ID of the restore in place that a resource asks pgBackRest for, unless that has begun.
+fn pending_restore(cluster: &Object) -> Option<&str> {
+    let value = cluster.value();
+    let id = RESTORE_ANNOTATIONS.iter().find_map(|key| cluster.annotation(key))?;
+    let is_enabled = value["spec"]["backups"]["pgbackrest"]["restore"]["enabled"] == true;
+    (is_enabled && !id.is_empty() && value["status"]["pgbackrest"]["restore"]["id"] != id)
+        .then_some(id)
+}
+
+/// Whether a running cluster of pgBackRest gets a `dataSource` that it was not created from. Its operator then restores
+/// that over the data.
+fn gets_data_source(old: &Object, new: &Object) -> bool {
+    let has_source = |cluster: &Object| {
+        ["pgbackrest", "postgresCluster"]
+            .iter()
+            .any(|key| cluster.value()["spec"]["dataSource"][key].is_object())
+    };
+    let last_restore =
+        old.value()["status"]["pgbackrest"]["restore"]["id"].as_str().unwrap_or_default();
+    has_source(new) && !has_source(old) && !last_restore.starts_with("~pgo-bootstrap-")
+}
+
+pub(super) fn requested_store<'v>(request: &Value, spec: &'v Value) -> Option<&'v Value> {
+    let mut repositories = spec["backups"]["pgbackrest"]["repos"].as_array().into_iter().flatten();
+    repositories.find(|repository| repository["name"] == request["repoName"])
+}
+
+/// Returns the database that a claim such as `hippo-repo1` is a repository of.
+pub(super) fn repository_of(claim: &str) -> Option<&str> {
+    let (name, number) = claim.rsplit_once("-repo")?;
+    number.parse::<u8>().ok()?;
+    Some(name)
+}

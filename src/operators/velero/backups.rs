@@ -2,18 +2,21 @@
 
 use serde_json::Value;
 
-use super::filters::{
-    ANY_NAMESPACE, includes_namespace, includes_volumes, may_include_volumes, named_namespaces,
-};
+use super::NAME;
+use super::filters::{includes_volumes, may_include_volumes};
 use crate::base::object::Object;
+use crate::model::inventory::NamespaceBackups;
+use crate::model::inventory::backups::namespace_filter::{
+    ANY_NAMESPACE, includes_namespace, named_namespaces,
+};
 use crate::model::inventory::backups::records::{CompletedOperation, kind_and_name};
 use crate::model::inventory::backups::volumes::DataVolumes;
-use crate::model::inventory::cache::kinds::{VELERO_BACKUP, VELERO_RESTORE};
 use crate::model::inventory::cache::lookup::Input;
 use crate::model::inventory::cache::store::Store;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::{count, is_true, string_map, text, timestamp};
 use crate::model::inventory::{BackupFacts, BackupSource, Lack, Pod, RunningBackup};
+use crate::operators::velero::{VELERO_BACKUP, VELERO_RESTORE};
 
 /// Terminal phases.
 const TERMINAL_PHASES: &[&str] =
@@ -107,16 +110,17 @@ impl<'v> VeleroOperations<'v> {
             finished,
         }
     }
+}
 
-    /// Adds the backups that hold the database's volumes, or may.
-    pub(crate) fn add_successes(&self, facts: &mut BackupFacts) {
+impl NamespaceBackups for VeleroOperations<'_> {
+    fn add_successes(&self, facts: &mut BackupFacts) {
         for (backup, coverage) in &self.finished {
             let completed = CompletedOperation {
                 description: format!("Velero {}", kind_and_name(backup)),
                 finished_at: timestamp(backup.value(), COMPLETED_AT),
             };
             if *coverage != Coverage::Incomplete
-                && let Some(point) = facts.add(completed, BackupSource::Velero)
+                && let Some(point) = facts.add(completed, BackupSource::Tool(NAME))
             {
                 point.expires = timestamp(backup.value(), "/status/expiration");
                 point.lack = (*coverage == Coverage::SomeSnapshots).then_some(Lack::Confirmation(
@@ -126,9 +130,7 @@ impl<'v> VeleroOperations<'v> {
         }
     }
 
-    /// Describes a backup of the namespace that finished without the database's volumes, as Velero
-    /// does if it skips them.
-    pub(crate) fn without_volume_data(&self) -> Option<String> {
+    fn without_volume_data(&self) -> Option<String> {
         let (backup, _) = self.finished.iter().find(|(backup, coverage)| {
             *coverage == Coverage::Incomplete && includes_volumes(backup.value())
         })?;
@@ -143,23 +145,21 @@ impl<'v> VeleroOperations<'v> {
         ))
     }
 
-    /// Returns the restores that may have changed the namespace's data.
-    pub(crate) fn restores(&self) -> Vec<CompletedOperation> {
+    fn restores(&self) -> Vec<CompletedOperation> {
         let done = self.inbound.iter().filter(|object| FINISHED_PHASES.contains(&phase(object)));
         done.copied().map(restore).collect()
     }
 
-    /// Returns the restores that are certain to have restored the database's volumes.
-    pub(crate) fn confirmed_restores(&self) -> Vec<CompletedOperation> {
+    fn confirmed_restores(&self) -> Vec<CompletedOperation> {
         self.confirmed.iter().copied().map(restore).collect()
     }
 
-    pub(crate) fn running_restore(&self) -> Option<String> {
+    fn running_restore(&self) -> Option<String> {
         Some(self.inbound.iter().copied().find_map(in_progress)?.description)
     }
 
-    pub(crate) fn running_backups(&self) -> impl Iterator<Item = RunningBackup> {
-        self.backups.iter().copied().filter_map(in_progress)
+    fn running_backups(&self) -> Vec<RunningBackup> {
+        self.backups.iter().copied().filter_map(in_progress).collect()
     }
 }
 

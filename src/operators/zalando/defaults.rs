@@ -3,8 +3,10 @@
 
 use serde_json::json;
 
+use crate::backup::Prerequisites;
 use crate::backup::cadence::{CronFields, CronSyntax, by_frequency, retention_age};
 use crate::backup::context::ClusterLookup;
+use crate::backup::dialect::Extras;
 use crate::backup::dialect::context::{DialectContext, Proposal};
 use crate::backup::dialect::{
     Dialect, Intent, OwnerSettings, no_caveat, no_companions, no_conflict, no_unsupported_setting,
@@ -32,6 +34,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     check_prerequisites: None,
     backup_image: None,
     unprotected_reason,
+    extras: Extras { secret_keys: &[], missing_everywhere, ..Extras::NONE },
 };
 
 fn owner_settings(own: &Object, _: &Object) -> OwnerSettings {
@@ -115,4 +118,14 @@ fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
         );
     }
     Ok(proposal)
+}
+
+/// The bucket is a setting of the operator, so only its administrator can say that there is one.
+fn missing_everywhere(needs: Prerequisites<'_>) -> Vec<String> {
+    if needs.overridden(ENABLE) == Some(&json!(true)) {
+        return Vec::new();
+    }
+    vec![format!(
+        "give the operator a bucket for logical backups, and then set spec.overrides.{KIND}.{ENABLE} to true"
+    )]
 }

@@ -8,7 +8,7 @@ use crate::base::object::Object;
 use crate::model::inventory::backups::attest::LAST_BACKUP;
 use crate::model::inventory::backups::cron_job::{BackupCronJobs, namespaced_name};
 use crate::model::inventory::backups::restored_copy::latest_copy;
-use crate::model::inventory::cache::kinds::{CRON_JOB, POSTGRESQL, POSTGRESQL_CONFIGURATION};
+use crate::model::inventory::cache::kinds::CRON_JOB;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::database::evidence::Evidence;
 use crate::model::inventory::database::family::Family;
@@ -17,6 +17,7 @@ use crate::model::inventory::database::{desired_pods, patroni};
 use crate::model::inventory::manifests::expand::{suffix, with_stateful_set_labels};
 use crate::model::inventory::objects::lenient::{count, is_set, is_true, list, map, text};
 use crate::model::inventory::{BackupFacts, BackupSchedule, Database, Owner, Pod};
+use crate::operators::zalando::{POSTGRESQL, POSTGRESQL_CONFIGURATION};
 
 pub(crate) const FAMILY: Family = Family {
     resource: POSTGRESQL,
@@ -80,7 +81,7 @@ impl<'w> NamingConfig<'w> {
 
 /// Whether the operator is known to keep the claims of a deleted database. Any of several
 /// configurations can be the one in use.
-pub(crate) fn zalando_keeps_claims(world: &World<'_>) -> bool {
+pub(crate) fn keeps_claims(world: &World<'_>) -> bool {
     let mut configurations = world.all(POSTGRESQL_CONFIGURATION).peekable();
     configurations.peek().is_some()
         && configurations.all(|object| {

@@ -1,29 +1,42 @@
 //! Zalando's postgres-operator.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
+use super::{
+    ClaimDeletion, DataFacts, DatabaseOperator, FactSources, PodHints, Settings, SpreadSetting,
+    kinds,
+};
+use crate::base::selector::Requirement;
+use crate::model::inventory::{GroupId, Inventory, Pod, one_of};
 
-use super::interface::settings::{Settings, SpreadSetting};
-use super::{ClaimDeletion, DataFacts, DatabaseOperator, FactSources};
+mod defaults;
+mod members;
+
+kinds! {
+    POSTGRESQL_CONFIGURATION = ("acid.zalan.do", "OperatorConfiguration", "operatorconfigurations"), Unbounded, "configures the labels of database members";
+    POSTGRESQL = ("acid.zalan.do", "postgresql", "postgresqls"), Unbounded, "defines a database";
+}
+
+const SOURCES: FactSources = FactSources {
+    leader: "the label spilo-role, or the one in the OperatorConfiguration",
+    quorum: "the synchronous standbys in its Patroni configuration",
+    backup: "its logical backup CronJob, and the annotation firebreak.dev/last-backup-time",
+};
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
-    group: "acid.zalan.do",
-    kind: "postgresql",
-    singular: "postgresql",
     short_names: &["pg"],
     app_names: &["postgres-operator"],
     chart: Some("postgres-operator"),
-    watched: &[(
-        "acid.zalan.do",
-        &[("OperatorConfiguration", "operatorconfigurations"), ("postgresql", "postgresqls")],
-    )],
-    sources: FactSources {
-        leader: "the label spilo-role, or the one in the OperatorConfiguration",
-        quorum: "the synchronous standbys in its Patroni configuration",
-        backup: "its logical backup CronJob, and the annotation firebreak.dev/last-backup-time",
-    },
+    service_accounts: &["postgres-operator", "zalando-postgres-operator"],
+    kinds: KINDS,
+    dialect: Some(defaults::DIALECT),
+    pods: PodHints { proxy_selector: Some(pooler_labels), database_of_secret, ..PodHints::NONE },
     needs_api_server: true,
-    data: DataFacts { claims: ClaimDeletion::ByOperator, ..DataFacts::NONE },
+    data: DataFacts {
+        claims: ClaimDeletion::ByOperator,
+        // By default, the operator sets no owner references.
+        may_lack_owner_references: true,
+        keeps_claims: members::keeps_claims,
+        ..DataFacts::NONE
+    },
     settings: Settings {
         size: Some("spec.numberOfInstances"),
         spread: SpreadSetting::Instruction(
@@ -34,7 +47,18 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         switchover: super::crunchy::SETTINGS.switchover,
         is_switchover_command: true,
         separates: |_| None,
+        versions: &["/postgresql/version"],
         ..Settings::WORKLOAD
     },
-    ..DatabaseOperator::PLAIN
+    ..DatabaseOperator::new("Zalando", "postgresql", members::FAMILY, SOURCES)
 };
+
+fn pooler_labels(_: &Inventory, _: GroupId, member: &Pod) -> Option<[Requirement; 2]> {
+    let cluster = Requirement::equals("cluster-name", member.labels.get("cluster-name")?);
+    Some([cluster, one_of("application", &["db-connection-pooler"])])
+}
+
+/// The operator names a Secret `USER.CLUSTER.credentials.postgresql.acid.zalan.do`.
+fn database_of_secret(name: &str) -> Option<&str> {
+    Some(name.strip_suffix(".credentials.postgresql.acid.zalan.do")?.split_once('.')?.1)
+}

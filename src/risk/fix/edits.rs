@@ -9,10 +9,11 @@ use super::{Action, Change, Remedy};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::selector::LabelSelector;
 use crate::model::inventory::PodId;
+use crate::operators::DatabaseOperator;
 use crate::risk::Subject;
 
 /// Labels that identify the members of a database, and that no failover or upgrade changes.
-const STABLE_LABELS: [&str; 15] = [
+const STABLE_LABELS: [&str; 10] = [
     "app",
     "app.kubernetes.io/component",
     "app.kubernetes.io/instance",
@@ -20,13 +21,8 @@ const STABLE_LABELS: [&str; 15] = [
     "app.kubernetes.io/replset",
     "application",
     "cluster-name",
-    "cnpg.io/cluster",
-    "cnpg.io/podRole",
     "component",
-    "mysql.oracle.com/cluster",
     "name",
-    "postgres-operator.crunchydata.com/cluster",
-    "postgres-operator.crunchydata.com/instance-set",
     "release",
 ];
 
@@ -154,8 +150,10 @@ impl<'a, 'i> Edits<'a, 'i> {
         let Subject { inventory, group, .. } = self.subject;
         let members = || group.members.iter().map(|member| inventory.pod(*member));
         let first = members().next()?;
+        let of_operators = DatabaseOperator::all().flat_map(|operator| operator.pods.stable_labels);
         let labels: BTreeMap<String, String> = STABLE_LABELS
             .into_iter()
+            .chain(of_operators.copied())
             .filter_map(|key| Some((key, first.labels.get(key)?)))
             .filter(|(key, value)| members().all(|member| member.label(key) == *value))
             .map(|(key, value)| (key.to_owned(), value.to_owned()))

@@ -33,8 +33,9 @@ use crate::backup::OPT_OUT;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::selector::{LabelSelector, Labelled};
 use crate::model::inventory::{Pod, RESTORE_DRILL_LABEL, SCRATCH_PREFIX, SCRATCH_UID_LEN};
-pub(crate) use crate::operators::percona_xtradb::drill::orphaned_job;
+use crate::operators::DatabaseOperator;
 use network::{Direction, Isolation, NamespacePolicies};
+use progress::{Instance, Progress};
 use reason::{Ending, NOT_ISOLATED, UNSUPPORTED};
 
 /// API group, version and kind.
@@ -60,7 +61,7 @@ impl RestoreSpec {
     pub(crate) fn target_time(&self, start: Timestamp) -> Option<Timestamp> {
         let ago = self.ago.and_then(|it| start.checked_sub(it.0).ok());
         let time = self.point_in_time.map(|it| it.0).or(ago)?;
-        // Percona takes whole seconds.
+        // Not every operator takes fractions of a second.
         Timestamp::from_second(time.as_second()).ok()
     }
 
@@ -73,39 +74,80 @@ impl RestoreSpec {
         };
         match self.job {
             Some(_) => Some(RestoreMethod::Job),
-            None => RestoreMethod::OPERATORS.into_iter().find(restores),
+            None => RestoreMethod::of_operators().into_iter().find(restores),
         }
     }
 }
 
+/// The way in which an operator's backup is restored into a scratch instance.
+pub(crate) struct Drill {
+    /// Its name in the status of a run.
+    pub(crate) method: RestoreMethod,
+    /// The kinds of an instance's objects, in the order of their creation.
+    pub(crate) kinds: &'static [Kind],
+    /// The kind of the operator's backup objects, if the drill reads them.
+    pub(crate) backup_kind: Option<Kind>,
+    /// Label with the name of the instance on its pods and PersistentVolumeClaims.
+    pub(crate) label: &'static str,
+    /// Query that counts the tables of a restored database.
+    pub(crate) tables_query: &'static str,
+    pub(crate) blueprint: fn(&Restore<'_>) -> Result<Blueprint, Ending>,
+    /// Reads the state of the restore from the instance and its first object.
+    pub(crate) progress: fn(&Instance, &Value) -> Progress,
+    /// Label of a restore pod that never fails, even if it cannot reach its point in time.
+    pub(crate) retrying_label: Option<&'static str>,
+    /// Takes an object and the name of its instance. Returns the patch that it needs before it is deleted.
+    pub(crate) patch_before_deletion: Option<fn(&Object, &str) -> Option<Value>>,
+    /// Returns the patch for an object that has been terminating for so long.
+    pub(crate) patch_while_terminating: Option<fn(&Object, Duration) -> Option<Value>>,
+    /// For a deleted Job that the operator's finalizer holds, returns its owner, and the patch that
+    /// releases the Job once that owner is gone.
+    pub(crate) orphaned_job: fn(&Object) -> Option<(ObjectRef, Value)>,
+    /// Warning for the author of such a drill.
+    pub(crate) caveat: Option<&'static str>,
+}
+
+impl Drill {
+    pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
+        DatabaseOperator::all().filter_map(|operator| operator.drill.as_ref())
+    }
+
+    /// Whether the drill patches its instance in order to delete it.
+    pub(crate) fn patches(&self) -> bool {
+        self.patch_before_deletion.is_some() || self.patch_while_terminating.is_some()
+    }
+}
+
+/// Returns the owner of a Job that a drill has left behind, and the patch that releases the Job.
+pub(crate) fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
+    Drill::all().find_map(|drill| (drill.orphaned_job)(job))
+}
+
 impl RestoreMethod {
-    pub(crate) const OPERATORS: [Self; 3] =
-        [Self::CloudNativePG, Self::Crunchy, Self::PerconaXtraDB];
+    /// Returns the methods of the operators, in the order of their declaration.
+    pub(crate) fn of_operators() -> Vec<Self> {
+        let mut methods: Vec<Self> = Drill::all().map(|drill| drill.method).collect();
+        methods.sort_by_key(|method| *method as u8);
+        methods
+    }
 
     pub(crate) fn all() -> impl Iterator<Item = Self> {
-        Self::OPERATORS.into_iter().chain([Self::Job])
+        Self::of_operators().into_iter().chain([Self::Job])
+    }
+
+    /// Returns `None` for the user's Job.
+    pub(crate) fn drill(self) -> Option<&'static Drill> {
+        Drill::all().find(|drill| drill.method == self)
     }
 
     /// Returns the kinds of an instance's objects, in the order of their creation.
     pub(crate) fn kinds(self) -> &'static [Kind] {
-        match self {
-            Self::CloudNativePG => &[crate::operators::cnpg::drill::CLUSTER],
-            Self::Crunchy => &[crate::operators::crunchy::drill::CLUSTER],
-            Self::PerconaXtraDB => &[
-                crate::operators::percona_xtradb::drill::CLUSTER,
-                crate::operators::percona_xtradb::drill::RESTORE,
-            ],
-            Self::Job => &[job::JOB],
-        }
+        self.drill().map_or(&[job::JOB], |drill| drill.kinds)
     }
 
     /// Returns the kind of the operator's backup objects.
     pub(crate) fn backup_kind(self) -> Option<Kind> {
-        match self {
-            Self::CloudNativePG => Some(crate::operators::cnpg::drill::BACKUP),
-            Self::PerconaXtraDB => Some(crate::operators::percona_xtradb::drill::BACKUP),
-            Self::Crunchy | Self::Job => None,
-        }
+        self.drill()?.backup_kind
     }
 }
 
@@ -148,17 +190,9 @@ impl<'a> Scratch<'a> {
 
     /// Returns the label of the instance's pods and PersistentVolumeClaims.
     pub(super) fn label(self, method: RestoreMethod) -> (&'static str, String) {
-        match method {
-            RestoreMethod::CloudNativePG => {
-                (crate::operators::cnpg::drill::CLUSTER_LABEL, self.name())
-            }
-            RestoreMethod::Crunchy => {
-                (crate::operators::crunchy::drill::CLUSTER_LABEL, self.name())
-            }
-            RestoreMethod::PerconaXtraDB => {
-                (crate::operators::percona_xtradb::drill::CLUSTER_LABEL, self.name())
-            }
-            RestoreMethod::Job => (RESTORE_DRILL_LABEL, self.uid.to_owned()),
+        match method.drill() {
+            Some(drill) => (drill.label, self.name()),
+            None => (RESTORE_DRILL_LABEL, self.uid.to_owned()),
         }
     }
 
@@ -170,7 +204,7 @@ impl<'a> Scratch<'a> {
 
     /// Returns the patch that an object of the instance needs before it is deleted.
     pub(crate) fn patch_before_deletion(self, object: &Object) -> Option<Value> {
-        crate::operators::percona_xtradb::drill::patch_before_deletion(object, &self.name())
+        Drill::all().find_map(|drill| drill.patch_before_deletion?(object, &self.name()))
     }
 
     /// Returns the patch for an object of an instance that has been terminating for `elapsed`.
@@ -178,7 +212,7 @@ impl<'a> Scratch<'a> {
         object: &Object,
         elapsed: std::time::Duration,
     ) -> Option<Value> {
-        crate::operators::crunchy::drill::nudge(object, elapsed)
+        Drill::all().find_map(|drill| drill.patch_while_terminating?(object, elapsed))
     }
 
     pub(crate) fn object(self, kind: Kind, spec: &Value) -> Result<Object, Ending> {
@@ -257,13 +291,9 @@ pub(crate) struct Blueprint {
 impl Restore<'_> {
     /// Builds the objects of the instance, or returns why the drill cannot start.
     pub(crate) fn manifests(&self, method: RestoreMethod) -> Result<Manifests, Ending> {
-        let blueprint = match method {
-            RestoreMethod::CloudNativePG => crate::operators::cnpg::drill::blueprint(self),
-            RestoreMethod::Crunchy => crate::operators::crunchy::drill::blueprint(self),
-            RestoreMethod::PerconaXtraDB => {
-                crate::operators::percona_xtradb::drill::blueprint(self)
-            }
-            RestoreMethod::Job => job::blueprint(self),
+        let blueprint = match method.drill() {
+            Some(drill) => (drill.blueprint)(self),
+            None => job::blueprint(self),
         }?;
         let labels = strings(&blueprint.pod_labels);
         if let Some(service) = self.source.services.iter().find(|it| selects(it, &labels)) {

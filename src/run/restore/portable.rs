@@ -5,17 +5,15 @@ use serde_json::{Value, json};
 use super::fields::{merged, pick};
 use super::recipe::without_credentials;
 use crate::base::object::Object;
+use crate::operators::DatabaseOperator;
 
 /// Starts of the annotations that belong to one life of an object.
-const TRANSIENT: [&str; 11] = [
-    "cnpg.io/fencedInstances",
-    "cnpg.io/hibernation",
+const TRANSIENT: [&str; 8] = [
     "deployment.kubernetes.io/",
     "firebreak.dev/confirm-deletion",
     "firebreak.dev/deletion-",
     "firebreak.dev/undeleted-from",
     "kubectl.kubernetes.io/",
-    "postgres-operator.crunchydata.com/pgbackrest-",
     "pv.kubernetes.io/",
     "volume.beta.kubernetes.io/storage-provisioner",
     "volume.kubernetes.io/",
@@ -44,7 +42,10 @@ pub(crate) fn manifest(object: &Object, left_out: &mut Vec<String>) -> Value {
     let mut metadata =
         pick(&object.value()["metadata"], &["annotations", "labels", "name", "namespace"]);
     if let Some(annotations) = metadata.get_mut("annotations").and_then(Value::as_object_mut) {
-        annotations.retain(|key, _| !TRANSIENT.iter().any(|start| key.starts_with(start)));
+        let of_operators =
+            DatabaseOperator::all().flat_map(|operator| operator.data.transient_annotations);
+        let transient = TRANSIENT.iter().chain(of_operators);
+        annotations.retain(|key, _| !transient.clone().any(|start| key.starts_with(start)));
     }
     let mut manifest = merged(
         pick(object.value(), &["apiVersion", "kind", "spec"]),

@@ -6,15 +6,12 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::fields::{condition, items, time};
-use super::job;
 use super::reason::{
     Ending, POD_NOT_STARTED, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED, UNSCHEDULABLE, one_line,
 };
+use super::{Drill, job};
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::base::object::Object;
-use crate::operators::cnpg::drill as cnpg;
-use crate::operators::crunchy::drill as crunchy;
-use crate::operators::percona_xtradb::drill as pxc;
 use crate::run::observed::Member;
 
 /// Number of failed pods after which a Job with the default `backoffLimit` has given up. Not every
@@ -23,7 +20,7 @@ const MAX_FAILED_PODS: usize = 7;
 /// Number of failed pods after which a cause that their log shows is taken to be permanent.
 const MAX_DIAGNOSED_PODS: usize = 3;
 
-/// Time within which Crunchy archives a commit, by default after a minute.
+/// Time within which a commit is archived. The operator whose restore retries takes a minute by default.
 const ARCHIVE_DELAY: Duration = Duration::from_secs(90);
 
 /// Reasons for which a container waits until someone acts.
@@ -87,11 +84,9 @@ impl Instance {
         let Some(first) = self.database(method).map(Object::value) else {
             return Progress::NeedsObject;
         };
-        let progress = match method {
-            RestoreMethod::CloudNativePG => cnpg::progress(self, first),
-            RestoreMethod::Crunchy => crunchy::progress(self, first),
-            RestoreMethod::PerconaXtraDB => pxc::progress(self, first),
-            RestoreMethod::Job => self.job(first),
+        let progress = match method.drill() {
+            Some(drill) => (drill.progress)(self, first),
+            None => self.job(first),
         };
         let failed = self.pods().filter(|pod| pod["status"]["phase"] == "Failed");
         let failed: Vec<&Value> = failed.collect();
@@ -125,7 +120,7 @@ impl Instance {
     }
 
     /// Returns the names of the pod and the containers whose logs may show why the restore fails.
-    /// The Barman Cloud plugin restores in a sidecar.
+    /// A backup plugin may restore in a sidecar.
     pub(crate) fn suspect(&self, now: Timestamp) -> Option<(&str, Vec<&str>)> {
         let failed = self.pods().filter_map(|pod| Some((pod, failed_status(pod)?)));
         let last_failed = failed.max_by_key(|(pod, _)| last_exit(pod));
@@ -135,12 +130,13 @@ impl Instance {
         Some((pod["metadata"]["name"].as_str()?, names.collect()))
     }
 
-    /// Returns the pod and container of Crunchy's restore Job, once that has run for a while. If it
-    /// cannot reach its point in time, it restarts PostgreSQL forever and never fails.
+    /// Returns the pod and container of a restore Job that has run for a while, and that would restart
+    /// the server forever if it cannot reach its point in time.
     fn retrying(&self, now: Timestamp) -> Option<(&Value, &Value)> {
         let mut pods = self.pods();
         let pod = pods.find(|pod| {
-            pod["metadata"]["labels"][crunchy::RESTORE_LABEL].is_string()
+            let mut labels = Drill::all().filter_map(|drill| drill.retrying_label);
+            labels.any(|label| pod["metadata"]["labels"][label].is_string())
                 && pod["status"]["phase"] == "Running"
         })?;
         let container = &pod["status"]["containerStatuses"][0];

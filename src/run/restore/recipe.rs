@@ -3,13 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
-use super::fields::{items, merged, pick};
+use super::fields::pick;
 use super::portable;
-use crate::base::object::Object;
 use crate::model::inventory::Definition;
-use crate::operators::{cnpg, crunchy};
+use crate::operators::{DatabaseOperator, Undelete};
 
 /// The parts of a spec that say which version ran, and where its backups are.
 const SECTIONS: [&str; 16] = [
@@ -32,8 +31,7 @@ const SECTIONS: [&str; 16] = [
 ];
 
 /// The fields in those parts whose values are no secrets.
-const PLAIN_FIELDS: [&str; 35] = [
-    "barmanObjectName",
+const PLAIN_FIELDS: [&str; 34] = [
     "bucket",
     "bucketName",
     "claimName",
@@ -70,7 +68,7 @@ const PLAIN_FIELDS: [&str; 35] = [
     "version",
 ];
 
-/// Endings of the names of pgBackRest's options that are no secrets.
+/// Endings of the names of a backup program's options that are no secrets.
 const PLAIN_OPTIONS: [&str; 3] = ["-cipher-type", "-path", "-uri-style"];
 
 /// Fields that hold whatever a user puts there.
@@ -102,8 +100,9 @@ pub(crate) fn settings(definition: &Definition) -> Map<String, Value> {
 
 /// Returns the part of a field's value that is known to be no secret.
 fn plain(field: &str, value: &Value) -> Option<Value> {
-    let is_plain =
-        PLAIN_FIELDS.contains(&field) || PLAIN_OPTIONS.iter().any(|end| field.ends_with(end));
+    let is_plain = PLAIN_FIELDS.contains(&field)
+        || DatabaseOperator::all().any(|operator| operator.data.plain_fields.contains(&field))
+        || PLAIN_OPTIONS.iter().any(|end| field.ends_with(end));
     match value {
         _ if FREE_FIELDS.contains(&field) => None,
         Value::Object(fields) => {
@@ -156,7 +155,10 @@ pub(crate) fn location(definition: &Definition, store: &Value) -> Option<String>
         || std::iter::once(&store).chain(store.as_object().into_iter().flat_map(Map::values));
     let field =
         |names: &[&str]| parts().find_map(|part| names.iter().find_map(|name| part[name].as_str()));
-    let server = definition.resource.as_deref().and_then(server_name);
+    let server = definition
+        .resource
+        .as_deref()
+        .and_then(|resource| (Undelete::of_resource(resource)?.backup_directory)(resource));
     let directory =
         field(&["destinationPath", "bucket", "bucketName", "container", "containerName"]);
     let path = [directory.or(field(&["claimName", "name"])), field(&["prefix"]).or(server)];
@@ -166,73 +168,14 @@ pub(crate) fn location(definition: &Definition, store: &Value) -> Option<String>
     Some(path.join("/") + &endpoint.map(|url| format!(" at {url}")).unwrap_or_default())
 }
 
-const ORIGIN: &str = "origin";
-
-/// Returns the name of a CloudNativePG Cluster's directory in its store.
-pub(crate) fn server_name(cluster: &Object) -> Option<&str> {
-    let settings =
-        archive_of(&cluster.value()["spec"]).map_or(&Value::Null, |(_, settings)| settings);
-    let name = settings["serverName"].as_str().filter(|name| !name.is_empty());
-    cluster.is(cnpg::GROUP, "Cluster").then(|| name.unwrap_or(&cluster.reference().name))
-}
-
-/// Returns the spec of a CloudNativePG Cluster that starts from its own object store, if it has one. A drill takes its
-/// scratch instance from this too, so that it proves the same restore.
-pub(crate) fn restored_spec(spec: &Value, name: &str) -> Option<Value> {
-    let (pointer, settings) = archive_of(spec)?;
-    let server =
-        settings["serverName"].as_str().filter(|server| !server.is_empty()).unwrap_or(name);
-    let settings = merged(settings.clone(), &json!({"serverName": server}));
-    let origin = match pointer.strip_suffix("/parameters") {
-        Some(plugin) => {
-            json!({"name": ORIGIN, "plugin": {"name": spec.pointer(plugin)?["name"], "parameters": settings}})
-        }
-        None => json!({"name": ORIGIN, "barmanObjectStore": settings}),
-    };
-    let methods = spec["bootstrap"].as_object().into_iter().flat_map(Map::values);
-    let recovery = methods.fold(json!({"source": ORIGIN}), |all, method| {
-        merged(all, &pick(method, &["database", "owner", "secret"]))
-    });
-    let others = items(&spec["externalClusters"]).filter(|other| other["name"] != ORIGIN).cloned();
-    let mut restored = spec.clone();
-    restored["bootstrap"] = json!({"recovery": recovery});
-    restored["externalClusters"] = [origin].into_iter().chain(others).collect();
-    Some(restored)
-}
-
-/// Returns the settings that name the archive of a Cluster, and their place in its spec.
-fn archive_of(spec: &Value) -> Option<(String, &Value)> {
-    let plugin = items(&spec["plugins"]).position(|plugin| {
-        plugin["enabled"] != false && plugin["parameters"]["barmanObjectName"].is_string()
-    });
-    let pointer = plugin.map_or("/backup/barmanObjectStore".to_owned(), |position| {
-        format!("/plugins/{position}/parameters")
-    });
-    let settings = spec.pointer(&pointer).filter(|settings| settings.is_object())?;
-    Some((pointer, settings))
-}
-
-/// Returns the objects that restore a database of CloudNativePG or Crunchy as it was. It archives to a new path, because
+/// Returns the objects that restore a database as it was, if `undelete` supports its operator. It archives to a new path, because
 /// the old one has the only backup.
 pub(crate) fn manifests(definition: &Definition, left_out: &mut Vec<String>) -> Option<Vec<Value>> {
-    let cluster = definition.resource.as_deref().filter(|own| {
-        own.is(cnpg::GROUP, "Cluster") || own.is(crunchy::GROUP, "PostgresCluster")
-    })?;
-    let name = &cluster.reference().name;
+    let cluster = definition.resource.as_deref()?;
+    let undelete = Undelete::of_resource(cluster)?;
     let suffix = format!("-after-{:.8}", cluster.uid().unwrap_or("deletion"));
     let mut manifest = portable::manifest(cluster, left_out);
-    manifest["spec"] = if cluster.reference().group == crunchy::GROUP {
-        crate::operators::crunchy::drill::restored_spec(
-            &manifest["spec"],
-            &cluster.value()["status"],
-            &suffix,
-        )?
-    } else {
-        let mut spec = restored_spec(&manifest["spec"], name)?;
-        let (pointer, _) = archive_of(&spec)?;
-        spec.pointer_mut(&pointer)?["serverName"] = format!("{name}{suffix}").into();
-        spec
-    };
+    manifest["spec"] = (undelete.restored_spec)(cluster, &manifest["spec"], &suffix)?;
     Some(
         definition
             .backup_objects

@@ -1,7 +1,7 @@
 //! What the author of a restore drill should know before its first run.
 
 use super::job::has_server;
-use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
+use crate::api::experiment::restore::RestoreSpec;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
@@ -35,13 +35,8 @@ pub(crate) fn warnings(
         );
     }
     let method = spec.restore().zip(spec.database.as_ref());
-    if method.and_then(|(restore, database)| restore.method(database))
-        == Some(RestoreMethod::PerconaXtraDB)
-    {
-        warnings.push(
-            "drills of Percona XtraDB Cluster have never run with a real database; try this one outside production first".to_owned(),
-        );
-    }
+    let drill = method.and_then(|(restore, database)| restore.method(database)?.drill());
+    warnings.extend(drill.and_then(|drill| drill.caveat).map(str::to_owned));
     warnings
 }
 

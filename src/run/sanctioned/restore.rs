@@ -1,9 +1,12 @@
 //! Static validation of restore drills.
 
+use std::sync::LazyLock;
+
 use std::collections::BTreeSet;
 
 use super::probes;
 use crate::api::experiment::probe::ProbeSpec;
+use crate::api::experiment::restore::RestoreMethod;
 use crate::api::experiment::restore::RestoreSpec;
 use crate::api::experiment::sanctioned::{
     BackupSpec, PreflightSpec, SafetySpec, SanctionedExperimentSpec,
@@ -11,6 +14,14 @@ use crate::api::experiment::sanctioned::{
 use crate::base::object::{Field, Object, Unreadable};
 use crate::run::restore::checks::SCRATCH_HOST;
 use crate::run::restore::job;
+
+/// What `job` has to be for a database that no operator's drill restores.
+static JOB_EXPECTED: LazyLock<String> = LazyLock::new(|| {
+    let mut kinds: Vec<&str> =
+        RestoreMethod::of_operators().into_iter().map(|method| method.kinds()[0].2).collect();
+    let last = kinds.pop().unwrap_or_default();
+    format!("the spec of a Job, because spec.database is no {} or {last}", kinds.join(", "))
+});
 
 /// Stands in for the address of the scratch pod.
 const ANY_HOST: &str = "scratch";
@@ -86,11 +97,7 @@ fn validate_restore(
     let job = restore.job.as_ref();
     let rto = restore.rto.map(|it| it.0).unwrap_or_default();
     errors([
-        (
-            field.get("job"),
-            !has_method,
-            "the spec of a Job, because spec.database is no Cluster, PostgresCluster or PerconaXtraDBCluster",
-        ),
+        (field.get("job"), !has_method, JOB_EXPECTED.as_str()),
         (
             field.get("job").get("template").get("spec").get("containers"),
             has_checks && job.is_some_and(|it| !job::has_server(it)),

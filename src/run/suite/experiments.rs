@@ -3,14 +3,14 @@
 use serde_json::{Value, json};
 
 use super::{KIND, SUITE_LABEL, Suite};
-use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
+use crate::api::experiment::restore::RestoreSpec;
 use crate::api::experiment::sanctioned::SubjectSpec;
 use crate::api::experiment::suite::StepSpec;
 use crate::api::policy::{GROUP, VERSION};
 use crate::base::identity::AUTHOR;
 use crate::base::object::Object;
 use crate::model::inventory::Group;
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators::DatabaseOperator;
 use crate::run::sanctioned::{self, MAX_NAME_LEN};
 use crate::run::sql_endpoint::SqlEndpoint;
 
@@ -63,8 +63,7 @@ impl Suite {
 
     /// Returns the experiments of a step for every kind of database.
     pub(crate) fn samples(&self, step: &StepSpec) -> Vec<Object> {
-        DATABASE_OPERATORS
-            .iter()
+        DatabaseOperator::by_group()
             .map(|operator| format!("{}.{}", operator.kind, operator.group))
             .chain(["StatefulSet.apps", "Deployment.apps"].map(str::to_owned))
             .map(|kind| SubjectSpec {
@@ -183,11 +182,7 @@ fn default_probes(subject: &SubjectSpec, namespace: &str, hits_primary: bool) ->
 }
 
 fn default_assertions(subject: &SubjectSpec) -> Option<Value> {
-    let query = match RestoreSpec::default().method(subject)? {
-        RestoreMethod::CloudNativePG | RestoreMethod::Crunchy => POSTGRES_TABLES,
-        RestoreMethod::PerconaXtraDB => MYSQL_TABLES,
-        RestoreMethod::Job => return None,
-    };
+    let query = RestoreSpec::default().method(subject)?.drill()?.tables_query;
     Some(
         json!({"native": {"restore": {"assertions": [{"name": "has-tables", "min": 1, "query": query}]}}}),
     )

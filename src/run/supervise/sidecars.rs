@@ -14,9 +14,6 @@ use crate::base::object::Object;
 use crate::chaos;
 use crate::model::inventory::basename;
 
-/// Label of the pods that are known to have such a sidecar: those of CloudNativePG, with its backup plugin.
-pub(crate) const KNOWN_VICTIMS: &str = "cnpg.io/podRole=instance";
-
 /// Returns the entry for a pod whose sidecar runs an image named `pause`, although its spec has another.
 pub(crate) fn entry_without_record(pod: &Object) -> Option<StoppedObject> {
     let mut statuses = pod.value()["status"]["initContainerStatuses"].as_array()?.iter();

@@ -7,7 +7,7 @@
 
 use crate::backup::{ANNOTATION, OPT_OUT};
 use crate::chaos;
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators::DatabaseOperator;
 
 /// A match condition. The webhook is called only if all conditions of its entry are true.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -162,7 +162,7 @@ fn is_chaos_mesh_internal() -> String {
 /// Matches workloads that are labelled as chaos. Database pods are excluded: they may inherit a
 /// chaos label from their custom resource, and must start while firebreak is down.
 fn is_labelled_workload() -> String {
-    let groups: Vec<&str> = DATABASE_OPERATORS.iter().map(|it| it.group).collect();
+    let groups: Vec<&str> = DatabaseOperator::by_group().map(|it| it.group).collect();
     let owned_by_database = format!(
         "has(object.metadata.ownerReferences) && \
          object.metadata.ownerReferences.exists(owner, owner.apiVersion.split('/')[0] in [{}])",

@@ -9,11 +9,11 @@ use super::webhooks::{
     MatchConditionSupport, base_webhook, configuration, ping_webhook, rule, validating_webhook,
 };
 use crate::cluster::k8s::resources::{ANY, Scope, of_kind};
+use crate::guard::deletion::HOUSEKEEPERS;
 use crate::guard::deletion::confirmation::{APPROVE, CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
-use crate::guard::deletion::{HOUSEKEEPERS, RESTORE_ANNOTATIONS};
 use crate::model::inventory::owner_kinds;
 use crate::model::inventory::{RESTORE_DRILL_LABEL, SCRATCH_PREFIX};
-use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
+use crate::operators::{BackupPlugin, DatabaseOperator};
 use crate::server::webhook::mutation::CONFIRM_PATH;
 
 /// Name of both configurations.
@@ -25,19 +25,18 @@ const TIMEOUT_SECONDS: u32 = 3;
 type Resource = (&'static str, &'static str);
 
 /// The resources of Kubernetes and its add-ons whose deletion can destroy data.
-const HOLDERS: [Resource; 7] = [
+const HOLDERS: [Resource; 6] = [
     ("", "namespaces"),
     ("", "persistentvolumeclaims"),
     ("", "persistentvolumes"),
     ("apiextensions.k8s.io", "customresourcedefinitions"),
     ("apps", "statefulsets"),
-    ("barmancloud.cnpg.io", "objectstores"),
     ("snapshot.storage.k8s.io", "volumesnapshots"),
 ];
 
 /// Returns the resources of the kind that `select` picks from each operator.
 fn of_operators(select: fn(&DatabaseOperator) -> Option<&'static str>) -> Vec<Resource> {
-    let kinds = DATABASE_OPERATORS.iter().filter_map(|own| Some((own.group, select(own)?)));
+    let kinds = DatabaseOperator::by_group().filter_map(|own| Some((own.group, select(own)?)));
     kinds
         .flat_map(|(group, kind)| of_kind(group, kind))
         .map(|row| (row.group, row.plural))
@@ -50,7 +49,7 @@ fn databases() -> Vec<Resource> {
 }
 
 fn logical_databases() -> Vec<Resource> {
-    let operators = DATABASE_OPERATORS.iter().filter(|own| own.data.logical_database.is_some());
+    let operators = DatabaseOperator::by_group().filter(|own| own.data.logical_database.is_some());
     operators.map(|operator| (operator.group, "databases")).collect()
 }
 
@@ -60,6 +59,24 @@ fn backups() -> Vec<Resource> {
 
 fn restores() -> Vec<Resource> {
     of_operators(|operator| Some(operator.data.restore.as_ref()?.kind))
+}
+
+/// Returns the resources that describe the stores of backup plugins.
+fn stores() -> Vec<Resource> {
+    let kinds =
+        BackupPlugin::all().flat_map(|plugin| of_kind(plugin.store.group(), plugin.store.name()));
+    kinds.map(|row| (row.group, row.plural)).collect()
+}
+
+/// Returns the annotations whose change starts a restore in place. Operators may share them.
+fn restore_annotations() -> Vec<&'static str> {
+    let mut all = Vec::new();
+    for key in DatabaseOperator::all().flat_map(|operator| operator.data.restore_annotations) {
+        if !all.contains(key) {
+            all.push(*key);
+        }
+    }
+    all
 }
 
 /// Builds one rule for each API group.
@@ -101,7 +118,7 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
         format!(
             "oldObject == null || {} || {}",
             changed("spec"),
-            annotation_differs(&RESTORE_ANNOTATIONS)
+            annotation_differs(&restore_annotations())
         ),
     );
     let is_no_scratch = (
@@ -128,7 +145,7 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
         ),
         webhook(
             "delete.data",
-            rules(&["DELETE"], &[&HOLDERS, &logical_databases(), &backups()]),
+            rules(&["DELETE"], &[&HOLDERS, &stores(), &logical_databases(), &backups()]),
             &[&is_requested, &is_first],
         ),
         webhook("update.data", rules(&["UPDATE"], &updated), &[&is_changed]),
@@ -146,7 +163,7 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
 fn confirmation_rules() -> Value {
     rules(
         &["CREATE", "UPDATE"],
-        &[&HOLDERS, &databases(), &logical_databases(), &backups(), &restores()],
+        &[&HOLDERS, &stores(), &databases(), &logical_databases(), &backups(), &restores()],
     )
 }
 

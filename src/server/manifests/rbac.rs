@@ -15,7 +15,9 @@ use crate::backup;
 use crate::chaos;
 use crate::cluster::k8s::resources::{ANY, AdmissionClass, Resource, of_kind, resources};
 use crate::model::inventory::{Inventory, watched_group_kinds};
+use crate::operators::DatabaseOperator;
 use crate::run::pin;
+use crate::run::restore::Drill;
 use crate::server::controller::audit::{REPORT_APIS, ReportApi};
 use crate::server::controller::notify::DEFAULT_SECRET;
 use crate::server::controller::run;
@@ -193,8 +195,11 @@ fn injection_rules() -> Value {
         rule("batch", &["jobs"], &lifecycle_verbs),
         rule("batch", &["cronjobs"], &["get"]),
         rule("networking.k8s.io", &["networkpolicies"], &lifecycle_verbs),
-        rule("postgres-operator.crunchydata.com", &["postgresclusters"], &["get", "patch"]),
     ];
+    let annotated = DatabaseOperator::all().filter(|operator| operator.manual_backup.is_some());
+    rules.extend(
+        annotated.map(|operator| rule(operator.group, &[&operator.plural()], &["get", "patch"])),
+    );
     rules.extend(rules_by_group(pin::kinds(), &lifecycle_verbs));
     let pod_rules = chaos::POD_RULE_KINDS.map(|(_, kind)| ("chaos-mesh.org", kind));
     rules.extend(rules_by_group(pod_rules.into_iter(), &["patch"]));
@@ -213,9 +218,10 @@ fn restore_rules() -> Value {
     let kinds = RestoreMethod::all().flat_map(RestoreMethod::kinds);
     let kinds = kinds.map(|(group, _, kind)| (*group, *kind));
     let mut rules = rules_by_group(kinds, &["create", "delete", "get"]);
+    let patched = DatabaseOperator::all()
+        .filter(|operator| operator.drill.as_ref().is_some_and(Drill::patches));
+    rules.extend(patched.map(|operator| rule(operator.group, &[&operator.plural()], &["patch"])));
     rules.extend([
-        rule("pxc.percona.com", &["perconaxtradbclusters"], &["patch"]),
-        rule("postgres-operator.crunchydata.com", &["postgresclusters"], &["patch"]),
         rule("", &["persistentvolumeclaims"], &["create", "delete", "list"]),
         rule("", &["events"], &["list"]),
         rule("", &["pods/log"], &["get"]),

@@ -8,8 +8,29 @@ use regex::Regex;
 use crate::support::source::{ProjectFile, root, rust_sources, source};
 
 /// Directories whose code compares objects with string literals.
-const LITERAL_DIRS: [&str; 5] =
-    ["src/base/calendar", "src/chaos", "src/model/inventory", "src/api/policy", "src/run"];
+const LITERAL_DIRS: [&str; 6] = [
+    "src/base/calendar",
+    "src/chaos",
+    "src/api",
+    "src/model/inventory",
+    "src/run",
+    "src/operators",
+];
+
+/// The parts of those directories that no verdict on pseudonymized objects depends on. A word that is
+/// added changes the pseudonyms of the names that have it, so none is added without need.
+const NOT_COMPARING: [&str; 10] = [
+    "src/api/backup_defaults.rs",
+    "src/api/policy/permit.rs",
+    "src/api/reason",
+    "src/run/supervise/",
+    "/archive_warnings.rs",
+    "/defaults.rs",
+    "/object_store.rs",
+    "/plugin.rs",
+    "/prerequisites.rs",
+    "/undelete.rs",
+];
 
 /// Individual files that also compare objects with string literals.
 const LITERAL_FILES: [&str; 4] = [
@@ -20,8 +41,14 @@ const LITERAL_FILES: [&str; 4] = [
 ];
 
 /// Directories with enums whose variant names are written into objects.
-const ENUM_DIRS: [&str; 4] =
-    ["src/guard/blast", "src/chaos", "src/model/inventory", "src/guard/policy"];
+const ENUM_DIRS: [&str; 6] = [
+    "src/guard/blast",
+    "src/chaos",
+    "src/model/inventory",
+    "src/guard/policy",
+    "src/api/policy",
+    "src/api/common",
+];
 
 /// Returns the code of a file without its tests and comments.
 fn code(file: &ProjectFile) -> String {
@@ -51,6 +78,22 @@ fn literals(code: &str) -> Vec<String> {
     strings.map(|it| placeholder.replace_all(it, " ").into_owned()).collect()
 }
 
+/// Returns the strings that the code of a file may compare objects with.
+fn compared_strings(file: &ProjectFile) -> Vec<String> {
+    let is_of_operator = file.path.starts_with("src/operators/");
+    let is_excluded =
+        |part: &&str| file.path.starts_with(part) || is_of_operator && file.path.ends_with(part);
+    if NOT_COMPARING.iter().any(is_excluded) {
+        return Vec::new();
+    }
+    if is_of_operator && file.path.ends_with("/mod.rs") {
+        // Apart from the API groups and kinds, it holds advice and the names that RBAC rules need.
+        let row = Regex::new(r#"(?m)^    \w+ = \(("[^"]+", "\w+"),"#).unwrap();
+        return row.captures_iter(&file.text).map(|it| it[1].to_owned()).collect();
+    }
+    literals(&code(file))
+}
+
 fn variants(code: &str) -> Vec<String> {
     let public_enum = Regex::new(r"(?ms)^pub enum .*?^\}").unwrap();
     let variant = Regex::new(r"(?m)^ +([A-Z][A-Za-z]+)(?:,|\(|\s\{)").unwrap();
@@ -71,7 +114,7 @@ fn words(text: &str) -> impl Iterator<Item = String> {
 fn vocabulary() -> BTreeSet<String> {
     let literal_sources = LITERAL_DIRS.into_iter().flat_map(rust_sources).filter(is_non_test_code);
     let literal_sources = literal_sources.chain(LITERAL_FILES.into_iter().map(source));
-    let mut strings: Vec<String> = literal_sources.flat_map(|it| literals(&code(&it))).collect();
+    let mut strings: Vec<String> = literal_sources.flat_map(|it| compared_strings(&it)).collect();
     let enum_sources = ENUM_DIRS.into_iter().flat_map(rust_sources).filter(is_non_test_code);
     strings.extend(enum_sources.flat_map(|it| variants(&code(&it))));
     // Annotations that accept a risk end in its reason.

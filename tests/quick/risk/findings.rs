@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::{CNPG, HOST, World, ZONE, reasons};
 use crate::quick::guard::blast::worst_case::{cases, seeds};
 use crate::quick::model::inventory::upstream_schemas::schemas;
-use crate::support::source::source;
+use crate::support::source::rust_sources;
 
 const OWN: &str = "firebreak.dev/v1alpha1";
 const TODAY: &str = "2026-11-21T02:00:00Z";
@@ -357,7 +357,13 @@ fn fixes_name_only_fields_of_the_operators_crds() {
         found.is_some()
     };
     for file in ["cnpg", "crunchy", "mariadb", "oracle", "percona", "zalando"] {
-        let code = source(&format!("src/operators/{file}.rs")).text;
+        // Percona's operators have a directory each, and one that they share.
+        let is_root = |path: &str| {
+            path.starts_with(&format!("src/operators/{file}")) && path.ends_with("/mod.rs")
+        };
+        let roots =
+            rust_sources("src/operators").into_iter().filter(|source| is_root(&source.path));
+        let code: String = roots.map(|source| source.text).collect();
         let is_own = |[group, kind, _]: &[String; 3]| {
             code.contains(&format!("\"{group}\"")) && families().any(|family| family.kind == kind)
         };

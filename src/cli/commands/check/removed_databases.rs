@@ -16,6 +16,7 @@ use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, ReasonCode, Violation};
 use crate::model::assessment::is_cache;
 use crate::model::inventory::{Inventory, Origin, RELEASE_KINDS, by_image};
+use crate::operators::DatabaseOperator;
 
 /// Annotation with the major version to which a database's data is being moved on purpose.
 const CONFIRM_VERSION: &str = "firebreak.dev/confirm-version";
@@ -27,16 +28,11 @@ const UNPINNED: &str = "any";
 const VERSIONED: [&str; 6] =
     ["elasticsearch", "mariadb", "mongodb", "mysql", "opensearch", "postgresql"];
 
-/// Where operators take a version, or an image that has one.
-const VERSION_FIELDS: [&str; 7] = [
-    "/imageCatalogRef/major",
-    "/postgresVersion",
-    "/postgresql/version",
-    "/imageName",
-    "/pxc/image",
-    "/image",
-    "/version",
-];
+/// Returns where operators take a version, or an image that has one.
+fn version_fields() -> impl Iterator<Item = &'static str> {
+    let own = DatabaseOperator::all().flat_map(|operator| operator.settings.versions);
+    own.copied().chain(["/image", "/version"])
+}
 
 /// A database that an object declares.
 #[derive(Debug, Clone, PartialEq)]
@@ -79,8 +75,7 @@ fn written_major(spec: &Value) -> Option<u32> {
     let images = containers
         .map(|container| &container["image"])
         .filter(|image| image.as_str().and_then(by_image).is_some());
-    let written =
-        images.chain(VERSION_FIELDS.iter().filter_map(|field| spec.pointer(field))).next()?;
+    let written = images.chain(version_fields().filter_map(|field| spec.pointer(field))).next()?;
     major(written.to_string().trim_matches('"'))
 }
 

@@ -10,7 +10,7 @@ use crate::base::request::User;
 use crate::chaos::{self, ControllerTrust, Permission, Recognition};
 use crate::guard::judge::controller::{operator_checks, recognize, wildcard};
 use crate::model::inventory::Inventory;
-use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
+use crate::operators::DatabaseOperator;
 
 /// A chaos tool that has CRDs.
 struct Tool {
@@ -63,7 +63,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     let tools = TOOLS.iter().filter(|it| observed.serves(it.group));
     let tools = tools.map(|it| accounts.check_tool(it));
     findings.extend(or_note(Check::Tools, tools.collect(), "no CRD of a chaos tool is installed"));
-    let operators = DATABASE_OPERATORS.iter().filter(|it| observed.serves(it.group));
+    let operators = DatabaseOperator::by_group().filter(|it| observed.serves(it.group));
     let operators = operators.map(|it| accounts.check_operator(it));
     findings.extend(or_note(
         Check::Operators,

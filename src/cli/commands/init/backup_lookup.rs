@@ -6,15 +6,13 @@ use crate::base::object::Object;
 use crate::cli::inputs::cluster::read_world;
 use crate::cli::inputs::manifest::ManifestReader;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
-use crate::operators::cnpg::{BARMAN_PLUGIN_GROUP, PLUGIN_LABEL};
-
-const OBJECT_STORE: &str = "ObjectStore";
+use crate::operators::BackupPlugin;
 
 pub(super) struct DraftLookup<'a> {
     args: &'a DatabaseArgs,
-    /// The Services of CloudNativePG's plugins, if they are known.
+    /// The Services of the backup plugins, if they are known.
     plugins: Option<Vec<Object>>,
-    /// The ObjectStores in the namespace of the database.
+    /// Their stores in the namespace of the database.
     stores: Vec<Object>,
 }
 
@@ -26,22 +24,37 @@ impl<'a> DraftLookup<'a> {
             return cluster.live.with_client(async |client| {
                 let client = DynamicClient::new(client);
                 let services = kind_ref("", "v1", "Service", "");
-                let stores = kind_ref(BARMAN_PLUGIN_GROUP, "v1", OBJECT_STORE, namespace);
-                Self {
-                    args,
-                    plugins: client.list(&services, PLUGIN_LABEL, Consistency::Latest).await.ok(),
-                    stores: client.list(&stores, "", Consistency::Latest).await.unwrap_or_default(),
+                let mut found = Self { args, plugins: Some(Vec::new()), stores: Vec::new() };
+                for plugin in BackupPlugin::all() {
+                    match (
+                        &mut found.plugins,
+                        client.list(&services, plugin.label, Consistency::Latest).await,
+                    ) {
+                        (Some(all), Ok(listed)) => all.extend(listed),
+                        (all, _) => *all = None,
+                    }
+                    let stores = kind_ref(
+                        plugin.store.group(),
+                        plugin.store_version,
+                        plugin.store.name(),
+                        namespace,
+                    );
+                    found.stores.extend(
+                        client.list(&stores, "", Consistency::Latest).await.unwrap_or_default(),
+                    );
                 }
+                found
             });
         }
         let world = read_world(&ManifestReader::default(), &cluster.world)?;
         let objects = || world.manifests.iter().map(|manifest| &manifest.object);
-        let plugins: Vec<Object> = objects()
-            .filter(|object| object.is("", "Service") && object.label(PLUGIN_LABEL).is_some())
-            .cloned()
-            .collect();
+        let plugins: Vec<Object> =
+            objects().filter(|object| BackupPlugin::is_service(object)).cloned().collect();
         let stores = objects()
-            .filter(|object| object.is(BARMAN_PLUGIN_GROUP, OBJECT_STORE))
+            .filter(|object| {
+                BackupPlugin::all()
+                    .any(|plugin| object.is(plugin.store.group(), plugin.store.name()))
+            })
             .filter(|store| store.reference().namespace == namespace);
         Ok(Self {
             args,
@@ -62,7 +75,7 @@ impl ClusterLookup for DraftLookup<'_> {
     }
 
     fn objects(&self, _: &str, kind: &str, _: &str) -> Option<Vec<Object>> {
-        if kind == OBJECT_STORE { Some(self.stores.clone()) } else { self.plugins.clone() }
+        if BackupPlugin::is_store(kind) { Some(self.stores.clone()) } else { self.plugins.clone() }
     }
 
     fn secret(&self, namespace: &str, name: &str) -> SecretState {

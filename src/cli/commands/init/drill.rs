@@ -21,7 +21,6 @@ use crate::model::inventory::{Group, Inventory};
 use crate::run::logins::with_real_names;
 use crate::run::restore::warnings::{login, missing_roles};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
-use crate::run::suite::experiments::{MYSQL_TABLES, POSTGRES_TABLES};
 use crate::run::target;
 
 const RPO: &str = "      # The drill does not pass with older data.
@@ -138,7 +137,7 @@ impl DrillArgs {
 
 /// Returns a SanctionedExperiment as YAML.
 fn drill(group: &Group, name: &str, dump: Option<&(&str, String)>) -> String {
-    let method = RestoreMethod::OPERATORS.into_iter().find(|method| {
+    let method = RestoreMethod::of_operators().into_iter().find(|method| {
         let first = method.kinds().first();
         first.is_some_and(|(api_group, _, kind)| {
             group.api_group == *api_group && group.kind == *kind
@@ -151,12 +150,9 @@ fn drill(group: &Group, name: &str, dump: Option<&(&str, String)>) -> String {
             scalar(query)
         )
     };
-    let body = match method {
-        Some(RestoreMethod::CloudNativePG | RestoreMethod::Crunchy) => checks(POSTGRES_TABLES),
-        Some(RestoreMethod::PerconaXtraDB) => checks(MYSQL_TABLES),
-        Some(RestoreMethod::Job) | None => {
-            dump.map_or_else(|| format!("{RPO}{JOB}"), |(query, job)| checks(query) + job)
-        }
+    let body = match method.and_then(RestoreMethod::drill) {
+        Some(drill) => checks(drill.tables_query),
+        None => dump.map_or_else(|| format!("{RPO}{JOB}"), |(query, job)| checks(query) + job),
     };
     let unit = match group.unit.as_str() {
         "" => String::new(),

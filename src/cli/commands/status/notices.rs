@@ -16,9 +16,10 @@ use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::cluster::k8s::stored_runs::list_all;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Inventory, Origin};
+use crate::operators::BackupPlugin;
 use crate::run::supervise::existing::ExistingChaos;
 use crate::run::supervise::replacement::{delete_by_server_command, delete_command};
-use crate::run::supervise::sidecars::{FailedPods, KNOWN_VICTIMS, entry_without_record};
+use crate::run::supervise::sidecars::{FailedPods, entry_without_record};
 use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted};
 
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
@@ -50,9 +51,11 @@ impl Notices {
         let failed = FailedPods::find(existing, |_| true, &[]).ended();
         let mut left_down = stuck_pods(client, &failed, errors).await;
         let pods = kind_ref("", "v1", "Pod", namespace.unwrap_or_default());
-        match client.list(&pods, KNOWN_VICTIMS, Consistency::Cached).await {
-            Ok(pods) => left_down.extend(pods.iter().filter_map(entry_without_record)),
-            Err(error) => errors.push(format!("failed to list Pods: {error}")),
+        for plugin in BackupPlugin::all() {
+            match client.list(&pods, plugin.sidecar_pods, Consistency::Cached).await {
+                Ok(pods) => left_down.extend(pods.iter().filter_map(entry_without_record)),
+                Err(error) => errors.push(format!("failed to list Pods: {error}")),
+            }
         }
         errors.dedup();
         left_down.retain(|pod| is_shown(&pod.namespace));

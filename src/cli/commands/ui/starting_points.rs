@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::databases::leaders;
 use crate::cli::terminal::yaml_text::{list, scalar};
 use crate::model::inventory::{Group, Inventory, PodId};
+use crate::operators::DatabaseOperator;
 
 #[derive(Clone, Copy)]
 enum Targets {
@@ -114,12 +115,10 @@ impl StartingPoint {
         });
         // The label would also select the other units of the resource.
         let is_whole = members.len() > 1 && members == group.members && group.unit.is_empty();
-        // CloudNativePG gives a cluster's label to its poolers too.
-        let role = if pods().all(|pod| pod.label("cnpg.io/podRole") == "instance") {
-            "\n      cnpg.io/podRole: instance"
-        } else {
-            ""
-        };
+        // An operator may give the label of a database to its proxies too.
+        let mut roles = DatabaseOperator::all().filter_map(|operator| operator.pods.member_role);
+        let role = roles.find(|(key, value)| pods().all(|pod| pod.label(key) == *value));
+        let role = role.map(|(key, value)| format!("\n      {key}: {value}")).unwrap_or_default();
         let selector = match shared.next() {
             Some((key, value)) if is_whole => format!(
                 "namespaces: [{namespace}]\n    labelSelectors:\n      {}: {}{role}",

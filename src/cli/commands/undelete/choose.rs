@@ -16,7 +16,7 @@ use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, volume_ref};
 use crate::cluster::k8s::dynamic::Consistency;
 use crate::model::assessment::age_of;
 use crate::model::inventory::UNDELETED_FROM;
-use crate::operators::cnpg;
+use crate::operators::{DatabaseOperator, Undelete};
 
 /// How often to look whether the controller has closed the record of a database that has just gone.
 const CLOSING_ATTEMPTS: u32 = 6;
@@ -166,13 +166,14 @@ impl Session<'_> {
 fn of_request(request: DeletionRecord) -> DatabaseRecord {
     let cluster = request.backup.iter().flat_map(|backup| objects(&backup.manifests)).last();
     let image = cluster.as_ref().and_then(|own| own.value()["spec"].get("imageName"));
-    let api_version = match request.kind.as_str() {
-        "Cluster" => "postgresql.cnpg.io/v1",
-        "PostgresCluster" => {
-            cluster.as_ref().and_then(|own| own.value()["apiVersion"].as_str()).unwrap_or_default()
+    let undelete = DatabaseOperator::of_kind(&request.kind).and_then(|own| own.undelete.as_ref());
+    let api_version = match (undelete, request.kind.as_str()) {
+        (Some(undelete), _) => {
+            let of_backup = cluster.as_ref().and_then(|own| own.value()["apiVersion"].as_str());
+            undelete.api_version.or(of_backup).unwrap_or_default()
         }
-        "Deployment" | "StatefulSet" => "apps/v1",
-        _ => "",
+        (None, "Deployment" | "StatefulSet") => "apps/v1",
+        (None, _) => "",
     };
     DatabaseRecord {
         api_version: api_version.to_owned(),
@@ -198,13 +199,10 @@ fn volume_by_name(record: &DatabaseRecord, volume: &Object) -> Option<RecordedVo
         .filter(|_| holder["namespace"] == record.namespace)?
         .trim_start_matches(INSPECTION_PREFIX);
     let member = claim.trim_end_matches("-wal");
-    let (stem, serial) =
-        member.rsplit_once('-').filter(|(_, serial)| serial.parse::<u32>().is_ok())?;
-    let metadata = if record.reference().group == cnpg::GROUP {
-        let role = if member == claim { "PG_DATA" } else { "PG_WAL" };
-        let labels = json!({"cnpg.io/cluster": record.name, "cnpg.io/instanceName": member, "cnpg.io/pvcRole": role});
-        (stem == record.name)
-            .then(|| json!({"labels": labels, "annotations": {"cnpg.io/nodeSerial": serial}}))?
+    let (stem, _) = member.rsplit_once('-').filter(|(_, serial)| serial.parse::<u32>().is_ok())?;
+    let undelete = Undelete::of(&record.reference().group);
+    let metadata = if let Some(claim_metadata) = undelete.and_then(|own| own.claim_metadata) {
+        claim_metadata(&record.name, claim, member)?
     } else {
         stem.ends_with(&format!("-{}", record.name)).then(|| json!({}))?
     };

@@ -11,9 +11,10 @@ use crate::cli::terminal::columns::columns;
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, claim_ref};
 use crate::cluster::k8s::dynamic::named_ref;
 use crate::model::inventory::UNDELETED_FROM;
+use crate::operators::Undelete;
 use crate::run::restore::fields::merged;
 
-/// CloudNativePG has its data in `pgdata`, and Crunchy in `pg` and the major version.
+/// The data is in `pgdata`, or in `pg` and the major version, depending on the operator.
 const SCRIPT: &str = r#"for dir in /volume/pg[0-9][0-9] /volume/pgdata; do [ -f "$dir/global/pg_control" ] && data=$dir; done
 LC_ALL=C pg_controldata "$data" 2>&1 | grep -Ei 'state|timeline|location|error|not found' >/dev/termination-log
 [ ! -e "$data/standby.signal" ] || echo 'Standby: yes' >>/dev/termination-log"#;
@@ -56,7 +57,8 @@ impl Session<'_> {
     ) -> anyhow::Result<()> {
         ensure!(
             clones_standbys(record),
-            "only the volumes of CloudNativePG and Crunchy can be inspected; all others are bound together"
+            "only the volumes of {} can be inspected; all others are bound together",
+            Undelete::operator_names()
         );
         let pod: Value = serde_json::from_str(&record.pod).ok().filter(|pod: &Value| pod["containers"][0].is_object()).context("the record has no image to read the volumes with; run pg_controldata on each, and specify --primary")?;
         let members = whole_members(record, remains);

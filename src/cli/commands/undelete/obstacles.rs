@@ -17,7 +17,7 @@ use crate::cluster::k8s::database_records::{claim_ref, namespace_ref};
 use crate::cluster::k8s::dynamic::{Consistency, with_timeout};
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::model::inventory::UNDELETED_FROM;
-use crate::operators::{cnpg, crunchy};
+use crate::operators::{GeneratedLogin, Undelete};
 use crate::run::restore::fields::items;
 use crate::run::supervise::stop::kubectl_name;
 
@@ -48,24 +48,9 @@ fn add_references<'v>(
 }
 
 /// Returns the Secrets in which an operator keeps the passwords that it has made up.
-fn generated_logins(resource: &Object) -> Vec<String> {
-    let name = &resource.reference().name;
-    let spec = &resource.value()["spec"];
-    match resource.reference().group.as_str() {
-        cnpg::GROUP => {
-            let mut methods = spec["bootstrap"].as_object().into_iter().flatten();
-            Vec::from_iter(
-                methods
-                    .all(|(_, method)| method["secret"].is_null())
-                    .then(|| format!("{name}-app")),
-            )
-        }
-        crunchy::GROUP if spec["users"].is_null() => vec![format!("{name}-pguser-{name}")],
-        crunchy::GROUP => items(&spec["users"])
-            .filter_map(|user| Some(format!("{name}-pguser-{}", user["name"].as_str()?)))
-            .collect(),
-        _ => Vec::new(),
-    }
+fn generated_logins(resource: &Object) -> Vec<GeneratedLogin> {
+    let undelete = Undelete::of(&resource.reference().group);
+    undelete.map(|own| (own.generated_logins)(resource)).unwrap_or_default()
 }
 
 impl Session<'_> {
@@ -164,7 +149,7 @@ impl Session<'_> {
         &self,
         kind: &str,
         name: &str,
-        labels: &[(String, &str)],
+        labels: &[(String, String)],
         record: &DatabaseRecord,
     ) -> Option<bool> {
         let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("", "v1", kind));
@@ -192,14 +177,9 @@ impl Session<'_> {
         has_namespace: bool,
     ) -> anyhow::Result<()> {
         let record = plan.record;
-        for name in plan.resource().map(generated_logins).unwrap_or_default() {
-            // Crunchy overwrites a Secret that lacks its labels.
-            let labels: Vec<(String, &str)> = name
-                .strip_prefix(&format!("{}-pguser-", record.name))
-                .into_iter()
-                .flat_map(|user| [("cluster", record.name.as_str()), ("pguser", user)])
-                .map(|(key, value)| (format!("{}/{key}", crunchy::GROUP), value))
-                .collect();
+        for GeneratedLogin { secret: name, labels } in
+            plan.resource().map(generated_logins).unwrap_or_default()
+        {
             if has_namespace && self.exists("Secret", &name, &labels, record).await != Some(false) {
                 continue;
             }

@@ -11,7 +11,7 @@ use crate::base::object::Object;
 use crate::cli::terminal::columns::short_list;
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, claim_ref, volume_ref};
 use crate::model::inventory::UNDELETED_FROM;
-use crate::operators::{cnpg, crunchy};
+use crate::operators::{CompanionKinds, Undelete};
 use crate::run::restore::fields::merged;
 use crate::run::restore::portable::disk_of;
 
@@ -38,7 +38,7 @@ pub(super) struct Plan<'p> {
 
 /// Whether its operator makes standbys from the primary.
 pub(super) fn clones_standbys(record: &DatabaseRecord) -> bool {
-    [cnpg::GROUP, crunchy::GROUP].contains(&record.reference().group.as_str())
+    Undelete::of(&record.reference().group).is_some()
 }
 
 /// Returns the members of which every volume is left.
@@ -166,7 +166,8 @@ impl Session<'_> {
         );
         ensure!(
             self.args.primary.is_none() || source == Source::Volumes && clones_standbys(record),
-            "--primary applies only to the volumes of CloudNativePG and Crunchy; leave it out"
+            "--primary applies only to the volumes of {}; leave it out",
+            Undelete::operator_names()
         );
         if source == Source::Backup {
             return from_backup(record, remains.len());
@@ -257,9 +258,7 @@ fn from_backup(record: &DatabaseRecord, spare: usize) -> anyhow::Result<Plan<'_>
         !backup.manifests.is_empty(),
         Stop(vec!["firebreak cannot restore this kind of backup by itself. This prints its place and its settings:".to_owned(), format!("  firebreak backups --deleted {name}")])
     );
-    let others = objects(&record.manifests).filter(|object| {
-        object.reference().group == cnpg::GROUP && !object.is(cnpg::GROUP, "Cluster")
-    });
+    let others = objects(&record.manifests).filter(|object| CompanionKinds::of(object).is_some());
     let objects = prepared(objects(&backup.manifests).chain(others), record, Source::Backup)?;
     Ok(Plan {
         record,
@@ -279,19 +278,16 @@ fn prepared(
 ) -> anyhow::Result<Vec<Object>> {
     let prepare = |object: Object| {
         let spec = match object.reference().kind.as_str() {
-            // The operator would restore over the data.
-            "PostgresCluster" if source == Source::Volumes => {
-                json!({"dataSource": null, "shutdown": null})
-            }
-            "ScheduledBackup" => json!({"immediate": true}),
             "Service" if object.value()["spec"]["clusterIP"] != "None" => {
                 json!({"clusterIP": null, "clusterIPs": null})
             }
-            "Cluster" | "Deployment" | "ObjectStore" | "Pooler" | "PostgresCluster" | "Service"
-            | "StatefulSet" => {
-                json!({})
-            }
-            kind => bail!("the record has a {kind}, which firebreak does not write there"),
+            "Deployment" | "Service" | "StatefulSet" => json!({}),
+            kind => match Undelete::all()
+                .find_map(|own| (own.prepare)(kind, source == Source::Volumes))
+            {
+                Some(spec) => spec,
+                None => bail!("the record has a {kind}, which firebreak does not write there"),
+            },
         };
         let patch: Value = json!({"metadata": {"namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}}, "spec": spec});
         Ok(Object::new(merged(object.into_value(), &patch))?)
@@ -321,8 +317,7 @@ impl Plan<'_> {
             format!("  bind the volume {} to the claim {}", own.recorded.volume, own.recorded.claim)
         }));
         lines.extend(self.objects.iter().map(|object| format!("  create {}", object.reference())));
-        let has_schedule =
-            self.objects.iter().any(|object| object.is(cnpg::GROUP, "ScheduledBackup"));
+        let has_schedule = self.objects.iter().any(CompanionKinds::is_schedule);
         lines.extend(
             (self.source == Source::Backup && has_schedule)
                 .then(|| "  start a first backup to its new archive".to_owned()),

@@ -14,14 +14,13 @@ use crate::base::gitops::Deployer;
 use crate::base::object::{Object, ObjectRef};
 use crate::cluster::k8s::database_records::{claim_ref, namespace_ref};
 use crate::model::inventory::{CLAIM, UNDELETED_FROM};
-use crate::operators::{cnpg, crunchy};
+use crate::operators::{CompanionKinds, DatabaseOperator, PrimaryFirst, Undelete};
 use crate::run::restore::fields::{items, merged, pick};
-use crate::run::restore::recipe;
 use crate::run::supervise::stop::kubectl_name;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
-/// Annotation of a PostgresCluster that does not have its standbys yet.
+/// Annotation of a resource that does not have its standbys yet.
 const PRIMARY_ONLY: &str = "firebreak.dev/undelete-primary-only";
 
 /// Whether an object is being deleted, or waits for the garbage collector.
@@ -33,12 +32,9 @@ pub(super) fn is_going(object: &Object, record: &DatabaseRecord) -> bool {
 
 fn is_ready(resource: &Object) -> bool {
     let status = &resource.value()["status"];
-    match resource.reference().group.as_str() {
-        cnpg::GROUP => status["readyInstances"].as_u64() > Some(0),
-        crunchy::GROUP => {
-            items(&status["instances"]).any(|set| set["readyReplicas"].as_u64() > Some(0))
-        }
-        _ => {
+    match Undelete::of(&resource.reference().group) {
+        Some(undelete) => (undelete.is_ready)(status),
+        None => {
             status["readyReplicas"].as_u64().unwrap_or(0)
                 >= resource.value()["spec"]["replicas"].as_u64().unwrap_or(1)
         }
@@ -66,35 +62,14 @@ impl Remaining<'_> {
     }
 }
 
-/// Returns a PostgresCluster with only the member that has the data. An empty one could otherwise win the election.
-fn primary_only(cluster: &Object, plan: &Plan<'_>) -> Value {
-    let sets: Vec<Value> = plan
-        .volumes
-        .iter()
-        .map(|own| {
-            own.claim_metadata()["labels"]["postgres-operator.crunchydata.com/instance-set"].clone()
-        })
-        .collect();
-    let all = items(&cluster.value()["spec"]["instances"]).enumerate().map(|(position, set)| {
-        let name = set["name"]
-            .as_str()
-            .filter(|name| !name.is_empty())
-            .map_or_else(|| format!("{position:02}"), str::to_owned);
-        merged(set.clone(), &json!({"name": name, "replicas": 1}))
-    });
-    let own: Vec<Value> = all.filter(|set| sets.contains(&set["name"])).collect();
+/// Returns a resource with only the member that has the data. An empty one could otherwise win the election.
+fn primary_only(resource: &Object, first: &PrimaryFirst, plan: &Plan<'_>) -> Value {
+    let claims: Vec<Value> = plan.volumes.iter().map(|own| own.claim_metadata()).collect();
+    let members = (first.only)(resource, &claims);
     merged(
-        cluster.value().clone(),
-        &json!({"metadata": {"annotations": {PRIMARY_ONLY: "true"}}, "spec": {"instances": own}}),
+        resource.value().clone(),
+        &json!({"metadata": {"annotations": {PRIMARY_ONLY: "true"}}, "spec": {first.field: members}}),
     )
-}
-
-fn first_backup(schedule: &Object, record: &DatabaseRecord) -> Value {
-    json!({
-        "apiVersion": schedule.value()["apiVersion"], "kind": "Backup",
-        "metadata": {"name": format!("{}-after-{:.8}", schedule.reference().name, record.uid).trim_end_matches('-'), "namespace": record.namespace},
-        "spec": pick(&schedule.value()["spec"], &["cluster", "method", "pluginConfiguration", "target"]),
-    })
 }
 
 impl Session<'_> {
@@ -260,6 +235,7 @@ impl Session<'_> {
     pub(super) async fn carry_out(&self, plan: &Plan<'_>) -> anyhow::Result<()> {
         let record = plan.record;
         let resource = record.reference();
+        let undelete = Undelete::of(&resource.group);
         self.restore_namespace(record).await?;
         // A claim goes only after its pod, so no old member runs beside the new ones.
         for own in &record.volumes {
@@ -268,24 +244,21 @@ impl Session<'_> {
         }
         for own in &plan.volumes {
             let mut metadata = own.claim_metadata();
-            if resource.group == cnpg::GROUP {
-                metadata = merged(
-                    metadata,
-                    &json!({"labels": {"cnpg.io/instanceRole": "primary", "role": "primary"}}),
-                );
+            for &(key, value) in undelete.iter().flat_map(|own| own.primary_labels) {
+                metadata = merged(metadata, &json!({"labels": {key: value}}));
             }
             Box::pin(self.bind(own, &own.recorded.claim, metadata, record)).await?;
         }
         // A backup that starts before the database is ready fails.
         let (schedules, first): (Vec<&Object>, Vec<&Object>) =
-            plan.objects.iter().partition(|object| object.is(cnpg::GROUP, "ScheduledBackup"));
+            plan.objects.iter().partition(|object| CompanionKinds::is_schedule(object));
         for object in first {
-            let value =
-                if plan.source == Source::Volumes && object.is(crunchy::GROUP, "PostgresCluster") {
-                    primary_only(object, plan)
-                } else {
-                    object.value().clone()
-                };
+            let value = match Undelete::of_resource(object)
+                .and_then(|own| own.primary_first.as_ref())
+            {
+                Some(first) if plan.source == Source::Volumes => primary_only(object, first, plan),
+                Some(_) | None => object.value().clone(),
+            };
             let stored = self.create(value, record).await?;
             ensure!(
                 *object.reference() != resource
@@ -297,18 +270,20 @@ impl Session<'_> {
             let ready = self
                 .wait_for(&resource, "to be ready", |stored| stored.is_some_and(is_ready))
                 .await?;
-            if ready.is_some_and(|own| own.annotation(PRIMARY_ONLY).is_some()) {
-                let patch = json!({"metadata": {"annotations": {PRIMARY_ONLY: null}}, "spec": pick(&wanted.value()["spec"], &["instances"])});
+            if ready.is_some_and(|own| own.annotation(PRIMARY_ONLY).is_some())
+                && let Some(first) = undelete.and_then(|own| own.primary_first.as_ref())
+            {
+                let patch = json!({"metadata": {"annotations": {PRIMARY_ONLY: null}}, "spec": pick(&wanted.value()["spec"], &[first.field])});
                 self.patch(&resource, &patch, "added the standbys").await?;
             }
         }
         for schedule in schedules {
             let stored = self.create(schedule.value().clone(), record).await?;
-            // A schedule that has outlived the database would leave the new archive without a base until its next run.
-            if plan.source == super::Source::Backup
-                && stored.value()["status"]["lastCheckTime"].is_string()
+            if plan.source == Source::Backup
+                && let Some(companions) = CompanionKinds::of(schedule)
+                && let Some(backup) = (companions.first_backup)(&stored, &record.uid)
             {
-                self.create(first_backup(&stored, record), record).await?;
+                self.create(backup, record).await?;
             }
         }
         self.say(&self.what_is_left(plan).join("\n"))
@@ -320,17 +295,10 @@ impl Session<'_> {
         let mut lines = Vec::new();
         if let Some(resource) = plan.resource() {
             lines.push(format!("\n{} is back. Check your data, and that `firebreak backups {name}` shows a new backup.", record.reference()));
-            if plan.source == Source::Backup && resource.is(crunchy::GROUP, "PostgresCluster") {
-                lines.push("It archives to a new path now. Copy its spec.backups.pgbackrest.global and spec.dataSource into its manifest before that is applied again.".to_owned());
-            }
-            if let Some(server) =
-                recipe::server_name(resource).filter(|_| plan.source == Source::Backup)
+            if plan.source == Source::Backup
+                && let Some(undelete) = Undelete::of_resource(resource)
             {
-                lines.push(if server == record.name {
-                    "Its record has no parameters or backup settings, so add them, with a new serverName.".to_owned()
-                } else {
-                    format!("It archives under the serverName {server} now. Put that and its new `bootstrap` into its manifest before that is applied again.")
-                });
+                lines.push((undelete.after_restore)(resource));
             }
         } else {
             let owner = record
@@ -338,16 +306,13 @@ impl Session<'_> {
                 .clone()
                 .unwrap_or_else(|| format!("{} {}", record.kind, record.name));
             lines.push(format!("\nThe claims of {name} are back, and it does not run yet. Left to do: create its Secrets as they were, and apply the manifest of {owner} with the same names and sizes."));
-            let caution = match (record.engine.as_str(), record.kind.as_str()) {
+            let of_operator =
+                DatabaseOperator::of_kind(&record.kind).and_then(|own| own.data.restart_caution);
+            let caution = match (record.engine.as_str(), of_operator) {
                 ("kafka", _) => Some(
                     "Strimzi needs the old `status.clusterId` before it reconciles; it is in meta.properties on each volume.",
                 ),
-                (_, "PerconaServerMongoDB") => {
-                    Some("Its files can be read only with the old encryption key.")
-                }
-                (_, "PostgresCluster") => Some(
-                    "Start it with one replica and without `dataSource`, and add the others once that is ready.",
-                ),
+                (_, Some(caution)) => Some(caution),
                 _ if plan.volumes.len() + plan.spare < record.volumes.len() => Some(
                     "Some members will start empty, so make sure that one with data becomes the primary.",
                 ),

@@ -18,7 +18,7 @@ use super::queries::{BackupQuery, QueryFuture, QueryResult, QuerySource};
 use crate::backup::SecretState;
 use crate::base::object::Object;
 use crate::cluster::k8s::resources::of_kind;
-use crate::operators::cnpg::PLUGIN_LABEL;
+use crate::operators::BackupPlugin;
 
 /// `Accept` header for a metadata-only list.
 pub(crate) const METADATA_LIST: &str =
@@ -129,20 +129,27 @@ impl ApiLookup {
     async fn run_query(&self, query: &BackupQuery) -> kube::Result<QueryResult> {
         match query {
             BackupQuery::Namespace(name) => self.namespace(name).await,
-            BackupQuery::Plugins => {
-                self.objects(
-                    &format!(
-                        "/api/v1/services?labelSelector={}&limit=500",
-                        PLUGIN_LABEL.replace('/', "%2F")
-                    ),
-                    "v1",
-                    "Service",
-                )
-                .await
-            }
+            BackupQuery::Plugins => self.plugins().await,
             BackupQuery::Secret(namespace, name) => self.secret(namespace, name).await,
             BackupQuery::Schema(group, version, kind) => self.schema([group, version, kind]).await,
         }
+    }
+
+    /// Lists the Services of the backup plugins.
+    async fn plugins(&self) -> kube::Result<QueryResult> {
+        let mut all = Vec::new();
+        for plugin in BackupPlugin::all() {
+            let path = format!(
+                "/api/v1/services?labelSelector={}&limit=500",
+                plugin.label.replace('/', "%2F")
+            );
+            let listed = self.objects(&path, "v1", "Service").await?;
+            let QueryResult::Objects(services) = listed else {
+                return Ok(listed);
+            };
+            all.extend(services);
+        }
+        Ok(QueryResult::Objects(all))
     }
 
     async fn namespace(&self, name: &str) -> kube::Result<QueryResult> {

@@ -1,4 +1,4 @@
-//! Dumps of a database: those that K8up takes, and jobs that only seem to take one.
+//! Dumps of a database: the jobs that take one, and those that only seem to.
 
 use serde_json::{Value, json};
 
@@ -6,11 +6,12 @@ use super::cron_job::{BACKS_UP, NamedDatabase};
 use super::records::{CompletedOperation, kind_and_name};
 use crate::base::object::Object;
 use crate::base::selector_text::is_dns_label;
-use crate::model::inventory::cache::kinds::{CRON_JOB, K8UP_SNAPSHOT};
+use crate::model::inventory::Origin;
+use crate::model::inventory::cache::kinds::CRON_JOB;
 use crate::model::inventory::cache::lookup::key_of;
 use crate::model::inventory::cache::world::{World, namespace};
-use crate::model::inventory::objects::lenient::{list, timestamp};
-use crate::model::inventory::{Origin, Pod, PodFacts};
+use crate::model::inventory::objects::lenient::list;
+use crate::operators::DatabaseOperator;
 
 pub(super) const DUMP_PROGRAMS: [&str; 8] = [
     "mariadb-dump",
@@ -65,55 +66,11 @@ const SERVICE_SUFFIXES: [&str; 12] = [
     "-secondary",
 ];
 
-/// K8up's snapshots of what a member's backup command printed.
-pub(super) struct K8upDumps {
+/// A backup tool's copies of what a command in a member printed.
+pub(crate) struct Dumps {
     pub(crate) own: Option<CompletedOperation>,
-    /// Describes a snapshot that another pod may have written.
-    pub(super) ambiguous: Option<String>,
-}
-
-impl K8upDumps {
-    pub(crate) fn of(world: &World<'_>, members: &[&Pod]) -> Self {
-        let mut dumps = Self { own: None, ambiguous: None };
-        for member in members {
-            let Some(path) = k8up_path(member) else {
-                continue;
-            };
-            let newest = world
-                .in_namespace(K8UP_SNAPSHOT, &member.namespace)
-                .filter(|snapshot| !snapshot.is_terminating())
-                .filter(|snapshot| list(snapshot.value(), "/spec/paths").contains(&json!(path)))
-                .filter_map(|snapshot| timestamp(snapshot.value(), "/spec/date"))
-                .max();
-            let other = world.pods_in(&member.namespace).find(|pod| {
-                k8up_path(pod).as_ref() == Some(&path)
-                    && members.iter().all(|member| member.name != pod.name)
-            });
-            match (newest, other) {
-                (Some(_), Some(other)) => {
-                    dumps.ambiguous = Some(format!(
-                        "K8up stores its dump and that of the pod {} as {path}; give them different values of k8up.io/file-extension",
-                        other.name
-                    ));
-                }
-                (Some(_), None) if newest > dumps.own.as_ref().and_then(|own| own.finished_at) => {
-                    let description = format!("K8up's dump {path}");
-                    dumps.own = Some(CompletedOperation { description, finished_at: newest });
-                }
-                (None, _) | (Some(_), None) => {}
-            }
-        }
-        dumps
-    }
-}
-
-/// Returns the path under which K8up stores the output of a pod's backup command, if it has one.
-fn k8up_path(pod: &PodFacts) -> Option<String> {
-    pod.annotations.get("k8up.io/backupcommand")?;
-    let container = pod.annotations.get("k8up.io/backupcommand-container");
-    let container = container.or_else(|| Some(pod.containers.first()?.as_str()))?;
-    let extension = pod.annotations.get("k8up.io/file-extension").unwrap_or_default();
-    Some(format!("/{}-{container}{extension}", pod.namespace))
+    /// Describes a dump that another pod may have written.
+    pub(crate) ambiguous: Option<String>,
 }
 
 /// Returns the CronJobs that dump a database and name no other host. One that names two may be
@@ -216,15 +173,11 @@ fn dumped_hosts<'j>(job: &'j Value, name: &str, namespace: &str) -> Vec<&'j str>
     hosts
 }
 
-/// Returns the database for which CloudNativePG, Crunchy or Zalando creates a Secret of this name.
+/// Returns the database for which an operator creates a Secret of this name.
 fn database_of_secret(name: &str) -> Option<&str> {
-    let of_zalando =
-        || Some(name.strip_suffix(".credentials.postgresql.acid.zalan.do")?.split_once('.')?.1);
-    name.strip_suffix("-app")
-        .or(name.strip_suffix("-superuser"))
-        .or(name.split_once("-pguser-").map(|(database, _)| database))
-        .or_else(of_zalando)
-        .filter(|database| is_dns_label(database))
+    let database =
+        DatabaseOperator::all().find_map(|operator| (operator.pods.database_of_secret)(name));
+    database.filter(|database| is_dns_label(database))
 }
 
 /// Returns each host that is named beside a program that dumps all data: after `-h`, `--host` or a

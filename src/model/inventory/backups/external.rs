@@ -2,7 +2,7 @@
 
 use super::attest::{LAST_BACKUP, attested, attested_by_resource};
 use super::cron_job::{BACKS_UP, BackupCronJobs, ChartSelector, NamedDatabase, namespaced_name};
-use super::dumps::{K8upDumps, dump_job};
+use super::dumps::dump_job;
 use super::records::{CompletedOperation, latest};
 use super::restore_job::RestoreJobs;
 use super::volumes::DataVolumes;
@@ -13,15 +13,30 @@ use crate::model::inventory::database::engine::SENTINEL;
 use crate::model::inventory::database::pod_set::{NAME_LABELS, PodSet};
 use crate::model::inventory::database::release::DatabaseRelease;
 use crate::model::inventory::{
-    BackupFacts, BackupSource, Database, Lack, Origin, Pod, TRUSTED_NAMESPACES, Unseen,
+    BackupFacts, BackupSource, Database, Lack, Origin, Pod, RunningBackup, TRUSTED_NAMESPACES,
+    Unseen,
 };
-use crate::operators::velero::backups::VeleroOperations;
+use crate::operators::BackupTool;
+
+/// The backups and restores of a tool that covers whole namespaces, as far as they may affect one database.
+pub(crate) trait NamespaceBackups {
+    /// Adds the backups that hold the database's volumes, or may.
+    fn add_successes(&self, facts: &mut BackupFacts);
+    /// Describes a backup of the namespace that finished without the database's volumes.
+    fn without_volume_data(&self) -> Option<String>;
+    /// Returns the restores that may have changed the namespace's data.
+    fn restores(&self) -> Vec<CompletedOperation>;
+    /// Returns the restores that are certain to have restored the database's volumes.
+    fn confirmed_restores(&self) -> Vec<CompletedOperation>;
+    fn running_restore(&self) -> Option<String>;
+    fn running_backups(&self) -> Vec<RunningBackup>;
+}
 
 /// The tools that may back up one database.
 struct Tools<'t> {
     named: NamedDatabase<'t>,
     cron_jobs: BackupCronJobs<'t>,
-    velero: VeleroOperations<'t>,
+    of_namespace: Vec<Box<dyn NamespaceBackups + 't>>,
     volumes: DataVolumes,
     members: Vec<&'t Pod>,
 }
@@ -35,11 +50,18 @@ impl<'t> Tools<'t> {
     ) -> Self {
         Self {
             cron_jobs: BackupCronJobs::of(world, &named).without_dumps_onto(&members),
-            velero: VeleroOperations::of(world, &volumes, members.iter().copied()),
+            of_namespace: BackupTool::all()
+                .filter_map(|tool| tool.namespace_backups)
+                .map(|find| find(world, &volumes, &members))
+                .collect(),
             named,
             volumes,
             members,
         }
+    }
+
+    fn restores(&self) -> Vec<CompletedOperation> {
+        self.of_namespace.iter().flat_map(|tool| tool.restores()).collect()
     }
 
     /// Adds their backups and schedules, and the backups that annotations attest. Returns a description
@@ -51,14 +73,20 @@ impl<'t> Tools<'t> {
         world: &World<'_>,
     ) -> Option<String> {
         let earlier = facts.points.len();
-        self.velero.add_successes(facts);
+        for tool in &self.of_namespace {
+            tool.add_successes(facts);
+        }
         self.volumes.add_copies(world, facts);
         for copy in facts.points.iter_mut().skip(earlier).filter(|_| self.volumes.lack_data) {
             copy.lack = Some(Lack::Data);
         }
-        let dumps = K8upDumps::of(world, &self.members);
-        if let Some(dump) = dumps.own {
-            facts.add(dump, BackupSource::Repository);
+        let mut ambiguous_dump = None;
+        for find in BackupTool::all().filter_map(|tool| tool.dumps) {
+            let dumps = find(world, &self.members);
+            if let Some(dump) = dumps.own {
+                facts.add(dump, BackupSource::Repository);
+            }
+            ambiguous_dump = ambiguous_dump.or(dumps.ambiguous);
         }
         self.cron_jobs.add_successes(world, facts);
         facts.schedules.extend(self.cron_jobs.schedules(&self.members, world));
@@ -67,7 +95,7 @@ impl<'t> Tools<'t> {
         }
         self.cron_jobs
             .is_empty()
-            .then(|| dumps.ambiguous.or_else(|| dump_job(world, &self.named)))?
+            .then(|| ambiguous_dump.or_else(|| dump_job(world, &self.named)))?
     }
 }
 
@@ -93,25 +121,31 @@ pub(in crate::model::inventory) fn of_release(
     world.unlistable_lookups.record(VOLUME_SNAPSHOT);
 
     let mut restores = restore_jobs.successes();
-    let restored = latest(&restores).max(latest(&tools.velero.confirmed_restores()));
-    restores.extend(tools.velero.restores());
+    let of_namespace = || tools.of_namespace.iter();
+    let confirmed: Vec<_> = of_namespace().flat_map(|tool| tool.confirmed_restores()).collect();
+    let restored = latest(&restores).max(latest(&confirmed));
+    restores.extend(tools.restores());
     let mut facts = BackupFacts::starting(sets().filter_map(PodSet::created).min(), &restores);
     let attested = attested(sets().flat_map(|set| set.annotation_values(world, LAST_BACKUP)));
     let possible_dump = tools.add_to(&mut facts, attested, world);
     facts.running = tools.cron_jobs.running(world);
     if world.origin != crate::model::inventory::Origin::Manifests {
-        facts.running.extend(tools.velero.running_backups());
+        facts.running.extend(of_namespace().flat_map(|tool| tool.running_backups()));
     }
     if world.origin == Origin::Manifests {
         facts.unseen.get_or_insert(Unseen::Manifests);
     } else if tools.cron_jobs.is_empty() && !tools.volumes.have_source(world) {
-        facts.may_have_more(tools.velero.without_volume_data().or(possible_dump));
+        facts.may_have_more(
+            of_namespace().find_map(|tool| tool.without_volume_data()).or(possible_dump),
+        );
         facts.may_have_more(Some(format!(
             "no backup CronJob was found; annotate the CronJob that backs it up with {BACKS_UP}"
         )));
     }
     Database {
-        operation: restore_jobs.running().or_else(|| tools.velero.running_restore()),
+        operation: restore_jobs
+            .running()
+            .or_else(|| of_namespace().find_map(|tool| tool.running_restore())),
         restored,
         backed_up_by: tools.cron_jobs.first().map(namespaced_name),
         ..Database::with_backups(facts)
@@ -133,7 +167,7 @@ pub(in crate::model::inventory) fn add_to_operators(
     let members = evidence.members().map(|(_, pod)| pod).collect();
     let tools = Tools::of(evidence.world, named, DataVolumes::of_operator(evidence), members);
     let facts = &mut database.backup_facts;
-    let mut others = BackupFacts::starting(facts.since, &tools.velero.restores());
+    let mut others = BackupFacts::starting(facts.since, &tools.restores());
     let possible_dump =
         tools.add_to(&mut others, attested_by_resource(evidence.resource), evidence.world);
     facts.schedules.append(&mut others.schedules);

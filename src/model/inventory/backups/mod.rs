@@ -15,3 +15,4 @@ pub(crate) mod restored_copy;
 pub(crate) mod volumes;
 pub(super) mod dumps;
 mod dump_defects;
+pub(crate) mod namespace_filter;

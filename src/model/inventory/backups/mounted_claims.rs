@@ -1,14 +1,14 @@
-//! Counts the claims that pods mount in the namespaces of a Velero Backup.
+//! Counts the claims that pods mount in the namespaces of a backup.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use super::namespace_filter::includes_namespace;
 use crate::model::inventory::SharedStr;
 use crate::model::inventory::cache::lookup::{Input, Outdated};
 use crate::model::inventory::cache::store::Store;
 use crate::model::inventory::cache::world::World;
-use crate::model::inventory::database::includes_namespace;
 
 pub(in crate::model::inventory) struct MountedClaims {
     by_namespace: BTreeMap<SharedStr, usize>,

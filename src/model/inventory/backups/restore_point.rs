@@ -4,12 +4,10 @@ use jiff::Timestamp;
 
 use crate::base::object::Object;
 use crate::model::inventory::BackupStore;
-use crate::model::inventory::cache::kinds::{CNPG_BACKUP, SNAPSHOT_CLASS};
+use crate::model::inventory::cache::kinds::SNAPSHOT_CLASS;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::{list, text};
-
-/// Finalizers of Percona's Backup objects that delete the backup's data, in current and older releases.
-const DELETE_BACKUP: [&str; 3] = ["percona.com/delete-backup", "delete-backup", "delete-s3-backup"];
+use crate::operators::DatabaseOperator;
 
 /// A backup that its tool records as a success.
 #[derive(Debug, Clone, PartialEq)]
@@ -88,8 +86,9 @@ pub(crate) enum BackupSource {
         is_owned: bool,
         is_retained: Option<bool>,
     },
-    Velero,
-    /// VolSync or K8up.
+    /// A backup of the whole namespace, by the backup tool of this name.
+    Tool(&'static str),
+    /// A copy in the repository of a backup tool.
     Repository,
     CronJob,
     /// An annotation or a profile says that there is one.
@@ -139,19 +138,21 @@ impl BackupSource {
             Self::Snapshot { is_owned, is_retained, .. } => {
                 Self::Snapshot { name, is_owned, is_retained }
             }
-            Self::Operator | Self::Velero | Self::Repository | Self::CronJob | Self::Declared => {
+            Self::Operator | Self::Tool(_) | Self::Repository | Self::CronJob | Self::Declared => {
                 self.clone()
             }
         }
     }
 
-    /// Whether the deletion of a Backup object of Percona's operators deletes its data.
+    /// Whether the deletion of an operator's backup object deletes its data.
     pub(crate) fn is_finalized(backup: &Object) -> bool {
-        DELETE_BACKUP.iter().any(|finalizer| has_finalizer(backup, finalizer))
+        let mut finalizers =
+            DatabaseOperator::all().flat_map(|operator| operator.data.backup_finalizers);
+        finalizers.any(|finalizer| has_finalizer(backup, finalizer))
     }
 
-    /// Returns the source of a Backup object of Percona's operators.
-    pub(crate) fn of_percona(backup: &Object, database: &str) -> Self {
+    /// Returns the source of an operator's backup object.
+    pub(crate) fn of_backup_object(backup: &Object, database: &str) -> Self {
         if !Self::is_finalized(backup) {
             return Self::Operator;
         }
@@ -159,12 +160,16 @@ impl BackupSource {
         Self::Finalized { name: backup.reference().name.clone(), is_owned }
     }
 
-    /// Returns the source of a VolumeSnapshot. Any owner may go with the database, except for a
-    /// CloudNativePG Backup that has no owner itself.
+    /// Returns the source of a VolumeSnapshot. Any owner may go with the database, except for an
+    /// operator's backup object that has no owner itself.
     pub(crate) fn of_snapshot(snapshot: &Object, world: &World<'_>) -> Self {
         let is_lasting = |(kind, name): (&str, &str)| {
-            let backup = world.find(CNPG_BACKUP, namespace(snapshot), name);
-            kind == CNPG_BACKUP.name() && backup.is_some_and(|backup| owners(backup).count() == 0)
+            let mut kinds =
+                DatabaseOperator::all().filter_map(|operator| operator.data.snapshot_owner);
+            kinds.any(|owner| {
+                let backup = world.find(owner, namespace(snapshot), name);
+                kind == owner.name() && backup.is_some_and(|backup| owners(backup).count() == 0)
+            })
         };
         let class = text(snapshot.value(), "/spec/volumeSnapshotClassName");
         let class = world.all(SNAPSHOT_CLASS).find(|found| found.reference().name == class);

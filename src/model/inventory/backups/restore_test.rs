@@ -24,9 +24,6 @@ pub(crate) const SCRATCH_UID_LEN: usize = 12;
 /// Annotation of a RestoreTest whose drill had no assertion, probe or server.
 pub(crate) const UNCHECKED_ANNOTATION: &str = "firebreak.dev/data-unchecked";
 
-/// Finalizer of Percona's restore Jobs, which can outlast a drill's restore.
-pub(crate) const PERCONA_KEEP_JOB: &str = "internal.percona.com/keep-job";
-
 pub(crate) fn is_scratch_name(name: &str) -> bool {
     let uid = name.strip_prefix(SCRATCH_PREFIX).unwrap_or_default();
     uid.len() == SCRATCH_UID_LEN && uid.bytes().all(|byte| byte.is_ascii_hexdigit())

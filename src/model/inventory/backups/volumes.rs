@@ -7,10 +7,7 @@ use serde_json::Value;
 
 use super::records::CompletedOperation;
 use crate::base::object::Object;
-use crate::model::inventory::cache::kinds::{
-    K8UP_SNAPSHOT, Kind, VELERO_DATA_UPLOAD, VELERO_POD_VOLUME_BACKUP, VOLSYNC_SOURCE,
-    VOLUME_SNAPSHOT,
-};
+use crate::model::inventory::cache::kinds::{Kind, VOLUME_SNAPSHOT};
 use crate::model::inventory::cache::lookup::{Input, Outdated};
 use crate::model::inventory::cache::store::Store;
 use crate::model::inventory::cache::world::{World, namespace};
@@ -20,82 +17,66 @@ use crate::model::inventory::database::release::DatabaseRelease;
 use crate::model::inventory::database::workload_role::WorkloadRole;
 use crate::model::inventory::objects::lenient::{text, timestamp};
 use crate::model::inventory::{BackupFacts, BackupSource, Pod};
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators::{BackupTool, DatabaseOperator};
 
 /// A kind that records the copy of a PersistentVolumeClaim. Its fields are JSON pointers.
-struct CopyKind {
-    kind: Kind,
+pub(crate) struct CopyKind {
+    pub(crate) kind: Kind,
     /// Name of the claim, or a list of names, each after `claim_prefix`.
-    claim: &'static str,
-    claim_prefix: &'static str,
+    pub(crate) claim: &'static str,
+    pub(crate) claim_prefix: &'static str,
     /// Namespace of the claim, if it is not that of the object.
-    namespace: Option<&'static str>,
+    pub(crate) namespace: Option<&'static str>,
     /// A field and its value once the copy is complete, if `time` alone does not show that.
-    complete: Option<(&'static str, &'static str)>,
-    time: &'static str,
-    /// Whether the copy counts only as a part of the Velero Backup that owns it.
-    is_velero: bool,
+    pub(crate) complete: Option<(&'static str, &'static str)>,
+    pub(crate) time: &'static str,
+    pub(crate) role: CopyRole,
 }
 
-/// Labels of the VolumeSnapshots that Velero and VolSync delete as a part of taking a backup.
-const WORKING_SNAPSHOT_LABELS: [&str; 2] = ["velero.io/backup-name", "volsync.backube/cleanup"];
+/// What the objects of a [`CopyKind`] stand for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CopyRole {
+    /// A VolumeSnapshot.
+    Snapshot,
+    /// One copy in a repository.
+    Repository,
+    /// The set-up that copies a claim into a repository again and again.
+    Source,
+    /// A copy that counts only as a part of the backup that owns it, or that this label names.
+    PartOfBackup { label: &'static str },
+}
 
-const COPY_KINDS: [CopyKind; 5] = [
-    CopyKind {
-        kind: VOLUME_SNAPSHOT,
-        claim: "/spec/source/persistentVolumeClaimName",
-        complete: Some(("/status/readyToUse", "true")),
-        time: "/status/creationTime",
-        ..VOLSYNC
-    },
-    VOLSYNC,
-    CopyKind {
-        kind: K8UP_SNAPSHOT,
-        claim: "/spec/paths",
-        claim_prefix: "/data/",
-        time: "/spec/date",
-        ..VOLSYNC
-    },
-    POD_VOLUME_BACKUP,
-    CopyKind {
-        kind: VELERO_DATA_UPLOAD,
-        claim: "/spec/sourcePVC",
-        namespace: Some("/spec/sourceNamespace"),
-        ..POD_VOLUME_BACKUP
-    },
-];
-
-const VOLSYNC: CopyKind = CopyKind {
-    kind: VOLSYNC_SOURCE,
-    claim: "/spec/sourcePVC",
+const SNAPSHOTS: CopyKind = CopyKind {
+    kind: VOLUME_SNAPSHOT,
+    claim: "/spec/source/persistentVolumeClaimName",
     claim_prefix: "",
     namespace: None,
-    complete: None,
-    time: "/status/lastSyncTime",
-    is_velero: false,
+    complete: Some(("/status/readyToUse", "true")),
+    time: "/status/creationTime",
+    role: CopyRole::Snapshot,
 };
 
-const POD_VOLUME_BACKUP: CopyKind = CopyKind {
-    kind: VELERO_POD_VOLUME_BACKUP,
-    claim: "/metadata/annotations/velero.io~1pvc-name",
-    claim_prefix: "",
-    namespace: Some("/spec/pod/namespace"),
-    complete: Some(("/status/phase", "Completed")),
-    time: "/status/completionTimestamp",
-    is_velero: true,
-};
+impl CopyKind {
+    fn all() -> impl Iterator<Item = &'static Self> {
+        std::iter::once(&SNAPSHOTS).chain(BackupTool::all().flat_map(|tool| tool.copies))
+    }
+
+    pub(crate) fn is_in_repository(&self) -> bool {
+        matches!(self.role, CopyRole::Repository | CopyRole::Source)
+    }
+}
 
 /// The complete copies of one PersistentVolumeClaim.
 #[derive(Debug, Default, PartialEq)]
 struct ClaimCopies {
-    /// Time of the newest one in a repository of VolSync or K8up.
+    /// Time of the newest one in a backup tool's repository.
     in_repository: Option<Timestamp>,
     /// Time and name of each VolumeSnapshot.
     snapshots: Vec<(Timestamp, String)>,
-    /// Whether VolSync is set up to copy it.
+    /// Whether a backup tool is set up to copy it.
     has_source: bool,
-    /// Names of the Velero Backups that have one.
-    velero_backups: BTreeSet<String>,
+    /// Names of the backups of its namespace that have one.
+    backups: BTreeSet<String>,
 }
 
 /// The complete copies in the cluster.
@@ -103,7 +84,7 @@ struct ClaimCopies {
 pub(crate) struct VolumeCopies {
     /// By namespace and PersistentVolumeClaim.
     claims: BTreeMap<String, BTreeMap<String, ClaimCopies>>,
-    /// The number of copies in each Velero Backup.
+    /// The number of copies in each backup of a namespace.
     counts: BTreeMap<String, usize>,
 }
 
@@ -111,7 +92,7 @@ impl VolumeCopies {
     /// Indexes the copies. A kind that cannot be listed only means fewer backups.
     pub(crate) fn of(store: &Store) -> Self {
         let mut copies = Self::default();
-        for source in &COPY_KINDS {
+        for source in CopyKind::all() {
             for object in store.all(source.kind.group, source.kind.name) {
                 copies.add(source, object);
             }
@@ -120,7 +101,7 @@ impl VolumeCopies {
     }
 
     pub(in crate::model::inventory) fn reads(kind: (&str, &str)) -> bool {
-        COPY_KINDS.iter().any(|source| kind == source.kind)
+        CopyKind::all().any(|source| kind == source.kind)
     }
 
     /// Indexes the copies again, and notes what has changed.
@@ -138,11 +119,12 @@ impl VolumeCopies {
                 found => found.is_some_and(|found| found == expected),
             });
         // An operator's backup objects say whether its snapshots are usable.
-        let is_operators = DATABASE_OPERATORS
-            .iter()
+        let is_operators = DatabaseOperator::all()
             .any(|operator| operator.snapshot_label.is_some_and(|key| object.label(key).is_some()));
         let is_temporary = source.kind == VOLUME_SNAPSHOT
-            && WORKING_SNAPSHOT_LABELS.iter().any(|key| object.label(key).is_some());
+            && BackupTool::all()
+                .filter_map(|tool| tool.working_snapshot_label)
+                .any(|key| object.label(key).is_some());
         if !is_complete || is_operators || is_temporary || object.is_terminating() {
             return;
         }
@@ -152,11 +134,11 @@ impl VolumeCopies {
         for claim in names.filter_map(|name| name.as_str()?.strip_prefix(source.claim_prefix)) {
             let claims = self.claims.entry(namespace.to_owned()).or_default();
             let copies = claims.entry(claim.to_owned()).or_default();
-            if source.is_velero {
+            if let CopyRole::PartOfBackup { label } = source.role {
                 let backup = object.controller().map(|(_, name)| name);
-                let backup = backup.or(object.label("velero.io/backup-name"));
+                let backup = backup.or(object.label(label));
                 if let Some(backup) =
-                    backup.filter(|name| copies.velero_backups.insert((*name).to_owned()))
+                    backup.filter(|name| copies.backups.insert((*name).to_owned()))
                 {
                     *self.counts.entry(backup.to_owned()).or_default() += 1;
                 }
@@ -165,13 +147,13 @@ impl VolumeCopies {
                 copies.snapshots.extend(timestamp(value, source.time).map(|time| (time, name)));
             } else {
                 copies.in_repository = copies.in_repository.max(timestamp(value, source.time));
-                copies.has_source |= source.kind == VOLSYNC_SOURCE;
+                copies.has_source |= source.role == CopyRole::Source;
             }
         }
     }
 
-    pub(crate) fn count_in(&self, velero_backup: &str) -> usize {
-        self.counts.get(velero_backup).copied().unwrap_or(0)
+    pub(crate) fn count_in(&self, backup: &str) -> usize {
+        self.counts.get(backup).copied().unwrap_or(0)
     }
 
     fn get(&self, namespace: &str, claim: &str) -> Option<&ClaimCopies> {
@@ -245,7 +227,7 @@ impl DataVolumes {
         }
     }
 
-    /// Adds the backups that copies outside Velero form: the newest of all, and the newest of each sort
+    /// Adds the backups that copies outside a backup of the namespace form: the newest of all, and the newest of each sort
     /// that would outlive more.
     pub(super) fn add_copies(&self, world: &World<'_>, facts: &mut BackupFacts) {
         let sorts: [fn(&BackupSource) -> bool; 4] = [
@@ -290,7 +272,7 @@ impl DataVolumes {
         if self.needs_all { members.min_by_key(time_of)? } else { members.max_by_key(time_of)? }
     }
 
-    /// Whether VolSync is set up to copy any of them.
+    /// Whether a backup tool is set up to copy any of them.
     pub(super) fn have_source(&self, world: &World<'_>) -> bool {
         let claims = self.members.iter().flatten();
         claims
@@ -298,12 +280,12 @@ impl DataVolumes {
             .any(|copies| copies.has_source)
     }
 
-    /// Returns the number of volumes that a Velero Backup needs and has neither a PodVolumeBackup
-    /// nor a DataUpload of. Returns `None` if the data is not on PersistentVolumeClaims.
+    /// Returns the number of volumes that a backup of the namespace needs and has no copy
+    /// of. Returns `None` if the data is not on PersistentVolumeClaims.
     pub(crate) fn missing_from(&self, world: &World<'_>, backup: &str) -> Option<usize> {
         let is_missing = |claim: &&String| {
             let copies = world.volume_copies().get(&self.namespace, claim);
-            copies.is_none_or(|copies| !copies.velero_backups.contains(backup))
+            copies.is_none_or(|copies| !copies.backups.contains(backup))
         };
         let members = self.members.iter().filter(|claims| !claims.is_empty());
         let missing = members.map(|claims| claims.iter().filter(is_missing).count());

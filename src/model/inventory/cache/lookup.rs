@@ -34,8 +34,8 @@ impl Input {
         Self::of((kind.pair(), index, key))
     }
 
-    pub(crate) fn copies_in(velero_backup: &str) -> Self {
-        Self::of(velero_backup)
+    pub(crate) fn copies_in(backup: &str) -> Self {
+        Self::of(backup)
     }
 
     pub(in crate::model::inventory) fn claim_limit(filter: &str, limit: usize) -> Self {

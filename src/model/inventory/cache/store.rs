@@ -13,13 +13,12 @@ use crate::base::object::{Object, ObjectRef, namespace_or_default};
 use crate::chaos;
 use crate::model::inventory::objects::budget::PdbSpec;
 use crate::model::inventory::objects::claims::StoredClaim;
-use crate::model::inventory::objects::lenient::list;
 use crate::model::inventory::objects::pod::{PodFacts, is_dropped_annotation};
 use crate::model::inventory::objects::scheduling::{NodeOffer, StoredScheduling, Volume};
 use crate::model::inventory::objects::service::ServiceFacts;
 use crate::model::inventory::objects::workload::Workload;
 use crate::model::inventory::profile::{StoredProfile, is_custom_group, stored_profile};
-use crate::model::inventory::{Namespace, Node, PERCONA_KEEP_JOB, database};
+use crate::model::inventory::{Namespace, Node, database};
 
 /// Entries by namespace and name. Objects without a namespace share one key.
 pub(crate) type ByNamespace<T> = BTreeMap<SharedStr, BTreeMap<SharedStr, T>>;
@@ -312,12 +311,11 @@ pub(super) fn needs_full_object(object: &Object) -> bool {
         return chaos::may_be_live(object)
             || RUN_LABELS.iter().any(|it| object.label(it).is_some())
             || database::is_backup_or_restore_job(object)
-            || list(object.value(), "/metadata/finalizers").contains(&PERCONA_KEEP_JOB.into())
             || chaos::runs_for_audit(object);
     }
     let is_referenced = chaos::ReferencedObjects::stores_kind_of(object);
     // A profile may read any custom resource, and may be added later.
-    let is_read = || is_custom_group(kind.0) || kinds::ROWS.iter().any(|row| kind == row.kind);
+    let is_read = || is_custom_group(kind.0) || kinds::rows().any(|row| kind == row.kind);
     chaos::has_reader(&reference.group, &reference.kind) || (!is_referenced && is_read())
 }
 

@@ -1,6 +1,6 @@
 //! The kinds that verdicts depend on.
 
-use super::kinds::ROWS;
+use super::kinds;
 use crate::chaos;
 use crate::model::inventory::shipped_profiles;
 
@@ -30,7 +30,7 @@ impl WatchedKind {
 /// Returns the kinds to watch if they are served, deduplicated and sorted by group and kind.
 #[must_use]
 pub fn watched_kinds() -> Vec<WatchedKind> {
-    let rows = ROWS.iter().map(|row| (row.kind.pair(), row.why));
+    let rows = kinds::rows().map(|row| (row.kind.pair(), row.why));
     let chaos = chaos::live_kinds().map(|kind| (kind, "may be live chaos"));
     let referenced =
         chaos::ReferencedObjects::kinds().map(|kind| (kind, "referenced by chaos objects"));

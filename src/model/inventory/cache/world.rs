@@ -111,6 +111,15 @@ impl<'a> World<'a> {
         self.store.objects.get(kind.group())?.get(kind.name())?.get(ns)
     }
 
+    /// Returns the objects of a kind in a namespace by their names, for a caller that stores them.
+    pub(crate) fn shared_objects(
+        &self,
+        kind: Kind,
+        namespace: &str,
+    ) -> Option<&BTreeMap<SharedStr, Arc<Object>>> {
+        self.store.objects.get(kind.group)?.get(kind.name)?.get(namespace)
+    }
+
     /// Looks up an object by kind, namespace and name.
     pub(crate) fn find(&self, kind: Kind, ns: &str, name: &str) -> Option<&'a Object> {
         self.reads(kind.pair(), ns);

@@ -7,16 +7,16 @@ use jiff::Timestamp;
 use super::claim::is_auxiliary_claim;
 use super::volume::{ClaimOrigin, ClaimState, DataVolume};
 use crate::base::object::group_version;
-use crate::model::inventory::cache::kinds::{CRON_JOB, POSTGRESQL, RESTORE_TEST, STATEFUL_SET};
+use crate::model::inventory::cache::kinds::{CRON_JOB, RESTORE_TEST, STATEFUL_SET};
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::workload_role::is_auxiliary;
-use crate::model::inventory::database::zalando_keeps_claims;
 use crate::model::inventory::objects::claims::{StoredClaim, mounted_claims};
 use crate::model::inventory::objects::workload::Workload;
 use crate::model::inventory::profile::is_custom_group;
 use crate::model::inventory::{
     BackupSource, Group, GroupId, Inventory, Keeping, Owner, PodId, SharedStr,
 };
+use crate::operators::DatabaseOperator;
 
 /// Maximum length of a chain of owners. Owner references can form a cycle.
 const MAX_DEPTH: usize = 5;
@@ -170,8 +170,9 @@ impl<'a> NamespaceData<'a> {
             None => Owner::from(group),
         };
         let mut lowest: BTreeSet<Owner> = group.workloads(self.inventory).cloned().collect();
-        // By default, Zalando's operator sets no owner references.
-        if own.resource() == POSTGRESQL {
+        let operator =
+            DatabaseOperator::all().find(|operator| own.resource() == operator.family.resource);
+        if operator.is_some_and(|operator| operator.data.may_lack_owner_references) {
             lowest.insert(Owner::app(STATEFUL_SET.name(), group.name.clone()));
         }
         let start = lowest.first().filter(|_| !is_custom_group(&own.api_group)).unwrap_or(&own);
@@ -201,7 +202,10 @@ impl<'a> NamespaceData<'a> {
             owners: lowest.into_iter().flat_map(|owner| self.chain(owner)).collect(),
             has_resource: exists(&resource).is_some(),
             is_terminating: exists(&resource).is_some_and(|workload| workload.terminating),
-            keeps_claims: resource.resource() == POSTGRESQL && zalando_keeps_claims(self.world),
+            keeps_claims: DatabaseOperator::all().any(|operator| {
+                resource.resource() == operator.family.resource
+                    && (operator.data.keeps_claims)(self.world)
+            }),
             resource,
             ..DatabaseData::default()
         };
@@ -345,18 +349,15 @@ impl<'a> NamespaceData<'a> {
         claims
     }
 
-    /// Returns the database that a claim such as `hippo-repo1` is a pgBackRest repository of.
+    /// Returns the database that a claim such as `hippo-repo1` is a backup repository of.
     fn by_repository(&self, claim: &str) -> Option<GroupId> {
-        let (name, number) = claim.rsplit_once("-repo")?;
-        number.parse::<u8>().ok()?;
-        [
-            crate::model::inventory::cache::kinds::POSTGRES_CLUSTER,
-            crate::model::inventory::cache::kinds::PERCONA_PG,
-        ]
-        .into_iter()
-        .find_map(|kind| {
-            let api_group = kind.group().into();
-            let owner = Owner { api_group, kind: kind.name().into(), name: name.into() };
+        DatabaseOperator::all().find_map(|operator| {
+            let name = (operator.data.repository_of)(claim)?;
+            let owner = Owner {
+                api_group: operator.group.into(),
+                kind: operator.kind.into(),
+                name: name.into(),
+            };
             self.by_owner.get(&owner).copied()
         })
     }

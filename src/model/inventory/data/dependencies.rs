@@ -6,11 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::storage::{Storage, serves_volumes};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
 use crate::chaos::{Listing, PodQuery, Selection};
-use crate::model::inventory::cache::kinds::{MARIADB, POSTGRESQL};
 use crate::model::inventory::cache::section::Section;
-use crate::model::inventory::objects::lenient::text;
 use crate::model::inventory::{Group, GroupId, Inventory, NodeId, PodId, SelectionTime};
-use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
+use crate::operators::DatabaseOperator;
 
 const NAME: &str = "app.kubernetes.io/name";
 const INSTANCE: &str = "app.kubernetes.io/instance";
@@ -114,8 +112,9 @@ impl Dependencies {
         for (id, group) in inventory.groups().filter(|(_, group)| group.database.is_some()) {
             let has_proxies = found.add_proxies(id, inventory);
             storage.add(id, &mut found);
-            // MaxScale takes the failover over from the operator.
-            let is_delegated = has_proxies && (&*group.api_group, &*group.kind) == MARIADB;
+            let is_delegated = has_proxies
+                && DatabaseOperator::of_database(group)
+                    .is_some_and(|operator| operator.pods.proxy_fails_over);
             if let Some(labels) = operator_labels(group).filter(|_| !is_delegated) {
                 let pods = operators
                     .entry(labels.to_string())
@@ -207,7 +206,7 @@ fn operator_pods(labels: LabelSelector, inventory: &Inventory) -> Vec<PodId> {
     pods
 }
 
-fn one_of(key: &str, values: &[&str]) -> Requirement {
+pub(crate) fn one_of(key: &str, values: &[&str]) -> Requirement {
     let values = values.iter().map(|value| (*value).to_owned()).collect();
     Requirement { key: key.to_owned(), operator: Operator::In, values }
 }
@@ -227,7 +226,7 @@ impl Inventory {
             let name = pod.label(NAME);
             serves_volumes(pod, self)
                 || operators.iter().any(|labels| labels.matches(&pod.labels))
-                || DATABASE_OPERATORS.iter().any(|operator| operator.app_names.contains(&name))
+                || DatabaseOperator::all().any(|operator| operator.app_names.contains(&name))
         });
         let proxies = section.groups().flat_map(|(id, _)| self.proxies_of(id));
         proxies.map(|id| self.pod(id)).chain(shared).map(|pod| pod.group).collect()
@@ -285,18 +284,10 @@ impl Inventory {
         let engine = &group.database.as_ref()?.engine;
         let member = self.pod(*group.members.first()?);
         let shared = |key: &str| Some(Requirement::equals(key, member.labels.get(key)?));
-        let kind = (group.api_group.as_str(), group.kind.as_str());
-        if kind == MARIADB {
-            let resource = self.definition(id)?.resource.as_ref()?;
-            let name = match text(resource.value(), "/spec/maxScaleRef/name") {
-                "" => format!("{}-maxscale", group.name),
-                name => name.to_owned(),
-            };
-            return Some([Requirement::equals(INSTANCE, name), one_of(NAME, &["maxscale"])]);
-        }
-        if kind == POSTGRESQL {
-            let role = one_of("application", &["db-connection-pooler"]);
-            return Some([shared("cluster-name")?, role]);
+        if let Some(selector) =
+            DatabaseOperator::of_database(group).and_then(|own| own.pods.proxy_selector)
+        {
+            return selector(self, id, member);
         }
         match DatabaseOperator::of(&group.api_group).and_then(|own| own.proxies.as_ref()) {
             Some(labels) => Some([shared(labels.database)?, one_of(labels.role, labels.roles)]),

@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 use serde_json::Value;
 
 use crate::base::yaml;
+use crate::operators::DatabaseOperator;
 
 /// Replication model of a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,21 +81,12 @@ pub(super) fn by_chart(chart: &str) -> Option<&'static str> {
     by_name(name.unwrap_or(chart))
 }
 
-/// Charts that install a resource of an operator, and its engine.
-const RESOURCE_CHARTS: [(&str, &str); 7] = [
-    ("cluster", "postgresql"),
-    ("mariadb-cluster", "mariadb"),
-    ("mysql-innodbcluster", "mysql"),
-    ("pg-db", "postgresql"),
-    ("ps-db", "mysql"),
-    ("psmdb-db", "mongodb"),
-    ("pxc-db", "mysql"),
-];
-
 /// Returns the engine of the database that a chart installs, by its name or by the subchart that its
 /// values enable.
 pub(crate) fn chart_engine(chart: &str, values: &serde_json::Value) -> Option<&'static str> {
-    let of_resource = RESOURCE_CHARTS.iter().find(|(name, _)| *name == chart);
+    let of_resource = DatabaseOperator::all()
+        .filter_map(|operator| operator.resource_chart.as_ref())
+        .find(|(name, _)| *name == chart);
     let subcharts = values.as_object().into_iter().flatten();
     let mut enabled = subcharts.filter(|(_, own)| own["enabled"] == true);
     (of_resource.map(|(_, engine)| *engine))

@@ -5,7 +5,7 @@ use crate::model::inventory::profile::{
     Expression, Profile, ProfileFacts, QuorumCount, QuorumRule,
 };
 use crate::model::inventory::{Database, Group, Inventory, PodId, Quorum, Writer, to_u32};
-use crate::operators::{DATABASE_OPERATORS, DatabaseOperator};
+use crate::operators::{BackupTool, DatabaseOperator};
 
 /// The source of each fact about a database, as a phrase.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -19,15 +19,19 @@ pub(crate) struct Sources {
     pub(crate) backup: String,
 }
 
-const OTHER_BACKUPS: &str = "annotated CronJobs, VolumeSnapshots, Velero, VolSync, K8up and the annotation firebreak.dev/last-backup-time";
+/// Names the sources of backups that need no operator.
+fn other_backups() -> String {
+    let tools: Vec<&str> = BackupTool::all().map(|tool| tool.name).collect();
+    format!(
+        "annotated CronJobs, VolumeSnapshots, {} and the annotation firebreak.dev/last-backup-time",
+        tools.join(", ")
+    )
+}
 
 impl Inventory {
     /// Returns the sources of the facts about a database.
     pub(crate) fn sources(&self, group: &Group, database: &Database) -> Sources {
-        let is_operator = super::families().any(|family| group.api_group == family.group);
-        let operator =
-            DATABASE_OPERATORS.iter().find(|operator| is_operator && group.kind == operator.kind);
-        match (&database.profile, operator) {
+        match (&database.profile, DatabaseOperator::of_database(group)) {
             (Some(facts), _) => profile_sources(facts),
             (None, Some(DatabaseOperator { kind, sources, .. })) => Sources {
                 members: database.recognised_by.clone(),
@@ -45,7 +49,7 @@ impl Inventory {
                 quorum: format!("the replication model of {}", database.engine),
                 health: "its workloads, and running backups and restores".to_owned(),
                 lag: "not reported without a profile".to_owned(),
-                backup: OTHER_BACKUPS.to_owned(),
+                backup: other_backups(),
             },
         }
     }
@@ -119,8 +123,8 @@ fn profile_sources(facts: &ProfileFacts) -> Sources {
             + &clause("; busy if", profile.busy.as_ref()),
         lag: or(profile.lag.as_ref(), "the profile has no `lag`"),
         backup: match &profile.last_backup {
-            Some(expression) => format!("{expression}, {OTHER_BACKUPS}"),
-            None => OTHER_BACKUPS.to_owned(),
+            Some(expression) => format!("{expression}, {}", other_backups()),
+            None => other_backups(),
         },
     }
 }
@@ -172,11 +176,13 @@ fn rule_source(rule: &QuorumRule) -> String {
 mod tests {
     #[test]
     fn every_operator_has_sources() {
-        let mut kinds: Vec<&str> = super::super::families().map(|it| it.kind).collect();
-        kinds.sort_unstable();
-        let mut described: Vec<&str> =
-            super::DATABASE_OPERATORS.iter().map(|operator| operator.kind).collect();
-        described.sort_unstable();
-        assert_eq!(described, kinds);
+        for operator in super::DatabaseOperator::all() {
+            let sources = &operator.sources;
+            assert!(
+                ![sources.leader, sources.quorum, sources.backup].contains(&""),
+                "{}",
+                operator.name
+            );
+        }
     }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::evidence::Evidence;
 use super::supported::SupportedVersions;
-use super::{FAMILIES, replicas, reset_stale_primary};
+use super::{replicas, reset_stale_primary};
 use crate::base::object::Object;
 use crate::model::inventory::backups::external::add_to_operators;
 use crate::model::inventory::cache::kinds::Kind;
@@ -17,6 +17,7 @@ use crate::model::inventory::{
     Database, DatabaseIdentity, Group, Labels, LogArchive, Pod, PodId, RESTORE_DRILL_LABEL,
     is_scratch_name,
 };
+use crate::operators::DatabaseOperator;
 
 /// Support for the databases of one operator.
 pub(crate) struct Family {
@@ -50,6 +51,10 @@ pub(crate) struct Units {
 type UnitKey<'k> = (&'k str, &'k str, String);
 
 impl Family {
+    pub(super) fn all() -> impl Iterator<Item = &'static Self> {
+        DatabaseOperator::all().map(|operator| &operator.family)
+    }
+
     pub(super) fn groups(&self, world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
         let mut found = BTreeMap::<UnitKey<'_>, Vec<PodId>>::new();
         for object in self.resources(world) {
@@ -185,7 +190,7 @@ fn is_child(object: &Object) -> bool {
     let Some(parent) = controller(object) else {
         return false;
     };
-    let mut families = FAMILIES.iter();
+    let mut families = Family::all();
     families.any(|family| parent.resource() == family.resource)
 }
 

@@ -1,8 +1,7 @@
 //! Database detection: members, primary, quorum, health and backups.
 //!
-//! A family is the set of databases that one operator manages. Each has its own file and an entry
-//! in [`FAMILIES`]. Other pods are matched by DatabaseProfiles in `profiled`, or else detected in
-//! `plain`.
+//! A family is the set of databases that one operator manages, and is defined in that operator's
+//! directory. Other pods are matched by DatabaseProfiles, or else detected in `plain`.
 
 // The interface that every family implements, and its inputs.
 pub(crate) mod family;
@@ -11,17 +10,8 @@ pub(crate) mod evidence;
 pub(crate) mod assumed;
 pub(crate) mod replication;
 
-// PostgreSQL.
 pub(crate) mod topology;
 pub(crate) mod patroni;
-
-// MySQL and MariaDB.
-
-// MongoDB.
-
-// Code shared by all Percona operators.
-
-// Databases that a profile declares.
 
 // Databases without an operator.
 pub(super) mod plain;
@@ -33,8 +23,6 @@ pub(super) mod pod_set;
 mod sentinel;
 mod search_cluster;
 pub(super) mod release;
-
-// Backups and restores, independent of the operator.
 
 mod explain;
 
@@ -50,11 +38,7 @@ use super::objects::lenient::count;
 use super::objects::workload;
 use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
 use crate::base::object::Object;
-pub(crate) use crate::operators::cnpg::archive::{
-    changes_archive, other_archive_writer, starts_archiving,
-};
-pub(crate) use crate::operators::velero::filters::{includes_namespace, may_include_volumes};
-pub(crate) use crate::operators::zalando::members::zalando_keeps_claims;
+use crate::operators::DatabaseOperator;
 pub(super) use container_summary::ContainerSummary;
 pub use engine::engines;
 pub(super) use engine::{SENTINEL, by_name, engine_assumptions};
@@ -68,19 +52,6 @@ pub(crate) use supported::{SupportedVersions, VersionSource};
 
 pub use role::ROLE_LABEL;
 pub(super) use role::is_primary_label;
-
-/// All supported operators.
-const FAMILIES: &[Family] = &[
-    crate::operators::percona_xtradb::members::FAMILY,
-    crate::operators::percona_mysql::members::FAMILY,
-    crate::operators::percona_mongodb::members::FAMILY,
-    crate::operators::cnpg::members::FAMILY,
-    crate::operators::percona_postgresql::members::FAMILY,
-    crate::operators::crunchy::members::FAMILY,
-    crate::operators::zalando::members::FAMILY,
-    crate::operators::oracle::members::FAMILY,
-    crate::operators::mariadb::members::FAMILY,
-];
 
 /// Custom resource kind and supported versions of one operator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -97,7 +68,7 @@ pub struct FamilyKind {
 
 /// Returns the custom resource kinds of all supported operators.
 pub fn families() -> impl Iterator<Item = FamilyKind> {
-    FAMILIES.iter().map(|family| FamilyKind {
+    Family::all().map(|family| FamilyKind {
         group: family.resource.group(),
         kind: family.resource.name(),
         api: family.supported.api,
@@ -107,14 +78,14 @@ pub fn families() -> impl Iterator<Item = FamilyKind> {
 
 /// Returns all databases, in no particular order.
 pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
-    let families = FAMILIES.iter();
+    let families = Family::all();
     let mut groups: Vec<Group> = families.flat_map(|it| it.groups(world, pods)).collect();
     let mut claimed = vec![false; pods.len()];
     for id in groups.iter().flat_map(|group| &group.members) {
         claimed[id.position()] = true;
     }
     for (claimed, pod) in claimed.iter_mut().zip(pods) {
-        *claimed |= crate::operators::oracle::members::is_read_replica(pod);
+        *claimed |= DatabaseOperator::all().any(|operator| (operator.pods.is_auxiliary)(pod));
     }
     groups.extend(plain::groups(world, pods, &claimed));
     groups
@@ -123,17 +94,17 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
 /// Returns the pods that operators would create for the databases in `world`, in addition to the
 /// recorded ones.
 pub(crate) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
-    let families = FAMILIES.iter();
+    let families = Family::all();
     let pods = families.flat_map(|family| family.assumed(world, recorded));
     let mut assumed: Vec<Pod> = pods.collect();
-    assumed.extend(crate::operators::mariadb::pods::proxies(world));
-    assumed.extend(crate::operators::cnpg::pods::poolers(world));
+    assumed
+        .extend(DatabaseOperator::by_group().flat_map(|operator| (operator.pods.assumed)(world)));
     assumed
 }
 
-/// Whether a Job is evidence of a database backup or restore.
+/// Whether a Job is evidence of a database backup or restore, or left over from one.
 pub(super) fn is_backup_or_restore_job(job: &Object) -> bool {
-    crate::operators::mariadb::backups::is_artifact(job)
+    DatabaseOperator::all().any(|operator| (operator.pods.needs_object)(job))
         || crate::model::inventory::backups::restore_job::is_restore_job(job)
 }
 

@@ -54,7 +54,7 @@ pub(crate) struct Replication {
     pub(crate) unverified: Vec<PodId>,
     /// Replicas that were still on an old timeline long after it. They count as down.
     pub(crate) stuck: Vec<PodId>,
-    /// The facts that link a CloudNativePG Cluster to its replica clusters and its source.
+    /// The facts that link a database to its replica clusters and its source.
     pub(crate) topology: Option<Box<Topology>>,
 }
 

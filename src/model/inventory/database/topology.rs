@@ -1,41 +1,37 @@
-//! Links CloudNativePG replica clusters to their sources, also across Kubernetes clusters.
+//! Links replica clusters to their sources, also across Kubernetes clusters.
 //!
 //! Staging often has the names of production, so a name alone links nothing.
 
-use serde_json::Value;
-
-use super::Evidence;
-use crate::model::inventory::objects::lenient::text;
 use crate::model::inventory::{Group, GroupId, Inventory};
-use crate::operators::cnpg::archive::Archive;
-use crate::operators::cnpg::restores::{external_archive, external_cluster};
 
 /// The facts by which a Cluster and its replica clusters find each other.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Topology {
     /// Name of the Cluster in a distributed topology.
-    name: String,
+    pub(crate) name: String,
     /// Name of the primary Cluster of a distributed topology, or empty.
-    primary: String,
+    pub(crate) primary: String,
     /// PostgreSQL's system identifier, which physical copies share, or empty.
-    system_id: String,
-    archives: Vec<ArchiveKey>,
+    pub(crate) system_id: String,
+    /// What its Services have after the name of the Cluster.
+    pub(crate) service_suffixes: &'static [&'static str],
+    pub(crate) archives: Vec<ArchiveKey>,
     /// Set for a replica cluster.
-    source: Option<ExternalCluster>,
+    pub(crate) source: Option<ExternalCluster>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
-struct ExternalCluster {
-    name: String,
-    host: String,
-    archive: Option<ArchiveKey>,
+pub(crate) struct ExternalCluster {
+    pub(crate) name: String,
+    pub(crate) host: String,
+    pub(crate) archive: Option<ArchiveKey>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
-struct ArchiveKey {
-    endpoint: String,
-    path: String,
-    server: String,
+pub(crate) struct ArchiveKey {
+    pub(crate) endpoint: String,
+    pub(crate) path: String,
+    pub(crate) server: String,
 }
 
 /// A replica cluster and its source, each as the index of an inventory and a group in it.
@@ -58,35 +54,6 @@ impl Topology {
     /// Returns the name that a replica cluster has for its source.
     pub(crate) fn source_name(&self) -> Option<&str> {
         Some(&self.source.as_ref()?.name)
-    }
-
-    pub(crate) fn of<'e>(evidence: &Evidence<'e>) -> Option<Self> {
-        let resource = evidence.resource?;
-        let key = |archive: Archive<'e>| {
-            let [endpoint, path] = archive.location(evidence.world)?.map(str::to_owned);
-            Some(ArchiveKey { endpoint, path, server: archive.server.to_owned() })
-        };
-        let settings = &resource.value()["spec"]["replica"];
-        let name = match text(settings, "/self") {
-            "" => evidence.name,
-            name => name,
-        };
-        let primary = text(settings, "/primary");
-        let source = text(settings, "/source");
-        let is_replica =
-            settings["enabled"].as_bool().unwrap_or(!primary.is_empty() && primary != name);
-        let external = external_cluster(resource, source).unwrap_or(&Value::Null);
-        Some(Self {
-            name: name.to_owned(),
-            primary: primary.to_owned(),
-            system_id: text(resource.value(), "/status/systemID").to_owned(),
-            archives: Archive::all_of(resource).into_iter().filter_map(key).collect(),
-            source: is_replica.then(|| ExternalCluster {
-                name: source.to_owned(),
-                host: text(external, "/connectionParameters/host").to_owned(),
-                archive: external_archive(resource, source).and_then(key),
-            }),
-        })
     }
 }
 
@@ -134,7 +101,9 @@ impl Candidate<'_> {
             _ => return false,
         };
         self.group.namespace == namespace
-            && matches!(service.strip_prefix(self.group.name.as_str()), Some("-rw" | "-ro" | "-r"))
+            && service
+                .strip_prefix(self.group.name.as_str())
+                .is_some_and(|suffix| self.topology.service_suffixes.contains(&suffix))
     }
 }
 

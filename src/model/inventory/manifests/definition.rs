@@ -4,13 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::object::Object;
-use crate::model::inventory::cache::kinds::{
-    CNPG, MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, OBJECT_STORE,
-};
 use crate::model::inventory::cache::world::World;
-use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::objects::owners::{OwnerFacts, owners};
 use crate::model::inventory::{Group, GroupId, Inventory, Origin, Owner, Pod};
+use crate::operators::DatabaseOperator;
 
 /// Start of the annotations that accept a risk. The rest is the reason of the finding.
 pub(crate) const ACCEPT_RISK: &str = "firebreak.dev/accept-risk.";
@@ -60,8 +57,12 @@ impl Definition {
             .and_then(|namespaces| namespaces.get(&group.namespace))
             .and_then(|objects| objects.get(&group.name))
             .filter(|object| object.reference().group.contains('.'));
-        let backup_objects =
-            resource.map(|resource| backup_objects(world, group, resource)).unwrap_or_default();
+        let backup_objects = match (resource, DatabaseOperator::of_database(group)) {
+            (Some(resource), Some(operator)) => {
+                (operator.data.backup_objects)(world, group, resource)
+            }
+            _ => Vec::new(),
+        };
         // It comes last, so its annotations replace those that an operator has copied.
         let own = Owner {
             api_group: group.api_group.clone(),
@@ -99,34 +100,6 @@ impl Definition {
                 }),
             template_keys: binding.map(|rule| rule.topology_key.clone()).collect(),
         }
-    }
-}
-
-/// Returns the objects that say where the backups of an operator's database are stored.
-fn backup_objects(world: &World<'_>, group: &Group, resource: &Object) -> Vec<Arc<Object>> {
-    let in_namespace = |(api_group, kind): (&str, &str)| {
-        world.store.objects.get(api_group)?.get(kind)?.get(&group.namespace)
-    };
-    let kind = (group.api_group.as_str(), group.kind.as_str());
-    if kind == CNPG {
-        list(resource.value(), "/spec/plugins")
-            .iter()
-            .filter(|plugin| plugin["enabled"] != false)
-            .filter_map(|plugin| {
-                in_namespace(OBJECT_STORE.pair())?.get(text(plugin, "/parameters/barmanObjectName"))
-            })
-            .cloned()
-            .collect()
-    } else if kind == MARIADB {
-        [MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP]
-            .into_iter()
-            .filter_map(|kind| in_namespace(kind.pair()))
-            .flat_map(BTreeMap::values)
-            .filter(|backup| group.name == text(backup.value(), "/spec/mariaDbRef/name"))
-            .cloned()
-            .collect()
-    } else {
-        Vec::new()
     }
 }
 

@@ -20,9 +20,9 @@ pub(crate) const RELEASE_KINDS: [(&str, &str); 4] = [
 pub(crate) const RELEASE_CONTENTS: &str = "firebreak.dev/contents";
 
 /// A chart as one object installs it.
-pub(in crate::model::inventory) struct Release<'w> {
+pub(crate) struct Release<'w> {
     pub(crate) object: &'w Object,
-    pub(in crate::model::inventory) chart: &'w str,
+    pub(crate) chart: &'w str,
     pub(crate) name: String,
     pub(crate) namespace: &'w str,
     pub(crate) values: Value,
@@ -30,7 +30,7 @@ pub(in crate::model::inventory) struct Release<'w> {
     pub(in crate::model::inventory) is_complete: bool,
 }
 
-pub(in crate::model::inventory) fn releases<'w>(world: &World<'w>) -> Vec<Release<'w>> {
+pub(crate) fn releases<'w>(world: &World<'w>) -> Vec<Release<'w>> {
     let objects = RELEASE_KINDS.iter().flat_map(|(group, kind)| world.store.all(group, kind));
     let of_object = |object: &'w Object| match object.reference().kind.as_str() {
         "HelmRelease" if object.value()[RELEASE_CONTENTS]["rendered"] == true => Vec::new(),

@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::helm::releases;
 use crate::base::object::Object;
-use crate::model::inventory::cache::kinds::{CRON_JOB, VOLSYNC_SOURCE};
+use crate::model::inventory::backups::namespace_filter::includes_namespace;
+use crate::model::inventory::cache::kinds::CRON_JOB;
 use crate::model::inventory::cache::world::{World, namespace};
-use crate::model::inventory::database::{BACKS_UP, includes_namespace, may_include_volumes};
+use crate::model::inventory::database::BACKS_UP;
 use crate::model::inventory::objects::lenient::text;
 use crate::model::inventory::{BackupSchedule, Group, Inventory, Origin};
+use crate::operators::BackupTool;
 
 /// An object that takes backups.
 #[derive(Debug, Clone)]
@@ -34,10 +35,10 @@ pub(crate) enum BackupLink {
 }
 
 #[derive(Debug, Clone, Default)]
-pub(in crate::model::inventory) struct PlannedBackups {
+pub(crate) struct PlannedBackups {
     /// By namespace, those of one claim or database, each with that name.
     specific: BTreeMap<String, Vec<(String, PlannedBackup)>>,
-    /// The others, each with Velero's filters of the namespaces that it covers.
+    /// The others, each with the filter of the namespaces that it covers.
     general: Vec<(Value, PlannedBackup)>,
 }
 
@@ -48,30 +49,11 @@ impl PlannedBackups {
             return all;
         }
         all.add_jobs(world);
-        let store = world.store;
-        for source in world.all(VOLSYNC_SOURCE) {
-            let spec = &source.value()["spec"];
-            // A manual trigger copies the volume once.
-            let schedule = read_schedule(spec, "/trigger/schedule")
-                .paused_if(spec["trigger"]["manual"].is_string());
-            all.add_specific(namespace(source), text(spec, "/sourcePVC"), source, schedule);
+        // The first tool covers the whole cluster, and the closest backup has to come first.
+        for tool in BackupTool::all().rev() {
+            (tool.add_planned)(world, &mut all);
         }
-        for object in store.all("k8up.io", "Schedule") {
-            let spec = &object.value()["spec"];
-            let schedule =
-                read_schedule(spec, "/backup/schedule").paused_if(spec["backup"].is_null());
-            let filters = json!({"includedNamespaces": [namespace(object)]});
-            all.add_general(&filters, format!("the K8up {}", object.reference()), schedule);
-        }
-        for object in store.all("velero.io", "Schedule") {
-            all.add_velero(&object.value()["spec"], format!("the Velero {}", object.reference()));
-        }
-        for release in releases(world).iter().filter(|release| release.chart == "velero") {
-            for (name, spec) in release.values["schedules"].as_object().into_iter().flatten() {
-                all.add_velero(spec, format!("the Velero schedule {name}"));
-            }
-        }
-        let jobs = store.all("longhorn.io", "RecurringJob");
+        let jobs = world.store.all("longhorn.io", "RecurringJob");
         for job in jobs.filter(|job| text(job.value(), "/spec/task").starts_with("backup")) {
             let schedule = read_schedule(&job.value()["spec"], "/cron");
             all.add_general(&Value::Null, format!("the Longhorn {}", job.reference()), schedule);
@@ -102,17 +84,8 @@ impl PlannedBackups {
         }
     }
 
-    fn add_velero(&mut self, spec: &Value, name: String) {
-        let has_volumes = may_include_volumes(&json!({"spec": spec["template"]}));
-        let mismatch = (!has_volumes).then(|| "its filters include no volumes".to_owned());
-        self.add_general(
-            &spec["template"],
-            name,
-            read_schedule(spec, "/schedule").with_mismatch(mismatch),
-        );
-    }
-
-    fn add_specific(
+    /// Adds a backup of the claim or the database `target`.
+    pub(crate) fn add_specific(
         &mut self,
         namespace: &str,
         target: &str,
@@ -127,13 +100,14 @@ impl PlannedBackups {
         self.specific.entry(namespace.to_owned()).or_default().push((target.to_owned(), backup));
     }
 
-    fn add_general(&mut self, filters: &Value, name: String, schedule: BackupSchedule) {
+    /// Adds a backup of the namespaces that `filters` include.
+    pub(crate) fn add_general(&mut self, filters: &Value, name: String, schedule: BackupSchedule) {
         let backup = PlannedBackup { name, link: BackupLink::Namespace, schedule };
         self.general.push((json!({"spec": filters}), backup));
     }
 }
 
-fn read_schedule(spec: &Value, cron: &str) -> BackupSchedule {
+pub(crate) fn read_schedule(spec: &Value, cron: &str) -> BackupSchedule {
     let is_paused = ["disabled", "paused", "suspend"].iter().any(|field| spec[field] == true);
     BackupSchedule::new(text(spec, cron), "").paused_if(is_paused)
 }

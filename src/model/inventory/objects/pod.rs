@@ -14,7 +14,7 @@ use crate::base::object::{LAST_APPLIED, Object};
 use crate::model::inventory::cache::intern::{Interner, Labels, SharedStr};
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::{GroupId, NodeId};
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators::DatabaseOperator;
 
 /// A pod's own fields, which do not depend on other objects. Data shared by the pods of one
 /// template is stored once.
@@ -324,7 +324,7 @@ impl Pod {
 
     /// Whether it is a proxy of the database that has this member.
     pub(crate) fn is_proxy_of(&self, member: &Self) -> bool {
-        DATABASE_OPERATORS.iter().flat_map(|operator| &operator.proxies).any(|labels| {
+        DatabaseOperator::all().flat_map(|operator| &operator.proxies).any(|labels| {
             let database = self.label(labels.database);
             !database.is_empty()
                 && database == member.label(labels.database)

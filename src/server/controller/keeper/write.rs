@@ -14,7 +14,7 @@ use crate::cluster::k8s::dynamic::{
     ApiError, Consistency, DynamicClient, kind_ref, named_ref, plural_of,
 };
 use crate::model::inventory::FIRST_POLICY;
-use crate::operators::cnpg;
+use crate::operators::Undelete;
 
 #[derive(Clone, Copy)]
 pub(super) struct Written {
@@ -124,13 +124,18 @@ async fn objects(
 ) -> Result<Option<Vec<Object>>, ApiError> {
     let reference = names.reference();
     let mut others = Vec::new();
-    if reference.group == cnpg::GROUP {
-        for kind in ["ScheduledBackup", "Pooler"] {
+    if let Some(companions) = Undelete::of(&reference.group).and_then(|own| own.companions.as_ref())
+    {
+        for kind in companions.kinds {
             let all = client
-                .list(&kind_ref(cnpg::GROUP, "v1", kind, &names.namespace), "", Consistency::Cached)
+                .list(
+                    &kind_ref(&reference.group, companions.version, kind, &names.namespace),
+                    "",
+                    Consistency::Cached,
+                )
                 .await?;
             others.extend(all.into_iter().filter(|own| {
-                own.value()["spec"]["cluster"]["name"] == names.name
+                own.value().pointer(companions.database).is_some_and(|name| *name == names.name)
                     && own.label("app.kubernetes.io/managed-by") != Some("firebreak")
             }));
         }

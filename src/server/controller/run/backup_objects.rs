@@ -8,7 +8,7 @@ use crate::base::object::Object;
 use crate::cluster::k8s::backup_cache::BackupCache;
 use crate::cluster::k8s::stored_runs::created;
 use crate::model::inventory::Group;
-use crate::operators::{BackupResource, Completion, DATABASE_OPERATORS, DatabaseOperator};
+use crate::operators::{BackupResource, Completion, DatabaseOperator};
 use crate::run::observed::BackupState;
 
 /// Returns the backup resource for a database, if its operator has one.
@@ -21,8 +21,7 @@ pub(super) fn resource_for(group: &Group) -> Option<&'static BackupResource> {
 
 /// Returns the group and kind of every supported backup resource.
 pub(super) fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
-    DATABASE_OPERATORS
-        .iter()
+    DatabaseOperator::by_group()
         .filter_map(|operator| Some((operator.group, operator.backup.as_ref()?.kind)))
 }
 
@@ -104,8 +103,7 @@ mod tests {
     use super::*;
 
     fn resource(name: &str) -> &'static BackupResource {
-        DATABASE_OPERATORS
-            .iter()
+        DatabaseOperator::all()
             .find(|operator| operator.is_called(name))
             .unwrap()
             .backup
@@ -130,7 +128,7 @@ mod tests {
             spec_for("pxc", &storages),
             Some(json!({"pxcCluster": "main", "storageName": "a"}))
         );
-        for operator in DATABASE_OPERATORS.iter().filter(|operator| operator.backup.is_some()) {
+        for operator in DatabaseOperator::by_group().filter(|operator| operator.backup.is_some()) {
             assert_eq!(spec_for(operator.singular, &json!({})), None, "{}", operator.kind);
         }
         let plugin = json!({"plugins": [{"name": "barman-cloud.cloudnative-pg.io"}]});

@@ -15,6 +15,7 @@ use crate::cluster::k8s::stored_runs::LoadedRun;
 use crate::model::assessment::{Assessment, NoBackup};
 use crate::model::inventory::Group;
 use crate::operators::BackupResource;
+use crate::operators::ManualBackup;
 use crate::run::observed::BackupState;
 use crate::run::pin::{MANAGED_BY, RUN_LABEL};
 
@@ -27,7 +28,7 @@ enum BackupMethod<'g> {
     /// Create a backup object of the operator.
     Object(&'static BackupResource),
     /// Annotate the database.
-    Manual,
+    Manual(&'static ManualBackup),
     /// Create a Job from the CronJob with this namespace and name.
     Job(&'g str, &'g str),
 }
@@ -36,8 +37,8 @@ fn backup_method(group: &Group) -> Result<BackupMethod<'_>, String> {
     if let Some(kind) = backup_objects::resource_for(group) {
         return Ok(BackupMethod::Object(kind));
     }
-    if backup_manual::applies_to(group) {
-        return Ok(BackupMethod::Manual);
+    if let Some(manual) = backup_manual::method_for(group) {
+        return Ok(BackupMethod::Manual(manual));
     }
     let job = group.database.as_deref().and_then(|it| it.backed_up_by.as_ref());
     let job = job.map(|(namespace, name)| BackupMethod::Job(namespace, name));
@@ -50,7 +51,7 @@ fn reference(method: &BackupMethod<'_>, group: &Group, name: &str) -> ObjectRef 
         BackupMethod::Object(kind) => {
             named_ref(&group.api_group, kind.version, kind.kind, &group.namespace, name)
         }
-        BackupMethod::Manual => backup_manual::reference(group),
+        BackupMethod::Manual(manual) => manual.reference(group),
         BackupMethod::Job(namespace, _) => named_ref("batch", "v1", "Job", namespace, name),
     }
 }
@@ -108,7 +109,7 @@ fn backup_state(
     uid: &str,
 ) -> BackupState {
     match method {
-        BackupMethod::Manual => backup_manual::backup_state(found, name),
+        BackupMethod::Manual(manual) => manual.backup_state(found, name),
         BackupMethod::Object(_) | BackupMethod::Job(..)
             if found.label(BACKUP_FOR_LABEL) != Some(uid) =>
         {
@@ -154,7 +155,7 @@ pub(super) async fn request(
     let it = reference(&method, group, name);
     let (spec, owners) = match &method {
         BackupMethod::Object(kind) => (kind.spec(group, cache).map_err(silent)?, Value::Null),
-        BackupMethod::Manual => return backup_manual::request(client, &it, name).await,
+        BackupMethod::Manual(manual) => return manual.request(client, &it, name).await,
         BackupMethod::Job(namespace, cron_job) => {
             backup_jobs::desired_job(client, namespace, cron_job).await?
         }
@@ -354,8 +355,8 @@ mod tests {
                 BackupMethod::Object(kind) => {
                     (kind.spec(self.group(), &self.cache).unwrap(), Value::Null)
                 }
-                BackupMethod::Manual => {
-                    return backup_manual::request_patch(&self.objects[0], "drill-1").unwrap();
+                BackupMethod::Manual(manual) => {
+                    return manual.request_patch(&self.objects[0], "drill-1").unwrap();
                 }
                 BackupMethod::Job(..) => backup_jobs::job_from_template(&self.objects[1]).unwrap(),
             };
@@ -367,7 +368,7 @@ mod tests {
         /// `status`.
         fn state_for(&self, method: &BackupMethod<'_>, body: &Value, status: &str) -> BackupState {
             let mut found = body.clone();
-            if let BackupMethod::Manual = method {
+            if let BackupMethod::Manual(_) = method {
                 found = self.objects[0].value().clone();
                 found["metadata"]["annotations"] = body["metadata"]["annotations"].clone();
             }
@@ -403,8 +404,8 @@ mod tests {
             let database = world.database();
             let state = match backup_method(database.group) {
                 Err(message) => BackupState::Failed(message),
-                Ok(BackupMethod::Manual) => {
-                    backup_state(&BackupMethod::Manual, database, &world.objects[0], "drill-1", "u")
+                Ok(method @ BackupMethod::Manual(_)) => {
+                    backup_state(&method, database, &world.objects[0], "drill-1", "u")
                 }
                 Ok(method) => missing_backup_state(&method, database, None, &world.cache),
             };

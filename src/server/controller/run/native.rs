@@ -10,7 +10,7 @@ use crate::api::experiment::status::{UndoAction, UndoStatus};
 use crate::base::object::Object;
 use crate::chaos::PROGRAM_LABELS;
 use crate::model::inventory::{Inventory, Owner};
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators::DatabaseOperator;
 use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
 use crate::run::pin::{
     FENCE_ANNOTATION, MANAGED_BY, RUN_LABEL, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL, RunRef,
@@ -121,7 +121,7 @@ fn unique_selector<'m>(
         })
     };
     let mut keys = std::iter::once("statefulset.kubernetes.io/pod-name")
-        .chain(DATABASE_OPERATORS.iter().filter_map(|operator| operator.member_label))
+        .chain(DatabaseOperator::by_group().filter_map(|operator| operator.member_label))
         .chain(["apps.kubernetes.io/pod-index"]);
     let found = keys.find_map(|key| {
         let values: Option<BTreeSet<String>> =

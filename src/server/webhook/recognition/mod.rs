@@ -21,7 +21,7 @@ use crate::chaos::{self, Recognition};
 use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::judge::controller::{self, Check};
 use crate::guard::judge::{Decision, Verdict};
-use crate::operators::DATABASE_OPERATORS;
+use crate::operators::DatabaseOperator;
 pub(crate) use authorizer::{Authorizer, resource_attributes};
 
 /// A user counts as looping after this many denied status updates.
@@ -102,7 +102,7 @@ impl ControllerRecognizer {
     pub(crate) async fn is_operator(&self, request: &Request) -> bool {
         let user = &request.user;
         let target = &request.target;
-        let resources = DATABASE_OPERATORS.iter().filter(|it| it.group == target.group);
+        let resources = DatabaseOperator::by_group().filter(|it| it.group == target.group);
         let checks =
             resources.flat_map(|it| controller::operator_checks(it, &target.namespace, user));
         let checks: Vec<Check> = checks.collect();

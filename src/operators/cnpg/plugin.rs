@@ -1,0 +1,36 @@
+//! The Barman Cloud plugin, which archives to the ObjectStore that a Cluster names.
+
+use std::sync::Arc;
+
+use super::OBJECT_STORE;
+use crate::base::object::Object;
+use crate::model::inventory::objects::lenient::{list, text};
+use crate::model::inventory::{Group, World};
+use crate::operators::BackupPlugin;
+
+pub(super) const PLUGIN: BackupPlugin = BackupPlugin {
+    label: "cnpg.io/pluginName",
+    name: "barman-cloud.cloudnative-pg.io",
+    chart: "plugin-barman-cloud",
+    service: "barman-cloud",
+    store: OBJECT_STORE,
+    store_version: "v1",
+    store_of,
+    sidecar_pods: "cnpg.io/podRole=instance",
+};
+
+fn store_of(cluster: &Object) -> Option<&str> {
+    let plugins = list(cluster.value(), "/spec/plugins");
+    plugins.iter().find_map(|plugin| plugin["parameters"]["barmanObjectName"].as_str())
+}
+
+/// Returns the ObjectStores that the enabled plugins of a Cluster name.
+pub(super) fn stores(world: &World<'_>, group: &Group, cluster: &Object) -> Vec<Arc<Object>> {
+    let stores = world.shared_objects(OBJECT_STORE, &group.namespace);
+    list(cluster.value(), "/spec/plugins")
+        .iter()
+        .filter(|plugin| plugin["enabled"] != false)
+        .filter_map(|plugin| stores?.get(text(plugin, "/parameters/barmanObjectName")))
+        .cloned()
+        .collect()
+}

@@ -1,0 +1,86 @@
+//! Creates a deleted Cluster again, on the volumes of its primary or from its archive.
+
+use serde_json::{Value, json};
+
+use super::recovery::{server_name, with_new_archive};
+use crate::base::object::Object;
+use crate::operators::{CompanionKinds, GeneratedLogin, Undelete};
+use crate::run::restore::fields::pick;
+
+pub(super) const UNDELETE: Undelete = Undelete {
+    member_label: "cnpg.io/instanceName",
+    settled_primary: Some(settled_primary),
+    api_version: Some("postgresql.cnpg.io/v1"),
+    companions: Some(CompanionKinds {
+        version: "v1",
+        kinds: &["ScheduledBackup", "Pooler"],
+        database: "/spec/cluster/name",
+        schedule: "ScheduledBackup",
+        first_backup,
+    }),
+    claim_metadata: Some(claim_metadata),
+    primary_labels: &[("cnpg.io/instanceRole", "primary"), ("role", "primary")],
+    prepare,
+    primary_first: None,
+    generated_logins,
+    is_ready: |status| status["readyInstances"].as_u64() > Some(0),
+    restored_spec: with_new_archive,
+    backup_directory: |cluster| Some(server_name(cluster)),
+    after_restore,
+};
+
+fn settled_primary(cluster: &Object) -> Option<&str> {
+    let status = &cluster.value()["status"];
+    status["currentPrimary"].as_str().filter(|name| status["targetPrimary"] == *name)
+}
+
+fn claim_metadata(cluster: &str, claim: &str, member: &str) -> Option<Value> {
+    let (stem, serial) = member.rsplit_once('-')?;
+    if stem != cluster {
+        return None;
+    }
+    let role = if member == claim { "PG_DATA" } else { "PG_WAL" };
+    let labels = json!({"cnpg.io/cluster": cluster, "cnpg.io/instanceName": member, "cnpg.io/pvcRole": role});
+    Some(json!({"labels": labels, "annotations": {"cnpg.io/nodeSerial": serial}}))
+}
+
+fn prepare(kind: &str, _: bool) -> Option<Value> {
+    match kind {
+        "ScheduledBackup" => Some(json!({"immediate": true})),
+        "Cluster" | "ObjectStore" | "Pooler" => Some(json!({})),
+        _ => None,
+    }
+}
+
+fn generated_logins(cluster: &Object) -> Vec<GeneratedLogin> {
+    let mut methods = cluster.value()["spec"]["bootstrap"].as_object().into_iter().flatten();
+    if methods.any(|(_, method)| !method["secret"].is_null()) {
+        return Vec::new();
+    }
+    vec![GeneratedLogin { secret: format!("{}-app", cluster.reference().name), labels: Vec::new() }]
+}
+
+/// A schedule that has outlived the database would leave the new archive without a base until its next run.
+fn first_backup(schedule: &Object, uid: &str) -> Option<Value> {
+    if !schedule.value()["status"]["lastCheckTime"].is_string() {
+        return None;
+    }
+    let reference = schedule.reference();
+    Some(json!({
+        "apiVersion": schedule.value()["apiVersion"], "kind": "Backup",
+        "metadata": {"name": format!("{}-after-{uid:.8}", reference.name).trim_end_matches('-'), "namespace": reference.namespace},
+        "spec": pick(&schedule.value()["spec"], &["cluster", "method", "pluginConfiguration", "target"]),
+    }))
+}
+
+fn after_restore(cluster: &Object) -> String {
+    let server = server_name(cluster);
+    if server == cluster.reference().name {
+        "Its record has no parameters or backup settings, so add them, with a new serverName."
+            .to_owned()
+    } else {
+        format!(
+            "It archives under the serverName {server} now. Put that and its new `bootstrap` into its manifest before that is applied again."
+        )
+    }
+}

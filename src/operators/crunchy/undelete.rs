@@ -1,0 +1,72 @@
+//! Creates a deleted PostgresCluster again, on the volumes of its primary or from a bucket.
+
+use serde_json::{Value, json};
+
+use super::{GROUP, drill, instance_sets};
+use crate::base::object::Object;
+use crate::operators::{GeneratedLogin, PrimaryFirst, Undelete};
+use crate::run::restore::fields::{items, merged};
+
+pub(super) const UNDELETE: Undelete = Undelete {
+    member_label: "postgres-operator.crunchydata.com/instance",
+    settled_primary: None,
+    api_version: None,
+    companions: None,
+    claim_metadata: None,
+    primary_labels: &[],
+    prepare,
+    primary_first: Some(PrimaryFirst { field: "instances", only: primary_only }),
+    generated_logins,
+    is_ready: |status| {
+        items(&status["instances"]).any(|set| set["readyReplicas"].as_u64() > Some(0))
+    },
+    restored_spec: |cluster, spec, suffix| {
+        drill::restored_spec(spec, &cluster.value()["status"], suffix)
+    },
+    backup_directory: |_| None,
+    after_restore,
+};
+
+fn prepare(kind: &str, is_from_volumes: bool) -> Option<Value> {
+    match kind {
+        // The operator would restore over the data.
+        "PostgresCluster" if is_from_volumes => Some(json!({"dataSource": null, "shutdown": null})),
+        "PostgresCluster" => Some(json!({})),
+        _ => None,
+    }
+}
+
+/// Returns the instance set of these claims, with one member.
+fn primary_only(cluster: &Object, claims: &[Value]) -> Value {
+    let sets: Vec<&Value> =
+        claims.iter().map(|claim| &claim["labels"][instance_sets::LABEL]).collect();
+    let all = items(&cluster.value()["spec"]["instances"]).enumerate().map(|(position, set)| {
+        let name = set["name"]
+            .as_str()
+            .filter(|name| !name.is_empty())
+            .map_or_else(|| format!("{position:02}"), str::to_owned);
+        merged(set.clone(), &json!({"name": name, "replicas": 1}))
+    });
+    all.filter(|set| sets.contains(&&set["name"])).collect()
+}
+
+fn generated_logins(cluster: &Object) -> Vec<GeneratedLogin> {
+    let name = &cluster.reference().name;
+    // The operator overwrites a Secret that lacks its labels.
+    let login = |user: &str| GeneratedLogin {
+        secret: format!("{name}-pguser-{user}"),
+        labels: vec![
+            (format!("{GROUP}/cluster"), name.clone()),
+            (format!("{GROUP}/pguser"), user.to_owned()),
+        ],
+    };
+    let users = &cluster.value()["spec"]["users"];
+    if users.is_null() {
+        return vec![login(name)];
+    }
+    items(users).filter_map(|user| user["name"].as_str()).map(login).collect()
+}
+
+fn after_restore(_: &Object) -> String {
+    "It archives to a new path now. Copy its spec.backups.pgbackrest.global and spec.dataSource into its manifest before that is applied again.".to_owned()
+}
