@@ -1,22 +1,20 @@
-//! Argument parsing, including invocation as a kubectl plugin, and the commands generated from the
-//! argument definitions: shell completions and man pages.
+//! Argument parsing, including invocation as a kubectl plugin.
 
 use std::ffi::{OsStr, OsString};
-use std::fs;
-use std::io::Write;
 use std::path::PathBuf;
 
-use anyhow::Context as _;
 use clap::error::ErrorKind;
 use clap::parser::ValueSource;
-use clap::{ArgMatches, Args, Command, CommandFactory, FromArgMatches};
-use clap_complete::Shell;
+use clap::{ArgMatches, Command, FromArgMatches};
 
 use super::completion::Completion;
-use super::flags::{CommandLine, with_shared_flags};
-use super::{Cli, with_grouped_help};
+use super::flags::CommandLine;
+use super::{Cli, command, with_grouped_help};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
+
+pub use super::commands::completions::CompletionsArgs;
+pub use super::commands::man::ManArgs;
 
 /// File name under which kubectl finds the plugin.
 const PLUGIN: &str = "kubectl-firebreak";
@@ -30,11 +28,6 @@ pub(super) enum Invocation {
     YamlCommand(Cli),
     /// A request for completions, with its response.
     Completion(String, Outcome),
-}
-
-/// Returns the definition of all commands and flags.
-fn command() -> Command {
-    with_shared_flags(Cli::command())
 }
 
 /// Parses the process arguments. Exits the process after printing help or a usage error.
@@ -103,96 +96,6 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
 
 fn innermost(matches: &ArgMatches) -> &ArgMatches {
     matches.subcommand().map_or(matches, |(_, inner)| innermost(inner))
-}
-
-/// Start of the completion function for bash and zsh. The hooks below go first in it, and ask
-/// `firebreak __complete`, which fails unless the word is a name.
-const FUNCTION: &str = "_firebreak() {\n";
-
-/// bash splits words at `=` and `:`, which occur in flags and in the names of contexts. So this splits
-/// the line itself, and returns only what replaces `$2`.
-const BASH_HOOK: &str = r#"    local line="${COMP_LINE:0:COMP_POINT}" typed names name
-    IFS=$' \t' read -a typed <<<"$line"
-    if [[ "$line" == *" " ]]; then typed+=(""); fi
-    if names="$(firebreak __complete "${typed[@]:1}" 2>/dev/null </dev/null)"; then
-        local kept="${typed[${#typed[@]}-1]%"$2"}"
-        COMPREPLY=()
-        while IFS= read -r name; do
-            if [[ -n "$name" ]]; then COMPREPLY+=("$(printf %q "${name#"$kept"}")"); fi
-        done <<<"$names"
-        COMPREPLY=("${COMPREPLY[@]//\\,/,}")
-        compopt +o default +o bashdefault 2>/dev/null
-        return 0
-    fi
-"#;
-
-const ZSH_HOOK: &str = r#"    local names
-    if names="$(firebreak __complete "${(@Q)words[2,CURRENT]}" 2>/dev/null </dev/null)"; then
-        compadd -- ${(f)names}
-        return
-    fi
-"#;
-
-const FISH_HOOK: &str = r#"function __fish_firebreak_names
-    set -l word (commandline -ct | string replace -r -- '^--[a-z]+=' '')
-    set -l flag (commandline -ct | string match -rg -- '^(--[a-z]+)=')
-    firebreak __complete (commandline -opc)[2..] $flag "$word" 2>/dev/null </dev/null
-end
-complete -c firebreak -a '(__fish_firebreak_names)'
-for flag in context contexts namespace database stop
-    complete -c firebreak -n "__fish_prev_arg_in --$flag; or string match -q -- '--$flag=*' (commandline -ct)" -l $flag -x -a '(__fish_firebreak_names)'
-end
-complete -c firebreak -n '__fish_prev_arg_in -n' -s n -x -a '(__fish_firebreak_names)'
-"#;
-
-/// Arguments of `completions`.
-#[derive(Debug, Clone, Args)]
-pub struct CompletionsArgs {
-    /// Shell to generate completions for
-    shell: Shell,
-}
-
-impl CompletionsArgs {
-    /// Prints the completion script.
-    ///
-    /// # Errors
-    /// Fails if the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        // Generate into a buffer, because clap_complete panics on a broken pipe.
-        let mut script = Vec::new();
-        clap_complete::generate(self.shell, &mut command(), "firebreak", &mut script);
-        let script = String::from_utf8(script)?;
-        let with_hook = |hook| script.replacen(FUNCTION, &format!("{FUNCTION}{hook}"), 1);
-        let script = match self.shell {
-            Shell::Bash => with_hook(BASH_HOOK),
-            Shell::Zsh => with_hook(ZSH_HOOK),
-            Shell::Fish => script + FISH_HOOK,
-            Shell::Elvish | Shell::PowerShell | _ => script,
-        };
-        out.write_all(script.as_bytes())?;
-        Ok(Outcome::Fine)
-    }
-}
-
-/// Arguments of `man`.
-#[derive(Debug, Clone, Args)]
-pub struct ManArgs {
-    /// Output directory, such as `~/.local/share/man/man1`. Created if it does not exist
-    #[arg(value_name = "DIR")]
-    folder: PathBuf,
-}
-
-impl ManArgs {
-    /// Writes a man page for the binary and one for each subcommand.
-    ///
-    /// # Errors
-    /// Fails if a page cannot be written.
-    pub fn run(&self) -> anyhow::Result<Outcome> {
-        let path = || self.folder.display().to_string();
-        fs::create_dir_all(&self.folder).with_context(path)?;
-        clap_mangen::generate_to(command(), &self.folder).with_context(path)?;
-        Ok(Outcome::Fine)
-    }
 }
 
 #[cfg(test)]

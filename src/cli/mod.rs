@@ -10,7 +10,6 @@
 pub(crate) mod terminal;
 pub mod inputs;
 pub mod report;
-pub(crate) mod operate;
 pub(crate) mod commands;
 mod flags;
 mod completion;
@@ -20,43 +19,49 @@ use std::fmt::Write as _;
 use std::io::Write;
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory as _, Parser, Subcommand};
 
-use crate::cli::commands::backups::BackupsArgs;
-use crate::cli::commands::databases::DatabasesArgs;
-use crate::cli::commands::doctor::DoctorArgs;
-use crate::cli::commands::report::ReportArgs;
-use crate::cli::commands::review::ReviewArgs;
-use crate::cli::commands::risks::RisksArgs;
-use crate::cli::commands::status::StatusArgs;
-use crate::cli::commands::test::TestArgs;
-use crate::cli::commands::ui::UiArgs;
-use crate::cli::inputs::fleet::InFleet;
-use crate::cli::inputs::project::InProject;
-use crate::cli::operate::runs::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
-use crate::cli::terminal::is_broken_pipe;
-use crate::cli::terminal::output::YamlWriter;
-use crate::cli::terminal::sanitize::print_diagnostic;
+use commands::approve::ApproveArgs;
 use commands::audit::AuditArgs;
+use commands::backups::BackupsArgs;
 use commands::check::CheckArgs;
+use commands::completions::CompletionsArgs;
+use commands::databases::DatabasesArgs;
 use commands::demo::DemoArgs;
 use commands::denials::DenialsArgs;
+use commands::doctor::DoctorArgs;
 use commands::dr::DrArgs;
 use commands::exempt::ExemptArgs;
 use commands::hash_names::HashNamesArgs;
 use commands::init::InitArgs;
 use commands::kinds::KindsArgs;
+use commands::man::ManArgs;
 use commands::manifests::ManifestsArgs;
 use commands::notify::NotifyArgs;
 use commands::plan::PlanArgs;
 use commands::replay::ReplayArgs;
+use commands::report::ReportArgs;
+use commands::resume::ResumeArgs;
+use commands::review::ReviewArgs;
+use commands::risks::RisksArgs;
 use commands::rules::RulesArgs;
+use commands::run::RunArgs;
 use commands::schedule::ScheduleArgs;
 use commands::schema::SchemaArgs;
 use commands::serve::ServeArgs;
 use commands::snapshot::SnapshotArgs;
+use commands::status::StatusArgs;
+use commands::stop::StopArgs;
+use commands::test::TestArgs;
+use commands::ui::UiArgs;
+use commands::undelete::UndeleteArgs;
 use commands::version::VersionArgs;
-use invocation::{CompletionsArgs, Invocation, ManArgs};
+use inputs::fleet::InFleet;
+use inputs::project::InProject;
+use invocation::Invocation;
+use terminal::is_broken_pipe;
+use terminal::output::YamlWriter;
+use terminal::sanitize::print_diagnostic;
 
 pub use commands::{
     audit, check, crds, demo, dr, hash_names, kinds, manifests, plan, replay, rules, schedule,
@@ -118,7 +123,7 @@ enum Command {
     ///
     /// Runs with your own permissions. Shows its plan and asks first, and can be run again after an interruption. Exits
     /// with 1 if something has to be done first.
-    Undelete(crate::cli::commands::undelete::UndeleteArgs),
+    Undelete(UndeleteArgs),
     /// Write JSON Schemas for editors and kubeconform
     Schema(SchemaArgs),
     /// Show what firebreak does, on a made-up shop
@@ -186,6 +191,11 @@ enum Command {
     Completions(CompletionsArgs),
     /// Write the man pages to a directory
     Man(ManArgs),
+}
+
+/// Returns the definition of all commands and flags.
+fn command() -> clap::Command {
+    flags::with_shared_flags(Cli::command())
 }
 
 /// The paragraph of the top-level help that follows the description.
@@ -333,8 +343,6 @@ fn dispatch(command: &Command, out: &mut dyn Write) -> anyhow::Result<Outcome> {
 
 #[cfg(test)]
 mod tests {
-    use clap::CommandFactory as _;
-
     use super::*;
 
     #[test]

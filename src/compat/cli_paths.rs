@@ -3,7 +3,12 @@
 aliases! {
     cli {
         pub use crate::cli::inputs::{examples, lookup, windows};
-        pub use crate::cli::operate::runs;
+        pub mod runs {
+            pub use crate::cli::commands::approve::ApproveArgs;
+            pub use crate::cli::commands::run::{RunArgs, follow};
+            pub use crate::cli::commands::stop::StopArgs;
+            pub use crate::compat::cli_paths::cli_runs::*;
+        }
         pub use crate::cli::commands::status;
         pub use crate::cli::report::{footer, formats};
         pub use crate::cli::terminal::{sanitize, style};
@@ -177,10 +182,12 @@ aliases! {
         pub use crate::cli::commands::rules::RulesArgs as RulesCommand;
     }
     cli_runs {
-        pub use crate::cli::operate::runs::{ApproveArgs as Approving, RunArgs as Running, StopArgs as Stopping};
+        pub use crate::cli::commands::approve::ApproveArgs as Approving;
+        pub use crate::cli::commands::run::RunArgs as Running;
+        pub use crate::cli::commands::stop::StopArgs as Stopping;
     }
     cli_runs_follow {
-        pub use crate::cli::operate::runs::follow::{RunFollower as Followed, report_failure as failed, warn_run_continues as goes_on};
+        pub use crate::cli::commands::run::follow::{RunFollower as Followed, report_failure as failed, warn_run_continues as goes_on};
     }
     cli_schedule {
         pub use crate::cli::commands::schedule::{ScheduleArgs as Schedules, compile_experiment as compiled, read_experiments as experiments};

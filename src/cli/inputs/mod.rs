@@ -21,6 +21,7 @@ pub(crate) mod location;
 pub(crate) mod scenarios;
 pub mod examples;
 pub mod lookup;
+pub(crate) mod live_runs;
 pub mod windows;
 pub(crate) mod team;
 pub(crate) mod time;

@@ -25,7 +25,8 @@ pub(crate) struct BackupTool {
     pub(crate) add_planned: fn(&World<'_>, &mut PlannedBackups),
 }
 
-pub(crate) type FindBackups = for<'w> fn(&World<'w>, &DataVolumes, &[&Pod]) -> Box<dyn NamespaceBackups + 'w>;
+pub(crate) type FindBackups =
+    for<'w> fn(&World<'w>, &DataVolumes, &[&Pod]) -> Box<dyn NamespaceBackups + 'w>;
 
 impl BackupTool {
     /// Returns a tool that has none of the optional parts.

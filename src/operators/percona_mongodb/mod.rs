@@ -1,7 +1,7 @@
 //! Percona Operator for MongoDB.
 
 mod defaults;
-mod members;
+pub(super) mod members;
 mod replset;
 
 use serde_json::json;

@@ -12,9 +12,9 @@ use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paus
 use crate::api::experiment::recovery::BoundsStatus;
 use crate::base::calendar::format_age;
 use crate::base::object::escape_to_one_line;
+use crate::cli::commands::stop::progress::render_objects;
 use crate::cli::inputs::lookup::elapsed;
 use crate::cli::inputs::webhook_state::NOT_INSTALLED;
-use crate::cli::operate::runs::render_objects;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::style::Paint;
 

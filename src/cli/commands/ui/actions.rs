@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 use super::params::Params;
 use super::source::Snapshot;
 use super::{chaos, pages};
+use crate::cli::commands::ui::command::Action;
 use crate::cli::inputs::fleet::Fleet;
 use crate::cli::inputs::live::LiveClusterArgs;
-use crate::cli::operate::runs::Action;
 use crate::cli::terminal::Outcome;
 
 /// Returns the action that a request names, and a description of its object. Returns `None` unless

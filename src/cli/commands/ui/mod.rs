@@ -22,6 +22,7 @@ mod what_if;
 mod actions;
 mod routes;
 mod server;
+mod command;
 
 use std::io::Write;
 

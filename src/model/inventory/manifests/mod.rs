@@ -3,7 +3,7 @@
 pub(crate) mod expand;
 pub(super) mod definition;
 pub(super) mod helm_values;
-pub(super) mod helm;
+pub(crate) mod helm;
 pub(super) mod declared;
 pub(super) mod declared_members;
-pub(super) mod planned_backups;
+pub(crate) mod planned_backups;

@@ -109,7 +109,7 @@ impl RunFollower {
             Ok(()) = tokio::signal::ctrl_c() => ("is no longer being followed".to_owned(), EXIT_INTERRUPTED),
         };
         if code == EXIT_INTERRUPTED && self.is_abort_wanted().await {
-            super::patch_run(
+            crate::cli::inputs::live_runs::patch_run(
                 &self.runs.clone().into_client(),
                 &self.name,
                 serde_json::json!({"spec": {"abort": true}}),

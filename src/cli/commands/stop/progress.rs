@@ -28,7 +28,7 @@ use crate::run::supervise::stop::StopCause;
 use crate::run::target::stop_covers;
 use crate::server::controller::run::changes::revert;
 
-pub(super) const POLL_INTERVAL: Duration = Duration::from_secs(1);
+pub(in crate::cli::commands) const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The chaos to end.
 pub(super) enum Selection {
@@ -198,7 +198,7 @@ impl Progress {
     }
 
     /// Prints the result. It is a failure if any chaos may be left.
-    pub(super) fn report(
+    pub(in crate::cli::commands) fn report(
         mut self,
         flags: &ClusterFlags,
         out: &mut dyn Write,

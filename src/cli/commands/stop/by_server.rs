@@ -8,8 +8,8 @@ use anyhow::Context as _;
 use jiff::Timestamp;
 use tokio::time::{Instant, sleep};
 
+use super::all::SERVER_TIMEOUT;
 use super::progress::POLL_INTERVAL;
-use super::stop_all::SERVER_TIMEOUT;
 use crate::api::stop::EmergencyStopStatus;
 use crate::base::object::{Object, ObjectRef};
 use crate::cli::inputs::lookup::NamespacedName;
@@ -23,12 +23,12 @@ use crate::cluster::k8s::stored_runs::{self, EMERGENCY_STOP, firebreak_ref};
 const RESUME_TIMEOUT: Duration = SERVER_TIMEOUT.saturating_mul(3);
 
 /// Whether the server may be allowed what the user was refused. It gets the same verdict from firebreak.
-pub(super) fn may_succeed(error: &ApiError) -> bool {
+pub(in crate::cli::commands) fn may_succeed(error: &ApiError) -> bool {
     error.has_code(403) && !error.to_string().contains(".firebreak.dev\" denied")
 }
 
 /// Creates the EmergencyStop for one object.
-pub(super) async fn stop(
+pub(in crate::cli::commands) async fn stop(
     client: &DynamicClient,
     object: &ObjectRef,
     reason: &str,
@@ -37,14 +37,17 @@ pub(super) async fn stop(
 }
 
 /// Deletes the EmergencyStop for one object. Returns its name if there was one.
-pub(super) async fn release(client: &DynamicClient, object: &ObjectRef) -> Option<String> {
+pub(in crate::cli::commands) async fn release(
+    client: &DynamicClient,
+    object: &ObjectRef,
+) -> Option<String> {
     let name = stop_name(STOP, object);
     let stop = client.get(&firebreak_ref(EMERGENCY_STOP, "", &name)).await.ok()??;
     client.delete(stop.reference(), stop.uid()?, None).await.ok().map(|()| name)
 }
 
 /// Has the server delete a pod in which a fault outlasts its stop.
-pub(super) async fn delete_pod(
+pub(in crate::cli::commands) async fn delete_pod(
     client: kube::Client,
     pod: &NamespacedName,
     out: &mut dyn Write,
@@ -63,7 +66,7 @@ pub(super) async fn delete_pod(
 
 /// Has the server restart an object. Returns `None` if it cannot be asked, and otherwise why the object
 /// stays paused, if it does.
-pub(super) async fn resume(
+pub(in crate::cli::commands) async fn resume(
     client: &DynamicClient,
     object: &ObjectRef,
 ) -> Option<Result<(), String>> {

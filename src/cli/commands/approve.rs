@@ -7,11 +7,11 @@ use clap::Args;
 use kube::{Client, ResourceExt as _};
 use serde_json::json;
 
-use super::{is_finished, patch_run, whoami};
 use crate::api::policy::EXEMPTION;
 use crate::base::identity::{APPROVER, AUTHOR};
 use crate::cli::commands::report::get_run;
 use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cli::inputs::live_runs::{is_finished, patch_run, whoami};
 use crate::cli::inputs::lookup::{NamespacedName, NotFound};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::sanitize_text;

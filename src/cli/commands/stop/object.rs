@@ -8,11 +8,12 @@ use anyhow::bail;
 use jiff::Timestamp;
 use tokio::time::{Instant, sleep};
 
+use super::all::Stopping;
 use super::progress::{POLL_INTERVAL, Progress, Selection};
-use super::stop_all::Stopping;
-use super::{StopArgs, by_server, whoami};
+use super::{StopArgs, by_server};
 use crate::base::object::ObjectRef;
 use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::cli::inputs::live_runs::whoami;
 use crate::cli::inputs::lookup::{NamespacedName, NotFound, has_status};
 use crate::cli::inputs::webhook_state::WebhookState;
 use crate::cli::terminal::Outcome;
@@ -25,16 +26,16 @@ use crate::run::supervise::existing::{ChaosObject, ExistingChaos, pod_rules};
 use crate::run::supervise::stop::StopCause;
 
 /// The name of a chaos object, as `NAME`, `NAMESPACE/NAME` or `KIND/NAMESPACE/NAME`.
-pub(super) struct ChaosName {
+pub(in crate::cli::commands) struct ChaosName {
     /// Kind in any case, optionally with its API group.
-    pub(super) kind: Option<String>,
-    pub(super) name: NamespacedName,
+    pub(in crate::cli::commands) kind: Option<String>,
+    pub(in crate::cli::commands) name: NamespacedName,
     /// Whether the text has no namespace, so that it may name a cluster-scoped object.
     is_bare: bool,
 }
 
 impl ChaosName {
-    pub(super) fn parse(
+    pub(in crate::cli::commands) fn parse(
         text: &str,
         namespace: Option<&str>,
         client: &kube::Client,
@@ -51,7 +52,7 @@ impl ChaosName {
     }
 
     /// Returns the kind, namespace and name, for an object that no longer exists.
-    pub(super) fn reference(&self) -> ObjectRef {
+    pub(in crate::cli::commands) fn reference(&self) -> ObjectRef {
         let kind = self.kind.as_deref().and_then(|kind| kind.split('.').next());
         ObjectRef {
             kind: kind.unwrap_or_default().to_owned(),
@@ -62,7 +63,7 @@ impl ChaosName {
     }
 
     /// Returns the object with this name, if there is one.
-    pub(super) fn find<'c, 'a>(
+    pub(in crate::cli::commands) fn find<'c, 'a>(
         &self,
         existing: &'c ExistingChaos<'a>,
     ) -> anyhow::Result<Option<&'c ChaosObject<'a>>> {
@@ -99,7 +100,7 @@ impl ChaosName {
     }
 
     /// Returns the error for a name that no listed object has.
-    pub(super) fn not_found(
+    pub(in crate::cli::commands) fn not_found(
         &self,
         existing: &ExistingChaos<'_>,
         list_errors: &[String],
@@ -118,7 +119,7 @@ impl ChaosName {
 
 /// Stops a chaos object with its family, and waits until the timeout at most. `as_run` is the error from
 /// taking its name for that of a run, which is returned if no such object exists either.
-pub(super) async fn stop_object(
+pub(in crate::cli::commands) async fn stop_object(
     client: kube::Client,
     name: &ChaosName,
     as_run: Option<anyhow::Error>,

@@ -12,13 +12,14 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
+use super::StopArgs;
 use super::progress::{POLL_INTERVAL, Progress, Selection};
-use super::{StopArgs, whoami};
 use crate::api::stop::{EmergencyStop, EmergencyStopSpec, EmergencyStopStatus, ScopeSpec};
 use crate::base::identity::AUTHOR;
 use crate::base::object::Object;
 use crate::cli::commands::status::chaos::read_cluster;
 use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::cli::inputs::live_runs::whoami;
 use crate::cli::inputs::lookup::{
     NamespacedName, NotFound, explain_not_installed, has_status, with_timeout,
 };
@@ -30,7 +31,7 @@ use crate::model::inventory::Inventory;
 use crate::run::supervise::stop::{CREATED_BY, StopCause};
 
 /// Name of the EmergencyStop without a scope. A name that a different stop has taken gets a suffix.
-pub(super) const STOP_ALL_NAME: &str = "stop-all";
+pub(in crate::cli::commands) const STOP_ALL_NAME: &str = "stop-all";
 /// Time for which the server is awaited to do what the caller may not.
 pub(super) const SERVER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Time for which the server is awaited to report what the caller has already seen.
@@ -38,7 +39,7 @@ const REPORT_TIMEOUT: Duration = Duration::from_secs(5);
 const REPORT_POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The chaos that an EmergencyStop covers.
-pub(super) enum Scope {
+pub(in crate::cli::commands) enum Scope {
     All,
     Namespace(String),
     Database(NamespacedName),
@@ -110,7 +111,7 @@ pub(crate) fn find_database<'i>(
 }
 
 /// Stops all chaos in a scope, and waits until the timeout at most.
-pub(super) async fn stop_all(
+pub(in crate::cli::commands) async fn stop_all(
     client: Client,
     scope: &Scope,
     args: &StopArgs,
@@ -159,14 +160,14 @@ pub(super) async fn stop_all(
 pub(super) struct Stopping {
     pub(super) selection: Selection,
     pub(super) cause: StopCause,
-    pub(super) since: Timestamp,
+    pub(in crate::cli::commands) since: Timestamp,
     /// The status of the EmergencyStop, if it existed before.
-    pub(super) reported: EmergencyStopStatus,
+    pub(in crate::cli::commands) reported: EmergencyStopStatus,
 }
 
 impl Stopping {
     /// Ends the chaos, prints the line that `announce` returns, and waits until the timeout at most.
-    pub(super) async fn follow(
+    pub(in crate::cli::commands) async fn follow(
         &self,
         client: &DynamicClient,
         announce: &dyn Fn(WebhookState) -> String,

@@ -11,9 +11,9 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use super::by_server;
-use super::stop_all::STOP_ALL_NAME;
-use super::stop_object::ChaosName;
+use super::stop::all::STOP_ALL_NAME;
+use super::stop::by_server;
+use super::stop::object::ChaosName;
 use crate::api::experiment::status::RunOutcome;
 use crate::api::experiment::{ExperimentRun, SanctionedExperiment};
 use crate::api::stop::EmergencyStop;
@@ -256,8 +256,9 @@ async fn restart_schedule(
     };
     let runs: Api<ExperimentRun> = Api::namespaced(client.clone(), &name.namespace);
     let runs = with_timeout(runs.list(&ListParams::default())).await?;
-    let finished =
-        runs.iter().filter(|it| it.spec.experiment == name.name && super::is_finished(it));
+    let finished = runs.iter().filter(|it| {
+        it.spec.experiment == name.name && crate::cli::inputs::live_runs::is_finished(it)
+    });
     let latest =
         finished.filter_map(|it| it.metadata.creation_timestamp.as_ref()).map(|it| it.0).max();
     // A suite remembers a failure when the experiment is suspended or edited, and its status does not.

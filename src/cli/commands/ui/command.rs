@@ -3,7 +3,10 @@
 use std::io::Write;
 use std::time::Duration;
 
-use super::{ApproveArgs, ResumeArgs, RunArgs, StopArgs};
+use crate::cli::commands::approve::ApproveArgs;
+use crate::cli::commands::resume::ResumeArgs;
+use crate::cli::commands::run::RunArgs;
+use crate::cli::commands::stop::StopArgs;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::terminal::Outcome;
