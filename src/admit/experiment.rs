@@ -10,6 +10,7 @@ use super::reach::unwilling_namespace;
 use super::{Context, Gap, Occasion, Ruling};
 use crate::api::experiment::restore::RestoreSpec;
 use crate::api::experiment::sanctioned::TargetRole;
+use crate::api::reason_traits::DependsOn;
 use crate::backup::truncate_warning;
 use crate::base::object::Object;
 use crate::base::request::Request;
@@ -27,18 +28,6 @@ const MAX_RUNS_ON_APPLY: usize = 32;
 
 /// Headline of the verdict on a restore drill.
 const RESTORE_DRILL: &str = "a restore drill, which injects no fault";
-
-/// Reasons that do not depend on the target's pods.
-const TARGET_INDEPENDENT: [ReasonCode; 8] = [
-    ReasonCode::ProtectedTarget,
-    ReasonCode::AccountDenied,
-    ReasonCode::ActionDenied,
-    ReasonCode::EffectDenied,
-    ReasonCode::DurationExceeded,
-    ReasonCode::DurationMissing,
-    ReasonCode::IntensityExceeded,
-    ReasonCode::RuleNotKept,
-];
 
 /// Decides on a SanctionedExperiment. Its target and the objects that its template refers to may be
 /// applied later, so their absence is only a warning.
@@ -154,7 +143,7 @@ fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]
         .run_without_target()
         .into_iter()
         .flat_map(|run| run.violations)
-        .filter(|violation| TARGET_INDEPENDENT.contains(&violation.code()))
+        .filter(|violation| violation.code().traits().depends_on == DependsOn::Request)
         .map(|violation| locate(violation, runs.sanctioned));
     Ruling {
         verdict: Verdict {

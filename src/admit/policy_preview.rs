@@ -9,6 +9,7 @@ use serde_json::json;
 use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles, pin_preview};
 use crate::api::experiment::native::NativeSpec;
 use crate::api::experiment::sanctioned::PreRunBackup;
+use crate::api::reason_traits::DependsOn;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::guard::judge::{Verdict, applied_policies, judge, judge_without_object};
@@ -23,18 +24,15 @@ use crate::run::target::find;
 
 const NO_TEMPLATE: &str = "the experiment has no chaos object";
 
-/// Reasons that depend only on the time. They are ignored, because the schedules of an experiment
-/// determine when it runs, not the time of the preview.
-const TIME_DEPENDENT: [ReasonCode; 3] =
-    [ReasonCode::Blackout, ReasonCode::IntervalTooShort, ReasonCode::OutsideWindow];
-
 /// Whether a violation of a run that is judged now also holds when a run starts. One that takes its
 /// own backup is judged after that.
 pub(super) fn holds_at_run_time(violation: &Violation, sanctioned: &CompiledExperiment) -> bool {
     let takes_backup = sanctioned.spec.backup.before != PreRunBackup::Never;
     let is_about_backup =
         [ReasonCode::BackupStale, ReasonCode::BackupUnknown].contains(&violation.code());
-    !(TIME_DEPENDENT.contains(&violation.code()) || takes_backup && is_about_backup)
+    // The schedules of an experiment determine when it runs, not the time of the preview.
+    let is_about_time = violation.code().traits().depends_on == DependsOn::Time;
+    !(is_about_time || takes_backup && is_about_backup)
 }
 
 /// Policy verdicts on the possible runs of an experiment.

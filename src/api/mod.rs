@@ -1,5 +1,6 @@
 //! The types of firebreak's custom resources. Everything that is serialized here is stable API.
 
+pub(crate) mod reason_traits;
 pub(crate) mod reason;
 pub(crate) mod common;
 pub(crate) mod policy;

@@ -1,14 +1,32 @@
 //! The built-in reasons of violations.
 //!
 //! firebreak decides on [`ReasonCode`], which has every reason. The public [`Reason`] cannot get
-//! more variants, because callers match it exhaustively. Both come from the table in this file.
+//! more variants, because callers match it exhaustively. Both come from the table in this file, in
+//! which a row does not compile without all of its [`Traits`].
 
 #![allow(clippy::disallowed_types, reason = "this file defines the public type")]
 
+use super::reason_traits::{BreachWhen, DependsOn, Fix, Origin, Resolution, Traits};
+
+macro_rules! traits {
+    ({
+        origin: $origin:ident, depends_on: $depends_on:ident, breach: $breach:ident,
+        ends_with: $ends_with:ident, fix: $fix:ident,
+    }) => {
+        Traits {
+            origin: Origin::$origin,
+            depends_on: DependsOn::$depends_on,
+            breach: BreachWhen::$breach,
+            ends_with: Resolution::$ends_with,
+            fix: Fix::$fix,
+        }
+    };
+}
+
 macro_rules! reasons {
     (
-        released { $($(#[doc = $doc:literal])+ $name:ident,)+ }
-        added { $($(#[doc = $added_doc:literal])+ $added:ident as $closest:ident,)+ }
+        released { $($(#[doc = $doc:literal])+ $name:ident $traits:tt)+ }
+        added { $($(#[doc = $added_doc:literal])+ $added:ident as $closest:ident $added_traits:tt)+ }
     ) => {
         /// Any built-in reason for a violation. `docs/reference/denial-reasons.md` explains each one.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -37,6 +55,14 @@ macro_rules! reasons {
                 match self {
                     $(Self::$name => concat!($($doc),+),)+
                     $(Self::$added => concat!($($added_doc),+),)+
+                }
+            }
+
+            /// Returns what the code that acts on a violation needs to know of its reason.
+            pub(crate) fn traits(self) -> Traits {
+                match self {
+                    $(Self::$name => traits!($traits),)+
+                    $(Self::$added => traits!($added_traits),)+
                 }
             }
 
@@ -70,110 +96,257 @@ macro_rules! reasons {
 reasons! {
     released {
         /// The chaos object cannot be parsed, so its blast radius is unknown.
-        Unreadable,
+        Unreadable {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The target of the experiment cannot be resolved in this cluster.
-        Unresolvable,
+        Unresolvable {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
         /// The object has a status that would make its chaos tool bypass the selector.
-        ForgedStatus,
+        ForgedStatus {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The cluster state is unavailable or too stale to judge the request.
-        InventoryUnavailable,
+        InventoryUnavailable {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The pods that the experiment can hit could not be reserved, so another experiment could be
         /// admitted for the same pods.
-        ReservationFailed,
+        ReservationFailed {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// A policy is invalid or cannot be read.
-        PolicyInvalid,
+        PolicyInvalid {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The object claims to belong to an ExperimentRun that is not currently injecting it.
-        NotOfItsRun,
+        NotOfItsRun {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment can reach pods that are protected from all chaos.
-        ProtectedTarget,
+        ProtectedTarget {
+            origin: Limit, depends_on: Request, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment can reach pods that have not opted in to chaos.
-        OptInMissing,
+        OptInMissing {
+            origin: Limit, depends_on: Target, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The user is not allowed to start chaos on these pods.
-        AccountDenied,
+        AccountDenied {
+            origin: Limit, depends_on: Request, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment uses an action that the policy does not allow.
-        ActionDenied,
+        ActionDenied {
+            origin: Limit, depends_on: Request, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment has an effect that the policy does not allow.
-        EffectDenied,
+        EffectDenied {
+            origin: Limit, depends_on: Request, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment can hit a database member that may be the primary.
-        PrimaryAtRisk,
+        PrimaryAtRisk {
+            origin: Limit, depends_on: Target, breach: Always,
+            ends_with: Switchover, fix: Other,
+        }
         /// The experiment can leave too few healthy standbys to take over from the primary.
-        StandbysTooFew,
+        StandbysTooFew {
+            origin: Limit, depends_on: Target, breach: AnotherIsDown,
+            ends_with: Switchover, fix: FewerPods,
+        }
         /// The experiment can make a database lose quorum.
-        QuorumLost,
+        QuorumLost {
+            origin: Limit, depends_on: Target, breach: VictimsExistOrAnotherIsDown,
+            ends_with: Switchover, fix: FewerPods,
+        }
         /// The experiment can hit too many units of one database, such as shards, at once.
-        MaxUnitsExceeded,
+        MaxUnitsExceeded {
+            origin: Limit, depends_on: Target, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment can hit a database that is already unhealthy or busy.
-        DatabaseUnhealthy,
+        DatabaseUnhealthy {
+            origin: Limit, depends_on: Conditions, breach: AnotherIsDown,
+            ends_with: Recovery, fix: Other,
+        }
         /// The replication lag of the database is too high.
-        ReplicationLagExceeded,
+        ReplicationLagExceeded {
+            origin: Limit, depends_on: Conditions, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The latest backup of the database is too old, or there is none.
-        BackupStale,
+        BackupStale {
+            origin: Limit, depends_on: Conditions, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
         /// It is unknown whether the database has a recent backup.
-        BackupUnknown,
+        BackupUnknown {
+            origin: Limit, depends_on: Conditions, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment can leave too few healthy pods in a workload or database.
-        MinHealthyBreached,
+        MinHealthyBreached {
+            origin: Limit, depends_on: Target, breach: VictimsExistOrAnotherIsDown,
+            ends_with: Recovery, fix: FewerPods,
+        }
         /// The experiment can violate a PodDisruptionBudget.
-        BudgetExceeded,
+        BudgetExceeded {
+            origin: Limit, depends_on: Target, breach: AnotherIsDown,
+            ends_with: Switchover, fix: FewerPods,
+        }
         /// The experiment can hit too high a percentage of a workload or database.
-        MaxShareExceeded,
+        MaxShareExceeded {
+            origin: Limit, depends_on: Target, breach: VictimsExistOrAnotherIsDown,
+            ends_with: Recovery, fix: FewerPods,
+        }
         /// The experiment can hit too many pods.
-        MaxPodsExceeded,
+        MaxPodsExceeded {
+            origin: Limit, depends_on: Target, breach: Always,
+            ends_with: Recovery, fix: FewerPods,
+        }
         /// The experiment can affect too many nodes.
-        MaxNodesExceeded,
+        MaxNodesExceeded {
+            origin: Limit, depends_on: Target, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment can reach too many namespaces.
-        MaxNamespacesExceeded,
+        MaxNamespacesExceeded {
+            origin: Limit, depends_on: Target, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// Too many experiments are live on one workload or database.
-        ConcurrencyExceeded,
+        ConcurrencyExceeded {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
         /// The experiment starts too soon after another experiment or after its own previous run.
-        IntervalTooShort,
+        IntervalTooShort {
+            origin: Limit, depends_on: Time, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
         /// A fault can last too long.
-        DurationExceeded,
+        DurationExceeded {
+            origin: Limit, depends_on: Request, breach: Always,
+            ends_with: Recovery, fix: ShorterDuration,
+        }
         /// A fault never ends.
-        DurationMissing,
+        DurationMissing {
+            origin: Limit, depends_on: Request, breach: Always,
+            ends_with: Recovery, fix: ShorterDuration,
+        }
         /// The intensity of a fault exceeds the limit.
-        IntensityExceeded,
+        IntensityExceeded {
+            origin: Limit, depends_on: Request, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment matches no pods now and waits for them indefinitely, or could match protected
         /// pods later.
-        NoTarget,
+        NoTarget {
+            origin: Limit, depends_on: Conditions, breach: Never,
+            ends_with: Recovery, fix: ShorterDuration,
+        }
         /// The experiment would run outside the allowed hours.
-        OutsideWindow,
+        OutsideWindow {
+            origin: Limit, depends_on: Time, breach: Never,
+            ends_with: OwnRemedy, fix: ShorterDuration,
+        }
         /// The experiment would run during a blackout.
-        Blackout,
+        Blackout {
+            origin: Limit, depends_on: Time, breach: Never,
+            ends_with: OwnRemedy, fix: ShorterDuration,
+        }
         /// A CEL rule of the policy evaluates to false.
-        RuleNotKept,
+        RuleNotKept {
+            origin: Rule, depends_on: Request, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
         /// A CEL rule or match condition of the policy fails to evaluate or exceeds the cost limit.
-        RuleFailed,
+        RuleFailed {
+            origin: Rule, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
         /// The object is not declared as chaos, its effect cannot be determined, and its worst case
         /// violates the policy.
-        SuspectedChaos,
+        SuspectedChaos {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// An EmergencyStop covers what the experiment can reach, or a stopped ChaosEngine removes a pod.
-        EmergencyStop,
+        EmergencyStop {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// A Chaos Mesh Schedule has missed a tick, and creates no more runs until it is updated.
-        ScheduleStalled,
+        ScheduleStalled {
+            origin: Firebreak, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// No restore drill of the database has passed recently.
-        RestoreTestStale,
+        RestoreTestStale {
+            origin: Limit, depends_on: Conditions, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
     }
     // A new reason goes here, with the variant that callers of the library see for it. Its
     // violations are reported after those of that variant.
     added {
         /// The experiment can block the commits of a database that keeps its quorum.
-        WritesCanStall as StandbysTooFew,
+        WritesCanStall as StandbysTooFew {
+            origin: Limit, depends_on: Target, breach: AnotherIsDown,
+            ends_with: Recovery, fix: FewerPods,
+        }
         /// The experiment can hit a StatefulSet with volumes that is not recognized as a database.
-        WorkloadUnrecognized as OptInMissing,
+        WorkloadUnrecognized as OptInMissing {
+            origin: Limit, depends_on: Target, breach: Always,
+            ends_with: Recovery, fix: Other,
+        }
         /// The request destroys data of a database, and no recent backup would outlive it.
-        DeletionWithoutBackup as BackupStale,
+        DeletionWithoutBackup as BackupStale {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The request destroys data of a database, and lacks the confirmation that the policy requires.
-        DeletionUnconfirmed as ProtectedTarget,
+        DeletionUnconfirmed as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
         /// A GitOps controller may delete and recreate a database to apply a change.
-        DatabaseReplaceable as ProtectedTarget,
+        DatabaseReplaceable as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// A commit removes a database, or takes its volume away.
-        DatabaseRemoved as ProtectedTarget,
+        DatabaseRemoved as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// A commit gives a database another major version, on the data of the old one.
-        MajorVersionChanged as ProtectedTarget,
+        MajorVersionChanged as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// A commit makes a policy allow more.
-        PolicyWeakened as ProtectedTarget,
+        PolicyWeakened as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: Recovery, fix: Other,
+        }
         /// The experiment can take down the proxies, the storage or the operator of a database.
-        DependencyLost as MinHealthyBreached,
+        DependencyLost as MinHealthyBreached {
+            origin: Limit, depends_on: Conditions, breach: Never,
+            ends_with: Recovery, fix: FewerPods,
+        }
     }
 }
 
@@ -194,22 +367,12 @@ impl ReasonCode {
 
     /// Whether the reason does not come from a policy's limits or rules, so no exemption can lift it.
     pub(crate) fn needs_no_policy(self) -> bool {
-        [
-            Self::Unreadable,
-            Self::ForgedStatus,
-            Self::InventoryUnavailable,
-            Self::ReservationFailed,
-            Self::PolicyInvalid,
-            Self::NotOfItsRun,
-            Self::EmergencyStop,
-            Self::ScheduleStalled,
-        ]
-        .contains(&self)
+        self.traits().origin == Origin::Firebreak
     }
 
     /// Whether the reason comes from a CEL expression instead of a built-in limit.
     pub(crate) fn is_from_cel(self) -> bool {
-        [Self::RuleNotKept, Self::RuleFailed].contains(&self)
+        self.traits().origin == Origin::Rule
     }
 
     /// Returns the key by which violations are sorted.

@@ -6,11 +6,12 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::{JudgeContext, parse};
+use crate::api::reason_traits::Fix;
 use crate::base::calendar::duration::{format_duration, parse_duration};
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::chaos::{Experiment, Fault, FaultTarget, Lifetime, Target, Tool};
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Violation};
 use crate::model::inventory::SelectionTime;
 
 /// A new value for one field.
@@ -35,71 +36,8 @@ pub struct Suggestion {
     pub changes: Vec<Change>,
 }
 
-/// A change that may resolve a violation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Fix {
-    FewerPods,
-    ShorterDuration,
-}
-
-impl Fix {
-    fn of(violation: &Violation) -> Option<Self> {
-        match violation.code() {
-            ReasonCode::StandbysTooFew
-            | ReasonCode::WritesCanStall
-            | ReasonCode::DependencyLost
-            | ReasonCode::QuorumLost
-            | ReasonCode::MinHealthyBreached
-            | ReasonCode::BudgetExceeded
-            | ReasonCode::MaxShareExceeded
-            | ReasonCode::MaxPodsExceeded => Some(Self::FewerPods),
-            ReasonCode::DurationExceeded
-            | ReasonCode::DurationMissing
-            | ReasonCode::NoTarget
-            | ReasonCode::OutsideWindow
-            | ReasonCode::Blackout => Some(Self::ShorterDuration),
-            ReasonCode::Unreadable
-            | ReasonCode::Unresolvable
-            | ReasonCode::ForgedStatus
-            | ReasonCode::InventoryUnavailable
-            | ReasonCode::ReservationFailed
-            | ReasonCode::PolicyInvalid
-            | ReasonCode::NotOfItsRun
-            | ReasonCode::ProtectedTarget
-            | ReasonCode::OptInMissing
-            | ReasonCode::AccountDenied
-            | ReasonCode::ActionDenied
-            | ReasonCode::EffectDenied
-            | ReasonCode::PrimaryAtRisk
-            | ReasonCode::MaxUnitsExceeded
-            | ReasonCode::DatabaseUnhealthy
-            | ReasonCode::ReplicationLagExceeded
-            | ReasonCode::BackupStale
-            | ReasonCode::BackupUnknown
-            | ReasonCode::MaxNodesExceeded
-            | ReasonCode::MaxNamespacesExceeded
-            | ReasonCode::ConcurrencyExceeded
-            | ReasonCode::IntervalTooShort
-            | ReasonCode::IntensityExceeded
-            | ReasonCode::RuleNotKept
-            | ReasonCode::RuleFailed
-            | ReasonCode::SuspectedChaos
-            | ReasonCode::EmergencyStop
-            | ReasonCode::ScheduleStalled
-            | ReasonCode::RestoreTestStale
-            | ReasonCode::DeletionWithoutBackup
-            | ReasonCode::DeletionUnconfirmed
-            | ReasonCode::DatabaseReplaceable
-            | ReasonCode::DatabaseRemoved
-            | ReasonCode::MajorVersionChanged
-            | ReasonCode::PolicyWeakened
-            | ReasonCode::WorkloadUnrecognized => None,
-        }
-    }
-
-    fn may_resolve(self, violation: &Violation) -> bool {
-        Self::of(violation) == Some(self)
-    }
+fn fix_of(violation: &Violation) -> Fix {
+    violation.code().traits().fix
 }
 
 /// Maximum number of targets for which each is first reduced on its own, before all are reduced
@@ -118,7 +56,10 @@ pub(super) fn suggest(
     violations: &[Violation],
 ) -> Option<Suggestion> {
     let denied: Vec<&Violation> = violations.iter().filter(|it| is_denying(it)).collect();
-    let fixes: Vec<Fix> = denied.iter().copied().map(Fix::of).collect::<Option<_>>()?;
+    let fixes: Vec<Fix> = denied.iter().copied().map(fix_of).collect();
+    if fixes.contains(&Fix::Other) {
+        return None;
+    }
     let trial = Trial { context, object };
     let mut changes = Vec::new();
     if fixes.contains(&Fix::ShorterDuration) {
@@ -162,12 +103,12 @@ impl Trial<'_> {
 
     /// Returns changes that shorten durations enough to satisfy every time limit.
     fn shorten(self, experiment: &Experiment, denied: &[&Violation]) -> Option<Vec<Change>> {
-        let bounds = denied.iter().filter(|violation| Fix::ShorterDuration.may_resolve(violation));
+        let bounds = denied.iter().filter(|violation| fix_of(violation) == Fix::ShorterDuration);
         let bound = bounds.filter_map(|it| parse_duration(&it.permitted).ok()).min();
         let is_too_long = |changes: &[Change]| {
             let remaining = self.denying_violations(changes);
             remaining.is_none_or(|all| {
-                all.iter().any(|violation| Fix::ShorterDuration.may_resolve(violation))
+                all.iter().any(|violation| fix_of(violation) == Fix::ShorterDuration)
             })
         };
         let minutes = |count: u64| Duration::from_secs(count * 60);

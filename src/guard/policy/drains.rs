@@ -5,79 +5,21 @@ use super::{
     Enforcement, Maintenance, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
 };
 use crate::api::common::added::Strictness;
+use crate::api::reason_traits::Resolution;
 use crate::base::object::ObjectRef;
 use crate::base::request::Request;
 use crate::chaos::is_autoscaler;
 use crate::model::assessment::{Assessment, RemovalHazard};
 use crate::model::inventory::{Inventory, PodId};
 
-/// What can end a violation by an eviction or a pod deletion.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Resolution {
-    /// It ends by itself or with a backup, or comes from a policy's own rule. Its remedy holds.
-    OwnRemedy,
-    /// A switchover, or the recovery of other members.
-    Switchover,
-    /// At most the recovery of other members.
-    Recovery,
-}
-
-impl Resolution {
-    fn of(violation: &Violation, inventory: &Inventory) -> Self {
-        let lag = || inventory.group(violation.group?).database.as_ref()?.lag;
-        match violation.code() {
-            ReasonCode::ReplicationLagExceeded if lag().is_some() => Self::OwnRemedy,
-            ReasonCode::Unresolvable
-            | ReasonCode::ConcurrencyExceeded
-            | ReasonCode::IntervalTooShort
-            | ReasonCode::OutsideWindow
-            | ReasonCode::Blackout
-            | ReasonCode::BackupStale
-            | ReasonCode::RestoreTestStale
-            | ReasonCode::DeletionUnconfirmed
-            | ReasonCode::RuleNotKept
-            | ReasonCode::RuleFailed => Self::OwnRemedy,
-            ReasonCode::PrimaryAtRisk
-            | ReasonCode::StandbysTooFew
-            | ReasonCode::QuorumLost
-            | ReasonCode::BudgetExceeded => Self::Switchover,
-            ReasonCode::Unreadable
-            | ReasonCode::ForgedStatus
-            | ReasonCode::InventoryUnavailable
-            | ReasonCode::ReservationFailed
-            | ReasonCode::PolicyInvalid
-            | ReasonCode::NotOfItsRun
-            | ReasonCode::ProtectedTarget
-            | ReasonCode::OptInMissing
-            | ReasonCode::AccountDenied
-            | ReasonCode::ActionDenied
-            | ReasonCode::EffectDenied
-            | ReasonCode::MaxUnitsExceeded
-            | ReasonCode::DatabaseUnhealthy
-            | ReasonCode::ReplicationLagExceeded
-            | ReasonCode::BackupUnknown
-            | ReasonCode::MinHealthyBreached
-            | ReasonCode::MaxShareExceeded
-            | ReasonCode::MaxPodsExceeded
-            | ReasonCode::MaxNodesExceeded
-            | ReasonCode::MaxNamespacesExceeded
-            | ReasonCode::DurationExceeded
-            | ReasonCode::DurationMissing
-            | ReasonCode::IntensityExceeded
-            | ReasonCode::NoTarget
-            | ReasonCode::SuspectedChaos
-            | ReasonCode::EmergencyStop
-            | ReasonCode::ScheduleStalled
-            | ReasonCode::WritesCanStall
-            | ReasonCode::DeletionWithoutBackup
-            | ReasonCode::DatabaseReplaceable
-            | ReasonCode::DatabaseRemoved
-            | ReasonCode::MajorVersionChanged
-            | ReasonCode::PolicyWeakened
-            | ReasonCode::DependencyLost
-            | ReasonCode::WorkloadUnrecognized => Self::Recovery,
-        }
+/// Returns what can end a violation by an eviction or a pod deletion.
+fn resolution(violation: &Violation, inventory: &Inventory) -> Resolution {
+    let lag = || inventory.group(violation.group?).database.as_ref()?.lag;
+    // A standby whose lag is known can catch up by itself.
+    if violation.code() == ReasonCode::ReplicationLagExceeded && lag().is_some() {
+        return Resolution::OwnRemedy;
     }
+    violation.code().traits().ends_with
 }
 
 impl PolicySet {
@@ -137,7 +79,7 @@ pub(super) fn resolve(
     let remedy = step.unwrap_or_else(|| stuck_remedy(is_waived, is_eviction).to_owned());
     for violation in violations.iter_mut().filter(|found| {
         is_unread && !found.is_about_deletion()
-            || Resolution::of(found, case.inventory) != Resolution::OwnRemedy
+            || resolution(found, case.inventory) != Resolution::OwnRemedy
     }) {
         violation.field.clear();
         violation.remedy.clone_from(&remedy);
@@ -164,9 +106,10 @@ pub(crate) fn is_stuck(violations: &[Violation], case: &PolicyCase<'_>) -> bool 
     let pod = case.inventory.find_pod(&target.namespace, &target.name);
     pod.filter(|_| target.kind == "Eviction").is_some_and(|pod| {
         let is_unread = case.inventory.list_error_of(case.inventory.pod(pod).group).is_some();
-        violations.iter().any(|found| {
-            is_unread || Resolution::of(found, case.inventory) != Resolution::OwnRemedy
-        }) && next_step(case, pod, violations, is_unread).is_none()
+        violations
+            .iter()
+            .any(|found| is_unread || resolution(found, case.inventory) != Resolution::OwnRemedy)
+            && next_step(case, pod, violations, is_unread).is_none()
     })
 }
 
@@ -216,7 +159,7 @@ fn next_step(
         return Some("retry when the database is healthy and idle".to_owned());
     }
     let successor = assessment.successor(id).filter(|_| assessment.is_primary(id))?;
-    let helps = |found: &Violation| Resolution::of(found, inventory) == Resolution::Switchover;
+    let helps = |found: &Violation| resolution(found, inventory) == Resolution::Switchover;
     // Without a spare member, the former primary could not go either.
     let has_spare = assessment.removal_hazard(id) != Some(RemovalHazard::LosesQuorum);
     (violations.iter().any(helps) && (has_spare || !is_maintenance)).then(|| {

@@ -11,6 +11,7 @@ use jiff::Timestamp;
 
 use super::existing::{ChaosObject, ExistingChaos};
 use crate::api::policy::BreachAction;
+use crate::api::reason_traits::BreachWhen;
 use crate::base::object::ObjectRef;
 use crate::base::request::{Request, User};
 use crate::chaos::{self, Action, Experiment};
@@ -22,74 +23,6 @@ use crate::run::pin::RUN_UID_LABEL;
 
 /// Actions that remove pods.
 const REMOVING_ACTIONS: [Action; 3] = [Action::PodKill, Action::Scale, Action::NodeDrain];
-
-/// When a violation by live chaos is a breach. `docs/reference/judged-requests.md` has the same table.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum BreachWhen {
-    Always,
-    /// It counts healthy pods, and a victim that is gone cannot be treated as healthy.
-    VictimsExistOrAnotherIsDown,
-    /// It depends on a reported status, which also reflects the fault itself.
-    AnotherIsDown,
-    Never,
-}
-
-impl BreachWhen {
-    fn of(code: ReasonCode) -> Self {
-        match code {
-            ReasonCode::ProtectedTarget
-            | ReasonCode::OptInMissing
-            | ReasonCode::WorkloadUnrecognized
-            | ReasonCode::ActionDenied
-            | ReasonCode::EffectDenied
-            | ReasonCode::PrimaryAtRisk
-            | ReasonCode::MaxUnitsExceeded
-            | ReasonCode::MaxPodsExceeded
-            | ReasonCode::MaxNodesExceeded
-            | ReasonCode::MaxNamespacesExceeded
-            | ReasonCode::DurationExceeded
-            | ReasonCode::DurationMissing
-            | ReasonCode::IntensityExceeded => Self::Always,
-            ReasonCode::QuorumLost
-            | ReasonCode::MinHealthyBreached
-            | ReasonCode::MaxShareExceeded => Self::VictimsExistOrAnotherIsDown,
-            ReasonCode::DatabaseUnhealthy
-            | ReasonCode::StandbysTooFew
-            | ReasonCode::WritesCanStall
-            | ReasonCode::BudgetExceeded => Self::AnotherIsDown,
-            // These limit who may start chaos and when, or may depend on the request, as CEL rules do.
-            ReasonCode::Unreadable
-            | ReasonCode::Unresolvable
-            | ReasonCode::ForgedStatus
-            | ReasonCode::InventoryUnavailable
-            | ReasonCode::ReservationFailed
-            | ReasonCode::PolicyInvalid
-            | ReasonCode::NotOfItsRun
-            | ReasonCode::DeletionWithoutBackup
-            | ReasonCode::DeletionUnconfirmed
-            | ReasonCode::DatabaseReplaceable
-            | ReasonCode::DatabaseRemoved
-            | ReasonCode::MajorVersionChanged
-            | ReasonCode::PolicyWeakened
-            | ReasonCode::DependencyLost
-            | ReasonCode::AccountDenied
-            | ReasonCode::ReplicationLagExceeded
-            | ReasonCode::BackupStale
-            | ReasonCode::BackupUnknown
-            | ReasonCode::ConcurrencyExceeded
-            | ReasonCode::IntervalTooShort
-            | ReasonCode::NoTarget
-            | ReasonCode::OutsideWindow
-            | ReasonCode::Blackout
-            | ReasonCode::RuleNotKept
-            | ReasonCode::RuleFailed
-            | ReasonCode::SuspectedChaos
-            | ReasonCode::EmergencyStop
-            | ReasonCode::ScheduleStalled
-            | ReasonCode::RestoreTestStale => Self::Never,
-        }
-    }
-}
 
 /// A policy violation by chaos that is live.
 #[derive(Debug, Clone, PartialEq)]
@@ -238,7 +171,7 @@ impl Baseline {
             let groups = reached.filter(|group| violation.group.is_none_or(|own| own == *group));
             let victims_exist = || !groups.clone().any(|group| self.removed.contains_key(&group));
             let another_is_down = || groups.clone().any(|group| self.other_failures(group) > 0);
-            match BreachWhen::of(violation.code()) {
+            match violation.code().traits().breach {
                 BreachWhen::Always => true,
                 BreachWhen::VictimsExistOrAnotherIsDown => victims_exist() || another_is_down(),
                 BreachWhen::AnotherIsDown => another_is_down(),

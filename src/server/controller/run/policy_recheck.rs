@@ -8,26 +8,12 @@ use super::native_fault::NativeFault;
 use super::reservation::ledger_object;
 use crate::admit::view::View;
 use crate::api::experiment::status::RunPhase;
+use crate::api::reason_traits::DependsOn;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::cluster::k8s::stored_runs::LoadedRun;
 use crate::guard::judge::judge_again;
 use crate::guard::policy::{Enforcement, PolicySet, ReasonCode};
-
-/// Violations that the fault itself, or the passing of time, can cause. Each window specifies
-/// separately whether it ends running faults.
-const TRANSIENT_REASONS: [ReasonCode; 10] = [
-    ReasonCode::DependencyLost,
-    ReasonCode::DatabaseUnhealthy,
-    ReasonCode::ReplicationLagExceeded,
-    ReasonCode::BackupStale,
-    ReasonCode::BackupUnknown,
-    ReasonCode::RestoreTestStale,
-    ReasonCode::IntervalTooShort,
-    ReasonCode::NoTarget,
-    ReasonCode::OutsideWindow,
-    ReasonCode::Blackout,
-];
 
 /// Returns the hash that identifies a policy set in the status of a run.
 pub(super) fn policy_set_hash(policies: &PolicySet) -> String {
@@ -64,8 +50,8 @@ pub(super) fn current_denial(
             verdict.set_violations(fault.violations(&inventory_without, &view.policies, at));
         }
         let mut denying = verdict.enforced(Enforcement::Deny);
-        let violation = denying
-            .find(|it| !it.code().needs_no_policy() && !TRANSIENT_REASONS.contains(&it.code()))?;
+        let violation =
+            denying.find(|it| !it.code().needs_no_policy() && !is_transient(it.code()))?;
         let policy = &violation.policy;
         let reason = violation.reason_name();
         Some(format!("policy {policy} now denies the fault: {reason}, {}", violation.message))
@@ -74,4 +60,10 @@ pub(super) fn current_denial(
     // fixed when it started.
     denied(status.asked_at.map_or(now, |it| it.0))?;
     denied(now)
+}
+
+/// Whether the fault itself, or the passing of time, can cause a violation. Each window specifies
+/// separately whether it ends running faults.
+fn is_transient(code: ReasonCode) -> bool {
+    matches!(code.traits().depends_on, DependsOn::Conditions | DependsOn::Time)
 }
