@@ -63,6 +63,6 @@ bench-build: ### build the static binary from scratch, print the CPU time, and f
 profile: ### profile one verdict (needs valgrind)
 	cargo build --locked --release --config profile.release.package.firebreak.strip=false
 	built="$${CARGO_TARGET_DIR:-target}"; \
-	valgrind --tool=callgrind --callgrind-out-file="$$built/verdict.callgrind" --toggle-collect='firebreak::judge::judge' \
+	valgrind --tool=callgrind --callgrind-out-file="$$built/verdict.callgrind" --toggle-collect='firebreak::guard::judge::judge' \
 	  "$$built/release/firebreak" check examples/allowed/api-latency.yaml --world examples/world; \
 	callgrind_annotate --inclusive=yes "$$built/verdict.callgrind" | grep -F 'firebreak::' | head -n 40 || true

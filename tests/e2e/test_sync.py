@@ -37,7 +37,7 @@ FILES = {
     "profiles/a": "a",
     "profiles/b": "b",
     "examples/README.md": "",
-    "src/report/assets/style.css": "",
+    "src/cli/report/assets/style.css": "",
     ".gitignore": "ignored",
 }
 UNCHANGED = "old page a+b"

@@ -12,6 +12,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::common::condition::Condition;
+use crate::api::common::namespaces;
 use limits::Limits;
 use windows::WindowsSpec;
 
@@ -129,8 +130,8 @@ pub struct Protects {
     /// Namespaces of the workload or database: a list of names, or a label selector. Defaults to all
     /// namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[serde(deserialize_with = "crate::api::common::namespaces::deserialize")]
-    #[schemars(schema_with = "crate::api::common::namespaces::schema")]
+    #[serde(deserialize_with = "namespaces::deserialize")]
+    #[schemars(schema_with = "namespaces::schema")]
     pub namespaces: Option<Selector>,
     /// Label selector for pods. A workload or database is protected if any of its pods matches.
     /// Defaults to all pods.
