@@ -11,9 +11,11 @@
 
 mod architecture;
 mod code_paths;
+mod directories;
 mod embedded;
 mod fuzz_targets;
 mod old_names;
+mod operators;
 mod site;
 mod tiers;
 #[path = "../support/source.rs"]
