@@ -18,6 +18,7 @@ use crate::model::inventory::{
 };
 use crate::operators::BackupTool;
 use crate::operators::DatabaseOperator;
+use crate::operators::Undelete;
 use crate::run::restore::recipe;
 
 /// Returns a record for each database that a request removes or damages, protected or not.
@@ -76,6 +77,8 @@ pub(super) fn backup(
     let manifests =
         recipe::manifests(definition, &mut left_out).filter(|_| is_operators).unwrap_or_default();
     let operator = DatabaseOperator::of(&loss.group.api_group).filter(|_| is_operators);
+    let records_settings =
+        Undelete::of(&loss.group.api_group).is_some_and(|own| own.records_settings);
     let survival = database.survival(point);
     let threat = loss.event.and_then(|event| survival.cause(event));
     Some(RecordedBackup {
@@ -88,9 +91,7 @@ pub(super) fn backup(
         left_out,
         secrets: secrets.into_iter().collect(),
         method: operator.map_or("", |operator| operator.data.restored_with).to_owned(),
-        settings: if (manifests.is_empty() || loss.group.kind == "PostgresCluster")
-            && definition.resource.is_some()
-        {
+        settings: if (manifests.is_empty() || records_settings) && definition.resource.is_some() {
             settings.to_string()
         } else {
             String::new()

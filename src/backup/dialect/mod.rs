@@ -81,6 +81,8 @@ pub(crate) struct Extras {
     pub(crate) missing_store: fn(Prerequisites<'_>, &str) -> Option<Value>,
     /// API group and kind of its companion objects.
     pub(crate) companion_kinds: &'static [(&'static str, &'static str)],
+    /// JSON pointers to the fields in the spec of a companion that the operator lets no update change.
+    pub(crate) immutable_fields: &'static [&'static str],
     /// Whether a companion has to wait until the operator has restarted the members of this database.
     pub(crate) awaits_rollout: fn(&Object, &Value) -> bool,
     /// API group and kind of the other objects that it looks up.
@@ -104,6 +106,7 @@ impl Extras {
         missing_in: |needs, namespace| Vec::from_iter(needs.storage_secret_step(namespace)),
         missing_store: |_, _| None,
         companion_kinds: &[],
+        immutable_fields: &[],
         awaits_rollout: |_, _| false,
         other_kinds: &[],
         image_depends_on: &[],

@@ -14,6 +14,7 @@ use crate::api::experiment::status::PinnedPod;
 use crate::base::object::Object;
 use crate::model::assessment::{Assessment, Health};
 use crate::model::inventory::{Group, GroupId, Inventory, PodId, Writer};
+use crate::operators::DatabaseOperator;
 use crate::run::observed::{Member, Observation, RunSubject};
 use crate::run::target::{is_primary, min_healthy};
 use crate::run::unrelated_failures::unrelated_failure;
@@ -115,10 +116,10 @@ fn probable_primary(group: &Group) -> Option<PodId> {
     }
 }
 
-/// Returns the `metadata.generation` of a database. Returns `None` for MariaDB, whose operator
-/// writes the current primary into the spec.
+/// Returns the `metadata.generation` of a database. Returns `None` if its operator
+/// writes to the spec by itself.
 pub(crate) fn generation(group: &Group, backups: &BackupCache) -> Option<i64> {
-    if group.kind == "MariaDB" {
+    if DatabaseOperator::of_database(group).is_some_and(|own| own.settings.operator_writes_spec) {
         return None;
     }
     let all = backups.objects_of_kind(&group.api_group, &group.kind, &group.namespace)?;

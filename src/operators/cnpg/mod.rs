@@ -133,6 +133,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             Some(is_required || has_hard_rule(spec, &affinity["additionalPodAntiAffinity"]))
         },
         stores: &["spec.backup.barmanObjectStore", "spec.configuration"],
+        resource_names_stores: true,
+        operator_writes_spec: false,
         versions: &["/imageCatalogRef/major", "/imageName"],
         smart_shutdown: Some(SmartShutdown { field: "smartShutdownTimeout", default_seconds: 180 }),
         verify_standbys: "set `spec.probes.readiness.type: streaming`, so that only a standby that streams is Ready; or look once, with `kubectl cnpg status --namespace {namespace} {name}`",

@@ -25,6 +25,7 @@ pub(super) const UNDELETE: Undelete = Undelete {
     generated_logins,
     is_ready: |status| status["readyInstances"].as_u64() > Some(0),
     restored_spec: with_new_archive,
+    records_settings: false,
     backup_directory: |cluster| Some(server_name(cluster)),
     after_restore,
 };

@@ -23,6 +23,7 @@ pub(super) const UNDELETE: Undelete = Undelete {
     restored_spec: |cluster, spec, suffix| {
         drill::restored_spec(spec, &cluster.value()["status"], suffix)
     },
+    records_settings: true,
     backup_directory: |_| None,
     after_restore,
 };

@@ -10,6 +10,7 @@ use crate::base::object::Object;
 
 /// An operator's own fields, and instructions for what has no single field.
 #[derive(Debug)]
+#[allow(clippy::struct_excessive_bools, reason = "each is an independent fact about an operator")]
 pub(crate) struct Settings {
     /// Path of the number of members. `None` if more pods would not join the database by themselves.
     pub(crate) size: Option<&'static str>,
@@ -33,6 +34,10 @@ pub(crate) struct Settings {
     pub(crate) separates: fn(&Value) -> Option<bool>,
     /// Paths of the backup stores, in the resource or in its backup objects.
     pub(crate) stores: &'static [&'static str],
+    /// Whether those paths apply to the resource too, and not only to its backup objects.
+    pub(crate) resource_names_stores: bool,
+    /// Whether the operator writes to the spec by itself, so that a new generation shows no edit by a user.
+    pub(crate) operator_writes_spec: bool,
     /// JSON pointers, below `spec`, to the server's version or to an image that has it.
     pub(crate) versions: &'static [&'static str],
     pub(crate) smart_shutdown: Option<SmartShutdown>,
@@ -104,6 +109,8 @@ impl Settings {
         members: "spec",
         separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),
         stores: &[],
+        resource_names_stores: true,
+        operator_writes_spec: false,
         versions: &[],
         smart_shutdown: None,
         verify_standbys: "check the replication with the database's own tools",

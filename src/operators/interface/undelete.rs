@@ -33,6 +33,8 @@ pub(crate) struct Undelete {
     /// Takes a resource, the spec of its manifest, and a suffix for the path of its new archive. Returns
     /// the spec that restores it from its backup.
     pub(crate) restored_spec: fn(&Object, &Value, &str) -> Option<Value>,
+    /// Whether a record has the backup settings in addition to that manifest.
+    pub(crate) records_settings: bool,
     /// Returns the name of a database's directory in its backup store.
     pub(crate) backup_directory: fn(&Object) -> Option<&str>,
     /// Says what the user must put into the manifest of a database that was restored from its backup.

@@ -52,6 +52,7 @@ pub(crate) const DIALECT: Dialect = Dialect {
     unprotected_reason,
     extras: Extras {
         companion_kinds: &[MARIADB_PHYSICAL_BACKUP.pair()],
+        immutable_fields: &["/schedule/cron", "/storage"],
         other_kinds: &[MARIADB_BACKUP.pair(), MARIADB_RECOVERY.pair()],
         ..Extras::NONE
     },

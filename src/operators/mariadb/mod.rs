@@ -69,6 +69,10 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             )
         },
         stores: &["spec.storage"],
+        // The `spec.storage` of a MariaDB is its data volume, and that of its backups is a store.
+        resource_names_stores: false,
+        // It records the current primary there.
+        operator_writes_spec: true,
         ..Settings::WORKLOAD
     },
     resource_chart: Some(("mariadb-cluster", "mariadb")),

@@ -48,12 +48,11 @@ impl Definition {
         let group = self.resource.as_ref().map(|resource| resource.reference().group.as_str());
         let operator = group.and_then(DatabaseOperator::of);
         let paths = operator.map_or(&[][..], |operator| operator.settings.stores);
-        // The `spec.storage` of a MariaDB is its data volume, and that of its backups is a store.
-        let resource =
-            self.resource.iter().filter(|resource| resource.reference().kind != "MariaDB");
+        let names_stores = operator.is_none_or(|operator| operator.settings.resource_names_stores);
+        let resource = if names_stores { self.resource.as_ref() } else { None };
         let mut stores = Vec::new();
-        for object in resource.chain(&self.backup_objects) {
-            // Percona's resources may define storages that no schedule uses.
+        for object in resource.into_iter().chain(&self.backup_objects) {
+            // A resource may define storages that no schedule uses.
             let backup = &object.value()["spec"]["backup"];
             let scheduled: Vec<&Value> = values_at(backup, "*.*")
                 .into_iter()

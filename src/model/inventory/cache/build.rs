@@ -120,7 +120,7 @@ pub(super) fn put_section(world: &World<'_>, mut pods: Vec<Pod>, inventory: &mut
 
     let services = services(world, inventory);
     let (budgets, budget_specs) = budget::budgets(world, inventory);
-    let data = crate::model::inventory::data::database::DataIndex::of(world, inventory);
+    let data = crate::model::inventory::data::index::DataIndex::of(world, inventory);
     let contents = inventory.contents_of_mut(GroupId(first_id));
     contents.data = data;
     contents.services = services;

@@ -8,7 +8,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use super::index::{PodIndex, PodRange};
 use super::store::ByNamespace;
 use crate::chaos::NetworkPolicy;
-use crate::model::inventory::data::database::DataIndex;
+use crate::model::inventory::data::index::DataIndex;
 use crate::model::inventory::objects::owners::OwnerFacts;
 use crate::model::inventory::objects::scaled::Scalable;
 use crate::model::inventory::objects::service::Service;

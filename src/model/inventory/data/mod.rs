@@ -5,6 +5,7 @@ pub(super) mod owner_kinds;
 mod claim;
 pub(super) mod volume;
 pub(super) mod database;
+pub(super) mod index;
 pub(super) mod departed;
 pub(super) mod dependencies;
 pub(super) mod storage;

@@ -6,14 +6,12 @@
 
 use serde_json::{Map, Value, json};
 
+use crate::backup::Dialect;
 use crate::backup::{BackupSkip, BackupSkipReason, is_superset};
 use crate::base::object::{Object, ObjectRef};
 
 /// Annotation that holds the spec as firebreak wrote it.
 const APPLIED_SPEC_ANNOTATION: &str = "firebreak.dev/written";
-/// A kind whose operator rejects updates to some fields, and those fields.
-const IMMUTABLE_FIELDS: (&str, [&str; 2]) = ("PhysicalBackup", ["/schedule/cron", "/storage"]);
-
 /// One write to a backup object.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Step {
@@ -88,10 +86,12 @@ fn converge(desired: &Value, existing: Option<&Object>) -> Vec<Step> {
 
 /// Whether the operator would reject an update of the object to the desired spec.
 fn needs_recreate(existing: &Object, desired: &Value) -> bool {
-    let (kind, fields) = IMMUTABLE_FIELDS;
+    let is_its_kind = |&(group, kind): &(&str, &str)| existing.is(group, kind);
+    let dialects =
+        Dialect::all().filter(|dialect| dialect.extras.companion_kinds.iter().any(is_its_kind));
+    let mut fields = dialects.flat_map(|dialect| dialect.extras.immutable_fields);
     let applied = last_applied(existing).unwrap_or_default();
-    existing.reference().kind == kind
-        && fields.iter().any(|field| applied.pointer(field) != desired.pointer(field))
+    fields.any(|field| applied.pointer(field) != desired.pointer(field))
 }
 
 /// Returns a merge patch that removes the fields that were last applied but are no longer desired.
