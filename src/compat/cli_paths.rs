@@ -1,18 +1,29 @@
 //! Old names in `cli`.
 
+/// Modules whose items now have other homes. They are outside `aliases!`, so that their users get no new warning.
+pub(crate) mod moved {
+    /// The preview of backup defaults.
+    pub mod backups {
+        pub use crate::cli::report::backup_defaults::*;
+    }
+
+    /// The commands that act on runs.
+    pub mod runs {
+        pub use crate::cli::commands::approve::ApproveArgs;
+        pub use crate::cli::commands::run::{RunArgs, follow};
+        pub use crate::cli::commands::stop::StopArgs;
+        pub use crate::compat::cli_paths::cli_runs::*;
+    }
+}
+
 aliases! {
     cli {
         pub use crate::cli::inputs::{examples, lookup, windows};
-        pub mod runs {
-            pub use crate::cli::commands::approve::ApproveArgs;
-            pub use crate::cli::commands::run::{RunArgs, follow};
-            pub use crate::cli::commands::stop::StopArgs;
-            pub use crate::compat::cli_paths::cli_runs::*;
-        }
+        pub use crate::compat::cli_paths::moved::runs;
         pub use crate::cli::commands::status;
         pub use crate::cli::report::{footer, formats};
         pub use crate::cli::terminal::{sanitize, style};
-        pub use crate::compat::cli_paths::cli_report::backups;
+        pub use crate::compat::cli_paths::moved::backups;
         pub mod review { pub use crate::cli::commands::review::*; }
         pub mod test { pub use crate::cli::commands::test::*; }
         pub mod closing {
@@ -137,7 +148,7 @@ aliases! {
         pub use crate::cli::commands::replay::report::{ReplayResult as Replayed, ReplaySummary as Summary};
     }
     cli_report {
-        pub mod backups { pub use crate::cli::report::backup_defaults::*; }
+        pub use crate::compat::cli_paths::moved::backups;
         pub use crate::cli::report::{ReportedViolation as Broken, ReportedObject as Named, count_not_judged as pass, build_check_result as result};
         pub use crate::cli::inputs::location::{InputFailure as Failure, SourceLocation as Source};
     }

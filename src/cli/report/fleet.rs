@@ -5,7 +5,6 @@ use std::io::{self, Write};
 use serde_json::{Value, json};
 
 use crate::base::object::escape_to_one_line;
-use crate::cli::commands::risks::RisksArgs;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand, Responses};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::{escape_ci_commands, sanitize_text};
@@ -193,23 +192,5 @@ impl<T> Responses<T> {
             writeln!(out, "{}", sanitize_text(&escape_to_one_line(&line)))?;
         }
         Ok(self.outcome(of_result))
-    }
-}
-
-impl FleetCommand for RisksArgs {
-    const READS_REPOSITORIES: bool = true;
-
-    fn run_fleet(&self, fleet: &Fleet, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        anyhow::ensure!(self.wait.is_none(), "--wait takes one cluster, expected --context");
-        let mut responses = fleet.read(self, Self::read);
-        for (name, input) in responses.results.iter_mut().filter(|_| fleet.is_repository()) {
-            input.name_in_repository(std::mem::take(name));
-        }
-        let missing: Vec<_> = responses
-            .failures()
-            .map(|status| (status.cluster.clone(), status.error.clone().unwrap_or_default()))
-            .collect();
-        let outcome = self.write(&responses.results, &missing, out)?;
-        Ok(responses.outcome(|_| outcome))
     }
 }

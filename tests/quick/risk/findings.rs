@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::{CNPG, HOST, World, ZONE, reasons};
 use crate::quick::guard::blast::worst_case::{cases, seeds};
 use crate::quick::model::inventory::upstream_schemas::schemas;
-use crate::support::source::rust_sources;
+use crate::support::source::{rust_sources, source};
 
 const OWN: &str = "firebreak.dev/v1alpha1";
 const TODAY: &str = "2026-11-21T02:00:00Z";

@@ -8,6 +8,7 @@ mod overview;
 mod gate;
 mod maintenance;
 mod drains;
+mod fleet;
 
 use std::collections::BTreeSet;
 use std::io::Write;
