@@ -3,14 +3,14 @@
 // The compiled forms of the API types.
 mod spelling;
 mod structure;
-pub(crate) mod read;
+mod read;
 mod compile;
 mod protects;
 mod account;
 mod windows;
 mod exemption;
 mod teams;
-pub(crate) mod lint;
+mod lint;
 mod profile;
 pub(crate) mod accepted_risks;
 pub(crate) mod overrides;

@@ -9,7 +9,7 @@ use crate::base::object::Object;
 use crate::base::request::Request;
 
 /// Adds the warnings about a database as it will be stored, with the patch of `injection`.
-pub(crate) fn warn(request: &Request, cluster: &dyn ClusterLookup, injection: &mut Injection) {
+pub(super) fn warn(request: &Request, cluster: &dyn ClusterLookup, injection: &mut Injection) {
     let patched = request.object.as_ref().and_then(|sent| injection.applied(sent));
     let Some(Ok(after)) = patched.map(Object::new) else {
         return;

@@ -18,7 +18,7 @@ use crate::model::inventory::{
 };
 use crate::operators::cnpg::{CNPG_BACKUP, OBJECT_STORE};
 
-pub(in crate::operators) const BACKUPS: OperationSchema = OperationSchema {
+pub(super) const BACKUPS: OperationSchema = OperationSchema {
     kind: CNPG_BACKUP,
     database_name: "/spec/cluster/name",
     state: "/status/phase",
@@ -76,11 +76,11 @@ pub(super) fn method(backup: &Object) -> &str {
 }
 
 /// Whether a plugin is enabled, which is the default.
-pub(crate) fn enabled(plugin: &Value) -> bool {
+pub(super) fn enabled(plugin: &Value) -> bool {
     plugin.pointer("/enabled") != Some(&Value::Bool(false))
 }
 
-pub(crate) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
+pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
     let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
     let mut facts = BackupFacts {
         schedules: super::schedules::schedules(evidence),

@@ -19,12 +19,12 @@ use crate::base::object::{Field, Object};
 const GROUP: &str = "postgresql.cnpg.io";
 pub(super) const PLUGIN: &str = super::plugin::PLUGIN.name;
 /// Field of the in-tree store. Setting it in the `overrides` of the defaults requests that store.
-pub(crate) const IN_TREE_STORE: &str = "barmanObjectStore";
+pub(super) const IN_TREE_STORE: &str = "barmanObjectStore";
 /// Name of both the volume snapshot field and the corresponding backup method.
 const SNAPSHOT: &str = "volumeSnapshot";
 const PRIMARY: &str = "primary";
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
     kind: "Cluster",
     versions: &["v1"],
@@ -162,7 +162,7 @@ fn wal_archiver(object: &Object) -> Option<&str> {
 }
 
 /// Whether the Barman Cloud plugin is installed, if that is known.
-pub(crate) fn has_plugin(cluster: &dyn ClusterLookup) -> Option<bool> {
+pub(super) fn has_plugin(cluster: &dyn ClusterLookup) -> Option<bool> {
     let services = cluster.objects("", "Service", "")?;
     Some(services.iter().any(|service| service.label(super::plugin::PLUGIN.label) == Some(PLUGIN)))
 }

@@ -12,7 +12,7 @@ use crate::model::inventory::objects::lenient::{condition, count, is_true, list,
 use crate::model::inventory::{Database, Pod, PodId, Quorum, Writer, to_u32};
 use crate::operators::cnpg::{CNPG, FAILOVER_QUORUM};
 
-pub(crate) const FAMILY: Family = Family {
+pub(super) const FAMILY: Family = Family {
     resource: CNPG,
     supported: SupportedVersions {
         api: &["v1"],
@@ -44,9 +44,9 @@ const BUSY_PHASES: &[&str] = &[
 /// The subset of those in which it is replacing missing instances.
 const RECOVERY_PHASES: &[&str] = &["Creating", "Failing over", "Waiting for the instances"];
 
-pub(in crate::operators) const CLUSTER: &str = "cnpg.io/cluster";
+pub(super) const CLUSTER: &str = "cnpg.io/cluster";
 pub(super) const POD_ROLE: &str = "cnpg.io/podRole";
-pub(in crate::operators) const ROLE: &str = "cnpg.io/instanceRole";
+pub(super) const ROLE: &str = "cnpg.io/instanceRole";
 
 /// Returns the cluster of an instance pod. Poolers, jobs and instances are labelled as such, except
 /// for the instances of old operator versions.

@@ -10,13 +10,13 @@ use crate::backup::context::ClusterLookup;
 use crate::backup::defaults::CompiledDefaults;
 use crate::base::object::Object;
 
-pub(crate) fn object_stores(cluster: &dyn ClusterLookup, namespace: &str) -> Option<Vec<Object>> {
+pub(super) fn object_stores(cluster: &dyn ClusterLookup, namespace: &str) -> Option<Vec<Object>> {
     cluster.objects(OBJECT_STORE.group(), OBJECT_STORE.name(), namespace)
 }
 
 /// Whether `path` and `endpoint` refer to the bucket of the defaults, the only one that was
 /// verified to be writable.
-pub(crate) fn is_probed_bucket(s3: &S3Spec, path: &str, endpoint: Option<&str>) -> bool {
+pub(super) fn is_probed_bucket(s3: &S3Spec, path: &str, endpoint: Option<&str>) -> bool {
     let path = path.strip_prefix("s3://");
     let after_bucket = path.and_then(|path| path.strip_prefix(s3.bucket.as_str()));
     let endpoint = endpoint.unwrap_or_default().trim_end_matches('/');
@@ -26,7 +26,7 @@ pub(crate) fn is_probed_bucket(s3: &S3Spec, path: &str, endpoint: Option<&str>) 
 }
 
 /// Returns the keys that an ObjectStore reads its S3 credentials from, by Secret.
-pub(crate) fn secret_keys_of(store: &Object) -> BTreeMap<&str, Vec<&str>> {
+pub(super) fn secret_keys_of(store: &Object) -> BTreeMap<&str, Vec<&str>> {
     let credentials = &store.value()["spec"]["configuration"]["s3Credentials"];
     let mut keys = BTreeMap::<&str, Vec<&str>>::new();
     for field in ["accessKeyId", "secretAccessKey", "sessionToken", "region"] {
@@ -39,7 +39,7 @@ pub(crate) fn secret_keys_of(store: &Object) -> BTreeMap<&str, Vec<&str>> {
 }
 
 /// Returns the settings with which Barman reaches `path` in the storage of the defaults.
-pub(crate) fn barman_configuration(defaults: &CompiledDefaults, path: &str) -> Value {
+pub(super) fn barman_configuration(defaults: &CompiledDefaults, path: &str) -> Value {
     let s3 = &defaults.spec.storage.s3;
     let key = |key: &str| json!({"name": s3.credentials_secret, "key": key});
     let mut configuration = json!({

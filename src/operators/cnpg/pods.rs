@@ -12,7 +12,7 @@ use crate::model::inventory::objects::lenient::{map, text};
 use crate::model::inventory::{Owner, Pod};
 use crate::operators::cnpg::{CNPG, POOLER};
 
-pub(crate) fn expand(object: &Object) -> Vec<Pod> {
+pub(super) fn expand(object: &Object) -> Vec<Pod> {
     let resource = object.value();
     if object.annotation("cnpg.io/hibernation") == Some("on") {
         return Vec::new();
@@ -56,7 +56,7 @@ fn template(object: &Object, instance: &str, primary: bool) -> Value {
 }
 
 /// Returns the pods of all Poolers. They form a workload and are not members.
-pub(crate) fn poolers(world: &World<'_>) -> Vec<Pod> {
+pub(super) fn poolers(world: &World<'_>) -> Vec<Pod> {
     let pods = |pooler: &Object| {
         let name = pooler.reference().name.clone();
         let ns = namespace(pooler).to_owned();

@@ -18,7 +18,7 @@ pub(super) const HEALTHY: &str = "Cluster in healthy state";
 
 /// Returns when a backup or the archive of this database was last restored into another Cluster
 /// that is healthy.
-pub(crate) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
+pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let own = evidence.resource.map(Archive::all_of).unwrap_or_default();
     let backups = evidence.referencing(BACKUPS.kind, BACKUPS.database_name);
     let wanted: Vec<String> = backups
@@ -47,14 +47,14 @@ fn sources(copy: &Object) -> Vec<String> {
 }
 
 /// Returns an entry in the `externalClusters` of a Cluster.
-pub(crate) fn external_cluster<'w>(copy: &'w Object, name: &str) -> Option<&'w Value> {
+pub(super) fn external_cluster<'w>(copy: &'w Object, name: &str) -> Option<&'w Value> {
     list(copy.value(), "/spec/externalClusters")
         .iter()
         .find(|external| !name.is_empty() && text(external, "/name") == name)
 }
 
 /// Returns the archive of that entry.
-pub(crate) fn external_archive<'w>(copy: &'w Object, name: &'w str) -> Option<Archive<'w>> {
+pub(super) fn external_archive<'w>(copy: &'w Object, name: &'w str) -> Option<Archive<'w>> {
     let external = external_cluster(copy, name)?;
     let inline = external.get("barmanObjectStore");
     match (external.get("plugin"), inline) {

@@ -10,7 +10,7 @@ use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{is_true, list, text};
 use crate::operators::cnpg::CNPG_SCHEDULE;
 
-pub(crate) fn schedules(evidence: &Evidence<'_>) -> Vec<BackupSchedule> {
+pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<BackupSchedule> {
     let read = |schedule: &Object| {
         let spec = &schedule.value()["spec"];
         let mismatch = evidence.resource.and_then(|cluster| mismatch(spec, cluster.value()));

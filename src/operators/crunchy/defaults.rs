@@ -16,7 +16,7 @@ use crate::operators::pgbackrest::defaults as pgbackrest;
 /// Annotation that lets the operator continue without `spec.backups`.
 const AUTHORIZE_REMOVAL: &str = "postgres-operator.crunchydata.com/authorizeBackupRemoval";
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: "postgres-operator.crunchydata.com",
     kind: "PostgresCluster",
     versions: &["v1", "v1beta1"],

@@ -1,12 +1,12 @@
 //! Crunchy's PGO.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
+mod defaults;
+pub(super) mod members;
 mod instance_sets;
 mod manual_backup;
 mod undelete;
 pub(super) mod pods;
-pub(crate) mod drill;
+mod drill;
 
 use serde_json::Value;
 

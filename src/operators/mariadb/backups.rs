@@ -37,7 +37,7 @@ const ARTIFACT_KINDS: [(Kind, &str); 3] = [
 
 const PHYSICAL_BACKUP_LABEL: &str = "physicalbackup.k8s.mariadb.com/name";
 
-pub(crate) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
+pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
     let mut facts = evidence.backup_facts(&restores(evidence));
     for backup in backups(evidence) {
         facts.schedules.extend(schedule(backup));
@@ -141,7 +141,7 @@ fn artifacts<'e>(
 }
 
 /// Whether a Job may have been created by a backup.
-pub(crate) fn is_artifact(object: &Object) -> bool {
+pub(super) fn is_artifact(object: &Object) -> bool {
     let owned = controller(object).is_some_and(|it| it.api_group == LOGICAL.group());
     owned || object.label(PHYSICAL_BACKUP_LABEL).is_some()
 }
@@ -213,7 +213,7 @@ fn restores(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
 }
 
 /// Returns when the database was last restored, in place or into another database.
-pub(crate) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
+pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     latest(&restores(evidence)).max(last_copied(evidence))
 }
 
@@ -246,7 +246,7 @@ fn complete_condition(value: &Value) -> Option<&Value> {
 }
 
 /// Describes a restore that is running, or a backup that is about to start.
-pub(crate) fn unfinished(evidence: &Evidence<'_>) -> Option<String> {
+pub(super) fn unfinished(evidence: &Evidence<'_>) -> Option<String> {
     if evidence.world.origin == Origin::Manifests {
         return None;
     }

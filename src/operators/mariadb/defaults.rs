@@ -26,7 +26,7 @@ const BACKUP_KINDS: [&str; 2] = ["PhysicalBackup", "Backup"];
 /// First server release that supports log archiving.
 const MIN_PITR_RELEASE: Release = Release(10, 8, 0);
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
     kind: KIND,
     versions: &["v1alpha1"],

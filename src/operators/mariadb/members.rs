@@ -15,7 +15,7 @@ use crate::model::inventory::objects::lenient::{condition, count, is_true, list,
 use crate::model::inventory::{Database, Pod, PodFacts, PodId, Quorum, Writer};
 use crate::operators::mariadb::{MARIADB, MAX_SCALE};
 
-pub(crate) const FAMILY: Family = Family {
+pub(super) const FAMILY: Family = Family {
     resource: MARIADB,
     supported: SupportedVersions {
         api: &["v1alpha1"],
@@ -30,9 +30,9 @@ pub(crate) const FAMILY: Family = Family {
     expand,
 };
 
-pub(crate) const NAME: &str = "app.kubernetes.io/name";
-pub(crate) const INSTANCE: &str = "app.kubernetes.io/instance";
-pub(in crate::operators) const ROLE: &str = "k8s.mariadb.com/role";
+pub(super) const NAME: &str = "app.kubernetes.io/name";
+pub(super) const INSTANCE: &str = "app.kubernetes.io/instance";
+pub(super) const ROLE: &str = "k8s.mariadb.com/role";
 pub(super) const GALERA: &str = "k8s.mariadb.com/galera";
 pub(super) const REPLICATION: &str = "k8s.mariadb.com/replication";
 

@@ -37,7 +37,7 @@ impl Template<'_> {
 }
 
 /// Returns the members and the metrics exporter. A suspended MariaDB keeps its pods.
-pub(crate) fn expand(object: &Object) -> Vec<Pod> {
+pub(super) fn expand(object: &Object) -> Vec<Pod> {
     let mut pods = members(object);
     pods.extend(exporter(object));
     pods
@@ -113,7 +113,7 @@ fn inherited(
 }
 
 /// Returns the pods of all MaxScales and their exporters. They form workloads and are not members.
-pub(crate) fn proxies(world: &World<'_>) -> Vec<Pod> {
+pub(super) fn proxies(world: &World<'_>) -> Vec<Pod> {
     let pods = |object: &Object| {
         let resource = object.value();
         let name = object.reference().name.as_str();

@@ -16,9 +16,9 @@ use crate::backup::injection::BackupSkip;
 use crate::base::object::{Field, Object};
 
 /// Key of the Secret that mysqlsh reads as a file.
-pub(crate) const SECRET_KEYS: &[&str] = &["credentials"];
+pub(super) const SECRET_KEYS: &[&str] = &["credentials"];
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: "mysql.oracle.com",
     kind: "InnoDBCluster",
     versions: &["v2"],

@@ -20,7 +20,7 @@ use crate::model::inventory::{
 use crate::operators::oracle::{INNODB_CLUSTER, MYSQL_BACKUP};
 use crate::operators::values_at;
 
-pub(crate) const FAMILY: Family = Family {
+pub(super) const FAMILY: Family = Family {
     resource: INNODB_CLUSTER,
     supported: SupportedVersions {
         api: &["v2"],
@@ -37,7 +37,7 @@ pub(crate) const FAMILY: Family = Family {
     expand,
 };
 
-pub(in crate::operators) const BACKUPS: OperationSchema = OperationSchema {
+pub(super) const BACKUPS: OperationSchema = OperationSchema {
     kind: MYSQL_BACKUP,
     database_name: "/spec/clusterName",
     state: "/status/status",
@@ -66,7 +66,7 @@ fn member_of(pod: &Pod) -> Option<&str> {
 }
 
 /// Whether a pod is a read replica, which does not vote and is never elected.
-pub(crate) fn is_read_replica(pod: &Pod) -> bool {
+pub(super) fn is_read_replica(pod: &Pod) -> bool {
     pod.label(INSTANCE_TYPE) == "read-replica"
 }
 

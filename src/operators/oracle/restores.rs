@@ -34,7 +34,7 @@ struct DumpLocation<'p> {
 
 /// Returns when a dump of this database was last loaded into another one that is online. A `clone`
 /// copies a running server, so it proves nothing about backups.
-pub(crate) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
+pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let own = dumps(evidence);
     let has_dump = |cluster: &Object| Vec::from_iter(initial_dump(cluster).map(|_| String::new()));
     let wanted = Vec::from_iter(own.first().map(|_| String::new()));
@@ -62,7 +62,7 @@ fn dumps<'e>(evidence: &Evidence<'e>) -> Vec<DumpLocation<'e>> {
 }
 
 /// Returns the profile of a backup: inline, or by name from the database's `backupProfiles`.
-pub(crate) fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> {
+pub(super) fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> {
     let name = text(backup, "/spec/backupProfileName");
     let inline = backup.pointer("/spec/backupProfile");
     let mut profiles = list(evidence.value(), "/spec/backupProfiles").iter();

@@ -1,7 +1,7 @@
 //! What Percona's operators have in common.
 
 pub(super) mod image;
-pub(crate) mod defaults;
+pub(super) mod defaults;
 pub(super) mod members;
 pub(super) mod backups;
 

@@ -28,7 +28,7 @@ const KIND: &str = "PerconaServerMongoDB";
 /// First `crVersion` for which the operator honors `retention`.
 const MIN_RETENTION_RELEASE: Release = Release(1, 21, 0);
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: "psmdb.percona.com",
     kind: KIND,
     versions: &["v1"],

@@ -10,7 +10,7 @@ use crate::model::inventory::database::assumed::{
 use crate::model::inventory::objects::lenient::{count, is_true, list, text};
 
 /// Default number of members in a replica set.
-pub(in crate::operators) const DEFAULT_SIZE: u32 = 3;
+pub(super) const DEFAULT_SIZE: u32 = 3;
 
 /// Name of the config server replica set, which the operator fixes.
 pub(super) const CONFIG: &str = "cfg";
@@ -20,10 +20,10 @@ pub(super) const REPLSET: &str = "app.kubernetes.io/replset";
 /// A kind of pod in a replica set: its component label, spec field, StatefulSet name suffix and
 /// container.
 pub(super) struct ReplsetRole {
-    pub(crate) component: &'static str,
-    pub(crate) field: &'static str,
-    pub(crate) suffix: &'static str,
-    pub(crate) container: &'static str,
+    pub(super) component: &'static str,
+    pub(super) field: &'static str,
+    pub(super) suffix: &'static str,
+    pub(super) container: &'static str,
     size: u32,
 }
 
@@ -64,7 +64,7 @@ pub(super) const ROLES: &[ReplsetRole] = &[MONGOD, ARBITER, HIDDEN, NON_VOTING];
 
 /// A replica set in the spec of a resource.
 pub(super) struct Replset {
-    pub(crate) name: String,
+    pub(super) name: String,
     /// JSON pointer to its section of the spec.
     spec: String,
 }
@@ -88,7 +88,7 @@ pub(super) fn replsets(resource: &Value) -> Vec<Replset> {
 
 impl Replset {
     /// Returns the desired number of pods with `role`.
-    pub(crate) fn size(&self, resource: &Value, role: &ReplsetRole) -> u32 {
+    pub(super) fn size(&self, resource: &Value, role: &ReplsetRole) -> u32 {
         let field = format!("{}{}", self.spec, role.field);
         let arbiter = role.component == ARBITER.component;
         let enabled = role.field.is_empty() || is_true(resource, &format!("{field}/enabled"));
@@ -100,7 +100,7 @@ impl Replset {
 
     /// Returns the desired number of voting pods: data-bearing members, hidden members and
     /// arbiters.
-    pub(crate) fn voters(&self, resource: &Value) -> u32 {
+    pub(super) fn voters(&self, resource: &Value) -> u32 {
         let voters = [MONGOD, ARBITER, HIDDEN];
         let sizes = voters.iter().map(|role| self.size(resource, role));
         sizes.fold(0, u32::saturating_add)
@@ -130,7 +130,7 @@ pub(super) fn non_voting_unit(replset: &str) -> String {
 }
 
 /// Returns the pods of all replica sets and the mongos proxies.
-pub(crate) fn expand(object: &Object) -> Vec<Pod> {
+pub(super) fn expand(object: &Object) -> Vec<Pod> {
     let resource = object.value();
     if is_true(resource, "/spec/pause") {
         return Vec::new();

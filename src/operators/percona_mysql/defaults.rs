@@ -23,7 +23,7 @@ use crate::operators::percona::{defaults as percona, image};
 
 const KIND: &str = "PerconaServerMySQL";
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: "ps.percona.com",
     kind: KIND,
     versions: &["v1"],

@@ -15,7 +15,7 @@ use crate::operators::percona::backups::BackupHistory;
 use crate::operators::percona::members as percona;
 use crate::operators::percona_mysql::{PS, PS_BACKUP, PS_CLUSTER_SET, PS_RESTORE};
 
-pub(crate) const FAMILY: Family = Family {
+pub(super) const FAMILY: Family = Family {
     resource: PS,
     supported: SupportedVersions {
         api: &["v1", "v1alpha1"],

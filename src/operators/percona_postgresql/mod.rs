@@ -1,7 +1,7 @@
 //! Percona Operator for PostgreSQL.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
+pub(super) mod defaults;
+pub(super) mod members;
 
 use serde_json::json;
 

@@ -31,7 +31,7 @@ const MIN_RETENTION_RELEASE: Release = Release(1, 18, 0);
 /// First server release that supports binlog collection.
 const MIN_PITR_RELEASE: Release = Release(8, 0, 21);
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: GROUP,
     kind: KIND,
     versions: &["v1"],

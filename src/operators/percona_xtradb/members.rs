@@ -15,7 +15,7 @@ use crate::operators::percona::backups::BackupHistory;
 use crate::operators::percona::members as percona;
 use crate::operators::percona_xtradb::{PXC, PXC_BACKUP, PXC_RESTORE};
 
-pub(crate) const FAMILY: Family = Family {
+pub(super) const FAMILY: Family = Family {
     resource: PXC,
     supported: SupportedVersions {
         api: &[

@@ -1,8 +1,8 @@
 //! Percona Operator for XtraDB Cluster.
 
-pub(crate) mod defaults;
-pub(crate) mod members;
-pub(crate) mod drill;
+mod defaults;
+mod members;
+mod drill;
 
 use serde_json::json;
 

@@ -39,7 +39,7 @@ enum Coverage {
 }
 
 /// Velero backups and restores that may affect a database.
-pub(crate) struct VeleroOperations<'v> {
+pub(super) struct VeleroOperations<'v> {
     /// The backups of its namespace.
     backups: Vec<&'v Object>,
     /// Those that have finished.
@@ -51,7 +51,7 @@ pub(crate) struct VeleroOperations<'v> {
 }
 
 impl<'v> VeleroOperations<'v> {
-    pub(crate) fn of<'p>(
+    pub(super) fn of<'p>(
         world: &World<'v>,
         volumes: &DataVolumes,
         mut members: impl Iterator<Item = &'p Pod>,

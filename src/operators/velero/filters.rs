@@ -26,7 +26,7 @@ const DATA_RESOURCES: [&str; 8] =
     ["*", "persistentvolumeclaim", "persistentvolumeclaims", "po", "pod", "pods", "pvc", "pvcs"];
 
 /// Whether the filters of a backup or restore let any volume through.
-pub(crate) fn may_include_volumes(object: &Value) -> bool {
+pub(super) fn may_include_volumes(object: &Value) -> bool {
     let included = strings(object, "/spec/includedResources");
     included.is_empty()
         || included.iter().any(|resource| {

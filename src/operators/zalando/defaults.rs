@@ -15,9 +15,9 @@ use crate::backup::injection::{BackupSkip, BackupSkipReason};
 use crate::base::object::Object;
 
 const KIND: &str = "postgresql";
-pub(crate) const ENABLE: &str = "enableLogicalBackup";
+pub(super) const ENABLE: &str = "enableLogicalBackup";
 
-pub(crate) const DIALECT: Dialect = Dialect {
+pub(super) const DIALECT: Dialect = Dialect {
     group: "acid.zalan.do",
     kind: KIND,
     versions: &["v1"],

@@ -19,7 +19,7 @@ use crate::model::inventory::objects::lenient::{count, is_set, is_true, list, ma
 use crate::model::inventory::{BackupFacts, BackupSchedule, Database, Owner, Pod};
 use crate::operators::zalando::{POSTGRESQL, POSTGRESQL_CONFIGURATION};
 
-pub(crate) const FAMILY: Family = Family {
+pub(super) const FAMILY: Family = Family {
     resource: POSTGRESQL,
     supported: SupportedVersions {
         api: &["v1"],
@@ -81,7 +81,7 @@ impl<'w> NamingConfig<'w> {
 
 /// Whether the operator is known to keep the claims of a deleted database. Any of several
 /// configurations can be the one in use.
-pub(crate) fn keeps_claims(world: &World<'_>) -> bool {
+pub(super) fn keeps_claims(world: &World<'_>) -> bool {
     let mut configurations = world.all(POSTGRESQL_CONFIGURATION).peekable();
     configurations.peek().is_some()
         && configurations.all(|object| {

@@ -11,10 +11,19 @@ use super::store::Store;
 use super::world::{World, namespace};
 use crate::base::selector::LabelSelector;
 use crate::chaos::{NetworkPolicy, ReferencedObjects};
+use crate::model::inventory::backups::foreign::ForeignClaims;
 use crate::model::inventory::chaos::select::label_selection;
+use crate::model::inventory::chaos::traffic;
+use crate::model::inventory::data::index::DataIndex;
+use crate::model::inventory::data::storage::StorageObjects;
+use crate::model::inventory::manifests::declared;
+use crate::model::inventory::manifests::definition;
 use crate::model::inventory::manifests::expand;
+use crate::model::inventory::manifests::planned_backups::PlannedBackups;
 use crate::model::inventory::objects::jobs::{chaos_cron_jobs, jobs};
+use crate::model::inventory::objects::owners::OwnerFacts;
 use crate::model::inventory::objects::pod::PodFacts;
+use crate::model::inventory::objects::scheduling::Volumes;
 use crate::model::inventory::objects::service::{Service, ServiceFacts};
 use crate::model::inventory::objects::{budget, empty, scaled, workload};
 use crate::model::inventory::{
@@ -25,7 +34,7 @@ use crate::model::inventory::{
 /// Builds an inventory in which the declared databases have members too.
 pub(crate) fn inventory(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventory {
     let mut inventory = as_written(world, Arc::clone(&referenced));
-    let mut declarations = crate::model::inventory::manifests::declared::find(world, &inventory);
+    let mut declarations = declared::find(world, &inventory);
     if !declarations.implied.is_empty() {
         let mut store = world.store.clone();
         for implied in std::mem::take(&mut declarations.implied) {
@@ -51,7 +60,7 @@ fn as_written(world: &World<'_>, referenced: Arc<ReferencedObjects>) -> Inventor
     put_section(world, pods, &mut inventory);
     put_namespaces(world.store, &mut inventory);
     finish(world.store, referenced, &mut inventory);
-    inventory.foreign_claims = crate::model::inventory::backups::foreign::ForeignClaims::of(world);
+    inventory.foreign_claims = ForeignClaims::of(world);
     inventory
 }
 
@@ -61,13 +70,9 @@ pub(in crate::model::inventory) fn resources(world: &World<'_>) -> Resources {
     Resources {
         nodes: store.nodes.values().cloned().map(Arc::new).collect(),
         offers: Arc::new(store.scheduling.nodes.clone()),
-        volumes: Arc::new(crate::model::inventory::objects::scheduling::Volumes::of(
-            &store.scheduling,
-        )),
-        storage: Arc::new(crate::model::inventory::data::storage::StorageObjects::of(store)),
-        planned_backups: crate::model::inventory::manifests::planned_backups::PlannedBackups::of(
-            world,
-        ),
+        volumes: Arc::new(Volumes::of(&store.scheduling)),
+        storage: Arc::new(StorageObjects::of(store)),
+        planned_backups: PlannedBackups::of(world),
         profiles: store.profiles.values().flatten().cloned().collect(),
         invalid_profiles: store
             .profiles
@@ -84,9 +89,8 @@ pub(in crate::model::inventory) fn resources(world: &World<'_>) -> Resources {
 pub(super) fn finish(store: &Store, referenced: Arc<ReferencedObjects>, inventory: &mut Inventory) {
     let resources = Arc::make_mut(&mut inventory.resources);
     resources.referenced_objects = referenced;
-    resources.other_policy_api = store.full_kinds().find_map(|(group, kind, _)| {
-        crate::model::inventory::chaos::traffic::other_policy_api(group, kind)
-    });
+    resources.other_policy_api =
+        store.full_kinds().find_map(|(group, kind, _)| traffic::other_policy_api(group, kind));
     let stops = store.all(kinds::EMERGENCY_STOP.group, kinds::EMERGENCY_STOP.name);
     inventory.stops =
         Arc::new(stops.map(|stop| crate::model::inventory::ActiveStop::read(stop)).collect());
@@ -97,14 +101,12 @@ pub(super) fn put_section(world: &World<'_>, mut pods: Vec<Pod>, inventory: &mut
     let first_id = world.scope.first_id();
     assign_nodes(&mut pods, inventory);
     let groups = groups(world, &mut pods);
-    let owners = crate::model::inventory::objects::owners::OwnerFacts::of(world, &pods, &groups);
+    let owners = OwnerFacts::of(world, &pods, &groups);
     let contents = Contents {
         index: PodIndex::new(first_id, &pods),
         empty: empty::workloads(world, &pods, &groups),
         paused: empty::databases(world, &groups),
-        definitions: crate::model::inventory::manifests::definition::definitions(
-            world, &pods, &groups, &owners,
-        ),
+        definitions: definition::definitions(world, &pods, &groups, &owners),
         owners,
         groups,
         network_policies: network_policies(world),
@@ -120,7 +122,7 @@ pub(super) fn put_section(world: &World<'_>, mut pods: Vec<Pod>, inventory: &mut
 
     let services = services(world, inventory);
     let (budgets, budget_specs) = budget::budgets(world, inventory);
-    let data = crate::model::inventory::data::index::DataIndex::of(world, inventory);
+    let data = DataIndex::of(world, inventory);
     let contents = inventory.contents_of_mut(GroupId(first_id));
     contents.data = data;
     contents.services = services;

@@ -9,6 +9,7 @@ use super::section::section_number;
 use crate::base::object::{Object, namespace_or_default};
 use crate::chaos::NetworkPolicy;
 use crate::model::inventory::chaos::active::{ActiveIndex, History};
+use crate::model::inventory::chaos::traffic;
 use crate::model::inventory::{ActiveExperiment, Inventory, LiveChaos, Pod, PodId, TrimmedObjects};
 
 impl Inventory {
@@ -43,9 +44,10 @@ impl Inventory {
         let resources = Arc::make_mut(&mut self.resources);
         let rbac = input.iter().filter(|it| it.reference().group == "rbac.authorization.k8s.io");
         resources.referenced_objects = Arc::new(resources.referenced_objects.with(rbac.copied()));
-        let other_api = input.iter().map(|object| object.reference()).find_map(|object| {
-            crate::model::inventory::chaos::traffic::other_policy_api(&object.group, &object.kind)
-        });
+        let other_api = input
+            .iter()
+            .map(|object| object.reference())
+            .find_map(|object| traffic::other_policy_api(&object.group, &object.kind));
         resources.other_policy_api = resources.other_policy_api.or(other_api);
         let policies = input.iter().filter(|it| it.is("networking.k8s.io", "NetworkPolicy"));
         for policy in policies.filter_map(|it| NetworkPolicy::read(it).ok()) {

@@ -14,6 +14,7 @@ use arcstr::ArcStr;
 
 use crate::base::selector::Labelled;
 use crate::model::inventory::Owner;
+use crate::model::inventory::objects::lenient;
 use crate::model::inventory::objects::template::SharedPodSpec;
 
 /// An immutable, reference-counted string.
@@ -134,9 +135,7 @@ impl Labels {
     ) -> Self {
         let own = resource
             .into_iter()
-            .flat_map(|resource| {
-                crate::model::inventory::objects::lenient::string_map(resource.value(), pointer)
-            })
+            .flat_map(|resource| lenient::string_map(resource.value(), pointer))
             .filter(|(key, _)| key.starts_with(prefix));
         let all: BTreeMap<SharedStr, SharedStr> = workloads
             .into_iter()

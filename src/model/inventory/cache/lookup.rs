@@ -11,6 +11,7 @@ use super::world::{World, namespace};
 use crate::base::object::Object;
 use crate::model::inventory::backups::mounted_claims::MountedClaims;
 use crate::model::inventory::database::VolumeCopies;
+use crate::model::inventory::objects::lenient;
 use crate::model::inventory::{Inventory, NodeId, SharedStr, to_u32};
 
 /// Something that a section has read outside its own namespaces, as a hash. A collision only causes a needless build.
@@ -181,10 +182,7 @@ impl<'a> World<'a> {
         value: &str,
     ) -> Vec<&'a Object> {
         let keys_of = move |object: &Object, _: &Store| {
-            vec![key_of(
-                namespace(object),
-                crate::model::inventory::objects::lenient::text(object.value(), pointer),
-            )]
+            vec![key_of(namespace(object), lenient::text(object.value(), pointer))]
         };
         self.reads(kind.pair(), ns);
         self.search((kind, pointer), Box::new(keys_of), &[key_of(ns, value)])

@@ -11,6 +11,7 @@ use super::kinds;
 use super::world::namespace;
 use crate::base::object::{Object, ObjectRef, namespace_or_default};
 use crate::chaos;
+use crate::model::inventory::manifests::declared_members::RoleLabels;
 use crate::model::inventory::objects::budget::PdbSpec;
 use crate::model::inventory::objects::claims::StoredClaim;
 use crate::model::inventory::objects::pod::{PodFacts, is_dropped_annotation};
@@ -39,8 +40,7 @@ pub(crate) struct Store {
     pub(in crate::model::inventory) scheduling: StoredScheduling,
     pub(crate) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
     pub(crate) profiles: BTreeMap<SharedStr, StoredProfile>,
-    pub(in crate::model::inventory) role_labels:
-        crate::model::inventory::manifests::declared_members::RoleLabels,
+    pub(in crate::model::inventory) role_labels: RoleLabels,
     /// Objects of all other kinds, and objects of the kinds above that may be chaos.
     pub(crate) objects: ByKind<Arc<Object>>,
 }

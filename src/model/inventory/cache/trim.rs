@@ -7,9 +7,11 @@ use super::kinds::{self, Kind};
 use super::store::{is_stored_as_facts, may_own_pods, needs_full_object, strip_unused};
 use crate::base::object::Object;
 use crate::chaos::{self, ReferencedObjects};
+use crate::model::inventory::data::directory;
 use crate::model::inventory::database::ContainerSummary;
 use crate::model::inventory::objects::namespace;
 use crate::model::inventory::objects::pod::is_dropped_annotation;
+use crate::model::inventory::objects::template;
 use crate::model::inventory::objects::template::has_data_in_empty_dir;
 use crate::model::inventory::objects::workload::ANNOTATION_PREFIX;
 
@@ -200,12 +202,12 @@ fn trim_template(pod: &Value) -> Value {
     }
     if let Some(first) =
         retained.pointer_mut("/spec/initContainers/0").filter(|first| first.is_object())
-        && crate::model::inventory::objects::template::has_sidecar_with_startup_command(pod)
+        && template::has_sidecar_with_startup_command(pod)
     {
         // The command itself may contain credentials.
         first["startupProbe"] = serde_json::json!({"exec": {}});
     }
-    crate::model::inventory::data::directory::record(pod, &mut retained);
+    directory::record(pod, &mut retained);
     retained
 }
 

@@ -11,6 +11,7 @@ use crate::model::inventory::cache::kinds::{CRON_JOB, RESTORE_TEST, STATEFUL_SET
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::workload_role::is_auxiliary;
 use crate::model::inventory::objects::claims::{StoredClaim, mounted_claims};
+use crate::model::inventory::objects::lenient;
 use crate::model::inventory::objects::workload::Workload;
 use crate::model::inventory::profile::is_custom_group;
 use crate::model::inventory::{
@@ -158,10 +159,7 @@ impl<'a> NamespaceData<'a> {
                 .into_iter()
                 .filter(|notice| notice.annotation(DELETION_NOTICE).is_some())
                 .filter_map(|notice| {
-                    crate::model::inventory::objects::lenient::timestamp(
-                        notice.value(),
-                        "/metadata/creationTimestamp",
-                    )
+                    lenient::timestamp(notice.value(), "/metadata/creationTimestamp")
                 })
                 .max(),
             owners: lowest.into_iter().flat_map(|owner| self.chain(owner)).collect(),

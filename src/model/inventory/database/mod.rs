@@ -9,7 +9,6 @@ pub(crate) mod supported;
 pub(crate) mod evidence;
 pub(crate) mod assumed;
 pub(crate) mod replication;
-
 pub(crate) mod topology;
 pub(crate) mod patroni;
 
@@ -38,6 +37,7 @@ use super::objects::lenient::count;
 use super::objects::workload;
 use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
 use crate::base::object::Object;
+use crate::model::inventory::backups::restore_job;
 use crate::operators::DatabaseOperator;
 pub(super) use container_summary::ContainerSummary;
 pub use engine::engines;
@@ -105,7 +105,7 @@ pub(crate) fn assumed(world: &World<'_>, recorded: &[Pod]) -> Vec<Pod> {
 /// Whether a Job is evidence of a database backup or restore, or left over from one.
 pub(super) fn is_backup_or_restore_job(job: &Object) -> bool {
     DatabaseOperator::all().any(|operator| (operator.pods.needs_object)(job))
-        || crate::model::inventory::backups::restore_job::is_restore_job(job)
+        || restore_job::is_restore_job(job)
 }
 
 /// Marks the primary as unknown if it is unhealthy while a standby is healthy. A failover may

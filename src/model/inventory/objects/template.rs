@@ -7,6 +7,7 @@ use super::scheduling::PodNeeds;
 use super::spread::SpreadRule;
 use super::toleration::Toleration;
 use crate::model::inventory::cache::intern::{Interner, SharedStr};
+use crate::model::inventory::data::directory;
 use crate::model::inventory::database::ContainerSummary;
 
 /// Pod spec fields that all pods of one template share.
@@ -101,8 +102,7 @@ impl SharedPodSpec {
             host_network: is_true(value, "/spec/hostNetwork"),
             tolerations: Toleration::from_pod(value),
             has_data_in_empty_dir: has_data_in_empty_dir(value),
-            unmounted_data: crate::model::inventory::data::directory::unmounted(value)
-                .map(SharedStr::from),
+            unmounted_data: directory::unmounted(value).map(SharedStr::from),
             has_sidecar_with_startup_command: has_sidecar_with_startup_command(value),
             root: RootFileSystem::read(containers),
             spread: SpreadRule::from_pod(value),

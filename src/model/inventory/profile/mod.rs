@@ -1,7 +1,7 @@
 //! DatabaseProfiles, which declare the members, leader and quorum of a stateful system.
 //!
-//! This module parses profiles and finds the one that matches a pod. `database::profiled` groups
-//! the matching pods into databases, and `database::profile_facts` evaluates a profile for each.
+//! This module parses profiles and finds the one that matches a pod. `groups` puts
+//! the matching pods into databases, and `facts` evaluates a profile for each.
 
 mod expression;
 mod variables;
