@@ -96,3 +96,48 @@ pub const COMPANIONS: &[(&str, &str)] = joined!(("", ""), |operator| match &oper
     Some(dialect) => dialect.extras.companion_kinds,
     None => &[],
 });
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::base::object::Object;
+    use crate::model::inventory::{Inventory, Origin};
+
+    #[test]
+    fn every_operator_watches_its_database_under_the_plural_that_rbac_checks_use() {
+        for operator in DatabaseOperator::all() {
+            let own = operator.kinds.iter().find(|kind| kind.row.kind == operator.family.resource);
+            assert_eq!(own.map(|kind| kind.plural), Some(operator.plural().as_str()));
+        }
+    }
+
+    #[test]
+    fn every_operator_has_a_size_so_that_its_scale_downs_are_judged() {
+        for operator in DatabaseOperator::all() {
+            assert!(operator.settings.size.is_some(), "{} lacks settings.size", operator.name);
+        }
+    }
+
+    #[test]
+    fn database_without_a_status_is_not_healthy() {
+        for operator in DatabaseOperator::all() {
+            let resource = json!({
+                "apiVersion": format!("{}/{}", operator.group, operator.family.supported.api[0]),
+                "kind": operator.kind,
+                "metadata": {"name": "orders", "namespace": "shop"},
+                // Only an operator with units reads this, and it has no database without one.
+                "spec": {"replsets": [{"name": "rs0", "size": 3}]},
+            });
+            let inventory =
+                Inventory::from_objects(&[Object::new(resource).unwrap()], Origin::Recorded);
+            let database = inventory.groups().find_map(|(_, group)| group.database.as_deref());
+            assert!(
+                database.unwrap().unhealthy.is_some(),
+                "{} ignores unknown_health",
+                operator.name
+            );
+        }
+    }
+}

@@ -92,6 +92,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         ),
         ..DataFacts::NONE
     },
+    needs_grace_period: false,
+    performs_failover: false,
     ..DatabaseOperator::new("Crunchy", "postgrescluster", members::FAMILY, SOURCES)
 };
 

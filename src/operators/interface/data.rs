@@ -53,7 +53,8 @@ pub(crate) struct DataFacts {
 
 impl DataFacts {
     pub(in crate::operators) const NONE: Self = Self {
-        claims: ClaimDeletion::Finalizers(&[]),
+        // Unknown means the worst case.
+        claims: ClaimDeletion::ByOperator,
         restore: None,
         logical_database: None,
         deletes_backups: false,

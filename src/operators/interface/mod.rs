@@ -110,9 +110,10 @@ impl DatabaseOperator {
             cluster_scoped: &[],
             family,
             sources,
-            needs_api_server: false,
-            needs_grace_period: false,
-            performs_failover: false,
+            // Unknown means the worst case.
+            needs_api_server: true,
+            needs_grace_period: true,
+            performs_failover: true,
             proxies: None,
             member_label: None,
             snapshot_label: None,

@@ -94,6 +94,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         from_primary: None,
         completion: Completion::CompleteCondition,
     }),
+    needs_api_server: false,
+    needs_grace_period: false,
     ..DatabaseOperator::new("mariadb-operator", "mariadb", members::FAMILY, SOURCES)
 };
 

@@ -7,8 +7,8 @@ mod restores;
 use serde_json::json;
 
 use super::{
-    BackupResource, Completion, DataFacts, DatabaseOperator, FactSources, PodHints, ProxyLabels,
-    Settings, SpreadSetting, kinds,
+    BackupResource, ClaimDeletion, Completion, DataFacts, DatabaseOperator, FactSources, PodHints,
+    ProxyLabels, Settings, SpreadSetting, kinds,
 };
 
 kinds! {
@@ -26,6 +26,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     short_names: &["ic", "ics"],
     app_names: &["mysql-operator"],
     data: DataFacts {
+        claims: ClaimDeletion::Finalizers(&[]),
         restored_with: "create an InnoDBCluster whose `spec.initDB.dump` names the store",
         ..DataFacts::NONE
     },
@@ -72,5 +73,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             finished: "/status/completionTime",
         },
     }),
+    needs_api_server: false,
+    needs_grace_period: false,
+    performs_failover: false,
     ..DatabaseOperator::new("MySQL Operator", "innodbcluster", members::FAMILY, SOURCES)
 };

@@ -72,6 +72,9 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             finished: "/status/completed",
         },
     }),
+    needs_api_server: false,
+    needs_grace_period: false,
+    performs_failover: false,
     ..DatabaseOperator::new(
         "Percona Server for MySQL",
         "perconaservermysql",

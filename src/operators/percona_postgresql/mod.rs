@@ -69,5 +69,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             finished: "/status/completed",
         },
     }),
+    needs_grace_period: false,
+    performs_failover: false,
     ..DatabaseOperator::new("Percona PostgreSQL", "perconapgcluster", members::FAMILY, SOURCES)
 };

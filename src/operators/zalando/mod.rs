@@ -50,6 +50,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         versions: &["/postgresql/version"],
         ..Settings::WORKLOAD
     },
+    needs_grace_period: false,
+    performs_failover: false,
     ..DatabaseOperator::new("Zalando", "postgresql", members::FAMILY, SOURCES)
 };
 
