@@ -38,13 +38,14 @@ impl World {
     fn with_deployment(strategy: &Value) -> Self {
         let mut world = Self::with_zones(&[0, 1]);
         world.workload("Deployment", "pg", &[0]);
-        world.patch("pg", &json!({"spec": {"strategy": strategy}}));
         world.claim("pg-0", "Bound");
         let mount = json!({"name": "data", "mountPath": "/var/lib/postgresql/data"});
         let container =
             json!({"name": "postgres", "image": "postgres:17", "volumeMounts": [mount]});
         let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "data-pg-0"}});
-        world.patch("pg-0", &json!({"spec": {"containers": [container], "volumes": [volume]}}));
+        let pod = json!({"spec": {"containers": [container], "volumes": [volume]}});
+        world.patch("pg-0", &pod);
+        world.patch("pg", &json!({"spec": {"strategy": strategy, "template": pod}}));
         world
     }
 }
