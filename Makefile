@@ -152,7 +152,7 @@ rustdoc: ### check the doc comments, and describe the API for `make compat`
 	.ci/release/rustdoc . "$(RUSTDOC_JSON)" -D warnings
 
 compat: compat-api ## check compatibility with the releases
-	cargo test --locked --test main -- compat:: released::
+	cargo test --locked --test main -- compat:: released:: releases::stored::
 
 compat-api: rustdoc ### check only the Rust API: compare it with the last release's, and compile the tests of all releases against it
 	.ci/release/semver "$(RUSTDOC_JSON)"

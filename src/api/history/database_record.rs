@@ -139,3 +139,32 @@ impl DatabaseRecord {
         })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde::de::DeserializeOwned;
+
+    use super::*;
+    use crate::api::history::intervention::Intervention;
+
+    const STORED: &str = include_str!("../../../tests/data/released/d1412a56/stored/cluster.json");
+
+    fn assert_round_trip<T: Serialize + DeserializeOwned>(field: &str) {
+        let list: Value = serde_json::from_str(STORED).unwrap();
+        let pages =
+            list["items"].as_array().unwrap().iter().filter(|it| it["kind"] == "HistoryPage");
+        let stored: Vec<&Value> = pages.filter_map(|page| page["spec"].get(field)).collect();
+        assert!(!stored.is_empty(), "no page has {field}");
+        for old in stored {
+            assert_eq!(serde_json::to_value(T::deserialize(old).unwrap()).unwrap(), *old);
+        }
+    }
+
+    /// The controller writes records back, so a field that it cannot read would be lost.
+    #[test]
+    fn records_of_the_fifth_release_round_trip() {
+        assert_round_trip::<DatabaseRecord>("database");
+        assert_round_trip::<Vec<DeletionRecord>>("deletions");
+        assert_round_trip::<Vec<Intervention>>("interventions");
+    }
+}

@@ -12,7 +12,7 @@ use crate::support::runs::{RunFixture, recovery};
 use crate::tiers::by_tier;
 
 /// The commits of the releases, the last one first.
-const RELEASES: [&str; 4] = ["299a4912", "61910003", "f56bf154", "6695b20"];
+const RELEASES: [&str; 5] = ["d1412a56", "299a4912", "61910003", "f56bf154", "6695b20"];
 
 /// Returns a policy, an exemption from it and an experiment, all with the same name.
 fn user_objects() -> Vec<Value> {

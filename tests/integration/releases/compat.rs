@@ -53,7 +53,7 @@ pub(super) fn released(file: &str, now: impl FnOnce() -> String) -> Vec<ProjectF
         .map(|release| release.file_name().into_string().unwrap())
         .map(|release| source(&format!("{BASELINES}/{release}/{file}")))
         .collect();
-    assert!(files.len() >= 4, "a baseline is missing");
+    assert!(files.len() >= 5, "a baseline is missing");
     files
 }
 
@@ -143,7 +143,7 @@ fn leaves(path: &str, value: &Value, found: &mut BTreeSet<String>) {
 }
 
 /// Returns the values of `old` that `new` lacks.
-fn lost(old: &Value, new: &Value) -> Vec<String> {
+pub(super) fn lost(old: &Value, new: &Value) -> Vec<String> {
     let [mut before, mut after] = [BTreeSet::new(), BTreeSet::new()];
     leaves("", old, &mut before);
     leaves("", new, &mut after);

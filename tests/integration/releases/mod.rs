@@ -3,3 +3,4 @@
 pub(crate) mod compat;
 pub(crate) mod release;
 pub(crate) mod released;
+mod stored;

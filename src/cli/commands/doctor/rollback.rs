@@ -41,6 +41,8 @@ const ADDED_STEPS: [&str; 2] = ["primary-shutdown", "chaos-mesh-partition"];
 /// A release to roll back to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(super) enum Release {
+    #[value(name = "0.5.0")]
+    V0_5,
     #[value(name = "0.4.0")]
     V0_4,
     #[value(name = "0.3.0")]
@@ -69,6 +71,11 @@ struct Baseline {
 impl Release {
     fn baseline(self) -> Baseline {
         let (version, schemas, profiles) = match self {
+            Self::V0_5 => (
+                "0.5.0",
+                include_str!("../../../compat/releases/d1412a56/schemas.json"),
+                Some(include_str!("../../../compat/releases/d1412a56/profiles.txt")),
+            ),
             Self::V0_4 => (
                 "0.4.0",
                 include_str!("../../../compat/releases/299a4912/schemas.json"),
@@ -94,7 +101,7 @@ impl Release {
             schemas: serde_json::from_str(schemas).unwrap_or_default(),
             profiles,
             stops_all_chaos: self != Self::V0_1,
-            has_added_steps: self == Self::V0_4,
+            has_added_steps: matches!(self, Self::V0_4 | Self::V0_5),
             patterns: BTreeMap::new(),
         }
     }
@@ -397,6 +404,25 @@ mod tests {
         for release in Release::value_variants() {
             assert_eq!(check(&stored, *release), [nothing_found(release.baseline().version)]);
         }
+    }
+
+    #[test]
+    fn overrides_are_obstacles_only_before_the_fifth_release() {
+        let text = std::fs::read_to_string(format!("{BASELINES}/d1412a56/stored/cluster.json"));
+        let list: Value = serde_json::from_str(&text.unwrap()).unwrap();
+        let items = list["items"].as_array().unwrap().iter();
+        let objects = items.map(|item| Object::new(item.clone()).unwrap()).collect();
+        let stored = StoredObjects { objects, errors: Vec::new() };
+        assert_eq!(check(&stored, Release::V0_5), [nothing_found("0.5.0")]);
+        let exemption = stored.objects.iter().find(|object| object.is(GROUP, EXEMPTION)).unwrap();
+        assert!(obstacles(Release::V0_4, exemption).contains("unknown field spec.override"));
+    }
+
+    #[test]
+    fn built_in_steps_of_the_fourth_release_are_obstacles_only_before_it() {
+        let suite = object("ExperimentSuite", &json!({"steps": [{"name": ADDED_STEPS[0]}]}));
+        let found = [Release::V0_3, Release::V0_4, Release::V0_5].map(|to| obstacles(to, &suite));
+        assert_eq!(found, ["unknown value \"primary-shutdown\" in spec.steps[0].name", "", ""]);
     }
 
     #[test]

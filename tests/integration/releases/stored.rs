@@ -1,0 +1,173 @@
+//! The overrides, confirmations, kept volumes and records that 0.5.0 stored keep their meaning.
+//!
+//! `cluster.json` is from an API server behind the released binary. `read.json` has what that binary
+//! reported there. The policy needs a second person for every loss of data.
+//!
+//! | Database | State |
+//! |---|---|
+//! | `shop/orders` | deleted, with kept volumes and a backup |
+//! | `votes/etcd` | lacks a member, and has an override for its pods |
+//! | `billing/invoices` | has an override for its data |
+//! | `staging/reports` | confirmed by `database-owner`, with an override for its data that is not approved |
+
+use std::collections::BTreeMap;
+
+use axum::Router;
+use http::{StatusCode, Uri};
+use serde_json::{Value, json};
+
+use super::compat::lost;
+use crate::support::api_server::{failure, is_in_collection, json_response, serve};
+use crate::support::command::{CommandOutput, TempDir};
+use crate::support::source::source;
+
+/// A time at which the overrides and the confirmation are valid.
+const NOW: &str = "--now=2027-01-02T15:23:00Z";
+/// A time at which the overrides have expired, and the confirmation has not.
+const HOURS_LATER: &str = "--now=2027-01-02T20:00:00Z";
+const DAYS_LATER: &str = "--now=2027-01-04T00:00:00Z";
+
+fn stored(file: &str) -> Value {
+    serde_json::from_str(&source(&format!("tests/data/released/d1412a56/stored/{file}")).text)
+        .unwrap()
+}
+
+/// Returns the stored objects by their paths in the API.
+fn objects() -> BTreeMap<String, Value> {
+    let entry = |object: &Value| {
+        let text = |pointer| object.pointer(pointer).and_then(Value::as_str);
+        let version = text("/apiVersion").unwrap();
+        let prefix = if version == "v1" { "api" } else { "apis" };
+        let scope = text("/metadata/namespace").map(|name| format!("/namespaces/{name}"));
+        let plural = format!("{}s", text("/kind").unwrap().to_lowercase()).replace("ys", "ies");
+        let name = text("/metadata/name").unwrap();
+        (
+            format!("/{prefix}/{version}{}/{plural}/{name}", scope.unwrap_or_default()),
+            object.clone(),
+        )
+    };
+    stored("cluster.json")["items"].as_array().unwrap().iter().map(entry).collect()
+}
+
+/// Returns the reasons for which a user may not delete an object, separated by spaces.
+fn denial(user: &str, path: &str, now: &str) -> String {
+    let (_, object) = objects().into_iter().find(|(own, _)| own.ends_with(path)).unwrap();
+    let api_version = object["apiVersion"].as_str().unwrap();
+    let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
+    let review = json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
+        "uid": "review", "operation": "DELETE", "kind": {"group": group, "version": version, "kind": object["kind"]},
+        "namespace": object["metadata"]["namespace"], "name": object["metadata"]["name"],
+        "userInfo": {"username": user}, "oldObject": object}});
+    let dir = TempDir::with(&[
+        ("review.json", &review.to_string()),
+        ("cluster.json", &stored("cluster.json").to_string()),
+    ]);
+    let output = dir.run(&["check", "review.json", "--world=cluster.json", "--format=json", now]);
+    let report = output.json();
+    let violations = report["results"][0]["violations"].as_array().unwrap().iter();
+    let in_force = violations.filter(|violation| violation["exemptedBy"].is_null());
+    let reasons: Vec<&str> = in_force.map(|it| it["reason"].as_str().unwrap()).collect();
+    assert_eq!(output.code, Some(i32::from(!reasons.is_empty())), "{}", output.describe());
+    reasons.join(" ")
+}
+
+#[test]
+fn overrides_lift_what_they_lifted_until_they_expire() {
+    for (path, with_override, without) in [
+        ("votes/pods/etcd-1", "", "QuorumLost"),
+        ("votes/statefulsets/etcd", "DeletionUnconfirmed", "DeletionUnconfirmed"),
+        ("billing/pods/invoices-2", "", "PrimaryAtRisk"),
+        ("billing/clusters/invoices", "", "DeletionUnconfirmed"),
+        // Only its data needs the second person.
+        ("staging/pods/reports-2", "", "PrimaryAtRisk"),
+    ] {
+        let denials = [NOW, HOURS_LATER].map(|now| denial("administrator", path, now));
+        assert_eq!(denials, [with_override, without], "{path}");
+    }
+}
+
+#[test]
+fn confirmation_keeps_its_author_and_its_time() {
+    for (user, now, expected) in [
+        ("administrator", HOURS_LATER, ""),
+        // The override for its data does not help, because it is not approved.
+        ("database-owner", NOW, "DeletionUnconfirmed"),
+        ("administrator", DAYS_LATER, "DeletionUnconfirmed"),
+    ] {
+        assert_eq!(denial(user, "staging/clusters/reports", now), expected, "{user} {now}");
+    }
+}
+
+/// Whether an object satisfies each of `KEY`, `!KEY` and `KEY=VALUE` in a label selector.
+fn is_selected(object: &Value, selector: &str) -> bool {
+    let labels = &object["metadata"]["labels"];
+    selector.split_terminator(',').all(|term| {
+        match (term.strip_prefix('!'), term.split_once('=')) {
+            (Some(key), _) => labels[key].is_null(),
+            (None, Some((key, value))) => labels[key] == value,
+            (None, None) => labels[term].is_string(),
+        }
+    })
+}
+
+/// Gets or lists stored objects. The commands find records by their labels, so those are part of the format.
+fn read(uri: &Uri) -> (StatusCode, Value) {
+    let objects = objects();
+    if let Some(object) = objects.get(uri.path()) {
+        return (StatusCode::OK, object.clone());
+    }
+    let query: BTreeMap<_, _> =
+        form_urlencoded::parse(uri.query().unwrap_or("").as_bytes()).collect();
+    let selector = query.get("labelSelector").map_or("", |selector| selector);
+    let name = query.get("fieldSelector").and_then(|field| field.strip_prefix("metadata.name="));
+    let items: Vec<&Value> = objects
+        .iter()
+        .filter(|(path, object)| {
+            is_in_collection(path, uri.path()) && is_selected(object, selector)
+        })
+        .map(|(_, object)| object)
+        .filter(|object| name.is_none_or(|name| object["metadata"]["name"] == name))
+        .collect();
+    // The CRD exists although its only object in this namespace was deleted.
+    if items.is_empty() && !uri.path().ends_with("/shop/clusters") {
+        return failure(StatusCode::NOT_FOUND, "NotFound");
+    }
+    (StatusCode::OK, json!({"metadata": {}, "items": items}))
+}
+
+/// Runs a command against a read-only API server that has the stored objects.
+async fn run_live(command: &str) -> CommandOutput {
+    let handler = async |uri: Uri| {
+        let (status, body) = read(&uri);
+        json_response(status, &body)
+    };
+    let server = serve(Router::new().fallback(axum::routing::get(handler))).await;
+    let config = json!({"current-context": "test", "clusters": [{"name": "test", "cluster": {"server": server}}],
+        "contexts": [{"name": "test", "context": {"cluster": "test"}}]});
+    let dir = TempDir::with(&[("kubeconfig", &config.to_string())]);
+    let output =
+        dir.run(&command.split(' ').chain(["--kubeconfig=kubeconfig"]).collect::<Vec<_>>());
+    assert_eq!(output.code, Some(0), "{command}: {}", output.describe());
+    output
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn kept_volumes_deletions_and_interventions_are_reported_as_before() {
+    let recorded = stored("read.json");
+    for command in ["backups --volumes", "backups --deleted", "denials --interventions"] {
+        let report = run_live(&format!("{command} --format=json {NOW}")).await.json();
+        assert_eq!(lost(&recorded[command], &report), [""; 0], "{command}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn undelete_finds_the_primary_and_the_backup_in_the_record() {
+    let from_volumes = ["2 of 2 are left", "bind the volume shop-orders-2", "other volumes (1)"];
+    let from_backup = ["in s3://backups/shop/orders", "from its backup", "other volumes (2)"];
+    for (source, texts) in [("volumes", from_volumes), ("backup", from_backup)] {
+        let plan = run_live(&format!("undelete shop/orders --dry-run --from={source}")).await.out;
+        for text in texts.into_iter().chain(["create Cluster shop/orders"]) {
+            assert!(plan.contains(text), "no {text:?} in {plan}");
+        }
+    }
+}
