@@ -9,7 +9,7 @@ use crate::model::assessment::{Assessment, Loss};
 use crate::model::inventory::{
     BackupSource, CLAIM, DataVolume, FIRST_POLICY, GroupId, Inventory, Owner, Pod,
 };
-use crate::operators::{self, ClaimDeletion, DatabaseOperator, LogicalDatabase};
+use crate::operators::{ClaimDeletion, DatabaseOperator, LogicalDatabase};
 
 const SNAPSHOT: (&str, &str) = ("snapshot.storage.k8s.io", "VolumeSnapshot");
 
@@ -358,9 +358,10 @@ fn is_up_to_operator(Removal { owner, object, orphans }: Removal<'_>) -> bool {
     let keeps = KEEPING_FIELDS.iter().any(|field| KEEPING_VALUES.contains(&text(&spec[field])));
     let is_finalized =
         object.is_some_and(|own| !own.value()["metadata"]["finalizers"][0].is_null());
+    let mut kinds = DatabaseOperator::all().flat_map(|operator| operator.kinds);
+    let is_supported = kinds.any(|kind| owner.api_group == kind.row.kind.group());
     owner.api_group.contains('.')
-        && DatabaseOperator::of(&owner.api_group).is_none()
-        && !operators::kinds().any(|kind| owner.api_group == kind.row.kind.group())
+        && !is_supported
         && !POD_SETS.contains(&owner.kind.as_str())
         && !keeps
         && (!orphans || is_finalized)
