@@ -10,6 +10,15 @@ use serde_json::Value;
 use super::{DefaultLogin, LoginNames, ProxyLabels, Settings, SqlDefaults, has_hard_rule, name_in};
 use crate::base::object::Object;
 
+/// The ServiceAccounts of all four. They are one list, because the generated webhook configurations have them
+/// in this order, and an upgrade should show no difference there.
+pub(super) const SERVICE_ACCOUNTS: &[&str] = &[
+    "percona-postgresql-operator",
+    "percona-server-mongodb-operator",
+    "percona-server-mysql-operator",
+    "percona-xtradb-cluster-operator",
+];
+
 pub(super) const PROXIES: Option<ProxyLabels> = Some(ProxyLabels {
     database: "app.kubernetes.io/instance",
     role: "app.kubernetes.io/component",

@@ -50,7 +50,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         ..percona::SETTINGS
     },
     resource_chart: Some(("psmdb-db", "mongodb")),
-    service_accounts: &["percona-server-mongodb-operator"],
+    // Its ServiceAccount is in `percona::SERVICE_ACCOUNTS`.
     kinds: KINDS,
     dialect: Some(defaults::DIALECT),
     proxies: percona::PROXIES,

@@ -47,7 +47,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         ..percona::SETTINGS
     },
     resource_chart: Some(("ps-db", "mysql")),
-    service_accounts: &["percona-server-mysql-operator"],
+    // Its ServiceAccount is in `percona::SERVICE_ACCOUNTS`.
     kinds: KINDS,
     dialect: Some(defaults::DIALECT),
     proxies: percona::PROXIES,

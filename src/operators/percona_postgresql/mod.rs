@@ -47,7 +47,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         ..DataFacts::NONE
     },
     resource_chart: Some(("pg-db", "postgresql")),
-    service_accounts: &["percona-postgresql-operator"],
+    // Its ServiceAccount is in `percona::SERVICE_ACCOUNTS`.
     kinds: KINDS,
     dialect: Some(defaults::DIALECT),
     needs_api_server: true,

@@ -48,7 +48,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         ..percona::SETTINGS
     },
     resource_chart: Some(("pxc-db", "mysql")),
-    service_accounts: &["percona-xtradb-cluster-operator"],
+    service_accounts: percona::SERVICE_ACCOUNTS,
     kinds: KINDS,
     dialect: Some(defaults::DIALECT),
     drill: Some(drill::DRILL),

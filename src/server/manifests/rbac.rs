@@ -155,8 +155,9 @@ fn secret_rules() -> Value {
 /// Rules for the backup objects that are created alongside databases, in all namespaces.
 fn companion_rules() -> Value {
     let verbs = ["create", "delete", "patch"];
-    let kinds = backup::COMPANIONS.iter();
-    let rows = kinds.flat_map(|(group, kind)| of_kind(group, kind));
+    let mut kinds = backup::COMPANIONS.to_vec();
+    kinds.sort_unstable();
+    let rows = kinds.iter().flat_map(|(group, kind)| of_kind(group, kind));
     rows.map(|row| rule(row.group, &[row.plural], &verbs)).collect()
 }
 
