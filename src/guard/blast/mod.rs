@@ -29,7 +29,7 @@ mod search;
 mod combinatorics;
 mod radius;
 mod outage;
-pub(super) mod stalls;
+mod stalls;
 mod dependents;
 
 pub(crate) use blocked::{BlockedConnection, blocked_connections};

@@ -3,7 +3,7 @@
 
 mod reservation;
 mod removal;
-pub(crate) mod settle;
+mod settle;
 
 pub(crate) use removal::{REFUSAL_TIMEOUT, reserve_removal};
 pub(crate) use reservation::ADMITTED_USER;

@@ -32,7 +32,7 @@ mod deletions;
 mod unlisted;
 
 // Checks of windows and blackouts that need no admission request or blast radius.
-pub(crate) mod closed_windows;
+mod closed_windows;
 
 #[cfg(test)]
 mod fixture;

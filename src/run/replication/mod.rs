@@ -10,7 +10,7 @@
 mod server;
 mod history;
 mod split_brain;
-pub(crate) mod assess;
+mod assess;
 mod effect;
 
 #[cfg(test)]

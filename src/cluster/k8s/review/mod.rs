@@ -1,7 +1,7 @@
 //! Wire format of AdmissionReview requests and responses.
 
 mod response;
-pub(crate) mod uid;
+mod uid;
 
 pub use response::{
     ReviewResponse, allow_unparsed, deny_unparsed, injection_response, patch, verdict_response,

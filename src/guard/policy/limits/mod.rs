@@ -3,7 +3,7 @@
 mod amount;
 mod armed;
 mod backup;
-pub(super) mod caveats;
+mod caveats;
 mod database;
 pub(super) mod dependencies;
 mod intensity;

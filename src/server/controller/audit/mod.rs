@@ -6,7 +6,7 @@
 
 mod sync;
 mod report;
-pub(crate) mod results;
+mod results;
 mod status;
 
 pub use crate::admit::audit::{
