@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
 use super::row::Row;
+use super::worsening::is_no_worse;
 use super::{RiskInput, RisksArgs, RisksFormat};
 use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::repository::revision::Checkout;
@@ -12,7 +13,7 @@ use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::model::assessment::is_cache;
 use crate::model::inventory::Group;
-use crate::risk::{Level, Reason, Severity, Topic};
+use crate::risk::{Level, Reason, Severity};
 
 /// The findings of the base revision, by the name of their cluster and their database.
 type Known = BTreeMap<(String, String), Vec<(Reason, Level)>>;
@@ -23,24 +24,6 @@ fn identities(inputs: &[(String, RiskInput)]) -> Vec<&ClusterIdentity> {
 
 fn name(row: &Row<'_>) -> String {
     format!("{} ({})", row.database_in_cluster(), row.finding.reason.name())
-}
-
-/// Whether a finding is no worse than an earlier one. A step towards a fix often swaps a finding for a milder one.
-fn is_no_worse(row: &Row<'_>, (reason, level): (Reason, Level)) -> bool {
-    let own = &row.finding;
-    // No backup in sight is worse than one that may or may not hold the data.
-    let weight = |reason: Reason, level: Level| {
-        if (reason, level) == (Reason::BackupUnknown, Level::Open(Severity::Unknown)) {
-            Level::Open(Severity::High)
-        } else {
-            level
-        }
-    };
-    let is_related = own.reason == reason
-        || own.reason.topic() == reason.topic()
-            && reason.topic() != Topic::Other
-            && (own.level() != level || reason.topic() == Reason::NoBackup.topic());
-    is_related && weight(own.reason, own.level()) >= weight(reason, level)
 }
 
 impl RiskInput {

@@ -5,6 +5,7 @@ mod changes;
 mod row;
 mod report;
 mod overview;
+mod worsening;
 mod gate;
 mod maintenance;
 mod drains;

@@ -22,7 +22,7 @@ pub(crate) struct ClusterIdentity {
     pub(crate) is_manual: bool,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Cluster {
     pub(crate) identity: ClusterIdentity,
     pub(crate) manifests: Vec<Manifest>,

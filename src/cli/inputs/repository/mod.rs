@@ -103,7 +103,7 @@ pub(crate) struct RepositoryArgs {
 }
 
 /// The objects of a repository.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct RepositoryObjects {
     /// What was skipped or could not be read. The objects are in the clusters.
     pub(crate) set: ManifestSet,

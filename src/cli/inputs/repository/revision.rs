@@ -7,6 +7,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context as _, anyhow, ensure};
 
 use super::scratch::Scratch;
+use super::unrendered::Unrendered;
 use super::walk::{Excludes, normalize};
 use super::{RepositoryArgs, RepositoryObjects};
 use crate::cli::inputs::files::{MANIFEST_EXTENSIONS, has_extension};
@@ -31,7 +32,7 @@ impl Checkout {
         let root = git(Command::new("git").args(["rev-parse", "--show-toplevel"]))?;
         let checkout = Self {
             name: revision.to_owned(),
-            commit: commit.trim().to_owned(),
+            commit: merge_base(commit.trim()),
             root: Path::new(root.trim_end()).canonicalize()?,
             working_dir: std::env::current_dir()?.canonicalize()?,
             scratch: Scratch::new().context("failed to create a temporary directory")?,
@@ -120,8 +121,19 @@ impl Checkout {
         Ok(names.map(|name| name.display().to_string()).collect())
     }
 
+    /// Whether the change touches an input that was not rendered. `at_base` are those of the commit.
+    pub(crate) fn touches(
+        &self,
+        input: &Unrendered,
+        at_base: &[Unrendered],
+    ) -> anyhow::Result<bool> {
+        let place = self.place_of(&input.file);
+        let was_unrendered = at_base.iter().any(|old| self.place_of(&old.file) == place);
+        Ok(!was_unrendered || self.changed_files()?.iter().any(|file| self.place_of(file) == place))
+    }
+
     /// Returns the files that were added, edited or removed since the commit.
-    fn changed_files(&self) -> anyhow::Result<Vec<PathBuf>> {
+    pub(crate) fn changed_files(&self) -> anyhow::Result<Vec<PathBuf>> {
         let list = |arguments: &[&str]| {
             git(Command::new("git")
                 .current_dir(&self.root)
@@ -191,6 +203,15 @@ impl Checkout {
             .for_each(|file| self.rename(file));
         Ok(objects)
     }
+}
+
+/// Returns the commit at which the working tree left `commit`, so that a branch is not blamed for what its base
+/// has gained since. A shallow clone may not have that commit, and is then compared with `commit` itself.
+pub(crate) fn merge_base(commit: &str) -> String {
+    // During a merge, the working tree already has the changes of MERGE_HEAD.
+    let found = git(Command::new("git").args(["merge-base", commit, "HEAD", "MERGE_HEAD"]))
+        .or_else(|_| git(Command::new("git").args(["merge-base", commit, "HEAD"])));
+    found.as_deref().unwrap_or(commit).trim().to_owned()
 }
 
 /// Writes the files of a commit to `copy`, without touching the repository's index.

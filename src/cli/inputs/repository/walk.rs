@@ -38,7 +38,7 @@ impl Excludes {
     }
 
     /// Whether a path is excluded. One outside the base directory is taken relative to `root`.
-    pub(super) fn matches(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
+    pub(crate) fn matches(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
         let relative = path.strip_prefix(&self.base).or_else(|_| path.strip_prefix(root));
         relative.is_ok_and(|it| self.patterns.matched_path_or_any_parents(it, is_dir).is_ignore())
     }
