@@ -5,8 +5,10 @@ use std::sync::Arc;
 use super::check::check;
 use super::error::CompileError;
 use super::parse::parse;
+use super::prescan::check_size;
 use super::program::Program;
 use super::signature;
+use super::stack;
 use super::types::{RecordType, Type};
 
 /// Declaration of a record type.
@@ -89,7 +91,8 @@ impl Environment {
     ///
     /// Returns the first syntax or type error, with its location.
     pub fn compile(&self, source: &str) -> Result<Program, CompileError> {
-        check(self, source, &parse(source)?)
+        check_size(source)?;
+        stack::for_compilation(source, || check(self, source, &parse(source)?))
     }
 }
 

@@ -26,6 +26,7 @@ mod parse;
 mod program;
 mod error;
 mod signature;
+mod stack;
 mod ast;
 mod types;
 mod unify;

@@ -9,17 +9,16 @@ use cel::common::ast::{CallExpr, EntryExpr, Expr, IdedExpr, LiteralValue, Source
 use super::ast::{Ast, AstNode};
 use super::error::{CompileError, Span};
 use super::macros::ParsedCall;
-use super::prescan::{BracketPairs, MAX_BRACKET_DEPTH, MAX_NESTING_DEPTH, check_size};
+use super::prescan::{BracketPairs, MAX_BRACKET_DEPTH, MAX_NESTING_DEPTH};
 use super::value::{Text, Value};
 
-/// Parses an expression.
+/// Parses an expression whose size has been checked.
 ///
 /// # Errors
 ///
 /// Returns the first syntax error, with its location.
 pub(super) fn parse(source: &str) -> Result<Ast, CompileError> {
     static SYNTAX: OnceLock<Env> = OnceLock::new();
-    check_size(source)?;
     let parser = SYNTAX.get_or_init(Env::default).parser();
     let parser = parser
         .enable_ident_escape_syntax(true)

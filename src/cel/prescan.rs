@@ -9,12 +9,12 @@ pub const MAX_EXPRESSION_BYTES: usize = 16 * 1024;
 /// Maximum nesting depth of an expression, including the definitions of the variables it reads.
 pub const MAX_NESTING_DEPTH: usize = 128;
 
-/// Maximum bracket nesting in the parser. Fits comfortably in a 1 MiB stack.
+/// Maximum bracket nesting in the parser. `stack` provides for it.
 pub(super) const MAX_BRACKET_DEPTH: u16 = 64;
 
 /// Maximum number of operator tokens in an expression. The parser builds a tree as deep as the
-/// longest operator chain, and a 2 MiB stack handles up to 4,000. Tokens inside string literals
-/// count too, so confusing the scanner about where a literal ends does not bypass the limit.
+/// longest operator chain. Tokens inside string literals count too, so
+/// confusing the scanner about where a literal ends does not bypass the limit.
 const MAX_OPERATORS: usize = 3_000;
 
 /// Rejects source that could overflow the parser's stack.

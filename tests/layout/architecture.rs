@@ -236,6 +236,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("serde_path_to_error", &["src/cli/commands/test/yaml.rs", "src/guard/policy/read.rs"]),
     ("similar", &["src/cli/report/backup_defaults.rs"]),
     ("siphasher", &["src/base/pseudonymize/digest.rs"]),
+    ("stacker", &["src/cel/stack.rs"]),
     (
         "strsim",
         &[

@@ -10,6 +10,7 @@ use super::functions::elements::display_value;
 use super::map::{Map, MapKey};
 use super::program::{CheckedExpr, Op, Program};
 use super::signature::format_call;
+use super::stack;
 use super::value::Value;
 
 /// Values of an environment's variables for one evaluation.
@@ -33,13 +34,14 @@ impl Program {
         scope: &dyn Scope<'a>,
         budget: &mut CostBudget,
     ) -> EvalResult<'a> {
-        Evaluator::new(scope, budget).eval(&self.root)
+        stack::for_evaluation(self.nesting, || Evaluator::new(scope, budget).eval(&self.root))
     }
 
     /// Returns the source of the smallest subexpression that made the expression false or made it
     /// fail.
     pub fn blame<'a>(&'a self, scope: &dyn Scope<'a>, budget: &mut CostBudget) -> Option<&'a str> {
-        let expr = Evaluator::new(scope, budget).blame(&self.root);
+        let expr =
+            stack::for_evaluation(self.nesting, || Evaluator::new(scope, budget).blame(&self.root));
         self.source.get(expr.span.start..expr.span.end)
     }
 }
