@@ -6,6 +6,7 @@ use super::violation::quantity;
 use crate::base::calendar::format_duration;
 use crate::chaos::{Fault, FaultTarget, Mode, Overlap, Target, Tool, is_litmus_fault};
 use crate::model::inventory::{Group, PodId, SelectionTime, Writer};
+use crate::operators::DatabaseOperator;
 
 /// Remedy for a taint that removes pods. `drains` replaces it for evictions and pod deletions.
 pub(super) const DRAIN_INSTEAD: &str = "drain the node instead, which respects PodDisruptionBudgets; firebreak judges its evictions only with guardPods";
@@ -96,13 +97,9 @@ impl<'a> LargestFault<'a> {
             _ if self.is_node_wide(context) => {
                 Remedy { field: self.selector_field(), advice: node_wide_advice(permitted, size) }
             }
-            _ if permitted == 0 && size == 1 && hits_only_a_lone_pod(context) => Remedy {
-                field: self.selector_field(),
-                advice: "this is its only pod: give it a second replica, or ask for an Exemption if it may go down".to_owned(),
-            },
             _ if permitted == 0 => Remedy {
                 field: self.selector_field(),
-                advice: "change the target so that it excludes these pods".to_owned(),
+                advice: advice_for_no_spare_pod(context, size).to_owned(),
             },
             FaultTarget::Pods(target) if target.is_recorded() => Remedy {
                 field: self.selector_field(),
@@ -316,9 +313,28 @@ fn non_empty_or(field: &str, otherwise: &str) -> String {
     if field.is_empty() { otherwise } else { field }.to_owned()
 }
 
-fn hits_only_a_lone_pod(context: &LimitContext<'_>) -> bool {
+/// Returns the advice for a group of `size` pods of which none may be hit.
+fn advice_for_no_spare_pod(context: &LimitContext<'_>, size: u32) -> &'static str {
     let inventory = context.case.inventory;
-    matches!(&context.case.blast.impacts[..], [only] if inventory.group(only.group).members.len() == 1)
+    let id = match &context.case.blast.impacts[..] {
+        [only] if size == 1 && inventory.group(only.group).members.len() == 1 => only.group,
+        _ => return "change the target so that it excludes these pods",
+    };
+    let group = inventory.group(id);
+    let holds_data = group.database.is_some()
+        || inventory.engine_without_volume(id).is_some()
+        || inventory.is_unrecognized(id)
+        || inventory.is_other_store(id);
+    // Otherwise another pod is a second server, on the same files or on empty ones.
+    let new_pods_join = DatabaseOperator::of(&group.api_group)
+        .is_some_and(|operator| operator.settings.size.is_some());
+    if !holds_data || new_pods_join {
+        "this is its only pod: give it a second replica, or ask for an Exemption if it may go down"
+    } else if inventory.is_operated(id) {
+        "this is its only pod: have its operator add a member that replicates, or ask for an Exemption if it may go down"
+    } else {
+        "this is its only pod, and scaling it up would not copy the data: set up replication with an operator or a chart, or ask for an Exemption if it may go down"
+    }
 }
 
 #[cfg(test)]

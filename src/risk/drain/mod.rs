@@ -208,7 +208,7 @@ impl<'i> Drains<'i> {
                     "have only one of them on the nodes that you drain; `firebreak risks --explain` says how to spread them".to_owned()
                 } else {
                     format!(
-                        "add members first, or accept its downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`",
+                        "first add members that replicate, with an operator or a chart, or accept its downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`",
                         reason.name()
                     )
                 };
