@@ -34,6 +34,9 @@ const MAX_WARNING_CHARS: usize = 256;
 /// Maximum number of pods that are named in a witness.
 const MAX_WITNESS_PODS: usize = 5;
 
+/// Start of the headline's line for one database or workload.
+pub(super) const IMPACT_START: &str = "it can hit ";
+
 /// Describes the worst case, with one line for each database or workload.
 pub(super) fn headline(
     experiment: &Experiment,
@@ -73,7 +76,7 @@ fn describe_impact(experiment: &Experiment, impact: &Impact, inventory: &Invento
     let reaching = impact.faults.iter().filter_map(|index| experiment.faults.get(*index));
     let faults: Vec<&Fault> = reaching.collect();
     let mut text = format!(
-        "it can hit {} of {} pods of {}",
+        "{IMPACT_START}{} of {} pods of {}",
         impact.hits,
         impact.size,
         inventory.group(impact.group)

@@ -1,9 +1,20 @@
 //! Renders a verdict as text. `kubectl apply` and the CLI show the same lines.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use super::{Decision, Suggestion, Verdict};
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use super::explain::IMPACT_START;
+use super::{Decision, ImpactSummary, Suggestion, Verdict};
+use crate::guard::policy::{COMPILATION, EVERY_LIMIT, Enforcement, ReasonCode, Violation};
+
+/// Maximum number of violations of one limit, or of warnings with one wording, that are all listed.
+const MAX_LISTED: usize = 5;
+
+/// Maximum number of workloads that the headline lists if few have a violation. The others appear nowhere else.
+const MAX_LISTED_IMPACTS: usize = 12;
+
+/// Number of examples that stand for a longer list.
+const EXAMPLES: usize = 3;
 
 /// A violation, and every policy under which it is the same.
 pub(crate) struct MergedViolation<'v> {
@@ -19,7 +30,7 @@ pub(crate) fn merge_violations<'v>(
         let text = [&it.limit, &it.message, &it.field, &it.remedy];
         (it.reason_name(), it.enforcement, text)
     };
-    let mut positions = std::collections::BTreeMap::new();
+    let mut positions = BTreeMap::new();
     let mut merged: Vec<MergedViolation<'v>> = Vec::new();
     for violation in violations {
         let position = *positions.entry(key(violation)).or_insert(merged.len());
@@ -43,29 +54,106 @@ impl MergedViolation<'_> {
         }
     }
 
-    /// Writes the violation and its remedy, after a column of `width` for the reason.
-    fn write(&self, text: &mut String, width: usize) {
-        let violation = self.violation;
-        let mode = match violation.enforcement {
+    /// Returns the policies and the limit, as the start of a line.
+    fn label(&self) -> String {
+        let mode = match self.violation.enforcement {
             Enforcement::Audit => " (Audit)",
             Enforcement::Warn => " (Warn)",
             Enforcement::Deny => "",
         };
-        let label = violation.label_for(&self.policies);
-        let label = label.map_or_else(String::new, |it| format!("{it}{mode}: "));
-        let indent = format!("\n  {:width$}  ", "");
-        let message = violation.message.replace('\n', &indent);
-        let _ = write!(text, "  {:width$}  {label}{message}", violation.reason_name());
-        let is_named = violation.message.starts_with(&violation.field);
-        let location = (!is_named).then(|| format!("at {}", violation.field));
-        let remedy =
-            (!violation.remedy.is_empty()).then(|| violation.remedy.replace('\n', &indent));
-        let advice: Vec<String> = location.into_iter().chain(remedy).collect();
-        if !advice.is_empty() {
-            let _ = write!(text, "{indent}{}", advice.join(": "));
-        }
-        text.push('\n');
+        let label = self.violation.label_for(&self.policies);
+        label.map_or_else(String::new, |it| format!("{it}{mode}: "))
     }
+
+    /// Returns the field to change and the remedy, if it has either.
+    fn advice(&self) -> Option<String> {
+        let Violation { field, message, remedy, .. } = self.violation;
+        match (message.starts_with(field), remedy.is_empty()) {
+            (true, true) => None,
+            (true, false) => Some(remedy.clone()),
+            (false, true) => Some(format!("at {field}")),
+            (false, false) => Some(format!("at {field}: {remedy}")),
+        }
+    }
+
+    /// Whether no example can stand for it. Each invalid field and each deletion needs a step of its own.
+    fn needs_own_paragraph(&self) -> bool {
+        let violation = self.violation;
+        let is_of_object = violation.policy.is_empty()
+            || [EVERY_LIMIT, COMPILATION].contains(&violation.limit.as_str());
+        violation.is_about_deletion() || is_of_object && violation.group.is_none()
+    }
+}
+
+/// Gathers the violations of each limit that has too many to list. Every other has a paragraph of its own.
+fn paragraphs<'m, 'v>(all: &'m [MergedViolation<'v>]) -> Vec<Vec<&'m MergedViolation<'v>>> {
+    let limit = |merged: &MergedViolation<'v>| (merged.violation.reason_name(), merged.label());
+    let mut by_limit = BTreeMap::<_, Vec<_>>::new();
+    for merged in all.iter().filter(|merged| !merged.needs_own_paragraph()) {
+        by_limit.entry(limit(merged)).or_default().push(merged);
+    }
+    by_limit.retain(|_, alike| alike.len() > MAX_LISTED);
+    let mut paragraphs = Vec::new();
+    for merged in all {
+        match by_limit.get_mut(&limit(merged)) {
+            Some(alike) if !merged.needs_own_paragraph() => paragraphs.push(std::mem::take(alike)),
+            Some(_) | None => paragraphs.push(vec![merged]),
+        }
+    }
+    paragraphs.retain(|paragraph| !paragraph.is_empty());
+    paragraphs
+}
+
+/// Returns the lines that count the violations of one limit and give examples, with as many remedies as they can show.
+fn summarize(alike: &[&MergedViolation<'_>]) -> Vec<String> {
+    let groups: BTreeSet<_> = alike.iter().filter_map(|merged| merged.violation.group).collect();
+    let extent = if groups.len() == alike.len() {
+        format!("for {} workloads", groups.len())
+    } else {
+        format!("{} times", alike.len())
+    };
+    let mut by_advice: Vec<(Option<String>, Vec<&str>)> = Vec::new();
+    for merged in alike {
+        let advice = merged.advice();
+        let message = merged.violation.message.as_str();
+        match by_advice.iter_mut().find(|(known, _)| *known == advice) {
+            Some((_, messages)) => messages.push(message),
+            None => by_advice.push((advice, vec![message])),
+        }
+    }
+    let other_remedies = by_advice.len().saturating_sub(EXAMPLES);
+    by_advice.truncate(EXAMPLES);
+    let examples_each = EXAMPLES / by_advice.len().max(1);
+    let mut lines = vec![format!("violated {extent}, for example:")];
+    for (advice, messages) in by_advice {
+        lines.extend(messages.iter().take(examples_each).map(|message| format!("  {message}")));
+        lines.extend(advice);
+    }
+    if other_remedies > 0 {
+        lines.push("some of the others have another remedy".to_owned());
+    }
+    lines
+}
+
+/// Writes the violations of a paragraph and their remedies, after a column of `width` for the reason.
+fn write_paragraph(text: &mut String, paragraph: &[&MergedViolation<'_>], width: usize) {
+    let Some(first) = paragraph.first() else { return };
+    let lines = if paragraph.len() == 1 {
+        [first.violation.message.clone()].into_iter().chain(first.advice()).collect()
+    } else {
+        summarize(paragraph)
+    };
+    let body = lines.join("\n").replace('\n', &format!("\n  {:width$}  ", ""));
+    let _ = writeln!(text, "  {:width$}  {}{body}", first.violation.reason_name(), first.label());
+}
+
+fn words(sentence: &str) -> impl Iterator<Item = &str> {
+    sentence.split(' ').map(|word| word.trim_matches([',', ':', ';', '(', ')']))
+}
+
+/// Returns the words of a warning without its names and numbers.
+fn wording(warning: &str) -> Vec<&str> {
+    words(warning).filter(|word| word.chars().all(char::is_alphabetic)).collect()
 }
 
 /// The command that prints an Exemption for an object that the webhook denies.
@@ -87,7 +175,7 @@ impl Verdict {
             Decision::Deny => "denied",
         };
         let mut text = format!("{} is {outcome}\n", self.subject);
-        for line in &self.headline {
+        for line in self.short_headline() {
             let _ = writeln!(text, "  {}", line.sentence);
             if !line.witness.is_empty() {
                 let _ = writeln!(text, "    for example {}", line.witness);
@@ -97,8 +185,8 @@ impl Verdict {
         let widths = shown.iter().map(|it| it.violation.reason_name().len());
         if let Some(width) = widths.max() {
             text.push('\n');
-            for violation in &shown {
-                violation.write(&mut text, width);
+            for paragraph in paragraphs(&shown) {
+                write_paragraph(&mut text, &paragraph, width);
             }
         }
         let suggestion = self.suggestion.as_ref().map(Suggestion::sentence);
@@ -107,6 +195,48 @@ impl Verdict {
             let _ = writeln!(text, "\n  {}", advice.join("\n  "));
         }
         text
+    }
+
+    /// Returns the headline, in which a few workloads stand for many. Those that a violation names come first.
+    fn short_headline(&self) -> Vec<ImpactSummary> {
+        let (mut impacts, others): (Vec<_>, Vec<_>) =
+            self.headline.iter().partition(|line| line.sentence.starts_with(IMPACT_START));
+        // Callers drop the assessment to save memory, so only the names connect the lines with the violations.
+        let named: BTreeSet<&str> = self
+            .violations
+            .iter()
+            .flat_map(|violation| words(&violation.message))
+            .filter(|word| word.contains('/'))
+            .collect();
+        let is_violated = |line: &ImpactSummary| words(&line.sentence).any(|it| named.contains(it));
+        let violated = impacts.iter().filter(|line| is_violated(line)).count();
+        if violated <= MAX_LISTED && impacts.len() <= MAX_LISTED_IMPACTS {
+            return self.headline.clone();
+        }
+        impacts.sort_by_cached_key(|line| !is_violated(line));
+        let rest = format!("and pods of {} more workloads", impacts.len() - EXAMPLES);
+        let rest = ImpactSummary::from(rest.as_str());
+        impacts.into_iter().take(EXAMPLES).chain([&rest]).chain(others).cloned().collect()
+    }
+
+    /// Returns the warnings for a reader. One stands for many that differ only in their names and numbers.
+    pub(crate) fn short_warnings(&self) -> Vec<String> {
+        let mut counts = BTreeMap::<Vec<&str>, usize>::new();
+        for warning in &self.warnings {
+            *counts.entry(wording(warning)).or_default() += 1;
+        }
+        let mut lines = Vec::new();
+        let mut summarized = BTreeSet::new();
+        for warning in &self.warnings {
+            let key = wording(warning);
+            let count = counts.get(&key).copied().unwrap_or_default();
+            if count <= MAX_LISTED {
+                lines.push(warning.clone());
+            } else if summarized.insert(key) {
+                lines.push(format!("{warning} (and {} more like it)", count - 1));
+            }
+        }
+        lines
     }
 
     /// Says how to get an exception to a denial, or that there is none.
