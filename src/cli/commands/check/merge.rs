@@ -55,7 +55,10 @@ fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<LocatedVerdict> {
     for cluster in clusters {
         for judged in std::mem::take(&mut cluster.judged) {
             let verdict = &judged.verdict;
-            let said = format!("{} {:?}", verdict.explain_with(""), verdict.warnings);
+            // The text gives only examples of long lists, in which clusters can differ too.
+            let messages: Vec<_> = verdict.violations.iter().map(|it| &it.message).collect();
+            let lists = (&verdict.warnings, &verdict.headline, messages);
+            let said = format!("{} {lists:?}", verdict.explain_with(""));
             let (_, names) = all.entry((place(&judged), said)).or_insert((judged, Vec::new()));
             names.push(cluster.identity.label());
         }

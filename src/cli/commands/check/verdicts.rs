@@ -289,7 +289,7 @@ impl LocatedVerdict {
         {
             return Ok(());
         }
-        for warning in &verdict.warnings {
+        for warning in verdict.short_warnings() {
             writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
         }
         if !verdict.warnings.is_empty() {

@@ -253,7 +253,7 @@ pub(crate) fn verdict_text(verdict: &Verdict, exempt: &str) -> String {
         return String::new();
     }
     let mut text = verdict.explain_with(exempt);
-    for warning in &verdict.warnings {
+    for warning in verdict.short_warnings() {
         let _ = write!(text, "\n  warning: {warning}");
     }
     escape_invisible(text.trim_end())

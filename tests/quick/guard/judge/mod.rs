@@ -6,3 +6,4 @@ pub(crate) mod recorded_traffic;
 pub(crate) mod restore_tests;
 pub(crate) mod spec;
 pub(crate) mod stops;
+pub(crate) mod wording;
