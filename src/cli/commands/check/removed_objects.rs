@@ -1,5 +1,6 @@
 //! Pairs the objects of two revisions, to find those that a sync would delete or update.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -28,6 +29,81 @@ fn is_same_file(one: &str, other: &str) -> bool {
     normalize(Path::new(one)) == normalize(Path::new(other))
 }
 
+/// Where an object or a deployer is in a repository, which is all that tells it from its namesake in another cluster.
+#[derive(Clone, Copy)]
+struct Place<'p> {
+    part: &'p Path,
+    /// The file of the deployer.
+    file: &'p str,
+}
+
+impl<'p> Place<'p> {
+    fn of(placed: &'p Placed) -> Self {
+        let file = placed.deployer.as_ref().map_or(&placed.source.file, |deployer| &deployer.file);
+        Self { part: &placed.part, file }
+    }
+
+    /// Returns a key that is greater the more two places have in common.
+    fn closeness(self, other: Place<'_>) -> (bool, bool, usize) {
+        let directories = self.part.parent().into_iter().flatten();
+        let shared = directories.filter(|name| other.part.iter().any(|own| own == *name));
+        (self.part == other.part, is_same_file(self.file, other.file), shared.count())
+    }
+
+    /// Whether what is here continues what was at `old`, and not one of its namesakes.
+    fn continues(self, old: Place<'_>, namesakes: &[Place<'_>]) -> bool {
+        namesakes.iter().all(|namesake| self.closeness(*namesake) <= self.closeness(old))
+    }
+}
+
+/// The deployers of both revisions, once for each part that has them.
+struct Deployers<'p> {
+    /// Those that apply an object of the base.
+    applying: Vec<(Deployer, Place<'p>)>,
+    /// Those that are objects of the base themselves.
+    declared: Vec<(Deployer, Place<'p>)>,
+    head: Vec<(Deployer, Place<'p>)>,
+}
+
+impl<'p> Deployers<'p> {
+    fn of(base: &'p [Placed], head: &'p [Placed]) -> Self {
+        let applying = |all: &'p [Placed]| {
+            let with_place = |own: &'p Placed| Some((own.deployer.clone()?, Place::of(own)));
+            let mut found: Vec<_> = all.iter().filter_map(with_place).collect();
+            found.dedup_by(|(one, here), (other, there)| {
+                here.part == there.part && here.file == there.file && one.is_same(other)
+            });
+            found
+        };
+        let declared = |all: &'p [Placed]| {
+            let with_place = |own: &'p Placed| {
+                Some((
+                    Deployer::from_placed(own)?,
+                    Place { part: &own.part, file: &own.source.file },
+                ))
+            };
+            all.iter().filter_map(with_place).collect::<Vec<_>>()
+        };
+        Self {
+            applying: applying(base),
+            declared: declared(base),
+            head: [applying(head), declared(head)].concat(),
+        }
+    }
+
+    /// Returns the new version of a deployer, unless the change removes it from its cluster.
+    fn successor(&self, old: &Deployer, place: Place<'_>) -> Option<&Deployer> {
+        let elsewhere = self.declared.iter().filter(|(_, own)| !is_same_file(own.file, place.file));
+        let namesakes = self.applying.iter().chain(elsewhere).filter(|(own, _)| own.is_same(old));
+        let namesakes: Vec<Place<'_>> = namesakes.map(|(_, place)| *place).collect();
+        let candidates = self.head.iter().filter(|(new, _)| new.is_same(old));
+        candidates
+            .filter(|(_, new)| new.continues(place, &namesakes))
+            .min_by_key(|(_, new)| Reverse(new.closeness(place)))
+            .map(|(new, _)| new)
+    }
+}
+
 /// Whether the deployer of `old` applies `new`. Repositories use one name for a deployer in several
 /// clusters, so the closest match is in the same file.
 fn is_successor(old: &Placed, new: &Placed, needs_same_file: bool) -> bool {
@@ -54,30 +130,31 @@ pub(super) fn changes<'p>(base: &'p [Placed], head: &'p [Placed]) -> Vec<(&'p Pl
     let mut changes = Vec::new();
     let mut missing: Vec<&Placed> = base.iter().filter(|old| old.is_applied).collect();
     for needs_same_file in [true, false] {
+        let mut places = BTreeMap::<_, Vec<Place<'_>>>::new();
+        for old in missing.iter().copied().filter(|_| !needs_same_file) {
+            places.entry(identity(&old.object)).or_default().push(Place::of(old));
+        }
         missing.retain(|old| {
-            let candidates = unmatched.entry(identity(&old.object)).or_default();
-            let found = candidates.iter().position(|new| is_successor(old, new, needs_same_file));
+            let key = identity(&old.object);
+            let namesakes = places.get(&key).map_or(&[][..], Vec::as_slice);
+            let candidates = unmatched.entry(key).or_default();
+            let found = candidates.iter().position(|new| {
+                is_successor(old, new, needs_same_file)
+                    && Place::of(new).continues(Place::of(old), namesakes)
+            });
             changes.extend(found.map(|position| (*old, Change::Kept(candidates.remove(position)))));
             found.is_none()
         });
     }
     let added: Vec<&Placed> = unmatched.into_values().flatten().collect();
-    let declared = head.iter().filter_map(Deployer::from_placed);
-    let deployers: Vec<Deployer> =
-        head.iter().filter_map(|new| new.deployer.clone()).chain(declared).collect();
-    let has_deployers = base.iter().any(|old| old.deployer.is_some());
+    let deployers = Deployers::of(base, head);
     for old in missing {
-        changes.push((old, Change::Removed(removal(old, &added, &deployers, has_deployers))));
+        changes.push((old, Change::Removed(removal(old, &added, &deployers))));
     }
     changes
 }
 
-fn removal(
-    old: &Placed,
-    added: &[&Placed],
-    deployers: &[Deployer],
-    has_deployers: bool,
-) -> Removal {
+fn removal(old: &Placed, added: &[&Placed], deployers: &Deployers<'_>) -> Removal {
     let kind = &old.object.reference().kind;
     let moved = added.iter().find(|new| identity(&new.object) == identity(&old.object));
     let renamed = added.iter().find(|new| {
@@ -116,13 +193,11 @@ fn removal(
         return ending_with(Pruning::Automatic, "and Flux uninstalls the old release");
     }
     let Some(deployer) = &old.deployer else {
-        let pruning = if has_deployers { Pruning::Manual } else { Pruning::Automatic };
+        let pruning =
+            if deployers.applying.is_empty() { Pruning::Automatic } else { Pruning::Manual };
         return ending_with(pruning, "so a tool that prunes would delete it");
     };
-    let successors = || deployers.iter().filter(|new| new.is_same(deployer));
-    let successor = successors()
-        .find(|new| is_same_file(&new.file, &deployer.file))
-        .or_else(|| successors().next());
+    let successor = deployers.successor(deployer, Place::of(old));
     let pruning = deployer.pruning(&old.object, successor);
     let who = match (pruning, successor) {
         (Pruning::Automatic, Some(_)) => format!("{deployer} deletes it"),
