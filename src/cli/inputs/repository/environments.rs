@@ -2,12 +2,13 @@
 //!
 //! Directories are *alternatives* if they are named for environments, hold the deployers of a cluster each, or define
 //! the same workload. So are the destinations of deployers. A part belongs to the alternatives that its path names, and
-//! a cluster has one of each set. A part that names none is in every cluster.
+//! a cluster has one of each set. A part that names none is in every cluster. The deployers that one kustomization lists
+//! are in one cluster, whatever their directories are called, unless they define the same workload.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use super::deployers::{IN_CLUSTER, is_deployer};
+use super::deployers::{Deployment, IN_CLUSTER, is_deployer};
 use super::kustomization::directory;
 use super::parts::{Kind, Part, Parts};
 use super::recognize::is_chaos_or_policy;
@@ -152,6 +153,22 @@ impl Alternatives {
         all
     }
 
+    /// Whether paths that are applied together name two alternatives that nothing but their names sets apart.
+    fn are_mistaken_in<'n>(&self, paths: impl Iterator<Item = &'n Vec<String>>) -> bool {
+        let mut by_set = BTreeMap::<usize, BTreeSet<&String>>::new();
+        for path in paths {
+            let with_set = |name: &'n String| Some((*self.sets.get(name)?, name));
+            // The outermost directory decides.
+            for (set, name) in path.iter().rev().filter_map(with_set).collect::<BTreeMap<_, _>>() {
+                by_set.entry(set).or_default().insert(name);
+            }
+        }
+        by_set.values().any(|names| {
+            names.len() > 1
+                && names.iter().filter(|name| self.conflicting.contains(**name)).count() < 2
+        })
+    }
+
     fn choice(&self, part: &Part, address: &Address) -> Choice {
         let with_set = |name: &String| Some((*self.sets.get(name)?, name.clone()));
         // The outermost directory decides.
@@ -175,12 +192,64 @@ fn fits(one: &Choice, other: &Choice) -> bool {
     one.iter().all(|(set, name)| other.get(set).is_none_or(|own| own == name))
 }
 
+/// Returns the positions of the deployments whose deployers each kustomization lists, by its file.
+fn listed_deployments<'p>(
+    chosen: &'p [Part],
+    parts: &Parts,
+) -> BTreeMap<&'p Path, BTreeSet<usize>> {
+    let mut tops = BTreeMap::<(&str, &ObjectRef), Vec<&Path>>::new();
+    let mut by_top = BTreeMap::<&Path, Vec<usize>>::new();
+    for (position, part) in chosen.iter().enumerate() {
+        if let Some(Deployment { deployer, .. }) = parts.deployment_of(part) {
+            let key = (deployer.file.as_str(), deployer.object.reference());
+            tops.entry(key).or_default().push(&part.file);
+            by_top.entry(&part.file).or_default().push(position);
+        }
+    }
+    let mut listed = BTreeMap::<&Path, BTreeSet<usize>>::new();
+    for part in chosen.iter().filter(|part| part.kind == Kind::Bundle) {
+        let manifests = part.objects.iter().map(|(position, _)| &parts.manifests[*position]);
+        let files = manifests.filter_map(|own| tops.get(&(&own.file, own.object.reference())));
+        let positions = files.flatten().filter_map(|file| by_top.get(file)).flatten();
+        listed.entry(&part.file).or_default().extend(positions);
+    }
+    listed
+}
+
+/// Returns the addresses of the `chosen` parts, and the alternatives among them.
+fn locate(chosen: &[Part], parts: &Parts, roots: &[PathBuf]) -> (Vec<Address>, Alternatives) {
+    let mut addresses: Vec<Address> =
+        chosen.iter().map(|part| Address::of(part, parts, roots)).collect();
+    let alternatives = Alternatives::of(chosen, &addresses, parts);
+    let listed = listed_deployments(chosen, parts);
+    let mut misplaced = BTreeSet::<usize>::new();
+    for (file, positions) in &listed {
+        let own = names(directory(file), roots);
+        let paths = positions.iter().map(|position| &addresses[*position].own).chain([&own]);
+        if alternatives.are_mistaken_in(paths) {
+            misplaced.extend(positions);
+        }
+    }
+    if misplaced.is_empty() {
+        return (addresses, alternatives);
+    }
+    for position in misplaced {
+        // What the kustomizations of several clusters list is in the directory above them, and so in all.
+        let lists = listed.iter().filter(|(_, positions)| positions.contains(&position));
+        let shared = lists.map(|(file, _)| names(directory(file), roots)).reduce(|one, other| {
+            let pairs = one.into_iter().zip(other);
+            pairs.take_while(|(one, other)| one == other).map(|(name, _)| name).collect()
+        });
+        addresses[position].own = shared.unwrap_or_default();
+    }
+    let alternatives = Alternatives::of(chosen, &addresses, parts);
+    (addresses, alternatives)
+}
+
 /// Groups the `chosen` parts into as few clusters as hold each of them, and each part with chaos beside each part that
 /// it can meet. Paths count from the first of the `roots` that they are in.
 pub(super) fn group(chosen: &[Part], parts: &Parts, roots: &[PathBuf]) -> Vec<Environment> {
-    let addresses: Vec<Address> =
-        chosen.iter().map(|part| Address::of(part, parts, roots)).collect();
-    let alternatives = Alternatives::of(chosen, &addresses, parts);
+    let (addresses, alternatives) = locate(chosen, parts, roots);
     let mut by_choice = BTreeMap::<Choice, Vec<usize>>::new();
     for (position, (part, address)) in chosen.iter().zip(&addresses).enumerate() {
         by_choice.entry(alternatives.choice(part, address)).or_default().push(position);

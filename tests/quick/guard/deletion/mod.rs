@@ -1,5 +1,6 @@
 //! Tests of the guard on deletions: verdicts on requests, and `check --base`.
 
+mod clusters;
 mod commits;
 mod confirmations;
 mod gate;
