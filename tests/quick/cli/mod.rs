@@ -1,3 +1,4 @@
 //! The command line.
 
+pub(crate) mod deep_rules;
 pub(crate) mod demo;
