@@ -176,7 +176,10 @@ impl Inventory {
     #[must_use]
     pub fn from_objects(objects: &[Object], origin: Origin) -> Self {
         let referenced = Arc::new(ReferencedObjects::of(objects));
-        let store = Store::from_objects(objects);
+        let mut store = Store::from_objects(objects);
+        if origin == Origin::Manifests {
+            store.volume_requests = manifests::volume_requests::VolumeRequests::of(objects);
+        }
         cache::build::inventory(
             &World::new(&store, origin, &UnlistableKinds::default()),
             referenced,

@@ -33,7 +33,10 @@ fn add_planned(world: &World<'_>, planned: &mut PlannedBackups) {
     for object in world.store.all("k8up.io", "Schedule") {
         let spec = &object.value()["spec"];
         let schedule = read_schedule(spec, "/backup/schedule").paused_if(spec["backup"].is_null());
-        let filters = json!({"includedNamespaces": [namespace(object)]});
+        let filters = json!({
+            "includedNamespaces": [namespace(object)],
+            "orLabelSelectors": spec["backup"]["labelSelectors"],
+        });
         planned.add_general(&filters, format!("the K8up {}", object.reference()), schedule);
     }
 }

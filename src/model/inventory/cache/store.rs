@@ -12,6 +12,7 @@ use super::world::namespace;
 use crate::base::object::{Object, ObjectRef, namespace_or_default};
 use crate::chaos;
 use crate::model::inventory::manifests::declared_members::RoleLabels;
+use crate::model::inventory::manifests::volume_requests::VolumeRequests;
 use crate::model::inventory::objects::budget::PdbSpec;
 use crate::model::inventory::objects::claims::StoredClaim;
 use crate::model::inventory::objects::pod::{PodFacts, is_dropped_annotation};
@@ -41,6 +42,8 @@ pub(crate) struct Store {
     pub(crate) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
     pub(crate) profiles: BTreeMap<SharedStr, StoredProfile>,
     pub(in crate::model::inventory) role_labels: RoleLabels,
+    /// Empty unless the objects are manifests.
+    pub(in crate::model::inventory) volume_requests: VolumeRequests,
     /// Objects of all other kinds, and objects of the kinds above that may be chaos.
     pub(crate) objects: ByKind<Arc<Object>>,
 }

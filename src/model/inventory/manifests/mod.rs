@@ -6,4 +6,5 @@ pub(super) mod helm_values;
 pub(crate) mod helm;
 pub(super) mod declared;
 pub(super) mod declared_members;
+pub(super) mod volume_requests;
 pub(crate) mod planned_backups;

@@ -1,16 +1,18 @@
 //! The backups that manifests schedule with tools other than a database's operator.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
+use super::volume_requests::VolumeRequests;
 use crate::base::object::Object;
-use crate::model::inventory::backups::namespace_filter::includes_namespace;
+use crate::model::inventory::backups::namespace_filter::{includes_namespace, strings};
 use crate::model::inventory::cache::kinds::CRON_JOB;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::database::BACKS_UP;
-use crate::model::inventory::objects::lenient::text;
+use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::{BackupSchedule, Group, Inventory, Origin};
 use crate::operators::BackupTool;
 
@@ -38,8 +40,18 @@ pub(crate) enum BackupLink {
 pub(crate) struct PlannedBackups {
     /// By namespace, those of one claim or database, each with that name.
     specific: BTreeMap<String, Vec<(String, PlannedBackup)>>,
-    /// The others, each with the filter of the namespaces that it covers.
-    general: Vec<(Value, PlannedBackup)>,
+    /// The others, each with what it covers.
+    general: Vec<(Reach, PlannedBackup)>,
+    requests: VolumeRequests,
+}
+
+/// The volumes that a schedule covers.
+#[derive(Debug, Clone)]
+enum Reach {
+    /// Those that pass the filters in the `spec` of this object: its namespaces, and its label selectors.
+    Filtered(Value),
+    /// Those on Longhorn that have this RecurringJob, or one of its groups.
+    Longhorn { job: String, groups: Vec<String> },
 }
 
 impl PlannedBackups {
@@ -56,7 +68,15 @@ impl PlannedBackups {
         let jobs = world.store.all("longhorn.io", "RecurringJob");
         for job in jobs.filter(|job| text(job.value(), "/spec/task").starts_with("backup")) {
             let schedule = read_schedule(&job.value()["spec"], "/cron");
-            all.add_general(&Value::Null, format!("the Longhorn {}", job.reference()), schedule);
+            let groups = strings(job.value(), "/spec/groups").into_iter().map(str::to_owned);
+            let reach =
+                Reach::Longhorn { job: job.reference().name.clone(), groups: groups.collect() };
+            let name = format!("the Longhorn {}", job.reference());
+            all.general
+                .push((reach, PlannedBackup { name, link: BackupLink::Namespace, schedule }));
+        }
+        if !all.general.is_empty() {
+            all.requests = world.store.volume_requests.clone().with_declarations(world);
         }
         all.general.sort_by_key(|(_, backup)| matches!(backup.link, BackupLink::Name));
         all
@@ -78,8 +98,8 @@ impl PlannedBackups {
             {
                 let filters = json!({"spec": {"includedNamespaces": [namespace(job)]}});
                 let name = format!("the {reference}");
-                self.general
-                    .push((filters, PlannedBackup { name, link: BackupLink::Name, schedule }));
+                let backup = PlannedBackup { name, link: BackupLink::Name, schedule };
+                self.general.push((Reach::Filtered(filters), backup));
             }
         }
     }
@@ -100,10 +120,11 @@ impl PlannedBackups {
         self.specific.entry(namespace.to_owned()).or_default().push((target.to_owned(), backup));
     }
 
-    /// Adds a backup of the namespaces that `filters` include.
+    /// Adds a backup of the namespaces that `filters` include, and in them of what its `labelSelector` or one of its
+    /// `orLabelSelectors` matches.
     pub(crate) fn add_general(&mut self, filters: &Value, name: String, schedule: BackupSchedule) {
         let backup = PlannedBackup { name, link: BackupLink::Namespace, schedule };
-        self.general.push((json!({"spec": filters}), backup));
+        self.general.push((Reach::Filtered(json!({"spec": filters})), backup));
     }
 }
 
@@ -128,10 +149,19 @@ impl Inventory {
         };
         let specific = planned.specific.get(group.namespace.as_str()).into_iter().flatten();
         let specific = specific.filter(|(target, _)| is_own(target)).map(|(_, backup)| backup);
-        let general = planned
-            .general
-            .iter()
-            .filter(|(filters, _)| includes_namespace(filters, &group.namespace));
+        let request = LazyCell::new(|| planned.requests.of_database(self, group));
+        let general = planned.general.iter().filter(|(reach, _)| match reach {
+            Reach::Filtered(filters) => {
+                let alternatives = list(filters, "/spec/orLabelSelectors");
+                includes_namespace(filters, &group.namespace)
+                    && request.may_match(&filters["spec"]["labelSelector"])
+                    && (alternatives.is_empty()
+                        || alternatives.iter().any(|selector| request.may_match(selector)))
+            }
+            Reach::Longhorn { job, groups } => {
+                planned.requests.has_longhorn_job(&request, job, groups)
+            }
+        });
         specific.chain(general.map(|(_, backup)| backup)).collect()
     }
 }
