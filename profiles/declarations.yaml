@@ -120,7 +120,7 @@ bundles:
   concourse: [postgresql]
   dagster: [postgresql]
   discourse: [postgresql, redis]
-  gitea: [postgresql-ha, valkey-cluster]
+  gitea: [postgresql, postgresql-ha, redis-cluster, valkey-cluster]
   growthbook: [mongodb]
   harbor: [database, redis]
   infisical-standalone: [postgresql, redis]
@@ -131,7 +131,7 @@ bundles:
   mattermost-team-edition: [mysql]
   mimir-distributed: [minio]
   moodle: [mariadb]
-  netbox: [postgresql, valkey]
+  netbox: [postgresql, redis, valkey]
   odoo: [postgresql]
   oncall: [mariadb, rabbitmq, redis]
   openmetadata-dependencies: [mysql, opensearch]
@@ -152,6 +152,23 @@ bundles:
   wordpress: [mariadb]
   xray: [postgresql, rabbitmq]
   zabbix: [postgresql]
+# Those that only some major versions of a chart install: the first that does, and the first that no longer does. An unknown version counts as the latest.
+bundleVersions:
+  gitea: {postgresql: [1, 9], postgresql-ha: [9], redis-cluster: [9, 12], valkey-cluster: [12]}
+  netbox: {redis: [1, 6], valkey: [6]}
+# Bitnami's charts whose server keeps its first password. They generate one unless one of these values is set, or false. The first names a Secret.
+generatedPasswords:
+  cassandra: [dbUser.existingSecret, dbUser.password]
+  etcd: [auth.rbac.existingSecret, auth.rbac.rootPassword, auth.rbac.create]
+  mariadb: [auth.existingSecret, auth.rootPassword, auth.password, auth.customPasswordFiles]
+  mariadb-galera: [existingSecret, rootUser.password]
+  mongodb: [auth.existingSecret, auth.rootPassword, auth.password, auth.enabled]
+  mysql: [auth.existingSecret, auth.rootPassword, auth.password, auth.customPasswordFiles]
+  postgresql:
+    [auth.existingSecret, auth.postgresPassword, auth.password, existingSecret, postgresqlPassword, global.postgresql.auth.existingSecret,
+     global.postgresql.auth.postgresPassword, global.postgresql.auth.password, global.postgresql.existingSecret, global.postgresql.postgresqlPassword]
+  postgresql-ha: [postgresql.existingSecret, postgresql.password, global.postgresql.existingSecret, global.postgresql.password]
+  rabbitmq: [auth.existingPasswordSecret, auth.password]
 # Parts of the names of charts and values that belong to a database's tools, and not to a server.
 tools:
   [adapter, admin, agent, api, autounseal, backup, backups, bootstrap, bridge, browser, client, commander, config, connect, connector, console, consumer, controller, crds,

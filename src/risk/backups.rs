@@ -8,7 +8,8 @@ use crate::base::calendar::{format_age, format_duration};
 use crate::guard::deletion::confirmation::{CONFIRM, Confirmation};
 use crate::guard::deletion::{self, Effect};
 use crate::model::assessment::{
-    Assessment, Loss, NoBackup, Placement, Plan, Problem, Thresholds, age_of, gap_beyond, is_cache,
+    Assessment, Loss, NoBackup, Placement, Plan, Problem, SharedArchives, Thresholds, age_of,
+    gap_beyond, is_cache,
 };
 use crate::model::inventory::{BackupLink, Definition, Group, PlannedBackup, PodId};
 use crate::operators::Settings;
@@ -185,16 +186,36 @@ fn report_plan(
 fn report_gap(gap: Option<Duration>, limits: Limits, findings: &mut Findings) {
     let Some(gap) = gap else { return };
     let limit = format_duration(limits.backup_age);
-    findings
-        .add(
-            Reason::BackupStale,
-            format!(
-                "its schedule leaves {} between two backups, and the limit is {limit}",
-                format_age(gap)
-            ),
-        )
-        .about("interval")
-        .fix("run its schedule more often, or raise --max-backup-age");
+    let evidence = format!(
+        "its schedule leaves {} between two backups, and the limit is {limit}",
+        format_age(gap)
+    );
+    let finding = findings.add(Reason::BackupInfrequent, evidence).about("interval");
+    // Whoever accepts stale backups accepts rare ones too.
+    finding.accepted_with = Some(Reason::BackupStale);
+    finding.fix("run its schedule more often, or raise --max-backup-age");
+}
+
+/// Reports the other databases that are configured with an archive of this one.
+pub(super) fn check_archive(
+    subject: &Subject<'_>,
+    archives: &SharedArchives<'_>,
+    findings: &mut Findings,
+) {
+    let Some(shared) = archives.shared_by(subject.group) else { return };
+    let others = match shared.others.as_slice() {
+        [] => return,
+        [other] => format!("{other} writes"),
+        [first, rest @ ..] => format!("{first} and {} more write", rest.len()),
+    };
+    let evidence = format!(
+        "{others} to the same archive, {}, so at most one of them has usable backups",
+        shared.location.path
+    );
+    findings.add(Reason::BackupArchiveShared, evidence).proof(Proof::Restore).fix(format!(
+        "give each of them a new `{}` of its own, and then take a backup of each; keep the old archive until those have been restored",
+        shared.setting
+    ));
 }
 
 fn check_deletions(subject: &Subject<'_>, limits: Limits, findings: &mut Findings) {

@@ -23,6 +23,12 @@ pub(crate) fn assess_declared(
             &mut findings,
         );
     }
+    // A server without a volume starts again with whatever password its Secret has.
+    if let Some(field) = declared.regenerated_password.as_ref().filter(|_| !is_volatile) {
+        findings
+            .add(Reason::SyncReplacesPassword, format!("Argo CD renders {source} without `lookup`, so each render generates another password, and the server keeps the first"))
+            .fix(format!("first copy the passwords that the server accepts into a Secret of another name, with the keys of the chart's; then name that in `{field}`"));
+    }
     if is_volatile && is_cache(engine) {
         findings.lower(Reason::NodeLossTakesAllMembers, Severity::Low);
     } else if declared.has_backups.value != Some(true) && needs_backup(engine) {

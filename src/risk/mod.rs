@@ -30,7 +30,7 @@ use jiff::Timestamp;
 
 use crate::api::history::ReportedRun;
 pub(crate) use crate::guard::policy::accepted_risks::reason::{Reason, Severity, Topic};
-use crate::model::assessment::{DEFAULT_BACKUP_MAX_AGE, Health};
+use crate::model::assessment::{DEFAULT_BACKUP_MAX_AGE, Health, SharedArchives};
 use crate::model::inventory::{Database, Group, GroupId, Inventory, PodId, Writer};
 use crate::operators::{DatabaseOperator, Settings};
 pub(crate) use acceptance::{AcceptedRisk, is_accepted};
@@ -99,12 +99,14 @@ pub(crate) fn assess_each(
     let budgets = budgets::by_database(inventory);
     let scheduler = Scheduler::for_new_members(inventory);
     let weak_places = dependencies::WeakPlaces::of(inventory);
+    let archives = SharedArchives::of(inventory);
     let topology = stakes::Topology::of(inventory);
     // A declared database is assessed by its settings, because its volumes and placement are not known.
     for (id, group) in inventory.groups().filter(|(id, _)| !inventory.is_implied(*id)) {
         let mut findings = Findings::new(id);
         if let Some(subject) = Subject::of(id, inventory) {
             backups::check(&subject, limits, &mut findings);
+            backups::check_archive(&subject, &archives, &mut findings);
             // A database that is shut down on purpose has only its backups to lose.
             if !group.members.is_empty() || group.size > 0 && !subject.database.paused {
                 let budgets = budgets.get(&id).map_or(&[][..], Vec::as_slice);

@@ -10,9 +10,11 @@ use crate::model::assessment::{Assessment, is_cache};
 use crate::model::inventory::Inventory;
 
 /// The findings that say that a backup may not be there when it is needed.
-const BACKUP_DOUBTS: [Reason; 5] = [
+const BACKUP_DOUBTS: [Reason; 7] = [
     Reason::NoBackup,
     Reason::BackupStale,
+    Reason::BackupInfrequent,
+    Reason::BackupArchiveShared,
     Reason::BackupUnknown,
     Reason::BackupLostWithDatabase,
     Reason::RestoreDrillFailed,

@@ -10,6 +10,7 @@ mod health;
 mod holders;
 mod restore_points;
 mod archive;
+mod shared_archives;
 mod plan;
 mod bucket_server;
 mod drills;
@@ -35,6 +36,7 @@ pub(crate) use plan::{Plan, backup_times, gap_beyond, parse_schedule, plan_of_to
 pub(crate) use problems::{Problem, ProblemKind, Thresholds, format_seconds};
 pub(crate) use removal::RemovalHazard;
 pub(crate) use restore_points::{Backup, Flaw, NoBackup};
+pub(crate) use shared_archives::SharedArchives;
 pub(crate) use survival::{Loss, Placement, Survival};
 pub(crate) use volumes::{VolumeHazard, is_cache, volume_hazard};
 

@@ -1,6 +1,7 @@
 //! The archives in which a CloudNativePG Cluster stores its backups and WAL.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -10,6 +11,7 @@ use crate::model::inventory::BackupStore;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::{condition, list, text};
 use crate::operators::cnpg::{CNPG, OBJECT_STORE};
+use crate::operators::{ArchiveLocation, ArchiveSetting};
 
 /// Location of a server's backups and WAL.
 pub(crate) struct Archive<'w> {
@@ -90,16 +92,17 @@ impl<'w> Archive<'w> {
         }
     }
 
-    /// Returns the keys of the archives that a Cluster writes to.
-    fn keys(cluster: &'w Object, find_store: FindStore<'_, 'w>) -> Vec<ArchiveKey> {
-        let key = |archive: &Self| {
-            let [endpoint, path] = archive.location_among(find_store)?;
-            let is_local_service = !endpoint.is_empty() && !endpoint.contains('.');
-            let scope = if is_local_service { namespace(cluster) } else { "" };
-            // A Service has several names.
-            let endpoint = endpoint.replace(".svc.cluster.local", ".svc");
-            let endpoint = endpoint.strip_suffix(".svc").unwrap_or(&endpoint).replace(".svc:", ":");
-            Some([scope, &endpoint, path, archive.server].map(str::to_owned))
+    /// Returns the locations of the archives that a Cluster writes to. Without its ObjectStore, an archive is known
+    /// to be the same only under the same names.
+    fn keys(cluster: &'w Object, find_store: FindStore<'_, 'w>) -> Vec<ArchiveLocation> {
+        let key = |archive: &Self| match (archive.location_among(find_store), &archive.store) {
+            (Some([endpoint, path]), _) => {
+                Some(ArchiveLocation::new(cluster, endpoint, &[path, archive.server]))
+            }
+            (None, Store::Object(_, name)) => {
+                Some(ArchiveLocation::in_store(cluster, name, archive.server))
+            }
+            (None, Store::Inline(_)) => None,
         };
         Self::all_of(cluster).iter().filter_map(key).collect()
     }
@@ -121,13 +124,18 @@ impl<'w> Archive<'w> {
 /// Looks up an ObjectStore by its namespace and name.
 type FindStore<'f, 'w> = &'f dyn Fn(&str, &str) -> Option<&'w Object>;
 
-/// The namespace in which the endpoint resolves, if that matters; the endpoint, path and server name.
-type ArchiveKey = [String; 4];
+pub(super) const SETTING: ArchiveSetting = ArchiveSetting { field: "serverName", locations };
+
+fn locations(cluster: &Object, stores: &[Arc<Object>]) -> Vec<ArchiveLocation> {
+    Archive::keys(cluster, &|_, name| {
+        stores.iter().map(Arc::as_ref).find(|store| store.reference().name == name)
+    })
+}
 
 /// Returns another Cluster that writes to an archive of this one. One whose archiving fails writes nothing, as when the
 /// operator has found the archive in use.
 pub(super) fn other_writer<'w>(cluster: &'w Object, world: &World<'w>) -> Option<&'w ObjectRef> {
-    let texts = |keys: Vec<ArchiveKey>| keys.iter().map(|key| key.join("\n")).collect();
+    let texts = |keys: Vec<ArchiveLocation>| keys.iter().map(ArchiveLocation::key).collect();
     let written_by = move |other: &Object, store: &crate::model::inventory::cache::store::Store| {
         if condition(other.value(), ARCHIVING) != Some("True") {
             return Vec::new();

@@ -106,6 +106,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         deletes_backups: true,
         restored_with: "create a Cluster whose `spec.bootstrap.recovery` names an entry of `spec.externalClusters` with this store and serverName",
         backup_objects: plugin::stores,
+        archive: Some(archive::SETTING),
         snapshot_owner: Some(CNPG_BACKUP),
         backups_own_snapshots: |cluster| {
             cluster.value()["spec"]["backup"]["volumeSnapshot"]["snapshotOwnerReference"]

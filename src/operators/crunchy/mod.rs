@@ -83,6 +83,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         restore_annotations: pgbackrest::RESTORE_ANNOTATIONS,
         restores_in_place: pgbackrest::restores_in_place,
         requested_store: pgbackrest::requested_store,
+        archive: Some(pgbackrest::ARCHIVE),
         repository_of: pgbackrest::repository_of,
         instance_sets: Some(instance_sets::INSTANCE_SETS),
         deletes_repositories: |_| true,

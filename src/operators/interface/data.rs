@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use super::ArchiveSetting;
 use crate::base::object::Object;
 use crate::model::inventory::{Group, Kind, World};
 
@@ -29,6 +30,8 @@ pub(crate) struct DataFacts {
     pub(crate) instance_sets: Option<InstanceSets>,
     /// Returns the other objects that say where the backups of a database are stored.
     pub(crate) backup_objects: fn(&World<'_>, &Group, &Object) -> Vec<Arc<Object>>,
+    /// Where it archives its log, if two databases can be given the same place.
+    pub(crate) archive: Option<ArchiveSetting>,
     /// Takes the request for a backup and the spec of the database. Returns the store that the request names.
     pub(crate) requested_store: for<'v> fn(&Value, &'v Value) -> Option<&'v Value>,
     /// Finalizers of a backup object that delete the backup's data.
@@ -65,6 +68,7 @@ impl DataFacts {
         restores_in_place: |_, _| false,
         instance_sets: None,
         backup_objects: |_, _, _| Vec::new(),
+        archive: None,
         requested_store: |_, _| None,
         backup_finalizers: &[],
         repository_finalizer: None,

@@ -3,6 +3,7 @@
 mod kinds;
 mod pods;
 mod sql;
+mod archive;
 mod backups;
 mod settings;
 mod data;
@@ -16,6 +17,7 @@ use crate::base::object::Object;
 use crate::model::inventory::{Family, Group, has_finalizer};
 use crate::run::restore::Drill;
 
+pub(crate) use archive::{ArchiveLocation, ArchiveSetting};
 pub(crate) use backups::{BackupPlugin, BackupResource, Completion, ManualBackup};
 pub(crate) use data::{ClaimDeletion, DataFacts, InstanceSets, LogicalDatabase, RestoreResource};
 pub(super) use kinds::kinds;

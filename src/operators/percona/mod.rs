@@ -7,8 +7,12 @@ pub(super) mod backups;
 
 use serde_json::Value;
 
-use super::{DefaultLogin, LoginNames, ProxyLabels, Settings, SqlDefaults, has_hard_rule, name_in};
+use super::{
+    ArchiveLocation, DefaultLogin, LoginNames, ProxyLabels, Settings, SqlDefaults, has_hard_rule,
+    name_in,
+};
 use crate::base::object::Object;
+use crate::model::inventory::objects::lenient::text;
 
 /// The ServiceAccounts of all four. They are one list, because the generated webhook configurations have them
 /// in this order, and an upgrade should show no difference there.
@@ -83,4 +87,15 @@ pub(super) const DELETE_BACKUP: &[&str] =
 
 pub(super) fn requested_store<'v>(request: &Value, spec: &'v Value) -> Option<&'v Value> {
     spec["backup"]["storages"].get(request["storageName"].as_str()?)
+}
+
+/// Returns the location of the S3 `storage` of a database's log, if point-in-time recovery is on. The names of the
+/// files in it do not say which database they are from.
+pub(super) fn log_archive(database: &Object, storage: &Value) -> Vec<ArchiveLocation> {
+    let s3 = &storage["s3"];
+    let bucket = text(s3, "/bucket");
+    if database.value()["spec"]["backup"]["pitr"]["enabled"] != true || bucket.is_empty() {
+        return Vec::new();
+    }
+    vec![ArchiveLocation::new(database, text(s3, "/endpointUrl"), &[bucket, text(s3, "/prefix")])]
 }

@@ -7,8 +7,8 @@ mod replset;
 use serde_json::json;
 
 use super::{
-    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
-    FactSources, RestoreResource, Settings, SpreadSetting, kinds, percona,
+    ArchiveSetting, BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts,
+    DatabaseOperator, FactSources, RestoreResource, Settings, SpreadSetting, kinds, percona,
 };
 
 kinds! {
@@ -37,6 +37,20 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         deletes_backups: true,
         backup_finalizers: percona::DELETE_BACKUP,
         requested_store: percona::requested_store,
+        archive: Some(ArchiveSetting {
+            field: "spec.backup.storages.NAME.s3.prefix",
+            locations: |cluster, _| {
+                let spec = &cluster.value()["spec"];
+                // An unmanaged site holds more members of the same replica sets.
+                if spec["backup"]["enabled"] != true || spec["unmanaged"] == true {
+                    return Vec::new();
+                }
+                // The oplog goes to the main storage, or to the only one.
+                let storages = super::values_at(spec, "backup.storages.*");
+                let main = storages.iter().find(|own| storages.len() == 1 || own["main"] == true);
+                main.map(|storage| percona::log_archive(cluster, storage)).unwrap_or_default()
+            },
+        }),
         restart_caution: Some("Its files can be read only with the old encryption key."),
         ..DataFacts::NONE
     },

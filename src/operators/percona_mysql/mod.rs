@@ -6,8 +6,9 @@ mod members;
 use serde_json::json;
 
 use super::{
-    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
-    FactSources, RestoreResource, Settings, SpreadSetting, SqlDefaults, kinds, percona,
+    ArchiveSetting, BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts,
+    DatabaseOperator, FactSources, RestoreResource, Settings, SpreadSetting, SqlDefaults, kinds,
+    percona,
 };
 
 kinds! {
@@ -37,6 +38,13 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         deletes_backups: true,
         backup_finalizers: percona::DELETE_BACKUP,
         requested_store: percona::requested_store,
+        archive: Some(ArchiveSetting {
+            field: "spec.backup.pitr.binlogServer.storage.s3.prefix",
+            locations: |cluster, _| {
+                let server = &cluster.value()["spec"]["backup"]["pitr"]["binlogServer"];
+                percona::log_archive(cluster, &server["storage"])
+            },
+        }),
         ..DataFacts::NONE
     },
     settings: Settings {

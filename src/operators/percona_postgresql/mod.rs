@@ -39,6 +39,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         restore_annotations: pgbackrest::RESTORE_ANNOTATIONS,
         restores_in_place: pgbackrest::restores_in_place,
         requested_store: pgbackrest::requested_store,
+        archive: Some(pgbackrest::ARCHIVE),
         repository_of: pgbackrest::repository_of,
         repository_finalizer: Some("percona.com/delete-backups"),
         deletes_repositories: |cluster| {

@@ -7,8 +7,9 @@ mod drill;
 use serde_json::json;
 
 use super::{
-    BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
-    FactSources, PodHints, RestoreResource, Settings, SpreadSetting, kinds, percona,
+    ArchiveSetting, BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts,
+    DatabaseOperator, FactSources, PodHints, RestoreResource, Settings, SpreadSetting, kinds,
+    percona,
 };
 
 kinds! {
@@ -37,6 +38,14 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         deletes_backups: true,
         backup_finalizers: percona::DELETE_BACKUP,
         requested_store: percona::requested_store,
+        archive: Some(ArchiveSetting {
+            field: "spec.backup.storages.NAME.s3.bucket",
+            locations: |cluster, _| {
+                let spec = &cluster.value()["spec"];
+                let storage = percona::requested_store(&spec["backup"]["pitr"], spec);
+                storage.map(|storage| percona::log_archive(cluster, storage)).unwrap_or_default()
+            },
+        }),
         ..DataFacts::NONE
     },
     settings: Settings {

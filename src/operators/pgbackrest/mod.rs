@@ -7,8 +7,9 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::values_at;
+use super::{ArchiveLocation, ArchiveSetting, values_at};
 use crate::base::object::Object;
+use crate::model::inventory::objects::lenient::{list, text};
 
 /// Annotations whose change starts a restore in place.
 pub(super) const RESTORE_ANNOTATIONS: &[&str] = &[
@@ -64,4 +65,28 @@ pub(super) fn repository_of(claim: &str) -> Option<&str> {
     let (name, number) = claim.rsplit_once("-repo")?;
     number.parse::<u8>().ok()?;
     Some(name)
+}
+
+pub(super) const ARCHIVE: ArchiveSetting = ArchiveSetting {
+    field: "spec.backups.pgbackrest.global.repoN-path",
+    locations: |cluster, _| written_repositories(cluster),
+};
+
+/// Returns the repositories in buckets. Every cluster has the same stanza and the same default path. An Azure container
+/// is left out, because its account is in a Secret.
+fn written_repositories(cluster: &Object) -> Vec<ArchiveLocation> {
+    let spec = &cluster.value()["spec"];
+    // A standby cluster only reads the repository of its primary.
+    if spec["standby"]["enabled"] == true || spec["shutdown"] == true {
+        return Vec::new();
+    }
+    let settings = &spec["backups"]["pgbackrest"];
+    let location = |repository: &Value| {
+        let bucket = repository["s3"]["bucket"].as_str().or(repository["gcs"]["bucket"].as_str())?;
+        let name = text(repository, "/name");
+        let default = format!("pgbackrest/{name}");
+        let path = settings["global"][format!("{name}-path")].as_str().unwrap_or(&default);
+        Some(ArchiveLocation::new(cluster, text(repository, "/s3/endpoint"), &[bucket, path]))
+    };
+    list(settings, "/repos").iter().filter_map(location).collect()
 }

@@ -103,6 +103,7 @@ reasons! {
     DataNotPersistent, Medium, "The data is in no PersistentVolumeClaim, so it may go with its pod.", Other;
     EmptySuccessor, High, "It started empty in the place of a deleted database of its name.", Other;
     UpdateStartsSecondServer, Medium, "A rolling update starts a second server on the same volume.", Other;
+    SyncReplacesPassword, Medium, "A sync gives its Secret a new password, and the server keeps the old one.", Other;
     ReportsUnhealthy, Medium, "The operator reports a problem that the pods do not show.", Members;
     MembersDown, High, "Some members are missing or unhealthy now.", Members;
     MembersShareVolume, Critical, "Several members keep their data in one volume.", Other;
@@ -111,6 +112,8 @@ reasons! {
     ZoneSpreadNotEnforced, Medium, "Nothing makes the scheduler keep the members in different zones.", Members;
     NoBackup, Critical, "The database has no backup.", Backups;
     BackupStale, High, "The latest backup is too old or cannot be restored, none is scheduled, or the log archive does not work.", Backups;
+    BackupInfrequent, High, "Its schedule leaves too long between two backups.", Backups;
+    BackupArchiveShared, High, "Another database writes its log to the same archive.", Other;
     RestoreDrillFailed, High, "The latest restore drill failed.", Backups;
     BackupStuck, Medium, "A backup has been running for more than two days.", Other;
     BackupNeverRestored, Medium, "No backup has been restored.", Backups;

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
+use super::chart_defaults::{bundled, regenerated_password};
 use super::declared_members::{Implied, MemberTemplates, standalone_by_default};
 use super::helm::{Release, releases};
 use crate::base::object::{Object, ObjectRef};
@@ -46,6 +47,8 @@ pub(crate) struct Declared {
     pub(crate) has_members: bool,
     /// For a chart, the first claim of each of its workloads.
     pub(crate) claims: BTreeSet<String>,
+    /// If each sync draws a new password for it, the field for a Secret that would end that.
+    pub(crate) regenerated_password: Option<String>,
 }
 
 /// What manifests declare besides their workloads.
@@ -158,6 +161,7 @@ impl Declaration<'_> {
             .find_map(|field| self.values.pointer(field))
             .map(|version| version.as_str().map_or_else(|| version.to_string(), str::to_owned)),
             has_members: false,
+            regenerated_password: None,
             claims: [self.values, &self.values["primary"], &self.values["master"]]
                 .into_iter()
                 .filter_map(|section| section["persistence"]["existingClaim"].as_str())
@@ -207,6 +211,7 @@ pub(crate) fn find(world: &World<'_>, inventory: &Inventory) -> Declarations {
             let implied = source.map(|(chart, values)| {
                 templates.for_chart(chart, &release.name, release.namespace, &values, world.store)
             });
+            declared.regenerated_password = regenerated_password(release, &declared.group.unit);
             if declared.claims.is_empty() {
                 declared.claims.extend(implied.iter().flatten().filter_map(Implied::first_claim));
             }
@@ -350,8 +355,7 @@ fn of_release(release: &Release<'_>) -> Vec<Declared> {
 
 /// Returns the key and the engine of each database that the chart of an application installs.
 fn subcharts<'r>(release: &'r Release<'_>) -> Vec<(&'r str, &'r str)> {
-    let bundled = TABLE["bundles"][release.chart].as_array().into_iter().flatten();
-    let bundled = bundled.filter_map(Value::as_str).filter(|key| {
+    let bundled = bundled(release).into_iter().filter(|key| {
         let own = &release.values[key];
         own["enabled"] != false && own["type"] != "external" && release.is_complete
     });

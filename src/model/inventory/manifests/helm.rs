@@ -23,6 +23,10 @@ pub(crate) const RELEASE_CONTENTS: &str = "firebreak.dev/contents";
 pub(crate) struct Release<'w> {
     pub(crate) object: &'w Object,
     pub(crate) chart: &'w str,
+    /// The version of the chart, or a range. Empty if it is unknown.
+    version: &'w str,
+    /// The URL that Argo CD fetches the chart from. Empty for the other tools, which run Helm against the cluster.
+    pub(super) argo_repository: &'w str,
     pub(crate) name: String,
     pub(crate) namespace: &'w str,
     pub(crate) values: Value,
@@ -60,11 +64,19 @@ impl<'w> Release<'w> {
         Self {
             object,
             chart: chart_name(chart),
+            version: "",
+            argo_repository: "",
             name: name.unwrap_or(&object.reference().name).to_owned(),
             namespace: target.as_str().unwrap_or(namespace(object)),
             values,
             is_complete,
         }
+    }
+
+    /// Returns the major version of the chart, unless its range allows several.
+    pub(super) fn major_version(&self) -> Option<u64> {
+        let version = self.version.trim_start_matches(['v', '^', '~', '=', ' ']);
+        version.split('.').next()?.parse().ok().filter(|_| !version.contains([' ', '|']))
     }
 }
 
@@ -85,25 +97,28 @@ fn of_flux<'w>(object: &'w Object, world: &World<'w>) -> Release<'w> {
         let kinds = world.store.objects.get("source.toolkit.fluxcd.io")?;
         let sources = kinds.get(text(reference, "/kind"))?;
         let own = reference["namespace"].as_str().unwrap_or(namespace(object));
-        let source = &sources.get(own)?.get(text(reference, "/name"))?.value()["spec"];
-        source["url"].as_str().or(source["chart"].as_str())
+        Some(&sources.get(own)?.get(text(reference, "/name"))?.value()["spec"])
     };
-    let chart = spec["chart"]["spec"]["chart"].as_str().or_else(of_source);
+    let source = of_source().unwrap_or(&spec["chart"]["spec"]);
+    let chart = source["url"].as_str().or(source["chart"].as_str());
     let chart = chart.unwrap_or(text(reference, "/name"));
+    let versions = [&source["version"], &source["ref"]["semver"], &source["ref"]["tag"]];
     let layers = ValuesLayer::of_flux(spec, &spec["chart"]["spec"]);
-    Release::new(object, chart, Some(&flux_release_name(object)), &spec["targetNamespace"], &layers)
+    let name = flux_release_name(object);
+    Release {
+        version: versions.into_iter().find_map(Value::as_str).unwrap_or_default(),
+        ..Release::new(object, chart, Some(&name), &spec["targetNamespace"], &layers)
+    }
 }
 
 fn of_helm_chart(object: &Object) -> Release<'_> {
     let spec = &object.value()["spec"];
     let layers = ValuesLayer::of_helm_chart(spec);
-    Release::new(
-        object,
-        text(spec, "/chart"),
-        spec["releaseName"].as_str(),
-        &spec["targetNamespace"],
-        &layers,
-    )
+    let name = spec["releaseName"].as_str();
+    Release {
+        version: text(spec, "/version"),
+        ..Release::new(object, text(spec, "/chart"), name, &spec["targetNamespace"], &layers)
+    }
 }
 
 /// Returns the chart of an Argo CD source that is a chart's own Git repository, or a collection of charts.
@@ -120,15 +135,16 @@ fn of_argo<'w>(object: &'w Object, spec: &'w Value) -> Vec<Release<'w>> {
     let of_source = |source: &'w Value| {
         let helm = &source["helm"];
         let url = Some(text(source, "/repoURL")).filter(|url| url.starts_with("oci://"));
-        let chart = source["chart"].as_str().or(url).or_else(|| chart_in_git(source))?;
+        let packaged = source["chart"].as_str().or(url);
+        let chart = packaged.or_else(|| chart_in_git(source))?;
         let target = &spec["destination"]["namespace"];
-        Some(Release::new(
-            object,
-            chart,
-            helm["releaseName"].as_str(),
-            target,
-            &ValuesLayer::of_argo(helm),
-        ))
+        let layers = ValuesLayer::of_argo(helm);
+        Some(Release {
+            // The revision of a Git repository is no version of the chart.
+            version: if packaged.is_some() { text(source, "/targetRevision") } else { "" },
+            argo_repository: text(source, "/repoURL"),
+            ..Release::new(object, chart, helm["releaseName"].as_str(), target, &layers)
+        })
     };
     let several = list(spec, "/sources");
     let single = several.is_empty().then_some(&spec["source"]);

@@ -4,6 +4,7 @@ pub(crate) mod expand;
 pub(super) mod definition;
 pub(super) mod helm_values;
 pub(crate) mod helm;
+mod chart_defaults;
 pub(super) mod declared;
 pub(super) mod declared_members;
 pub(super) mod volume_requests;
