@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
+use super::overview::names_by_reason;
 use super::row::Row;
 use super::worsening::is_no_worse;
 use super::{RiskInput, RisksArgs, RisksFormat};
@@ -86,8 +87,7 @@ row.finding.fix = format!("compare its backup job or schedule with that at {base
         })?;
         report.remarks.extend(footer::known_line(base, &old));
         self.write_report(&report, out)?;
-        let failing: Vec<String> =
-            report.findings.iter().filter(|row| self.fails_gate(row)).map(name).collect();
+        let failing = names_by_reason(report.findings.iter().filter(|row| self.fails_gate(row)));
         let outcome = Outcome::from_counts(failing.len(), unread.len());
         let line = footer::gate_line(base, failing.into_iter().chain(unread));
         match self.format {

@@ -38,6 +38,28 @@ fn name_list<'r>(rows: impl IntoIterator<Item = &'r &'r Row<'r>>, limit: usize) 
     }
 }
 
+/// Names findings for the last line of a gate. One that many databases share is named once, as in `shop/a and 19 more (NoBackup)`.
+pub(super) fn names_by_reason<'r>(rows: impl Iterator<Item = &'r Row<'r>>) -> Vec<String> {
+    let mut by_reason: Vec<(Reason, Vec<&Row<'_>>)> = Vec::new();
+    for row in rows {
+        match by_reason.iter_mut().find(|(reason, _)| *reason == row.finding.reason) {
+            Some((_, alike)) => alike.push(row),
+            None => by_reason.push((row.finding.reason, vec![row])),
+        }
+    }
+    let mut names = Vec::new();
+    for (reason, rows) in &by_reason {
+        let reason = reason.name();
+        if rows.len() > MAX_NAMES {
+            names.push(format!("{} ({reason})", name_list(rows, 1)));
+        } else {
+            names
+                .extend(rows.iter().map(|row| format!("{} ({reason})", row.database_in_cluster())));
+        }
+    }
+    names
+}
+
 impl Cause<'_> {
     /// Names first the databases that the most common fix covers.
     fn lines(&self) -> Vec<String> {
@@ -94,7 +116,8 @@ impl RisksReport<'_> {
         causes
     }
 
-    pub(crate) fn write_overview(&self, out: &mut dyn Write) -> io::Result<()> {
+    /// Writes each cause once, with its databases and its fix, and then what is unknown. Writes no counts.
+    pub(in crate::cli::commands) fn write_findings(&self, out: &mut dyn Write) -> io::Result<()> {
         let causes = self.causes();
         let mut lines = Vec::new();
         let mut height = 0;
@@ -117,7 +140,13 @@ impl RisksReport<'_> {
         for line in lines {
             writeln!(out, "{}", escape_to_one_line(&line))?;
         }
+        Ok(())
+    }
+
+    pub(crate) fn write_overview(&self, out: &mut dyn Write) -> io::Result<()> {
+        self.write_findings(out)?;
         self.write_counts(out)?;
+        let causes = self.causes();
         let first =
             causes.first().and_then(|cause| cause.rows.first().copied()).or(self.findings.first());
         match first {
