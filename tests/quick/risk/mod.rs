@@ -6,6 +6,7 @@ mod dependencies;
 mod drains;
 mod findings;
 pub(crate) mod fixes;
+mod manifests;
 mod signal;
 mod volumes;
 
