@@ -210,10 +210,9 @@ impl Deployed {
     fn report(&mut self, deployment: &Deployment, problem: Problem, has_chaos: bool) {
         let deployer = &deployment.deployer;
         let problem = problem.about(deployer.object.reference());
-        let input = NotJudged { path: deployer.file.clone().into(), problem, has_chaos };
-        if !self.not_judged.contains(&input) {
-            self.not_judged.push(input);
-        }
+        let inputs = deployment.inputs();
+        NotJudged { path: deployer.file.clone().into(), problem, has_chaos, inputs }
+            .add_to(&mut self.not_judged);
     }
 }
 

@@ -6,14 +6,14 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use super::deployer_build::Build;
-use super::flux_settings::Settings;
+use super::flux_settings::{Data, Settings};
 use super::flux_variables::Variables;
 use super::kustomization::{self, Kustomization, directory, git_root, identity};
 use super::recognize::{looks_like_chaos, looks_like_manifest};
-use super::unrendered::Problem;
+use super::unrendered::{Inputs, Problem};
 use super::walk::PathFilter;
 use super::{application_set, argo, chart, flux};
 use crate::base::object::Object;
@@ -53,6 +53,8 @@ pub(super) struct Deployment {
     pub(super) destination: Option<String>,
     pub(super) build: Result<Build, Problem>,
     pub(super) variables: Option<Variables>,
+    /// The ConfigMaps and Secrets that the deployer refers to.
+    pub(super) settings: Vec<Data>,
     /// Labels and annotations that every object gets last.
     pub(super) common_metadata: Value,
     /// What is deployed from a directory without a kustomization or chart, relative to it.
@@ -229,6 +231,7 @@ impl Deployment {
             build,
             destination: destination(deployer.object.value()),
             variables: None,
+            settings: Vec::new(),
             common_metadata: Value::Null,
             entries,
             included,
@@ -239,6 +242,33 @@ impl Deployment {
     pub(super) fn has_chaos(&self) -> bool {
         self.included.iter().any(|file| chart::has_chaos(file))
             || looks_like_chaos(&self.deployer.object.value().to_string())
+    }
+
+    pub(super) fn inputs(&self) -> Inputs {
+        let Source { root, dir } = &self.source;
+        let deployer = self.deployer.object.value();
+        let mut inputs = Inputs::of([self.deployer.file.clone().into(), dir.clone()]);
+        // The build may have failed before it knew which strings name values files or components.
+        let mut pending = vec![&deployer["spec"]];
+        while let Some(value) = pending.pop() {
+            pending.extend(items(value).chain(value.as_object().into_iter().flat_map(Map::values)));
+            let name = value.as_str().unwrap_or_default();
+            let named = [argo::values_file(name, &self.source), root.join(name)];
+            inputs.paths.extend(named.into_iter().filter(|file| file.is_file()));
+        }
+        let components = strings(&deployer["spec"]["components"]).map(|path| dir.join(path));
+        let entries = self.entries.iter().map(|entry| dir.join(entry));
+        let dirs = components.chain(entries).chain([dir.clone()]);
+        let added = self.build.iter().flat_map(|build| build.components(&self.source));
+        for file in dirs.filter_map(|dir| kustomization::find_in(&dir)).chain(added) {
+            inputs.paths.extend(Inputs::of_tree(&Kustomization::read_with_bases(&file)).paths);
+        }
+        inputs.settings.insert(format!(
+            "{deployer} {:?} {:?}",
+            dir.strip_prefix(root),
+            self.settings
+        ));
+        inputs
     }
 
     /// Gives up on chaos whose deployer has an unknown variable. Other objects get the best guess.

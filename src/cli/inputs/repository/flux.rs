@@ -93,7 +93,8 @@ pub(super) fn kustomization(deployer: &Manifest, settings: &Settings<'_>) -> Vec
     let deployment = |data: Vec<Data>| {
         let build = kustomize_build(spec, &source, &target);
         Deployment {
-            variables: Variables::of(&deployer.object, data),
+            variables: Variables::of(&deployer.object, data.clone()),
+            settings: data,
             common_metadata: spec["commonMetadata"].clone(),
             ..Deployment::new(deployer, source.clone(), target.clone(), build, &is_yaml)
         }
@@ -168,8 +169,10 @@ pub(super) fn release(deployer: &Manifest, settings: &Settings<'_>) -> Vec<Deplo
     };
     let builds = settings.combinations(deployer).into_iter();
     builds
-        .map(|data| helm_build(deployer, chart, &source, data).map(Build::Helm))
-        .map(|build| deployment(source.clone(), build))
+        .map(|data| {
+            let build = helm_build(deployer, chart, &source, data.clone()).map(Build::Helm);
+            Deployment { settings: data, ..deployment(source.clone(), build) }
+        })
         .collect()
 }
 

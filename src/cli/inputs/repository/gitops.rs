@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use super::unrendered::Problem;
+use super::unrendered::{Inputs, Problem};
 use super::values::{self, EmbeddedChaos};
 use super::walk::PathFilter;
 use super::{Scan, chart, tools};
@@ -63,7 +63,10 @@ impl Scan<'_> {
                     release.object.reference()
                 );
                 let fix = "pipe the output of `helm template` to `firebreak check -`, and exclude this file";
-                self.not_judged(Path::new(&release.file), Problem::new(cause, fix), true);
+                let mut inputs = Inputs::of([release.file.clone().into()]);
+                // A patch in another file can change the values.
+                inputs.settings.insert(release.object.value()["spec"].to_string());
+                self.not_rendered(Path::new(&release.file), Problem::new(cause, fix), true, inputs);
             }
         }
     }

@@ -57,7 +57,7 @@ use clusters::Cluster;
 use kustomization::{directory, git_root, identity};
 use pruning::Placed;
 use recognize::{looks_like_chaos, looks_like_manifest, may_contain_objects};
-use unrendered::{CORRECT_OR_EXCLUDE, NotJudged, Problem, Unrendered};
+use unrendered::{CORRECT_OR_EXCLUDE, Inputs, NotJudged, Problem, Unrendered};
 use walk::{Excludes, PathFilter};
 
 /// Number of bytes that decide whether an oversized file is a manifest.
@@ -265,7 +265,7 @@ impl Scan<'_> {
                     "it looks like chaos, but .gitignore excludes it",
                     "specify --no-ignore or --exclude",
                 );
-                self.not_judged(&file, problem, false);
+                self.not_judged(&file, problem);
             }
         }
         self.output
@@ -384,7 +384,7 @@ impl Scan<'_> {
         let text = match files::read_file(path) {
             Ok(text) => text,
             Err(reason) if is_oversized_data(path) => {
-                return self.not_judged(path, Problem::new(reason, CORRECT_OR_EXCLUDE), false);
+                return self.not_judged(path, Problem::new(reason, CORRECT_OR_EXCLUDE));
             }
             Err(reason) => return self.fail(path, reason),
         };
@@ -399,23 +399,26 @@ impl Scan<'_> {
                 && looks_like_manifest(&text)
             {
                 let cause = position.map_or(message.clone(), |at| format!("{at}: {message}"));
-                self.not_judged(path, Problem::new(cause, CORRECT_OR_EXCLUDE), false);
+                self.not_judged(path, Problem::new(cause, CORRECT_OR_EXCLUDE));
             }
             set.skipped.push(SkippedDocument { file, line: 1 });
         }
         self.output.set.append(set);
     }
 
-    pub(super) fn not_judged(&mut self, path: &Path, problem: Problem, has_chaos: bool) {
-        let input = NotJudged { path: path.to_owned(), problem, has_chaos };
-        if !self.not_judged.contains(&input) {
-            self.not_judged.push(input);
-        }
+    /// Records a file without chaos that depends on no other.
+    fn not_judged(&mut self, file: &Path, problem: Problem) {
+        self.not_rendered(file, problem, false, Inputs::of([file.to_owned()]));
+    }
+
+    fn not_rendered(&mut self, path: &Path, problem: Problem, has_chaos: bool, inputs: Inputs) {
+        NotJudged { path: path.to_owned(), problem, has_chaos, inputs }
+            .add_to(&mut self.not_judged);
     }
 
     /// Reports each input that was not judged: as a failure if it has chaos, else as a warning.
     fn report_not_judged(&mut self) {
-        for NotJudged { path, problem, has_chaos } in std::mem::take(&mut self.not_judged) {
+        for NotJudged { path, problem, has_chaos, inputs } in std::mem::take(&mut self.not_judged) {
             let file = path.display().to_string();
             if has_chaos {
                 self.fail(&path, format!("contains chaos that was not judged: {problem}"));
@@ -424,7 +427,7 @@ impl Scan<'_> {
             } else if self.args.copied_dir.is_none() && !self.args.reports_gaps {
                 print_diagnostic(&format!("warning: not judged: {file}: {problem}"));
             }
-            self.output.unrendered.push(Unrendered { file, problem });
+            self.output.unrendered.push(Unrendered { file, problem, inputs });
         }
     }
 

@@ -7,7 +7,7 @@ use super::chart::{self, Chart};
 use super::kustomization::{Kustomization, directory, git_root, identity};
 use super::recognize::looks_like_chaos;
 use super::tools::{self, HelmOptions, KustomizeOptions};
-use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
+use super::unrendered::{CORRECT_OR_EXCLUDE, Inputs, Problem};
 use super::{Scan, inflation};
 use crate::base::yaml::{Position, Positions};
 use crate::cli::inputs::files;
@@ -45,13 +45,13 @@ impl Scan<'_> {
                     self.consumed.extend(resources.map(|file| identity(file)));
                     self.inflated_charts.extend(inflation::chart_dirs(tree));
                     self.built.insert(identity(file));
-                    self.rendered(file, &output, &[]);
+                    self.rendered(file, &output, &[], &|| Inputs::of_tree(tree));
                 }
                 Err(problem) => {
                     let others =
                         tree.iter().flat_map(|member| member.patches.iter().chain([&member.file]));
                     let has_chaos = resources.chain(others).any(|file| chart::has_chaos(file));
-                    self.not_judged(file, problem, has_chaos);
+                    self.not_rendered(file, problem, has_chaos, Inputs::of_tree(tree));
                 }
             }
         }
@@ -85,7 +85,7 @@ impl Scan<'_> {
                 "no kustomization here includes this component",
                 "check one that does",
             );
-            self.not_judged(file, problem, false);
+            self.not_rendered(file, problem, false, Inputs::of_tree(&tree));
         }
         // A mere list is read without kustomize, which keeps the lines of its objects.
         let is_list = top.is_component || (!top.transforms && top.error.is_none() && !downloads);
@@ -94,7 +94,9 @@ impl Scan<'_> {
         }
         listed.extend(top.resources.iter().cloned());
         for url in &top.remote {
-            self.not_judged(file, Problem::remote(url), false);
+            // No file of the repository changes what the entry holds, unless the list stops being a mere one.
+            let inputs = Inputs { paths: Vec::new(), settings: [url.clone()].into() };
+            self.not_rendered(file, Problem::remote(url), false, inputs);
         }
         for base in &top.bases {
             self.kustomization(base, listed, trees);
@@ -158,18 +160,17 @@ impl Scan<'_> {
         root: &Path,
     ) {
         let sources = chart.sources(output);
+        let inputs = self.inputs_of(chart);
         for file in templates.iter().filter(|it| chart::has_chaos(it)) {
             let name = file.file_name().unwrap_or_default().to_string_lossy();
             let is_template = !name.starts_with('_') && name != "values.yaml";
             if is_template && !sources.iter().any(|(_, source)| source == file) {
-                self.not_judged(
-                    file,
-                    Problem::new("it renders nothing with these values", "specify --values"),
-                    false,
-                );
+                let problem =
+                    Problem::new("it renders nothing with these values", "specify --values");
+                self.not_rendered(file, problem, false, inputs.clone());
             }
         }
-        self.rendered(chart.file, output, &sources);
+        self.rendered(chart.file, output, &sources, &|| inputs.clone());
         let filter = &self.filter;
         let set = &mut self.output.set;
         let is_excluded = |file: &Path| {
@@ -188,7 +189,8 @@ impl Scan<'_> {
         let values = plain.iter().filter(|it| it.ends_with("values.yaml"));
         unread.extend(values.chain(&self.args.values).cloned());
         unread.push(chart.file.with_file_name("values.yaml"));
-        self.not_judged(chart.file, problem, unread.iter().any(|it| chart::has_chaos(it)));
+        let has_chaos = unread.iter().any(|it| chart::has_chaos(it));
+        self.not_rendered(chart.file, problem, has_chaos, self.inputs_of(chart));
         for file in plain {
             if self.done.insert(identity(&file)) {
                 self.plain_file(&file);
@@ -196,9 +198,19 @@ impl Scan<'_> {
         }
     }
 
+    fn inputs_of(&self, chart: &Chart<'_>) -> Inputs {
+        Inputs::of(self.args.values.iter().cloned().chain([directory(chart.file).to_owned()]))
+    }
+
     /// Adds the objects that were rendered from `owner`. Lines of the output mean nothing in the
     /// user's files, so each object is located at the start of its source, or else of `owner`.
-    fn rendered(&mut self, owner: &Path, output: &str, sources: &[(usize, PathBuf)]) {
+    fn rendered(
+        &mut self,
+        owner: &Path,
+        output: &str,
+        sources: &[(usize, PathBuf)],
+        inputs: &dyn Fn() -> Inputs,
+    ) {
         let source = |line: usize| {
             let found = sources.iter().rev().find(|(start, _)| *start <= line);
             found.map_or(owner, |(_, file)| file).display().to_string()
@@ -213,10 +225,11 @@ impl Scan<'_> {
         for failure in std::mem::take(&mut set.failures) {
             let line = failure.position.map_or(0, |it| it.line);
             let reason = format!("line {line} of the rendered output: {}", failure.message);
-            self.not_judged(
+            self.not_rendered(
                 Path::new(&source(line)),
                 Problem::new(reason, CORRECT_OR_EXCLUDE),
                 looks_like_chaos(output),
+                inputs(),
             );
         }
         self.output.set.append(set);

@@ -3,6 +3,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 use anyhow::{Context as _, anyhow, ensure};
 
@@ -23,6 +24,7 @@ pub(crate) struct Checkout {
     pub(crate) root: PathBuf,
     working_dir: PathBuf,
     scratch: Scratch,
+    changed: OnceLock<Vec<PathBuf>>,
 }
 
 impl Checkout {
@@ -36,6 +38,7 @@ impl Checkout {
             root: Path::new(root.trim_end()).canonicalize()?,
             working_dir: std::env::current_dir()?.canonicalize()?,
             scratch: Scratch::new().context("failed to create a temporary directory")?,
+            changed: OnceLock::new(),
         };
         check_out(&checkout.commit, &checkout.root, &checkout.scratch.root())?;
         Ok(checkout)
@@ -128,12 +131,24 @@ impl Checkout {
         at_base: &[Unrendered],
     ) -> anyhow::Result<bool> {
         let place = self.place_of(&input.file);
-        let was_unrendered = at_base.iter().any(|old| self.place_of(&old.file) == place);
-        Ok(!was_unrendered || self.changed_files()?.iter().any(|file| self.place_of(file) == place))
+        let is_same = |old: &Unrendered| {
+            self.place_of(&old.file) == place
+                && input.problem.has_cause_of(&old.problem)
+                && input.inputs.settings == old.inputs.settings
+        };
+        Ok(!at_base.iter().any(is_same)
+            || input.inputs.include_any(self.changed()?, &self.working_dir))
     }
 
     /// Returns the files that were added, edited or removed since the commit.
     pub(crate) fn changed_files(&self) -> anyhow::Result<Vec<PathBuf>> {
+        Ok(self.changed()?.to_vec())
+    }
+
+    fn changed(&self) -> anyhow::Result<&[PathBuf]> {
+        if let Some(files) = self.changed.get() {
+            return Ok(files);
+        }
         let list = |arguments: &[&str]| {
             git(Command::new("git")
                 .current_dir(&self.root)
@@ -149,7 +164,8 @@ impl Checkout {
             &self.commit,
             "--",
         ])? + &list(&["ls-files", "--others", "--exclude-standard", "-z"])?;
-        Ok(names.split_terminator('\0').map(|name| self.root.join(name)).collect())
+        let files = names.split_terminator('\0').map(|name| self.root.join(name));
+        Ok(self.changed.get_or_init(|| files.collect()))
     }
 
     /// Gives a file of the commit the name that it has in the working tree.

@@ -7,12 +7,15 @@ use std::path::{Path, PathBuf};
 
 use super::deployers::Source;
 
+/// The start of the name of each temporary directory.
+pub(super) const PREFIX: &str = "firebreak-";
+
 /// Removed when dropped.
 pub(super) struct Scratch(PathBuf);
 
 impl Scratch {
     pub(super) fn new() -> io::Result<Self> {
-        let path = std::env::temp_dir().join(format!("firebreak-{:x}", fastrand::u64(..)));
+        let path = std::env::temp_dir().join(format!("{PREFIX}{:x}", fastrand::u64(..)));
         DirBuilder::new().mode(0o700).create(&path)?;
         path.canonicalize().map(Self)
     }

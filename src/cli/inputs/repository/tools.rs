@@ -17,6 +17,8 @@ use crate::cli::inputs::files::read_stream;
 const TIMEOUT: Duration = Duration::from_mins(2);
 /// Maximum number of characters that are quoted from a tool's error.
 const MAX_ERROR_CHARS: usize = 400;
+/// Stands for the middle of a longer error.
+pub(super) const ELLIPSIS: &str = " ... ";
 const NULL_DEVICE: &str = if cfg!(windows) { "NUL" } else { "/dev/null" };
 
 /// What kustomize may do. Plugins are always off.
@@ -159,7 +161,7 @@ fn summarize(errors: &str) -> Option<String> {
     let mut chars: Vec<char> = words.join(" ").chars().collect();
     if chars.len() > MAX_ERROR_CHARS {
         let kept = MAX_ERROR_CHARS / 4;
-        chars.splice(kept..chars.len() - 3 * kept, " ... ".chars());
+        chars.splice(kept..chars.len() - 3 * kept, ELLIPSIS.chars());
     }
     (!chars.is_empty()).then(|| String::from_iter(chars))
 }
