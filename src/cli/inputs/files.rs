@@ -117,11 +117,13 @@ pub fn has_extension(path: &Path, extensions: &[&str]) -> bool {
 /// Fails if the file cannot be read or is too large.
 pub fn read_file(path: &Path) -> Result<String, String> {
     let file = fs::File::open(path).map_err(|error| error.to_string())?;
-    let size = file.metadata().map_or(0, |it| it.len());
+    let size = file.metadata().ok().filter(fs::Metadata::is_file).map_or(0, |it| it.len());
     if size > MAX_FILE_BYTES {
         return Err(too_large());
     }
-    read_bounded(file, usize::try_from(size).unwrap_or_default())
+    // Stopping at a known size saves the read that finds the end, which counts for thousands of small files.
+    let known_end = if size == 0 { u64::MAX } else { size };
+    read_bounded(file.take(known_end), usize::try_from(size).unwrap_or_default())
 }
 
 /// Reads a stream as text. As in kubectl, a byte order mark selects UTF-16, and invalid UTF-8

@@ -1,10 +1,10 @@
 //! Finds the files in a repository that may be manifests, without ignored and excluded ones.
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 use std::io;
 use std::path::{Component, Path, PathBuf};
-use std::sync::{Arc, Mutex};
+use std::sync::Mutex;
 
 use anyhow::Context as _;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -123,18 +123,14 @@ impl PathFilter {
     }
 
     fn list(&self, root: &Path, skips_hidden: bool) -> DirListing {
-        let canonical = root.canonicalize().unwrap_or_default();
         let in_repository = super::kustomization::git_root(root).is_some();
-        let visited = Arc::new(Mutex::new(BTreeSet::from([canonical])));
+        let visited = Mutex::new(Visited::starting_at(root));
         let filter = self.clone();
         let start = root.to_owned();
         let is_wanted = move |entry: &DirEntry| {
             let path = entry.path();
             let is_dir = entry.file_type().is_some_and(|it| it.is_dir());
-            let is_new = || match (path.canonicalize(), visited.lock()) {
-                (Ok(path), Ok(mut visited)) => visited.insert(path),
-                _ => true,
-            };
+            let is_new = || visited.lock().map_or(true, |mut visited| visited.insert(entry));
             (is_dir || is_candidate(path))
                 && !path.ends_with(".git")
                 && !path.ends_with(".github")
@@ -173,6 +169,31 @@ impl PathFilter {
         let is_dir = path.is_dir();
         let matters = (is_dir || is_candidate(&path)) && !self.rejects(&path, root, is_dir);
         Some((path, err.into_io_error()?)).filter(|_| matters)
+    }
+}
+
+/// The directories that a walk has entered.
+struct Visited {
+    canonical: HashSet<PathBuf>,
+    /// The canonical paths from the root to the latest one. Resolving each would take a system call for every name in it.
+    ancestors: Vec<PathBuf>,
+}
+
+impl Visited {
+    fn starting_at(root: &Path) -> Self {
+        let root = root.canonicalize().unwrap_or_default();
+        Self { canonical: HashSet::from([root.clone()]), ancestors: vec![root] }
+    }
+
+    /// Takes the directories in the order of the walk. Returns whether this one is new.
+    fn insert(&mut self, dir: &DirEntry) -> bool {
+        self.ancestors.truncate(dir.depth());
+        let path = match self.ancestors.last() {
+            Some(parent) if !dir.path_is_symlink() => parent.join(dir.file_name()),
+            Some(_) | None => dir.path().canonicalize().unwrap_or_else(|_| dir.path().to_owned()),
+        };
+        self.ancestors.push(path.clone());
+        self.canonical.insert(path)
     }
 }
 
