@@ -98,6 +98,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cli/commands/ui/server.rs",
             "src/server/controller/notify/",
             "src/chaos/argo/encoded.rs",
+            "src/cli/inputs/repository/fingerprint.rs",
             "src/cli/inputs/repository/flux_settings.rs",
             "src/cluster/k8s/",
             "src/server/probes/auth.rs",
@@ -115,6 +116,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         "fastrand",
         &[
             "src/cli/inputs/repository/scratch.rs",
+            "src/cli/inputs/repository/sketch.rs",
             "src/cluster/k8s/",
             "src/cluster/telemetry/",
             "src/server/probes/",
@@ -225,7 +227,14 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/base/glob.rs",
         ],
     ),
-    ("ring", &["src/cli/commands/ui/server.rs", "src/server/controller/notify/"]),
+    (
+        "ring",
+        &[
+            "src/cli/commands/ui/server.rs",
+            "src/cli/inputs/repository/fingerprint.rs",
+            "src/server/controller/notify/",
+        ],
+    ),
     ("rustls", TLS_USERS),
     ("rusty_s3", &["src/server/controller/backup/bucket.rs"]),
     ("schemars", CRD_TYPES),

@@ -184,10 +184,17 @@ impl<'a> ManifestReader<'a> {
         output
     }
 
-    /// Parses like [`Self::read_discovered`], and prints warnings on standard error.
-    pub(super) fn read_with_warnings(&self, file: &str, text: &str) -> ManifestSet {
+    /// Parses like [`Self::read_discovered`], and adds to `warnings`.
+    pub(super) fn read_with_warnings(
+        &self,
+        file: &str,
+        text: &str,
+        warnings: &mut Vec<String>,
+    ) -> ManifestSet {
         let mut output = ManifestSet::default();
-        self.parser(file, &mut output).with_warnings().read_discovered(Ok(text));
+        let mut parser = self.parser(file, &mut output);
+        parser.read_discovered(Ok(text));
+        warnings.append(&mut parser.warnings);
         output
     }
 
@@ -220,7 +227,7 @@ impl<'a> ManifestReader<'a> {
     }
 
     fn parser<'s>(&'s self, file: &'s str, output: &'s mut ManifestSet) -> FileParser<'s> {
-        FileParser { file, reader: self, prints_warnings: false, output }
+        FileParser { file, reader: self, prints_warnings: false, warnings: Vec::new(), output }
     }
 }
 
@@ -229,6 +236,8 @@ struct FileParser<'a> {
     file: &'a str,
     reader: &'a ManifestReader<'a>,
     prints_warnings: bool,
+    /// Those that were not printed.
+    warnings: Vec<String>,
     output: &'a mut ManifestSet,
 }
 
@@ -289,11 +298,14 @@ impl FileParser<'_> {
         if may_hide_chaos || objects.iter().any(|it| recognize::is_chaos_or_policy(&it.object)) {
             self.output.manifests.truncate(first);
             self.fail(Some(position), format!("{message}, expected each key once"));
-        } else if self.prints_warnings && !objects.is_empty() {
-            let file = self.file;
-            print_diagnostic(&format!(
-                "warning: {file}:{position}: {message}; the last value applies"
-            ));
+        } else if !objects.is_empty() {
+            let warning =
+                format!("warning: {}:{position}: {message}; the last value applies", self.file);
+            if self.prints_warnings {
+                print_diagnostic(&warning);
+            } else {
+                self.warnings.push(warning);
+            }
         }
     }
 

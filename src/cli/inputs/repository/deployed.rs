@@ -9,12 +9,11 @@ use super::flux_settings::is_setting;
 use super::kustomization::{self, identity};
 use super::recognize::is_chaos_or_policy;
 use super::unrendered::{NotJudged, Problem};
-use super::{Scan, releases, tools};
+use super::{Scan, releases, sketch, tools};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::yaml::{Position, Positions};
 use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::policies::is_policy_kind;
-use crate::cli::terminal::sanitize::print_diagnostic;
 
 /// Maximum length of a chain of deployers that change one another.
 const MAX_DEPTH: usize = 6;
@@ -62,9 +61,10 @@ impl Scan<'_> {
         }
         self.not_judged.retain(|input| !result.built_files.contains(&identity(&input.path)));
         self.not_judged.append(&mut result.not_judged);
-        for remark in result.out_of_scope.iter().filter(|_| self.args.copied_dir.is_none()) {
-            print_diagnostic(remark);
+        if self.args.copied_dir.is_none() {
+            self.warnings.extend(std::mem::take(&mut result.out_of_scope));
         }
+        self.require_instructions(&current, &result);
         result
     }
 
@@ -118,10 +118,8 @@ impl Scan<'_> {
             }
         }
         let pending: Vec<&Deployment> = wanted.values().copied().collect();
-        let args = self.args;
-        let reader = self.reader;
-        let results =
-            tools::in_parallel(&pending, |deployment| build::run(deployment, args, reader));
+        let renderer = self.renderer();
+        let results = tools::in_parallel(&pending, |deployment| build::run(deployment, renderer));
         builds.extend(wanted.into_keys().zip(results));
     }
 
@@ -141,7 +139,7 @@ impl Scan<'_> {
         };
         let locate = |built: &Built| {
             let object = built.object.clone();
-            let same = own.iter().find(|read| read.object.reference() == object.reference());
+            let same = own.iter().find(|read| sketch::is_same(&read.object, &object));
             match (same, &built.origin) {
                 (Some(&read), _) => Manifest { object, ..read.clone() },
                 (None, Some(file)) => {
@@ -150,11 +148,13 @@ impl Scan<'_> {
                 (None, None) => at(object, deployment.deployer.file.clone(), 1),
             }
         };
-        built
-            .iter()
-            .filter(|built| built.origin.as_ref().is_none_or(is_wanted))
-            .map(locate)
-            .collect()
+        let (wanted, unwanted): (Vec<_>, Vec<_>) =
+            built.iter().partition(|built| built.origin.as_ref().is_none_or(is_wanted));
+        // Nothing may be left of a sketch, although the real run would fail or have more.
+        for built in unwanted {
+            self.args.require(&built.object);
+        }
+        wanted.into_iter().map(locate).collect()
     }
 
     /// Returns what a deployment applies. Its `own` objects are those that were read without it.

@@ -10,17 +10,18 @@ use super::deployers::{Deployment, RENDER_IT, Source, not_applied, strings};
 use super::flux_settings::name_of;
 use super::kustomization::{self, Kustomization, directory, identity};
 use super::recognize::looks_like_chaos;
+use super::renderer::Renderer;
+use super::rendering;
 use super::scratch::Scratch;
-use super::tools::{self, HelmOptions};
+use super::tools::HelmOptions;
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
-use super::{RepositoryArgs, rendering};
 use crate::base::object::Object;
 use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::ManifestReader;
 use crate::model::inventory::{HelmValues, ValuesLayer};
 
 /// Annotation in which kustomize names the file of an object.
-const ORIGIN: &str = "config.kubernetes.io/origin";
+pub(super) const ORIGIN: &str = "config.kubernetes.io/origin";
 
 /// Charts often render their chaos only if the cluster serves its API.
 const CHAOS_APIS: [&str; 3] =
@@ -178,16 +179,12 @@ fn set_flag(path: &str, value: String, is_string: bool) -> Result<String, Proble
 }
 
 /// Returns the objects of a deployment that needs a tool.
-pub(super) fn run(
-    deployment: &Deployment,
-    args: &RepositoryArgs,
-    reader: &ManifestReader<'_>,
-) -> Result<Vec<Built>, Problem> {
+pub(super) fn run(deployment: &Deployment, renderer: Renderer<'_>) -> Result<Vec<Built>, Problem> {
     let scratch = Scratch::new().map_err(|error| scratch_problem(&error))?;
     let built = match deployment.build.as_ref().map_err(Problem::clone)? {
         Build::AsRead => Ok(Vec::new()),
-        Build::Kustomize(edits) => kustomize(deployment, edits, &scratch, args, reader),
-        Build::Helm(release) => helm(deployment, release, &scratch, args, reader),
+        Build::Kustomize(edits) => kustomize(deployment, edits, &scratch, renderer),
+        Build::Helm(release) => helm(deployment, release, &scratch, renderer),
     };
     built.map_err(|problem| problem.without_prefix(&scratch.root()))
 }
@@ -200,8 +197,7 @@ fn kustomize(
     deployment: &Deployment,
     edits: &Edits,
     scratch: &Scratch,
-    args: &RepositoryArgs,
-    reader: &ManifestReader<'_>,
+    renderer: Renderer<'_>,
 ) -> Result<Vec<Built>, Problem> {
     let source = &deployment.source;
     let own = kustomization::find_in(&source.dir);
@@ -216,8 +212,8 @@ fn kustomize(
     let tree = Kustomization::read_with_bases(&file);
     rendering::require_inside(&source.root, &tree)?;
     // The links lead out of the directory, and Flux allows that anyway.
-    let output = rendering::run_kustomize(&file, &tree, args.remote_bases, true)?;
-    let built = read_output(&output, reader)?.map(|(object, _)| {
+    let output = renderer.kustomize(&tree, true, &source.dir, Some(scratch))?;
+    let built = read_output(&output, renderer.reader)?.map(|(object, _)| {
         let origin = object.annotation(ORIGIN).filter(|origin| !origin.contains("repo: "));
         let mut lines = origin.into_iter().flat_map(str::lines);
         let path = lines.find_map(|line| line.strip_prefix("path: "));
@@ -245,9 +241,9 @@ fn helm(
     deployment: &Deployment,
     release: &Release,
     scratch: &Scratch,
-    args: &RepositoryArgs,
-    reader: &ManifestReader<'_>,
+    renderer: Renderer<'_>,
 ) -> Result<Vec<Built>, Problem> {
+    let Renderer { args, reader, .. } = renderer;
     let source = &deployment.source;
     let file = source.dir.join("Chart.yaml");
     if !super::chart::is_chart(&file) {
@@ -278,7 +274,7 @@ fn helm(
         values: &values,
         flags: &flags,
     };
-    let output = tools::helm(directory(&defaults), &options)?;
+    let output = renderer.helm(&source.dir, directory(&defaults), &options, Some(scratch))?;
     let templates = chart.sources(&output);
     require_independence(&chart, &templates)?;
     let built = read_output(&output, reader)?.map(|(object, line)| {

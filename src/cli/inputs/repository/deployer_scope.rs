@@ -137,7 +137,7 @@ impl Scan<'_> {
 }
 
 /// Returns the names of the sources, ConfigMaps and Secrets that one of Flux's deployers refers to.
-fn referred_names(deployer: &Object) -> impl Iterator<Item = &str> {
+pub(super) fn referred_names(deployer: &Object) -> impl Iterator<Item = &str> {
     let spec = &deployer.value()["spec"];
     let sources = [&spec["sourceRef"], &spec["chartRef"], &spec["chart"]["spec"]["sourceRef"]];
     references(deployer).chain(sources).filter_map(|reference| reference["name"].as_str())

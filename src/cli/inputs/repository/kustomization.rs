@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use super::deployers::items;
 use super::inflation::{Inflation, field};
 use super::walk::normalize;
 use crate::base::yaml;
@@ -13,6 +14,24 @@ use crate::cli::inputs::files::read_file;
 const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 /// Fields that do not change the listed resources. kustomize ignores the case of field names.
 const LIST_FIELDS: [&str; 5] = ["apiversion", "kind", "metadata", "resources", "bases"];
+/// Fields that name no files.
+const INLINE_FIELDS: [&str; 15] = [
+    "apiversion",
+    "buildmetadata",
+    "commonannotations",
+    "commonlabels",
+    "generatoroptions",
+    "images",
+    "imagetags",
+    "labels",
+    "metadata",
+    "nameprefix",
+    "namespace",
+    "namesuffix",
+    "replicas",
+    "sortoptions",
+    "vars",
+];
 
 /// The references of a kustomization or a component.
 #[derive(Debug, Default)]
@@ -26,6 +45,11 @@ pub(crate) struct Kustomization {
     pub(crate) bases: Vec<PathBuf>,
     /// Patches and configuration files, which look like objects but are not applied.
     pub(crate) patches: Vec<PathBuf>,
+    /// The files from which it generates ConfigMaps and Secrets.
+    pub(super) generator_files: Vec<PathBuf>,
+    /// Whether kustomize may read files that are not in `local`.
+    may_read_more: bool,
+    pub(super) document: Value,
     /// Every local file and directory that it refers to.
     pub(super) local: Vec<PathBuf>,
     /// The canonical paths of the entries that are commented out.
@@ -53,6 +77,10 @@ pub(crate) fn has_reserved_name(path: &Path) -> bool {
 /// Whether a file is a kustomization. Flux's custom resource often has the same file name.
 pub(crate) fn is_kustomization(path: &Path) -> bool {
     let is_flux = |text: String| {
+        // This is asked many times of each file, and parsing is slow. An escape can spell any group.
+        if !text.contains("fluxcd") && !text.contains('\\') {
+            return false;
+        }
         let documents = parse(&text).unwrap_or_default();
         let version = documents.first().and_then(|it| it.get("apiVersion")?.as_str());
         version.is_some_and(|it| it.contains("fluxcd.io/"))
@@ -92,6 +120,15 @@ impl Kustomization {
         self.local.iter().filter(is_outside)
     }
 
+    /// Whether the output of kustomize depends only on this file and on `local`.
+    pub(super) fn has_known_inputs(&self) -> bool {
+        let namesakes = FILE_NAMES.iter().filter(|name| self.file.with_file_name(name).exists());
+        !self.may_read_more
+            && self.remote.is_empty()
+            && self.error.is_none()
+            && namesakes.count() == 1
+    }
+
     /// Reads a kustomization file.
     pub(crate) fn read(file: &Path) -> Self {
         let mut this = Self { file: file.to_owned(), ..Self::default() };
@@ -109,6 +146,8 @@ impl Kustomization {
                 for document in &documents {
                     this.add_inflations(document);
                 }
+                this.may_read_more |= documents.len() != 1;
+                this.document = documents.into_iter().next().unwrap_or_default();
             }
             Err(error) => this.error = Some(format!("{}: {error}", file.display())),
         }
@@ -133,8 +172,13 @@ impl Kustomization {
     fn add_field(&mut self, key: &str, value: &Value) {
         self.transforms |= !LIST_FIELDS.contains(&key);
         let entries = value.as_array().into_iter().flatten().filter_map(Value::as_str);
+        // kustomize takes a number for the name of a file.
+        self.may_read_more |= items(value).any(|it| it.is_number() || it.is_boolean());
         match key {
-            "helmcharts" | "helmchartinflationgenerator" => self.has_charts = true,
+            "helmcharts" | "helmchartinflationgenerator" => {
+                self.has_charts = true;
+                self.may_read_more = true;
+            }
             "kind" => self.is_component = value == "Component",
             "resources" | "bases" | "components" => entries.for_each(|it| self.add_resource(it)),
             "patchesstrategicmerge" | "configurations" | "crds" => {
@@ -142,13 +186,14 @@ impl Kustomization {
             }
             "transformers" | "generators" | "validators" => {
                 entries.for_each(|it| self.add_plugin(it));
+                self.may_read_more = true;
             }
             "patches" | "patchesjson6902" | "replacements" | "openapi" | "configmapgenerator"
             | "secretgenerator" => {
                 entries.for_each(|it| self.add_patch(it));
                 self.add_nested("", value);
             }
-            _ => {}
+            _ => self.may_read_more |= !INLINE_FIELDS.contains(&key),
         }
     }
 
@@ -174,6 +219,9 @@ impl Kustomization {
         }
         let path = directory(&self.file).join(reference);
         self.local.push(path.clone());
+        // kustomize drops a name before `..`, even if that is a symlink.
+        let mut steps = reference.split('/').skip_while(|step| ["", ".", ".."].contains(step));
+        self.may_read_more |= steps.any(|step| step == "..") || reference.starts_with('/');
         // `..` after a symlink cannot be removed.
         let short = normalize(&path);
         Some(if short.canonicalize().ok() == path.canonicalize().ok() { short } else { path })
@@ -195,9 +243,9 @@ impl Kustomization {
     }
 
     fn add_patch(&mut self, reference: &str) {
-        if !is_inline(reference)
-            && let Some(path) = self.resolve(reference)
-        {
+        if is_inline(reference) {
+            self.may_read_more |= directory(&self.file).join(reference).exists();
+        } else if let Some(path) = self.resolve(reference) {
             self.patches.push(path);
         }
     }
@@ -230,14 +278,19 @@ impl Kustomization {
             ("fieldspecs" | "target" | "targets" | "source", _) => {}
             (_, Value::Object(fields)) => {
                 for (key, value) in fields {
+                    // Go also folds some other letters to those of ASCII.
+                    self.may_read_more |= !key.is_ascii();
                     self.add_nested(&key.to_lowercase(), value);
                 }
             }
             ("path" | "paths" | "targetfilepath", Value::String(path)) => self.add_patch(path),
             // The content of a generated ConfigMap may be a manifest, so it is not a patch.
             ("files" | "envs" | "env", Value::String(source)) => {
-                self.resolve(source.split_once('=').map_or(source, |(_, path)| path));
+                let file = self.resolve(source.split_once('=').map_or(source, |(_, path)| path));
+                self.generator_files.extend(file);
+                self.may_read_more |= key != "files" && source.contains('=');
             }
+            ("path" | "files" | "envs" | "env", _) => self.may_read_more = true,
             _ => {}
         }
     }

@@ -14,6 +14,8 @@ mod deployer_scope;
 mod deployers;
 mod environments;
 mod envsubst;
+mod extent;
+mod fingerprint;
 mod flux;
 mod flux_settings;
 mod flux_variables;
@@ -22,46 +24,46 @@ mod inflation;
 mod kustomization;
 mod origins;
 mod parts;
+mod passes;
 mod patches;
+mod plain_files;
 pub(crate) mod pruning;
 mod reach;
 pub(crate) mod recognize;
 pub(super) mod releases;
+mod renderer;
 mod rendering;
 pub(crate) mod revision;
 mod scratch;
 mod sizes;
+mod sketch;
+mod tool_cache;
 mod tools;
 mod undeployed;
 pub(crate) mod unrendered;
+mod untouched;
 mod values;
 pub(crate) mod walk;
 pub(crate) mod world;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::File;
-use std::io::Read as _;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use anyhow::ensure;
 
 use super::cluster::exclude_world;
-use super::files::{self, MAX_FILE_BYTES};
-use super::manifest::{
-    Manifest, ManifestReader, ManifestSet, NO_FILES, ReadFailure, SkippedDocument,
-};
+use super::files;
+use super::manifest::{Manifest, ManifestReader, ManifestSet, NO_FILES, ReadFailure};
 use crate::cli::terminal::columns::short_list;
-use crate::cli::terminal::sanitize::print_diagnostic;
 use clusters::Cluster;
 use kustomization::{directory, git_root, identity};
+use passes::Pass;
 use pruning::Placed;
-use recognize::{looks_like_chaos, looks_like_manifest, may_contain_objects};
-use unrendered::{CORRECT_OR_EXCLUDE, Inputs, NotJudged, Problem, Unrendered};
+use tool_cache::ToolCache;
+use unrendered::{Inputs, NotJudged, Problem, Unrendered};
 use walk::{Excludes, PathFilter};
-
-/// Number of bytes that decide whether an oversized file is a manifest.
-const SAMPLE_BYTES: u64 = 64 << 10;
 
 /// Arguments that select and render the files in directories.
 #[derive(Debug, Clone, Default, clap::Args)]
@@ -100,6 +102,12 @@ pub(crate) struct RepositoryArgs {
     /// The directory that stands for the working directory, if a copy of another revision is read.
     #[arg(skip)]
     copied_dir: Option<PathBuf>,
+    /// Clones share it, so that a command renders nothing twice.
+    #[arg(skip)]
+    cache: Arc<ToolCache>,
+    /// The namespaces to leave out, because a change cannot bear on them.
+    #[arg(skip)]
+    untouched: BTreeSet<String>,
 }
 
 /// The objects of a repository.
@@ -113,6 +121,8 @@ pub(crate) struct RepositoryObjects {
     pub(crate) placed: Vec<Placed>,
     /// The files that were left out, because nothing deploys them.
     pub(crate) undeployed: Vec<String>,
+    /// The number of kustomizations that were left out, because a change cannot bear on them.
+    pub(crate) untouched: usize,
 }
 
 impl RepositoryObjects {
@@ -133,6 +143,12 @@ impl RepositoryObjects {
         ManifestSet { manifests: merged.clusters.pop().unwrap_or_default().manifests, ..merged.set }
     }
 
+    /// Counts the kustomizations that were left out as untouched, if there are any.
+    pub(crate) fn untouched_line(&self) -> Option<String> {
+        let count = self.untouched;
+        (count > 0).then(|| format!("untouched by the change, and so left out with their namespaces (kustomizations: {count})"))
+    }
+
     /// Counts the files that are not deployed, if there are any.
     pub(crate) fn undeployed_line(&self) -> Option<String> {
         self.undeployed.first()?;
@@ -145,16 +161,13 @@ impl RepositoryObjects {
 }
 
 impl RepositoryArgs {
-    /// Reads files, directories and standard input, without the files of `world`.
-    ///
-    /// # Errors
-    /// Fails if an argument is invalid. Unreadable inputs are part of the result.
-    pub(crate) fn read(
+    /// Makes one pass over the paths.
+    fn scan(
         &self,
         reader: &ManifestReader<'_>,
         paths: &[String],
         world: &[String],
-    ) -> anyhow::Result<RepositoryObjects> {
+    ) -> anyhow::Result<Pass> {
         for file in &self.values {
             ensure!(file.is_file(), "{}: values file not found", file.display());
         }
@@ -170,7 +183,7 @@ impl RepositoryArgs {
             world: world.iter().filter_map(|it| Path::new(it).canonicalize().ok()).collect(),
             use_gitignore: !self.no_ignore,
         };
-        let named = paths.iter().map(Path::new).filter(|it| it.is_file() && !is_entry_point(it));
+        let files = paths.iter().map(Path::new).filter(|it| it.is_file());
         let mut scan = Scan {
             args: self,
             reader,
@@ -186,28 +199,24 @@ impl RepositoryArgs {
             ignored_chaos: Vec::new(),
             entry_points: Vec::new(),
             filter,
-            done: named.map(identity).collect(),
+            done: files.clone().filter(|it| !is_entry_point(it)).map(identity).collect(),
             patches: BTreeMap::new(),
             searched: BTreeSet::new(),
             consumed: BTreeSet::new(),
-            named: paths
-                .iter()
-                .map(Path::new)
-                .filter(|path| path.is_file())
-                .map(identity)
-                .collect(),
+            named: files.map(identity).collect(),
             roots: Vec::new(),
             built: BTreeSet::new(),
             commented_out: BTreeSet::new(),
             rendered_by: BTreeMap::new(),
             directories: RefCell::default(),
             written: RefCell::default(),
+            warnings: Vec::new(),
             output: RepositoryObjects::default(),
         };
         for path in paths {
             scan.argument(path, world);
         }
-        scan.finish()
+        Ok(scan.finish())
     }
 }
 
@@ -253,12 +262,13 @@ pub(super) struct Scan<'a> {
     /// Caches of canonical directories, and of the objects in the files that kustomize has read.
     directories: RefCell<BTreeMap<PathBuf, PathBuf>>,
     written: RefCell<BTreeMap<PathBuf, Vec<Manifest>>>,
+    warnings: Vec<String>,
     pub(super) output: RepositoryObjects,
 }
 
 impl Scan<'_> {
     /// Turns what was read into the objects of each cluster.
-    fn finish(mut self) -> anyhow::Result<RepositoryObjects> {
+    fn finish(mut self) -> Pass {
         for file in std::mem::take(&mut self.ignored_chaos) {
             if self.done.insert(identity(&file)) {
                 let problem = Problem::new(
@@ -291,12 +301,13 @@ impl Scan<'_> {
         if self.args.places_objects {
             self.output.placed = Placed::all_of(&parts, &roots[0]);
         }
+        let objects = parts.manifests.iter().map(|manifest| &manifest.object);
+        let sketched = objects.filter(|object| sketch::key(object).is_some()).cloned().collect();
         self.output.clusters = parts.into_clusters(&roots);
         for cluster in &mut self.output.clusters {
             releases::complete(&mut cluster.manifests, &rendered);
-            sizes::require_sensible(&cluster.manifests)?;
         }
-        Ok(self.output)
+        Pass { objects: self.output, warnings: self.warnings, sketched }
     }
 
     fn argument(&mut self, argument: &str, world: &[String]) {
@@ -379,33 +390,6 @@ impl Scan<'_> {
         }
     }
 
-    pub(super) fn plain_file(&mut self, path: &Path) {
-        let file = path.display().to_string();
-        let text = match files::read_file(path) {
-            Ok(text) => text,
-            Err(reason) if is_oversized_data(path) => {
-                return self.not_judged(path, Problem::new(reason, CORRECT_OR_EXCLUDE));
-            }
-            Err(reason) => return self.fail(path, reason),
-        };
-        if !may_contain_objects(&text) {
-            return self.output.set.skipped.push(SkippedDocument { file, line: 1 });
-        }
-        let mut set = self.reader.read_with_warnings(&file, &text);
-        let is_incomplete = !set.failures.is_empty();
-        if is_incomplete && !looks_like_chaos(&text) {
-            let first = std::mem::take(&mut set.failures).into_iter().next();
-            if let Some(ReadFailure { position, message, .. }) = first
-                && looks_like_manifest(&text)
-            {
-                let cause = position.map_or(message.clone(), |at| format!("{at}: {message}"));
-                self.not_judged(path, Problem::new(cause, CORRECT_OR_EXCLUDE));
-            }
-            set.skipped.push(SkippedDocument { file, line: 1 });
-        }
-        self.output.set.append(set);
-    }
-
     /// Records a file without chaos that depends on no other.
     fn not_judged(&mut self, file: &Path, problem: Problem) {
         self.not_rendered(file, problem, false, Inputs::of([file.to_owned()]));
@@ -425,7 +409,7 @@ impl Scan<'_> {
             } else if self.args.require_rendered {
                 self.fail(&path, format!("not judged: {problem}"));
             } else if self.args.copied_dir.is_none() && !self.args.reports_gaps {
-                print_diagnostic(&format!("warning: not judged: {file}: {problem}"));
+                self.warnings.push(format!("warning: not judged: {file}: {problem}"));
             }
             self.output.unrendered.push(Unrendered { file, problem, inputs });
         }
@@ -436,12 +420,4 @@ impl Scan<'_> {
         let position = None;
         self.output.set.failures.push(ReadFailure { file, position, message });
     }
-}
-
-/// Whether a file is too large to read, and does not start like a manifest.
-fn is_oversized_data(path: &Path) -> bool {
-    let file = File::open(path).ok();
-    let file = file.filter(|it| it.metadata().is_ok_and(|it| it.len() > MAX_FILE_BYTES));
-    let sample = file.and_then(|it| files::read_stream(it.take(SAMPLE_BYTES)).ok());
-    sample.is_some_and(|it| !it.contains("apiVersion") && !looks_like_chaos(&it))
 }

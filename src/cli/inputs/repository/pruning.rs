@@ -29,7 +29,7 @@ pub(crate) struct Placed {
 }
 
 /// A Kustomization, a HelmRelease, an Application, or one that an ApplicationSet generates.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub(crate) struct Deployer {
     object: Arc<Object>,
     pub(crate) file: String,

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use super::chart::{self, Chart};
 use super::kustomization::{Kustomization, directory, git_root, identity};
 use super::recognize::looks_like_chaos;
-use super::tools::{self, HelmOptions, KustomizeOptions};
+use super::renderer::Renderer;
+use super::tools::{self, HelmOptions};
 use super::unrendered::{CORRECT_OR_EXCLUDE, Inputs, Problem};
 use super::{Scan, inflation};
 use crate::base::yaml::{Position, Positions};
@@ -33,11 +34,10 @@ impl Scan<'_> {
                 self.kustomization(file, &mut listed, &mut trees);
             }
         }
-        let remote_bases = self.args.remote_bases;
+        let renderer = self.renderer();
         let working_dir = &self.filter.working_dir;
-        let outputs = tools::in_parallel(&trees, |(file, tree)| {
-            render(file, tree, remote_bases, working_dir)
-        });
+        let outputs =
+            tools::in_parallel(&trees, |(file, tree)| render(file, tree, renderer, working_dir));
         for ((file, tree), output) in trees.iter().zip(outputs) {
             let resources = tree.iter().flat_map(|member| &member.resources);
             match output {
@@ -118,6 +118,7 @@ impl Scan<'_> {
             }
         }
         let args = self.args;
+        let renderer = self.renderer();
         let options = HelmOptions {
             release: args.release.as_deref(),
             namespace: self.reader.namespace,
@@ -129,7 +130,7 @@ impl Scan<'_> {
                 return Ok(String::new());
             }
             chart.require_local_schema(args.remote_bases)?;
-            tools::helm(directory(chart.file), &options)
+            renderer.helm(directory(chart.file), directory(chart.file), &options, None)
         });
         for ((chart, templates), output) in charts.into_iter().zip(outputs) {
             match output {
@@ -240,7 +241,7 @@ impl Scan<'_> {
 fn render(
     file: &Path,
     tree: &Tree,
-    remote_bases: bool,
+    renderer: Renderer<'_>,
     working_dir: &Path,
 ) -> Result<String, Problem> {
     if let Some(problem) = outside_repository(file, tree) {
@@ -253,25 +254,8 @@ fn render(
         let own = identity(&member.file);
         member.outside(directory(&own)).any(|path| path.is_file())
     };
-    run_kustomize(file, tree, remote_bases, is_contained && tree.iter().any(leaves_directory))
-}
-
-pub(super) fn run_kustomize(
-    file: &Path,
-    tree: &Tree,
-    remote_bases: bool,
-    loads_any_file: bool,
-) -> Result<String, Problem> {
-    if let Some(error) = tree.iter().find_map(|member| member.error.clone()) {
-        return Err(Problem::new(error, CORRECT_OR_EXCLUDE));
-    }
-    if let Some(url) = tree.iter().flat_map(|member| &member.remote).next()
-        && !remote_bases
-    {
-        return Err(Problem::remote(url));
-    }
-    let runs_helm = inflation::needs_helm(tree, remote_bases)?;
-    tools::kustomize(directory(file), KustomizeOptions { remote_bases, loads_any_file, runs_helm })
+    let loads_any_file = is_contained && tree.iter().any(leaves_directory);
+    renderer.kustomize(tree, loads_any_file, directory(&identity(file)), None)
 }
 
 fn outside_repository(file: &Path, tree: &Tree) -> Option<Problem> {

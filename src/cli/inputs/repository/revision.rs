@@ -185,6 +185,18 @@ impl Checkout {
         paths: &[String],
         world: &[String],
     ) -> anyhow::Result<RepositoryObjects> {
+        let args = self.arguments(args, paths)?;
+        let mut objects = args.read(reader, &self.versions_of(paths), &self.versions_of(world))?;
+        self.rename_files(&mut objects);
+        Ok(objects)
+    }
+
+    /// Returns the arguments with which the commit's versions of these paths are read.
+    pub(super) fn arguments(
+        &self,
+        args: &RepositoryArgs,
+        paths: &[String],
+    ) -> anyhow::Result<RepositoryArgs> {
         ensure!(!paths.is_empty(), "--base compares files, expected PATHS");
         ensure!(
             paths.iter().all(|path| path != "-"),
@@ -196,7 +208,7 @@ impl Checkout {
         let own_version = |file: &PathBuf| {
             self.place_of(file).filter(|own| own.is_file()).unwrap_or_else(|| file.clone())
         };
-        let args = RepositoryArgs {
+        Ok(RepositoryArgs {
             no_ignore: true,
             values: args.values.iter().map(own_version).collect(),
             project_excludes: (
@@ -205,8 +217,10 @@ impl Checkout {
             ),
             copied_dir: self.place_of("."),
             ..args.clone()
-        };
-        let mut objects = args.read(reader, &self.versions_of(paths), &self.versions_of(world))?;
+        })
+    }
+
+    pub(super) fn rename_files(&self, objects: &mut RepositoryObjects) {
         for placed in &mut objects.placed {
             self.rename(&mut placed.source.file);
             placed.deployer.iter_mut().for_each(|deployer| self.rename(&mut deployer.file));
@@ -217,7 +231,6 @@ impl Checkout {
             .chain(objects.unrendered.iter_mut().map(|input| &mut input.file))
             .chain(objects.set.failures.iter_mut().map(|failure| &mut failure.file))
             .for_each(|file| self.rename(file));
-        Ok(objects)
     }
 }
 

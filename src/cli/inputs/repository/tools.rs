@@ -22,7 +22,7 @@ pub(super) const ELLIPSIS: &str = " ... ";
 const NULL_DEVICE: &str = if cfg!(windows) { "NUL" } else { "/dev/null" };
 
 /// What kustomize may do. Plugins are always off.
-#[derive(Clone, Copy)]
+#[derive(Debug, Clone, Copy)]
 pub(super) struct KustomizeOptions {
     pub(super) remote_bases: bool,
     /// Whether it may use files outside its directory, as in Flux.
