@@ -120,7 +120,7 @@ impl CheckOutput {
         for line in &diagnostics {
             print_diagnostic(line);
         }
-        first.remarks.extend(objects.undeployed_line());
+        first.remarks.extend(objects.undeployed_line().into_iter().chain(objects.untouched_line()));
         Self {
             command: "firebreak check",
             exempt: String::new(),

@@ -27,6 +27,7 @@ use crate::backup;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::base::shell::shell_quote;
+use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::project::{HasInputs, Inputs, ProjectArgs};
 use crate::cli::inputs::repository::RepositoryArgs;
@@ -131,6 +132,12 @@ impl CheckArgs {
             let base = self.base_of(revision, project_file.as_deref(), &paths)?;
             let is_present = |path: &&String| paths.contains(path) || Path::new(path).exists();
             paths = base.paths.iter().filter(is_present).cloned().collect();
+            let project = project_file.iter().map(|file| file.display().to_string()).collect();
+            let settings = [project, args.policy.clone(), args.add_policy.clone()].concat();
+            let namespace = args.inputs.default_namespace()?;
+            let reader = ManifestReader::with_namespace(&namespace);
+            let (repository, world) = (&mut args.repository, &args.inputs.meant.world);
+            base.checkout.leave_out_untouched(repository, &reader, &base.paths, world, &settings);
             gate = Some(Gate::read(base, self.strict, &args, &overrides)?);
         }
         let mut objects = args.inputs.read_repository(&args.repository, &paths)?;

@@ -136,7 +136,7 @@ impl Revisions {
             ""
         };
         remarks.push(format!("compared with {name} (objects: {compared}){mode}"));
-        if !self.base.placed.iter().any(may_deploy_data) {
+        if self.base.untouched == 0 && !self.base.placed.iter().any(may_deploy_data) {
             remarks.push(format!(
                 "warning: the checked paths hold no database at {name}, so the removal of one cannot be found; check the paths of your databases too"
             ));

@@ -7,6 +7,7 @@ use super::overview::names_by_reason;
 use super::row::Row;
 use super::worsening::is_no_worse;
 use super::{RiskInput, RisksArgs, RisksFormat};
+use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::report::footer;
@@ -48,8 +49,17 @@ impl RisksArgs {
         let unnamed = |inputs: Vec<RiskInput>| {
             inputs.into_iter().map(|input| (String::new(), input)).collect::<Vec<_>>()
         };
-        let before = unnamed(self.read_repository(Some(&checkout))?);
-        let after = unnamed(self.read_repository(None)?);
+        let mut args = self.clone();
+        let (reader, world) = (ManifestReader::default(), self.dumps());
+        checkout.leave_out_untouched(
+            &mut args.repository,
+            &reader,
+            &self.paths,
+            &world,
+            &self.policy,
+        );
+        let before = unnamed(args.read_repository(Some(&checkout))?);
+        let after = unnamed(args.read_repository(None)?);
         let known = self.known_findings(&before)?;
         let mut old = BTreeSet::new();
         let (gaps, unread) = self.new_gaps(&before[0].1, &after[0].1, &checkout, &mut old);
@@ -85,7 +95,9 @@ row.finding.fix = format!("compare its backup job or schedule with that at {base
             }
             true
         })?;
-        report.remarks.extend(footer::known_line(base, &old));
+        report
+            .remarks
+            .extend(footer::known_line(base, &old).into_iter().chain(after[0].1.untouched.clone()));
         self.write_report(&report, out)?;
         let failing = names_by_reason(report.findings.iter().filter(|row| self.fails_gate(row)));
         let outcome = Outcome::from_counts(failing.len(), unread.len());

@@ -53,6 +53,7 @@ pub(crate) struct RiskInput {
     /// The file of each of the first gaps.
     pub(super) unread_files: Vec<String>,
     pub(super) undeployed: Option<String>,
+    pub(super) untouched: Option<String>,
 }
 
 impl RisksArgs {
@@ -123,11 +124,8 @@ impl RisksArgs {
         })
     }
 
-    /// Reads the paths in the working tree or at a `base` revision, and returns an input for each deployed cluster.
-    pub(super) fn read_repository(
-        &self,
-        base: Option<&Checkout>,
-    ) -> anyhow::Result<Vec<RiskInput>> {
+    /// Returns the parts of the project's world that are no manifests.
+    pub(super) fn dumps(&self) -> Vec<String> {
         let reader = ManifestReader::default();
         // A world can also be the manifests themselves. A dump has nodes.
         let mut world = self.repository.project_world.clone();
@@ -141,6 +139,16 @@ impl RisksArgs {
                     })
                 })
         });
+        world
+    }
+
+    /// Reads the paths in the working tree or at a `base` revision, and returns an input for each deployed cluster.
+    pub(super) fn read_repository(
+        &self,
+        base: Option<&Checkout>,
+    ) -> anyhow::Result<Vec<RiskInput>> {
+        let reader = ManifestReader::default();
+        let world = self.dumps();
         let (mut objects, overrides) = match base {
             Some(base) => (
                 base.read(&self.repository, &reader, &self.paths, &world)?,
@@ -176,6 +184,7 @@ impl RisksArgs {
         });
         let first = &mut inputs[0];
         first.undeployed = objects.undeployed_line();
+        first.untouched = objects.untouched_line();
         first.failures = objects.set.failures.len();
         let failed =
             objects.set.failures.iter().map(|failure| (failure.file.clone(), failure.to_string()));
