@@ -1,4 +1,4 @@
-"""Measures the CPU time of `check` for one file in a repository of 10,000, and for ten times the overlays."""
+"""Measures the CPU time of `check` for one file among 10,000, ten times the overlays, and a change of one application."""
 
 import json
 import subprocess
@@ -10,6 +10,7 @@ from harness.node import Object
 from harness.programs import current
 
 APPLICATIONS = 2000
+RENDERED_APPLICATIONS = 200
 DATABASE: Object = {"apiVersion": CNPG, "kind": "Cluster", "metadata": {"name": "orders"}, "spec": {"instances": 3}}
 CHAOS: Object = {
     "apiVersion": "chaos-mesh.org/v1alpha1",
@@ -24,28 +25,34 @@ def write(path: Path, content: Object) -> None:
     path.write_text("".join(f"{key}: {json.dumps(value)}\n" for key, value in content.items()))
 
 
-def least_cpu(directory: Path, path: str, repeats: int) -> float:
+def least_cpu(directory: Path, arguments: list[str], repeats: int, expected: str = "/kill is ") -> float:
+    command = [current(), "check", *arguments]
     times = []
     for _ in range(repeats):
         before = cpu_seconds()
-        result = subprocess.run([current(), "check", path], cwd=directory, capture_output=True, text=True, check=False)
+        result = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
         times.append(cpu_seconds() - before)
-        assert "/kill is " in result.stdout, result.stdout[-2000:] + result.stderr
+        assert expected in result.stdout, result.stdout[-2000:] + result.stderr
     return min(times)
+
+
+def commit(root: Path) -> None:
+    identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
+    for command in [["init", "--quiet"], ["add", "--all"], ["commit", "--quiet", "--message=."]]:
+        subprocess.run(["git", *identity, *command], cwd=root, check=True)
 
 
 def one_file(root: Path) -> tuple[float, float]:
     write(root / "chaos/kill.yaml", CHAOS)
-    alone = least_cpu(root, "chaos/kill.yaml", 9)
+    alone = least_cpu(root, ["chaos/kill.yaml"], 9)
     kinds = ["ConfigMap", "Service", "ServiceAccount", "PersistentVolumeClaim"]
     for index in range(APPLICATIONS):
         application = root / f"apps/app-{index}"
         write(application / "kustomization.yaml", {"resources": [f"{kind}.yaml" for kind in kinds]})
         for kind in kinds:
             write(application / f"{kind}.yaml", {"apiVersion": "v1", "kind": kind, "metadata": {"name": f"a{index}"}})
-    for command in [["init", "--quiet"], ["add", "--all"]]:
-        subprocess.run(["git", *command], cwd=root, check=True)
-    return alone, least_cpu(root, "chaos/kill.yaml", 9)
+    commit(root)
+    return alone, least_cpu(root, ["chaos/kill.yaml"], 9)
 
 
 def overlays(root: Path, count: int) -> float:
@@ -55,7 +62,39 @@ def overlays(root: Path, count: int) -> float:
     for index in range(count):
         overlay = {"namespace": "shop", "resources": ["../../base"], "commonAnnotations": {"site": f"s{index}"}}
         write(root / f"overlays/site-{index}/kustomization.yaml", overlay)
-    return least_cpu(root, ".", 2)
+    return least_cpu(root, ["."], 2)
+
+
+def deployment(replicas: int) -> Object:
+    labels = {"app": "web"}
+    pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "example/web"}]}}
+    spec = {"replicas": replicas, "selector": {"matchLabels": labels}, "template": pod}
+    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec}
+
+
+def one_application(root: Path) -> dict[str, tuple[float, float]]:
+    """Every tenth application has a database, and every second of those has chaos on it."""
+    service: Object = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}}
+    for index in range(RENDERED_APPLICATIONS):
+        files = {"web.yaml": deployment(3), "service.yaml": {**service, "spec": {"selector": {"app": "web"}}}}
+        if index % 10 == 0:
+            files["orders.yaml"] = DATABASE
+        if index % 20 == 0:
+            files["kill.yaml"] = CHAOS
+        images = [{"name": "example/web", "newTag": f"1.{index}"}]
+        files["kustomization.yaml"] = {"namespace": f"team-{index}", "resources": list(files), "images": images}
+        for name, content in files.items():
+            write(root / f"apps/app-{index}/{name}", content)
+    commit(root)
+    whole = least_cpu(root, ["."], 1)
+    times = {}
+    for label, index in {"an application": 1, "an application with a database and chaos": 0}.items():
+        file = root / f"apps/app-{index}/web.yaml"
+        write(file, deployment(4))
+        gate = least_cpu(root, [".", "--base=HEAD"], 2, "untouched by the change")
+        times[f"all 200 applications, and a change of {label}"] = (whole, gate)
+        write(file, deployment(3))
+    return times
 
 
 if __name__ == "__main__":
@@ -63,5 +102,6 @@ if __name__ == "__main__":
         for label, (few, many) in {
             "one file, alone and among 10,000": one_file(Path(scratch, "files")),
             "10 and 100 overlays": (overlays(Path(scratch, "few"), 10), overlays(Path(scratch, "many"), 100)),
+            **one_application(Path(scratch, "applications")),
         }.items():
-            print(f"{label}: {few:.3f} s and {many:.3f} s, {many / few:.1f}x")
+            print(f"{label}: {few:.3f} s and {many:.3f} s, {many / few:.2f}x")

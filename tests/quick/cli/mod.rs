@@ -2,3 +2,4 @@
 
 pub(crate) mod deep_rules;
 pub(crate) mod demo;
+pub(crate) mod untouched;
