@@ -8,4 +8,5 @@
   pass_filenames: false
   # The paths of .firebreak.yaml, or else the whole repository.
   args: [--project=.]
-  types_or: [yaml, json]
+  # A commit that only deletes a file has no file to match, and may remove a database.
+  always_run: true

@@ -17,6 +17,9 @@ inputs:
   base:
     description: Git revision to compare with, so that only what a change makes worse fails; defaults to the base of a pull request, and `none` turns that off
     default: ${{ github.event.pull_request.base.sha }}
+  edition:
+    description: Edition whose defaults to use, which is 2027; defaults to that of .firebreak.yaml. Under an edition, this is the whole gate, and `strict` is not needed
+    default: ''
   strict:
     description: If `true`, also fail on unknown targets, and with a base on a removed database, backup or volume, a new major version, a weakened policy and a new high risk
     default: 'false'
@@ -48,6 +51,7 @@ runs:
         WORLD: ${{ inputs.world }}
         NOW: ${{ inputs.now }}
         BASE: ${{ inputs.base }}
+        EDITION: ${{ inputs.edition }}
         STRICT: ${{ inputs.strict }}
         FORMAT: ${{ inputs.format }}
         OUTPUT: ${{ inputs.output }}
@@ -55,7 +59,9 @@ runs:
         REPOSITORY: ${{ github.action_repository }}
         REF: ${{ github.action_ref }}
       run: |
-        arguments=(check "--format=$FORMAT" ${NOW:+"--now=$NOW"})
+        arguments=(check "--format=$FORMAT" ${NOW:+"--now=$NOW"} ${EDITION:+"--edition=$EDITION"})
+        has_edition="$EDITION"
+        if grep -qsE '^[^#]*edition"?:' .firebreak.yaml .firebreak.yml; then has_edition=true; fi
         while read -r path; do arguments+=(${path:+"--policy=$path"}); done <<<"$POLICY"
         while read -r path; do arguments+=(${path:+"--world=$path"}); done <<<"$WORLD"
         if [ -z "$PATHS" ]; then arguments+=(--project=.); fi
@@ -65,7 +71,7 @@ runs:
           if git cat-file -e "$BASE^{commit}" 2>/dev/null || git fetch --quiet --no-tags --depth=1 origin "$BASE"; then
             arguments+=("--base=$BASE")
             compared=true
-          elif [ "$STRICT" = true ]; then
+          elif [ "$STRICT" = true ] || [ -n "$has_edition" ]; then
             echo "::error::The base revision could not be fetched. Check out with fetch-depth: 0." >&2
             exit 2
           else
@@ -77,7 +83,7 @@ runs:
         fi
         firebreak="${BINARY:-$RUNNER_TEMP/firebreak/bin/firebreak}"
         status=0
-        if [ "$STRICT" = true ]; then
+        if [ "$STRICT" = true ] && [ -z "$has_edition" ]; then
           arguments+=(--strict)
           if [ -n "${compared:-}" ]; then
             risks=(risks "--base=$BASE")

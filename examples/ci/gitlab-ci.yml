@@ -1,4 +1,4 @@
-# Gates a merge request in GitLab CI: the jobs fail only on what it makes worse. Denials appear in its diff and
+# Gates a merge request in GitLab CI: the job fails only on what it makes worse. Denials appear in its diff and
 # test report. See docs/guides/ci.md.
 chaos:
   stage: test
@@ -10,9 +10,9 @@ chaos:
     BASE: $CI_MERGE_REQUEST_DIFF_BASE_SHA
   # Leave out `--world cluster` if you keep no snapshot.
   script:
-    - firebreak check . ${BASE:+--base=$BASE} --strict --world cluster --format gitlab > codequality.json || true
-    - firebreak check . ${BASE:+--base=$BASE} --strict --world cluster --format junit > junit.xml || true
-    - firebreak check . ${BASE:+--base=$BASE} --strict --world cluster
+    - firebreak check . ${BASE:+--base=$BASE} --edition 2027 --world cluster --format gitlab > codequality.json || true
+    - firebreak check . ${BASE:+--base=$BASE} --edition 2027 --world cluster --format junit > junit.xml || true
+    - firebreak check . ${BASE:+--base=$BASE} --edition 2027 --world cluster
   artifacts:
     when: always
     reports:
@@ -20,9 +20,3 @@ chaos:
       junit: junit.xml
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-
-risks:
-  extends: chaos
-  script:
-    - firebreak risks . --base "$BASE"
-  artifacts: null

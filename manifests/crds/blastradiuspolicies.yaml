@@ -93,8 +93,6 @@ spec:
                       If true, a confirmation counts only if two people agree. ServiceAccounts do not
                       count.
                     type: boolean
-                required:
-                - require
                 type: object
               drains:
                 description: >-
@@ -124,6 +122,11 @@ spec:
                     - Deny
                     type: string
                 type: object
+              edition:
+                description: Selects the defaults.
+                enum:
+                - 2027
+                type: integer
               enforcement:
                 default: Deny
                 description: |-
@@ -328,7 +331,6 @@ spec:
                         - Ignore
                         type: string
                       state:
-                        default: Any
                         description: State that a database must be in before it may be hit. Defaults to `Any`.
                         enum:
                         - Healthy

@@ -78,6 +78,9 @@ pub(super) fn admit(
         .warnings
         .retain(|warning| obstacles.iter().all(|obstacle| obstacle.message != *warning));
     ruling.verdict.warnings.splice(..0, obstacles.iter().map(Obstacle::warning));
+    if is_preview && ruling.gap.is_none() {
+        ruling.gap = obstacles.first().map(|obstacle| Gap::Obstacle(obstacle.message.clone()));
+    }
     let logins = logins::permission_warnings(object, context.inventory);
     let CompiledExperiment { spec, namespace, .. } = runs.sanctioned;
     let warnings = logins

@@ -19,6 +19,7 @@ pub(crate) mod suite;
 
 use jiff::Timestamp;
 
+use crate::api::policy::edition::Edition;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
 use crate::base::object::Object;
@@ -72,6 +73,8 @@ pub(crate) enum Gap {
     TargetNotInFiles(String),
     /// No run of a SanctionedExperiment is possible in the cluster, for this cause.
     NoRun(String),
+    /// The runs of a SanctionedExperiment were judged, but none would inject its fault, for this cause.
+    Obstacle(String),
 }
 
 impl<'a> Context<'a> {
@@ -103,7 +106,7 @@ impl Ruling {
     pub(crate) fn no_run(&self) -> Option<&str> {
         match self.gap.as_ref()? {
             Gap::TargetNotInFiles(cause) | Gap::NoRun(cause) => Some(cause),
-            Gap::PodsNotInFiles => None,
+            Gap::PodsNotInFiles | Gap::Obstacle(_) => None,
         }
     }
 }
@@ -197,6 +200,22 @@ fn admit_policy(
     let lints = lint(object, &known, context.inventory);
     verdict.warnings.extend(lints.into_iter().map(|lint| lint.message));
     verdict
+        .warnings
+        .extend(request.old_object.as_ref().and_then(|old| stored_default_warning(old, object)));
+    verdict
+}
+
+/// Earlier CRDs stored `state: Any` in a policy that did not set it. When the policy gets an edition, that
+/// value stays, and silently wins over the edition's.
+fn stored_default_warning(old: &Object, new: &Object) -> Option<String> {
+    let has_any = |policy: &Object| policy.value()["spec"]["limits"]["database"]["state"] == "Any";
+    if Edition::of(old).is_some() || Edition::of(new).is_none() || !has_any(old) || !has_any(new) {
+        return None;
+    }
+    Some(format!(
+        r#"the stored limits.database.state: Any wins over the edition's Healthy; unless you mean it, run: kubectl patch brp {} --type merge -p '{{"spec":{{"limits":{{"database":{{"state":null}}}}}}}}'"#,
+        new.reference().name
+    ))
 }
 
 /// Returns the user name of firebreak's ServiceAccount in a cluster, or else that of a default installation.

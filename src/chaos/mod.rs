@@ -298,7 +298,7 @@ pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// API groups of chaos tools, whose objects serve only for chaos.
-const TOOL_GROUPS: &[&str] = &[
+pub(crate) const TOOL_GROUPS: &[&str] = &[
     CHAOS_MESH,
     LITMUS,
     CHAOSBLADE,

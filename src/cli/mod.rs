@@ -83,7 +83,8 @@ struct Cli {
 enum Command {
     /// Check chaos objects against policies
     ///
-    /// Exits with 1 if any object is denied.
+    /// With --base, it is the gate for a pull request. Exits with 1 if any object is denied, and with 2 if an input
+    /// could not be read or judged.
     Check(CheckArgs),
     /// Check existing objects in a cluster against policies
     ///
@@ -112,7 +113,9 @@ enum Command {
     ///
     /// Exits with 1 if any test fails.
     Test(TestArgs),
-    /// Print a first policy, experiments or a DatabaseProfile
+    /// Set a repository up, or print a first policy, experiment or profile
+    ///
+    /// Without a command, writes the project file and the draft policies, and prints the line for CI. It overwrites nothing.
     Init(InProject<InitArgs>),
     /// Print an Exemption for denied chaos, or override a denial
     ///

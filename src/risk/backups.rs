@@ -193,7 +193,7 @@ fn report_gap(gap: Option<Duration>, limits: Limits, findings: &mut Findings) {
     let finding = findings.add(Reason::BackupInfrequent, evidence).about("interval");
     // Whoever accepts stale backups accepts rare ones too.
     finding.accepted_with = Some(Reason::BackupStale);
-    finding.fix("run its schedule more often, or raise --max-backup-age");
+    finding.fix("run its schedule more often, or accept this risk if the interval is meant");
 }
 
 /// Reports the other databases that are configured with an archive of this one.

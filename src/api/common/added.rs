@@ -5,9 +5,11 @@ use schemars::{JsonSchema, Schema};
 use serde::{Deserialize, Serialize};
 
 use super::values::{ActionName, DurationString};
+use crate::api::policy::edition::Edition;
 use crate::api::policy::limits::Primary;
 use crate::api::policy::{EXEMPTION, EnforcementAction, POLICY};
 
+pub(crate) const EDITION: &str = "/edition";
 pub(crate) const TEAMS: &str = "/teams";
 pub(crate) const DRAINS: &str = "/drains";
 pub(crate) const DELETIONS: &str = "/deletions";
@@ -35,6 +37,7 @@ const fn field<T: JsonSchema>(kind: &'static str, pointer: &'static str) -> Adde
 
 /// A row here puts a field into the CRD, and keeps it out of the public struct.
 const FIELDS: &[AddedField] = &[
+    field::<Edition>(POLICY, EDITION),
     field::<TeamsSpec>(POLICY, TEAMS),
     field::<DrainsSpec>(POLICY, DRAINS),
     field::<DeletionsSpec>(POLICY, DELETIONS),
@@ -108,7 +111,7 @@ pub(crate) struct DeletionsSpec {
     #[schemars(with = "EnforcementAction")]
     pub(crate) enforcement: Option<EnforcementAction>,
     /// `Backup` admits a request if a recent backup would outlive it, or if the loss is confirmed.
-    /// `Confirmation` admits it only if the loss is confirmed.
+    /// `Confirmation` admits it only if the loss is confirmed. Required, unless the policy has an edition.
     pub(crate) require: Requirement,
     /// Age up to which a backup counts as recent. Defaults to `26h`.
     pub(crate) max_backup_age: Option<DurationString>,
@@ -237,6 +240,15 @@ pub(crate) fn add_to_s3(schema: &mut Schema) {
 
 pub(in crate::api) fn add_to_policy(schema: &mut Schema) {
     add_children(schema, POLICY, "");
+    // An edition supplies `deletions.require`, so only a policy without one has to set it.
+    remove_keyword(schema, "/properties/deletions", "required");
+    schema.insert(
+        "x-kubernetes-validations".to_owned(),
+        serde_json::json!([{
+            "rule": "has(self.edition) || !has(self.deletions) || has(self.deletions.require)",
+            "message": "deletions.require must be set in a policy without an edition",
+        }]),
+    );
 }
 
 pub(in crate::api) fn add_to_limits(schema: &mut Schema) {
@@ -245,6 +257,14 @@ pub(in crate::api) fn add_to_limits(schema: &mut Schema) {
 
 pub(in crate::api) fn add_to_database_limits(schema: &mut Schema) {
     add_children(schema, POLICY, "/limits/database");
+    // The API server would store this default, which then looks like a choice against that of the edition.
+    remove_keyword(schema, "/properties/state", "default");
+}
+
+fn remove_keyword(schema: &mut Schema, pointer: &str, keyword: &str) {
+    if let Some(field) = schema.pointer_mut(pointer).and_then(serde_json::Value::as_object_mut) {
+        field.remove(keyword);
+    }
 }
 
 pub(in crate::api) fn add_to_exemption(schema: &mut Schema) {

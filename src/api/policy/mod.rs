@@ -4,6 +4,7 @@ pub mod exemption;
 pub mod limits;
 pub mod windows;
 pub(crate) mod permit;
+pub(crate) mod edition;
 
 use std::collections::BTreeMap;
 

@@ -81,8 +81,9 @@ impl AuditArgs {
                     loaded,
                     policy_files: PolicyFiles::default(),
                     own_policies: PolicyFiles::default(),
+                    declared: None,
                 };
-                judged.push(args.judge(cluster, overrides.clone(), Some(existing), rejudge)?);
+                judged.push(args.judge(cluster, &overrides, Some(existing), rejudge)?);
             }
         } else {
             objects = args.inputs.read_repository(&args.repository, &self.paths)?;
@@ -92,13 +93,13 @@ impl AuditArgs {
                 &user,
                 overrides.read_options(),
             )? {
-                judged.push(args.judge(cluster, overrides.clone(), None, rejudge)?);
+                judged.push(args.judge(cluster, &overrides, None, rejudge)?);
             }
         }
         let output = CheckOutput {
             command: "firebreak audit",
             exempt: args.exempt_command(&self.paths, Vec::new()),
-            ..CheckOutput::of(judged, objects, args.require_world)
+            ..CheckOutput::of(judged, objects, args)
         };
         args.write(output, out)
     }

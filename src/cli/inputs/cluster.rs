@@ -90,19 +90,18 @@ impl ClusterArgs {
         manifests: &mut ManifestSet,
         options: ReadOptions<'_>,
     ) -> anyhow::Result<(Inventory, WorldPolicies)> {
-        let with_policies = options.with_policies;
         let profiles = &[&valid_profiles(manifests)?, options.profiles].concat();
         if self.is_live()? {
             let LiveClusterState { cluster, permitted } =
-                self.live.read_with(ReadOptions { with_policies, profiles })?;
+                self.live.read_with(options.with_profiles(profiles))?;
             return Ok((cluster.inventory(), permitted));
         }
         if self.world.is_empty() {
-            PolicyFiles::collect(manifests, None, with_policies)?;
+            PolicyFiles::collect(manifests, None, options)?;
             return Ok(split_with_profiles(manifests, Origin::Manifests, profiles));
         }
         let mut world = self.read_world()?;
-        PolicyFiles::collect(&world, None, with_policies)?;
+        PolicyFiles::collect(&world, None, options)?;
         Ok(split_with_profiles(&mut world, Origin::Recorded, profiles))
     }
 
@@ -164,7 +163,7 @@ impl ClusterArgs {
 
     fn read_isolated(&self, profiles: &[Object]) -> anyhow::Result<Inventory> {
         let read = |with_policies| -> anyhow::Result<(Inventory, WorldPolicies)> {
-            let options = ReadOptions { with_policies, profiles };
+            let options = ReadOptions::new(with_policies).with_profiles(profiles);
             if !self.world.is_empty() {
                 return self.read_with(&mut ManifestSet::default(), options);
             }

@@ -9,11 +9,16 @@ pub mod files;
 pub mod live;
 pub(crate) mod kubectl;
 pub mod manifest;
+pub(crate) mod edition;
 pub mod policies;
+pub(crate) mod policy_candidates;
+pub(crate) mod policy_selection;
+pub(crate) mod policy_search;
 pub(crate) mod policy_files;
 pub mod scope;
 pub mod manifest_lookup;
 pub(crate) mod project;
+pub(crate) mod project_lookup;
 pub(crate) mod fleet;
 pub(crate) mod repository;
 mod list;
@@ -39,7 +44,7 @@ use crate::base::request::{Request, User};
 use crate::base::yaml::Positions;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cluster::k8s::review;
-use crate::model::inventory::{Inventory, Origin};
+use crate::model::inventory::{Group, Inventory, Origin};
 use cluster::{ClusterArgs, split_with_profiles};
 use databases::{BackupContextSource, InspectFn};
 use live::LiveClusterState;
@@ -126,6 +131,8 @@ pub(crate) struct ClusterInputs {
     pub(crate) policy_files: PolicyFiles,
     /// Those of `policy_files` that are among the inputs.
     pub(crate) own_policies: PolicyFiles,
+    /// The world of the inputs alone, if they declare a database that the given cluster lacks.
+    pub(crate) declared: Option<Inventory>,
 }
 
 /// Field positions of manifests, keyed by the file and the first line of each manifest.
@@ -240,8 +247,7 @@ impl InputArgs {
         let access = &self.meant.live;
         let is_absent = self.meant.is_absent()?;
         let profiles = &[&valid_profiles(&inputs)?, options.profiles].concat();
-        let policy_files =
-            PolicyFiles::collect(&inputs, (!is_absent).then_some(&world), options.with_policies)?;
+        let policy_files = PolicyFiles::collect(&inputs, (!is_absent).then_some(&world), options)?;
         let own_policies = PolicyFiles::of(&inputs);
         let mut backup_source = backup_context(&inputs, &world);
         let (inventory, world_policies) = if self.meant.is_live()? {
@@ -257,6 +263,8 @@ impl InputArgs {
         let applied: Vec<&Object> =
             inputs.manifests.iter().map(|manifest| &manifest.object).collect();
         let inventory = inventory.with_input(&applied, is_absent);
+        let declared = (options.expects_sync && !is_absent)
+            .then(|| declared_world(&inputs, profiles, &inventory));
         inputs.manifests.retain(|Manifest { object, .. }| {
             !repository::releases::is_stand_in(object)
                 && (!identity.is_manual || repository::recognize::is_chaos_or_policy(object))
@@ -277,7 +285,13 @@ impl InputArgs {
             now: self.now.unwrap_or_else(Timestamp::now),
             failures,
         };
-        Ok(ClusterInputs { identity, loaded, policy_files, own_policies })
+        Ok(ClusterInputs {
+            identity,
+            loaded,
+            policy_files,
+            own_policies,
+            declared: declared.flatten(),
+        })
     }
 }
 
@@ -307,6 +321,37 @@ impl LoadedInputs {
             Ok(Vec::new())
         }
     }
+}
+
+/// Returns the world of the inputs, if it has a database that the cluster does not show yet.
+fn declared_world(
+    inputs: &ManifestSet,
+    profiles: &[Object],
+    cluster: &Inventory,
+) -> Option<Inventory> {
+    let (declared, _) = split_with_profiles(&mut inputs.clone(), Origin::Manifests, profiles);
+    let has_more = declared.groups().any(|(_, group)| is_ahead_of(cluster, group));
+    has_more.then_some(declared)
+}
+
+/// Whether a group of another world is a database that a cluster does not show as one.
+pub(crate) fn is_missing_from(cluster: &Inventory, group: &Group) -> bool {
+    let mut others = cluster.groups_in(&group.namespace);
+    group.database.is_some()
+        && !others
+            .any(|(_, other)| other.resource() == group.resource() && other.database.is_some())
+}
+
+/// Whether files declare a database that a cluster lacks, or that will have fewer members than it has there.
+pub(crate) fn is_ahead_of(cluster: &Inventory, declared: &Group) -> bool {
+    let is_larger = |other: &Group| {
+        other.resource() == declared.resource()
+            && other.unit == declared.unit
+            && other.size > declared.size
+    };
+    is_missing_from(cluster, declared)
+        || declared.database.is_some()
+            && cluster.groups_in(&declared.namespace).any(|(_, other)| is_larger(other))
 }
 
 fn backup_context(inputs: &ManifestSet, world: &ManifestSet) -> BackupContextSource {

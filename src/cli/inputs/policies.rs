@@ -1,15 +1,15 @@
-//! Selects the policies to judge with: those given as arguments, those of the cluster, or the
-//! built-in default.
-
-use std::collections::BTreeMap;
+//! Reads the policies that are given as arguments, and compiles those that `policy_selection` chooses.
 
 use anyhow::{Context as _, anyhow, bail};
 
 use super::DEFAULT_POLICIES;
+use super::edition::EditionArgs;
 use super::location::PolicyOrigin;
 use super::manifest::{ManifestReader, ManifestSet};
 use super::policy_files::{PolicyFiles, valid_profiles};
+use super::policy_selection::PolicySelection;
 use crate::admit::configuration::{has_wrong_group, unknown_kind};
+use crate::api::policy::edition::Edition;
 use crate::api::policy::{GROUP, POLICY};
 use crate::backup::{self, Defaults};
 use crate::base::object::Object;
@@ -71,15 +71,21 @@ impl WorldPolicies {
 #[derive(Default, Clone)]
 pub struct PolicyOverride {
     /// Policies and Exemptions.
-    set: PolicySet,
+    pub(super) named: Vec<Object>,
     /// BackupDefaults, or `None` if the paths have none.
     defaults: Option<Vec<Object>>,
     /// DatabaseProfiles, which are used in addition to those of the cluster.
     profiles: Vec<Object>,
     /// Objects that apply besides whichever policies are chosen.
-    added: Vec<Object>,
-    /// The real names of the added policies that have another, because they apply besides their namesakes.
-    pub(crate) real_names: BTreeMap<String, String>,
+    pub(super) added: Vec<Object>,
+    /// The edition whose built-in policies always apply. All others then add to them.
+    pub(super) baseline: Option<Edition>,
+    /// The policies among the checked files.
+    pub(super) repository: PolicyFiles,
+    /// Whether those are about to be applied to the cluster.
+    pub(super) expects_sync: bool,
+    /// Whether those files are also the world.
+    pub(super) is_own_world: bool,
     /// The manifests of these and of other policies to warn about.
     pub(crate) files: PolicyFiles,
 }
@@ -107,12 +113,11 @@ impl PolicyOverride {
             bail!("no BlastRadiusPolicy in {}, expected at least one", paths.join(", "));
         }
         Ok(Self {
-            set,
+            named: objects.into_iter().filter(is_policy_kind).collect(),
             defaults: (!defaults.is_empty()).then_some(defaults),
             profiles,
             files,
-            added: Vec::new(),
-            real_names: BTreeMap::new(),
+            ..Self::default()
         })
     }
 
@@ -120,33 +125,45 @@ impl PolicyOverride {
     /// stay in force.
     #[must_use]
     pub fn has_policies(&self) -> bool {
-        !self.set.is_empty()
+        self.named.iter().any(|object| object.is(GROUP, POLICY))
     }
 
     /// Like [`Self::read`], with further paths whose policies replace only those of their names.
-    pub(crate) fn read_with_added(paths: &[String], added: &[String]) -> anyhow::Result<Self> {
+    pub(crate) fn read_with_added(
+        paths: &[String],
+        added: &[String],
+        edition: EditionArgs,
+    ) -> anyhow::Result<Self> {
         let mut own = Self::read(paths)?;
+        own.baseline = edition.defaults().baseline;
         if added.is_empty() {
             return Ok(own);
         }
         let further = Self::read(added)?;
         own.added = further.files.objects().cloned().collect();
-        if own.has_policies() {
-            own.set = compile(&with_added(own.files.objects().cloned().collect(), &own.added))?;
-        }
         own.profiles.extend(further.profiles);
         own.files.merge(further.files);
         Ok(own)
     }
 
-    /// Returns the objects that apply besides whichever policies are chosen.
-    pub(crate) fn added(&self) -> &[Object] {
-        &self.added
+    /// Like [`Self::read`], for a command that has an edition.
+    pub(crate) fn read_in(paths: &[String], edition: EditionArgs) -> anyhow::Result<Self> {
+        Self::read_with_added(paths, &[], edition)
     }
 
-    /// Adds policies and Exemptions. Each replaces the one of its name.
-    pub(crate) fn add(&mut self, objects: impl IntoIterator<Item = Object>) {
-        self.added.extend(objects);
+    /// Whether the policies of the cluster are set aside for these.
+    pub(crate) fn replaces_cluster(&self) -> bool {
+        self.has_policies() && self.baseline.is_none()
+    }
+
+    /// Makes the checked files count as about to be applied, with their policies and their databases.
+    pub(crate) fn expecting_sync(self, expects_sync: bool) -> Self {
+        Self { expects_sync, ..self }
+    }
+
+    /// Adds the policies among the checked files. Without a cluster, they are also those of the world.
+    pub(crate) fn with_repository(&self, repository: PolicyFiles, has_cluster: bool) -> Self {
+        Self { repository, is_own_world: !has_cluster, ..self.clone() }
     }
 
     pub(crate) fn defaults(&self) -> Option<&[Object]> {
@@ -159,7 +176,12 @@ impl PolicyOverride {
 
     /// Returns how the cluster is read with these overrides.
     pub(crate) fn read_options(&self) -> ReadOptions<'_> {
-        ReadOptions { with_policies: !self.has_policies(), profiles: &self.profiles }
+        ReadOptions {
+            with_policies: !self.replaces_cluster(),
+            profiles: &self.profiles,
+            expects_sync: self.expects_sync,
+            adds_up: self.baseline.is_some(),
+        }
     }
 }
 
@@ -170,15 +192,20 @@ pub(crate) struct ReadOptions<'o> {
     pub(crate) with_policies: bool,
     /// DatabaseProfiles to use in addition to those of the cluster.
     pub(crate) profiles: &'o [Object],
+    /// Whether the inputs are about to be applied to the cluster.
+    pub(crate) expects_sync: bool,
+    /// Whether policies of one name apply together, instead of being an error.
+    pub(crate) adds_up: bool,
 }
 
 impl ReadOptions<'_> {
     pub(crate) fn with_profiles(self, profiles: &[Object]) -> ReadOptions<'_> {
-        ReadOptions { with_policies: self.with_policies, profiles }
+        let Self { with_policies, expects_sync, adds_up, .. } = self;
+        ReadOptions { with_policies, profiles, expects_sync, adds_up }
     }
 
     pub(crate) fn new(with_policies: bool) -> Self {
-        Self { with_policies, profiles: &[] }
+        Self { with_policies, profiles: &[], expects_sync: false, adds_up: false }
     }
 }
 
@@ -199,29 +226,9 @@ impl ActivePolicies {
     ///
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
+    #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
     pub fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
-        let WorldPolicies { found, untold: list_error } = world;
-        let PolicyOverride { set, defaults, added, real_names, .. } = overrides;
-        let defaults = with_added(
-            defaults.unwrap_or_else(|| backup_defaults(&found)),
-            &backup_defaults(&added),
-        );
-        if !set.is_empty() {
-            return Ok(Self { set, origin: PolicyOrigin::Given, defaults });
-        }
-        let has_own = list_error.is_some() || found.iter().any(|object| object.is(GROUP, POLICY));
-        let found = with_added(found, &added);
-        let set = match list_error {
-            Some(reason) => PolicySet::unknown(&reason),
-            None => compile(&found)?,
-        };
-        if has_own {
-            let origin = PolicyOrigin::World;
-            return Ok(Self { set: set.with_names(&real_names), origin, defaults });
-        }
-        let objects = with_added(default_policies()?, &found);
-        let set = compile(&objects)?.with_names(&real_names);
-        Ok(Self { set, origin: PolicyOrigin::Shipped, defaults })
+        PolicySelection::of(&overrides, world)?.compile()
     }
 
     /// Compiles the BackupDefaults.
@@ -233,11 +240,13 @@ impl ActivePolicies {
     }
 }
 
-pub(crate) fn default_policies() -> anyhow::Result<Vec<Object>> {
-    into_objects(ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES))
+/// Returns the built-in policies of an edition, or those that apply without one if there are no others.
+pub(crate) fn built_in_policies(edition: Option<Edition>) -> anyhow::Result<Vec<Object>> {
+    let text = edition.map_or(DEFAULT_POLICIES, Edition::built_in_policies);
+    into_objects(ManifestReader::default().read_text("the built-in policies", text))
 }
 
-fn with_added(mut objects: Vec<Object>, added: &[Object]) -> Vec<Object> {
+pub(super) fn with_added(mut objects: Vec<Object>, added: &[Object]) -> Vec<Object> {
     objects.retain(|object| added.iter().all(|other| other.reference() != object.reference()));
     objects.extend_from_slice(added);
     objects
@@ -248,7 +257,7 @@ fn compile_defaults(objects: &[Object]) -> anyhow::Result<Defaults> {
     defaults.map_err(|problems| error_list("invalid BackupDefaults", &problems))
 }
 
-fn backup_defaults(objects: &[Object]) -> Vec<Object> {
+pub(super) fn backup_defaults(objects: &[Object]) -> Vec<Object> {
     let all = objects.iter().filter(|it| it.is(GROUP, backup::KIND));
     all.cloned().collect()
 }
@@ -267,7 +276,7 @@ pub fn is_policy_kind(object: &Object) -> bool {
     it.group == GROUP && !OTHER_KINDS.contains(&it.kind.as_str()) || has_wrong_group(object)
 }
 
-fn compile(objects: &[Object]) -> anyhow::Result<PolicySet> {
+pub(super) fn compile(objects: &[Object]) -> anyhow::Result<PolicySet> {
     let unknown = objects.iter().filter(|it| is_policy_kind(it));
     let unknown =
         unknown.filter_map(|it| Some(format!("{}: {}", it.reference(), unknown_kind(it)?)));

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use anyhow::bail;
 
 use super::manifest::{Manifest, ManifestSet};
-use super::policies::is_policy_kind;
+use super::policies::{ReadOptions, is_policy_kind};
 use crate::admit::configuration::unknown_kind;
 use crate::backup::{self, Defaults};
 use crate::base::object::{Object, ObjectRef, Unreadable, escape_to_one_line};
@@ -31,12 +31,16 @@ impl PolicyFiles {
     pub(crate) fn collect(
         inputs: &ManifestSet,
         world: Option<&ManifestSet>,
-        in_force: bool,
+        options: ReadOptions<'_>,
     ) -> anyhow::Result<Self> {
         let mut files = Self::of(inputs);
-        if in_force {
+        if options.with_policies {
             let of_world = Self::of(world.unwrap_or(inputs));
-            of_world.validate()?;
+            if options.adds_up {
+                of_world.validate_each()?;
+            } else {
+                of_world.validate()?;
+            }
             files.merge(of_world);
         }
         Ok(files)
@@ -54,6 +58,11 @@ impl PolicyFiles {
         if self.objects().all(|object| *object != manifest.object) {
             self.0.push(manifest);
         }
+    }
+
+    /// Returns the manifest of one of its objects.
+    pub(crate) fn only(&self, object: &Object) -> Self {
+        Self(self.0.iter().filter(|manifest| manifest.object == *object).cloned().collect())
     }
 
     pub(crate) fn manifests(&self) -> &[Manifest] {

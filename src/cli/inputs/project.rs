@@ -3,22 +3,25 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, anyhow, bail, ensure};
+use anyhow::{anyhow, bail, ensure};
 use jiff::Timestamp;
 use serde_json::Value;
 
 use super::InputArgs;
 use super::cluster::ClusterArgs;
+use super::edition::EditionArgs;
 use super::files::read_file;
 use super::live::LiveClusterArgs;
+pub(crate) use super::project_lookup::ProjectArgs;
 use super::repository::RepositoryArgs;
 use super::repository::walk::normalize;
+use crate::api::policy::edition::Edition;
 use crate::base::yaml::{self, Document};
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::risk::AcceptedRisk;
 
-const FILE_NAMES: [&str; 2] = [".firebreak.yaml", ".firebreak.yml"];
-const KEYS: [&str; 12] = [
+const KEYS: [&str; 14] = [
+    "edition",
     "paths",
     "world",
     "policies",
@@ -31,30 +34,24 @@ const KEYS: [&str; 12] = [
     "requireRendered",
     "contexts",
     "acceptRisks",
+    "relaxedBecause",
 ];
 
-/// Arguments that select the project file.
-#[derive(Debug, Clone, clap::Args)]
-pub(crate) struct ProjectArgs {
-    /// Project file, or a directory that is checked as its .firebreak.yaml says, or else as a whole.
-    /// Defaults to the nearest .firebreak.yaml from the working directory up to the repository root
-    #[arg(long, global = true, value_name = "PATH")]
-    project: Option<PathBuf>,
-    /// Ignore the project file
-    #[arg(long, global = true, conflicts_with = "project")]
-    no_project: bool,
-}
-
 /// Settings of a project. Paths are relative to the working directory.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Project {
     pub(crate) file: Option<PathBuf>,
     /// Directory that the exclude patterns are relative to.
-    dir: PathBuf,
-    paths: Vec<String>,
-    world: Vec<String>,
-    policies: Vec<String>,
-    exclude: Vec<String>,
+    pub(crate) dir: PathBuf,
+    /// The valid keys of its file, as they are written.
+    pub(crate) written: serde_json::Map<String, Value>,
+    pub(crate) edition: Option<Edition>,
+    /// Why the change that sets this allows more.
+    pub(crate) relaxed_because: Option<String>,
+    pub(crate) paths: Vec<String>,
+    pub(crate) world: Vec<String>,
+    pub(crate) policies: Vec<String>,
+    pub(crate) exclude: Vec<String>,
     values: Vec<String>,
     release: Option<String>,
     namespace: Option<String>,
@@ -64,13 +61,8 @@ pub(crate) struct Project {
     /// The kubeconfig contexts of the fleet.
     pub(super) contexts: Vec<String>,
     accepted_risks: Vec<AcceptedRisk>,
-}
-
-/// What a project checks, and by which policies.
-#[derive(PartialEq)]
-pub(crate) struct ProjectScope {
-    pub(crate) paths: Vec<String>,
-    pub(crate) policies: Vec<String>,
+    /// Whether it is from another revision, whose paths need not exist in the working tree.
+    is_of_revision: bool,
 }
 
 /// The arguments of a command that the project file can supply.
@@ -78,8 +70,11 @@ pub(crate) struct ProjectScope {
 pub(crate) struct Inputs<'a> {
     pub(crate) paths: Option<&'a mut Vec<String>>,
     pub(crate) policies: Option<&'a mut Vec<String>>,
+    pub(crate) edition: Option<&'a mut EditionArgs>,
     /// Receives the path of the project file, for a command that also reads it in other revisions.
     pub(crate) project_file: Option<&'a mut Option<PathBuf>>,
+    /// Receives all settings of the project.
+    pub(crate) project: Option<&'a mut Project>,
     pub(crate) cluster: Option<&'a mut ClusterArgs>,
     /// Set instead of `cluster` by a command that cannot read a world.
     pub(crate) live: Option<&'a mut LiveClusterArgs>,
@@ -165,68 +160,6 @@ impl<T: clap::Args + Clone + HasInputs> InProject<T> {
     }
 }
 
-impl ProjectArgs {
-    /// Returns these arguments as they were given.
-    pub(crate) fn flags(&self) -> Vec<String> {
-        let project = self.project.iter().map(|path| format!("--project={}", path.display()));
-        project.chain(self.no_project.then(|| "--no-project".to_owned())).collect()
-    }
-
-    /// Reads the project. Without one, all settings are empty.
-    ///
-    /// # Errors
-    /// Fails if the project file is invalid, listing every problem.
-    pub(crate) fn load(&self) -> anyhow::Result<Project> {
-        self.load_with(|file| Project::read(file, |_| true))
-    }
-
-    /// Reads only the contexts, so that a mistake in another key does not block an emergency stop.
-    pub(super) fn load_contexts(&self) -> anyhow::Result<Project> {
-        let mentions_contexts = |text: &str| text.to_lowercase().contains("context");
-        let project = self.load_with(|file| match read_file(file) {
-            Ok(text)
-                if !mentions_contexts(&text)
-                    && yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).iter().any(Result::is_err) =>
-            {
-                Ok(Project::default())
-            }
-            Ok(_) | Err(_) => {
-                Project::read(file, |key| nearest_key(&key.to_lowercase()) == Some("contexts"))
-            }
-        });
-        project.context(
-            "failed to read the project's contexts; specify --context, --contexts or --no-project",
-        )
-    }
-
-    fn load_with(
-        &self,
-        read: impl Fn(&Path) -> anyhow::Result<Project>,
-    ) -> anyhow::Result<Project> {
-        let file = match &self.project {
-            Some(dir) if dir.is_dir() => match file_in(dir) {
-                Some(file) => Some(file),
-                None => return Ok(Project::whole(dir)),
-            },
-            Some(file) => Some(file.clone()),
-            None if self.no_project => None,
-            None => discover(),
-        };
-        file.map_or_else(|| Ok(Project::default()), |file| read(&file))
-    }
-}
-
-fn file_in(dir: &Path) -> Option<PathBuf> {
-    FILE_NAMES.iter().map(|it| normalize(&dir.join(it))).find(|it| it.exists())
-}
-
-/// Searches the working directory, and its parents within the same repository.
-fn discover() -> Option<PathBuf> {
-    let working_dir = std::env::current_dir().ok()?;
-    let depth = working_dir.ancestors().position(|it| it.join(".git").exists());
-    (0..=depth.unwrap_or(0)).find_map(|levels| file_in(Path::new(&"../".repeat(levels))))
-}
-
 impl Project {
     /// Supplies the arguments that were not given. Exclude patterns add up.
     ///
@@ -238,12 +171,7 @@ impl Project {
                 given.extend(default.into_iter().map(T::from));
             }
         }
-        if let Some(project_file) = inputs.project_file.as_deref_mut() {
-            project_file.clone_from(&self.file);
-        }
-        if let Some(repository) = inputs.repository.as_deref_mut() {
-            repository.project_world.clone_from(&self.world);
-        }
+        self.fill_unconditional(&mut inputs);
         if let Some(cluster) = inputs.cluster.as_deref_mut()
             && cluster.world.is_empty()
             && cluster.live.is_unnamed()
@@ -290,36 +218,46 @@ impl Project {
         Ok(())
     }
 
-    /// Reads only the exclude patterns of a project file.
-    pub(super) fn read_excludes(file: &Path) -> anyhow::Result<Vec<String>> {
-        Ok(Self::read(file, |key| key == "exclude")?.exclude)
+    /// Supplies what a command gets even if it ignores the project's world.
+    fn fill_unconditional(&self, inputs: &mut Inputs<'_>) {
+        if let Some(project_file) = inputs.project_file.as_deref_mut() {
+            project_file.clone_from(&self.file);
+        }
+        if let Some(project) = inputs.project.as_deref_mut() {
+            project.clone_from(self);
+        }
+        if let Some(given) = inputs.edition.as_deref_mut() {
+            given.edition = given.edition.or(self.edition);
+        }
+        if let Some(repository) = inputs.repository.as_deref_mut() {
+            repository.project_world.clone_from(&self.world);
+        }
     }
 
-    /// Reads only the paths and the policies of a project file.
-    pub(super) fn read_scope(file: &Path) -> anyhow::Result<ProjectScope> {
-        let Self { paths, policies, .. } =
-            Self::read(file, |key| ["paths", "policies"].contains(&key))?;
-        Ok(ProjectScope { paths, policies })
-    }
-
-    /// Returns the policies that another revision of a project file names. There are none if it is invalid.
-    pub(crate) fn policies_in_revision(file: &Path, text: &str) -> Vec<String> {
-        let project = Self::whole(file.parent().unwrap_or(Path::new(".")));
+    /// Reads the text that a project file has in another revision, without its invalid keys.
+    pub(crate) fn of_revision(file: &Path, text: &str) -> Self {
+        let mut project = Self::whole(file.parent().unwrap_or(Path::new(".")));
+        project.file = Some(file.to_owned());
+        project.is_of_revision = true;
         let documents = yaml::read(text, yaml::MAX_DOCUMENT_BYTES);
-        let [Ok(document)] = documents.as_slice() else {
-            return Vec::new();
-        };
-        project.resolve_all(&document.value["policies"]).unwrap_or_default()
+        if let [Ok(Document { value: Value::Object(fields), .. })] = documents.as_slice() {
+            for (key, value) in fields {
+                if project.set(key, value).is_ok() {
+                    project.written.insert(key.clone(), value.clone());
+                }
+            }
+        }
+        project
     }
 
     /// Returns the project that checks all of a directory.
-    fn whole(dir: &Path) -> Self {
+    pub(super) fn whole(dir: &Path) -> Self {
         let mut project = Self { dir: dir.to_owned(), ..Self::default() };
         project.paths.push(project.resolve("."));
         project
     }
 
-    fn read(file: &Path, is_wanted: fn(&str) -> bool) -> anyhow::Result<Self> {
+    pub(super) fn read(file: &Path, is_wanted: fn(&str) -> bool) -> anyhow::Result<Self> {
         let name = file.display();
         let text = read_file(file).map_err(|error| anyhow!("{name}: {error}"))?;
         let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
@@ -334,6 +272,7 @@ impl Project {
         };
         let mut problems = Vec::new();
         for (key, value) in fields.iter().filter(|(key, _)| is_wanted(key)) {
+            project.written.insert(key.clone(), value.clone());
             if let Err(problem) = project.set(key, value) {
                 problems.push((positions.locate(key), format!("{key}: {problem}")));
             }
@@ -364,6 +303,12 @@ impl Project {
             }
             "contexts" => self.contexts = strings(value)?,
             "acceptRisks" => self.accepted_risks = AcceptedRisk::read_all(value)?,
+            "edition" => {
+                self.edition = Some(string().unwrap_or_else(|_| value.to_string()).parse()?);
+            }
+            "relaxedBecause" => {
+                self.relaxed_because = Some(string()?).filter(|reason| !reason.trim().is_empty());
+            }
             "release" => self.release = Some(string()?),
             "namespace" => self.namespace = Some(string()?),
             "now" => {
@@ -389,7 +334,7 @@ impl Project {
 
     fn existing_paths(&self, value: &Value) -> Result<Vec<String>, String> {
         let paths = self.resolve_all(value)?;
-        match paths.iter().find(|it| !Path::new(it).exists()) {
+        match paths.iter().find(|path| !self.is_of_revision && !Path::new(path).exists()) {
             Some(path) => Err(format!("{path:?} does not exist, expected a file or directory")),
             None => Ok(paths),
         }
@@ -406,7 +351,7 @@ impl Project {
 }
 
 /// Returns the known key that `key` is or resembles.
-fn nearest_key(key: &str) -> Option<&'static str> {
+pub(super) fn nearest_key(key: &str) -> Option<&'static str> {
     let similarity = |known: &str| strsim::jaro_winkler(key, known);
     KEYS.into_iter()
         .max_by(|a, b| similarity(a).total_cmp(&similarity(b)))

@@ -12,6 +12,7 @@ use super::manifest::ManifestSet;
 use super::policies::{ActivePolicies, PolicyOverride};
 use crate::admit::account_in;
 use crate::admit::windows::closed_windows;
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::guard::policy::{ClosedWindow, PolicySet, Starter, possibly_closed_for};
 use crate::model::inventory::Inventory;
@@ -25,6 +26,8 @@ pub struct ClusterPolicyArgs {
     /// Files or directories with policies to use instead of those in the world or live cluster
     #[arg(long)]
     policy: Vec<String>,
+    #[command(flatten)]
+    edition: EditionArgs,
     #[command(flatten)]
     target: ClusterArgs,
 }
@@ -55,6 +58,7 @@ impl HasInputs for ClusterPolicyArgs {
         Inputs {
             cluster: Some(&mut self.target),
             policies: Some(&mut self.policy),
+            edition: Some(&mut self.edition),
             cluster_is_optional: true,
             ..Inputs::default()
         }
@@ -85,7 +89,7 @@ impl ClusterPolicyArgs {
     /// Fails if an input is unreadable or invalid. Continuing without a policy would make
     /// everything look permitted.
     pub fn read(&self, manifests: &mut ManifestSet) -> anyhow::Result<ClusterPolicies> {
-        let overrides = PolicyOverride::read(&self.policy)?;
+        let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
         let (inventory, permitted) = self.target.read_with(manifests, overrides.read_options())?;
         let policies = ActivePolicies::choose(overrides, permitted)?.set;
         if let Some(broken) = policies.broken().first() {

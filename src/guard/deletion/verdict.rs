@@ -216,9 +216,13 @@ impl Case<'_> {
             limit: limit.to_owned(),
             permitted: format!("{:?}", rule.require),
             message,
+            // A backup is no substitute for a confirmation, so it is advised only where a cluster shows that one is missing.
             remedy: gap
-                .filter(|_| rule.require == Requirement::Backup || !loss.is_kept_by_firebreak())
-                .map(|gap| self.backup_advice(loss, &gap))
+                .filter(|_| {
+                    rule.require == Requirement::Backup
+                        || self.has_cluster && !loss.is_kept_by_firebreak()
+                })
+                .map(|gap| self.backup_advice(loss, &gap, rule.require))
                 .unwrap_or_default(),
             enforcement: policy.deletion_enforcement(),
             group: Some(loss.id),
@@ -272,7 +276,12 @@ impl Case<'_> {
         )
     }
 
-    fn backup_advice(self, loss: &DataLoss<'_>, gap: &BackupGap) -> String {
+    fn backup_advice(
+        self,
+        loss: &DataLoss<'_>,
+        gap: &BackupGap,
+        requirement: Requirement,
+    ) -> String {
         if !self.has_cluster {
             return "specify --context or --world, so that its backups are known".to_owned();
         }
@@ -295,6 +304,9 @@ impl Case<'_> {
             return String::new();
         }
         match advice::backup_command(loss, self.inventory) {
+            Some(command) if requirement == Requirement::Confirmation => {
+                format!("to take a backup before you confirm, run this\n  {command}")
+            }
             Some(command) => {
                 format!("to take a backup, run this, and retry when it has completed\n  {command}")
             }

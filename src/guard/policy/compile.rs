@@ -17,6 +17,7 @@ use crate::api::common::added::{
     self, DeletionsSpec, DependencyLosses, DrainsSpec, RequireRecognition, Strictness, TeamsSpec,
     WriteStalls,
 };
+use crate::api::policy::edition::{Edition, with_edition_defaults};
 use crate::api::policy::limits::Limits;
 use crate::api::policy::limits::Primary;
 use crate::api::policy::{BlastRadiusPolicySpec, BreachAction, EXEMPTION, GROUP, POLICY, VERSION};
@@ -148,7 +149,8 @@ impl PolicySet {
         for object in objects {
             let added = match object.reference().kind.as_str() {
                 _ if object.reference().group != GROUP => Ok(()),
-                POLICY => compile_spec(object, compile_policy).and_then(|policy| set.add(policy)),
+                POLICY => compile_spec(&with_edition_defaults(object), compile_policy)
+                    .and_then(|policy| set.add(policy)),
                 EXEMPTION => set.add_exemption(object),
                 _ => Ok(()),
             };
@@ -343,7 +345,9 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         let accepted = "a policy without protects.databases, which selects only what is recognized";
         errors.push(field.get("limits").get("requireRecognition").unreadable(accepted));
     }
-    let protects = ProtectedSelector::compile(&field.get("protects"), spec.protects.databases);
+    let edition: Option<Edition> = read_added(object, added::EDITION, &mut errors);
+    let databases = spec.protects.databases;
+    let protects = ProtectedSelector::compile(&field.get("protects"), databases, edition.is_some());
     let windows = spec.windows;
     let windows = windows.map(|it| PolicyWindows::compile(&field.get("windows"), it));
     let (protects, windows, rules) = match (protects, windows.transpose(), rules) {

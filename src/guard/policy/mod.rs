@@ -31,6 +31,10 @@ pub(crate) mod ineffective;
 mod deletions;
 mod unlisted;
 
+// Comparison of two versions of the policies.
+mod strictness;
+pub(crate) mod weakening;
+
 // Checks of windows and blackouts that need no admission request or blast radius.
 mod closed_windows;
 

@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 
 use super::spelling::{did_you_mean, nearest};
 use crate::base::object::{Field, Unreadable};
-use crate::base::selector::LabelSelector;
+use crate::base::selector::{LabelSelector, Operator, Requirement};
 use crate::base::selector_text::{read_namespaces, read_valid};
 use crate::model::inventory::{
-    EmptyWorkload, FamilyKind, Group, Inventory, Namespace, Pod, PodId, families, shipped_profiles,
+    EmptyWorkload, FamilyKind, Group, Inventory, Namespace, Pod, PodId, by_image, families,
+    shipped_profiles,
 };
 
 /// The compiled `spec.protects` of a policy.
@@ -17,15 +18,22 @@ pub struct ProtectedSelector {
     namespaces: LabelSelector,
     pods: LabelSelector,
     databases: Option<Vec<String>>,
+    /// Those of `databases` that also select the engine of that name and its variants, such as `postgresql-ha`.
+    engines: Vec<String>,
 }
 
 impl ProtectedSelector {
+    /// Unless `prefers_engines` is set, a name such as `postgresql`, which is also an operator's kind, selects only that kind.
     pub(super) fn compile(
         field: &Field<'_>,
         databases: Option<Vec<String>>,
+        prefers_engines: bool,
     ) -> Result<Self, Vec<Unreadable>> {
         let kinds = field.get("databases").items().unwrap_or_default();
-        let mut errors: Vec<_> = kinds.iter().filter_map(|it| validate_kind(it).err()).collect();
+        let is_engine = |name: &str| prefers_engines && by_image(name) == Some(name);
+        let engines = databases.iter().flatten().filter(|name| is_engine(name)).cloned().collect();
+        let others = kinds.iter().filter(|kind| !kind.required_string().is_ok_and(is_engine));
+        let mut errors: Vec<_> = others.filter_map(|kind| validate_kind(kind).err()).collect();
         if databases.as_ref().is_some_and(Vec::is_empty) {
             let accepted = "at least one kind, or `*` for every database";
             errors.push(field.get("databases").unreadable(accepted));
@@ -33,7 +41,7 @@ impl ProtectedSelector {
         let namespaces = read_namespaces(&field.get("namespaces"));
         match (namespaces, read_valid(&field.get("pods"))) {
             (Ok(namespaces), Ok(pods)) if errors.is_empty() => {
-                Ok(Self { namespaces, pods, databases })
+                Ok(Self { namespaces, pods, databases, engines })
             }
             (namespaces, pods) => {
                 errors.extend(namespaces.err().into_iter().flatten().chain(pods.err()));
@@ -165,8 +173,48 @@ impl ProtectedSelector {
         let is_engine =
             |name: &str| database.engine == name && families().all(|it| it.kind != name);
         let named = |kind: &String| kind == "*" || group.has_kind(kind) || is_engine(kind);
-        kinds.iter().any(named)
+        let is_variant = |engine: &String| {
+            let rest = database.engine.strip_prefix(engine.as_str());
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))
+        };
+        kinds.iter().any(named) || self.engines.iter().any(is_variant)
     }
+
+    /// Whether it is known to protect all that `other` does, in any cluster.
+    pub(super) fn includes(&self, other: &Self) -> bool {
+        let has_kinds = match (&self.databases, &other.databases) {
+            (None, _) => true,
+            (Some(_), None) => false,
+            (Some(own), Some(_)) if own.iter().any(|kind| kind == "*") => true,
+            (Some(own), Some(kinds)) => {
+                kinds.iter().all(|kind| own.contains(kind))
+                    && other.engines.iter().all(|engine| self.engines.contains(engine))
+            }
+        };
+        has_kinds
+            && implies(&other.namespaces, &self.namespaces)
+            && implies(&other.pods, &self.pods)
+    }
+}
+
+/// Whether all labels that match `narrow` are known to match `wide`.
+fn implies(narrow: &LabelSelector, wide: &LabelSelector) -> bool {
+    let follows = |wanted: &Requirement, given: &Requirement| {
+        let is_wanted = |value: &String| wanted.values.contains(value);
+        match (given.operator, wanted.operator) {
+            (Operator::In, Operator::In) => given.values.iter().all(is_wanted),
+            (Operator::In, Operator::NotIn) => !given.values.iter().any(is_wanted),
+            (Operator::NotIn, Operator::NotIn) => {
+                wanted.values.iter().all(|value| given.values.contains(value))
+            }
+            (Operator::In | Operator::Exists, Operator::Exists)
+            | (Operator::DoesNotExist, Operator::DoesNotExist | Operator::NotIn) => true,
+            _ => false,
+        }
+    };
+    wide.requirements.iter().all(|wanted| {
+        narrow.requirements.iter().any(|given| given.key == wanted.key && follows(wanted, given))
+    })
 }
 
 /// Suggests the key or value among `labels` that a selector was probably meant to have.

@@ -227,8 +227,10 @@ fn describe(schema: &Value) -> String {
     if let Some(scalar) = ScalarType::of(schema) {
         return scalar.expected().to_owned();
     }
-    if schema["enum"].is_array() {
-        return one_of(&strings(&schema["enum"]).collect::<Vec<_>>());
+    if let Some(values) = schema["enum"].as_array() {
+        let name = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+        let names: Vec<String> = values.iter().map(name).collect();
+        return one_of(&names.iter().map(String::as_str).collect::<Vec<_>>());
     }
     let number = |noun: &str| match (schema["minimum"].as_f64(), schema["maximum"].as_f64()) {
         (Some(min), Some(max)) => format!("{noun} from {min} to {max}"),
@@ -262,7 +264,7 @@ fn invalid_value(schema: &Value, field: &Field<'_>) -> Unreadable {
     let is_scalar = !value.is_array() && !value.is_object();
     let is_plain_string = schema["type"] == "string" && ScalarType::of(schema).is_none();
     let advice = match value.as_str() {
-        Some(text) if schema["enum"].is_array() => {
+        Some(text) if schema["enum"][0].is_string() => {
             let names: Vec<&str> = strings(&schema["enum"]).collect();
             return unknown(field, "value", text, &names);
         }

@@ -5,6 +5,7 @@ pub(crate) mod bypasses;
 pub(crate) mod controllers;
 pub(crate) mod deletions;
 pub(crate) mod drains;
+pub(crate) mod edition;
 pub(crate) mod end_to_end;
 pub(crate) mod kept_volumes;
 pub(crate) mod kill_loop;

@@ -67,7 +67,7 @@ fn documented_pipeline_commands_are_accepted() {
 fn pre_commit_hook_checks_the_whole_repository() {
     let hooks = documents(".pre-commit-hooks.yaml").remove(0);
     let expected_keys =
-        ["args", "description", "entry", "id", "language", "name", "pass_filenames", "types_or"];
+        ["always_run", "args", "description", "entry", "id", "language", "name", "pass_filenames"];
     for hook in hooks.as_array().unwrap() {
         let keys = hook.as_object().unwrap().keys();
         assert_eq!(keys.collect::<Vec<_>>(), expected_keys);
@@ -292,6 +292,25 @@ fn action_fetches_the_base_of_a_shallow_clone_and_reports_a_removed_database() {
     assert_output(&run(base.trim()), 0, &["::warning file=orders.yaml", "the commit removes it"]);
     assert_output(&run("missing"), 0, &["The base revision could not be fetched"]);
     assert!(!run("none").out.contains("orders.yaml"));
+}
+
+#[test]
+fn action_is_the_whole_gate_under_an_edition() {
+    let database = "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: orders}\nspec: {instances: 3}\n";
+    let dir = TempDir::with(&[(
+        "settings.yaml",
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n",
+    )]);
+    let commit = "git init -q && git add -A && git -c user.name=test -c user.email=test@example.com commit -qm .";
+    assert_output(&run_script(&dir, commit, &BTreeMap::new()), 0, &[]);
+    dir.add("orders.yaml", database);
+    let run =
+        |inputs: &[(&str, &str)]| run_action(&dir, &[inputs, &[("binary", FIREBREAK)]].concat());
+    assert_output(&run(&[("base", "HEAD")]), 0, &[]);
+    assert_output(&run(&[("base", "HEAD"), ("edition", "2027")]), 1, &["NoBackup"]);
+    dir.add(".firebreak.yaml", "edition: 2027\n");
+    assert_output(&run(&[("base", "HEAD")]), 1, &["NoBackup"]);
+    assert_output(&run(&[("base", "missing")]), 2, &["could not be fetched"]);
 }
 
 #[test]

@@ -64,7 +64,7 @@ impl World {
 fn last_pod_of_a_proxy_is_downtime_of_its_database() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     world.pooler(&[3]);
-    assert_output(&world.run(&["--may-drain=n3"]), 0, &["Yes, but a database goes down"]);
+    assert_output(&world.run(&["--may-drain=n3"]), 0, &["A database goes down"]);
     world.patch("n3", &json!({"metadata": {"labels": {"firebreak.dev/drain": "pending"}}}));
     let questions = ["--may-drain=n3", "--drain-order"];
     for question in questions {

@@ -265,8 +265,10 @@ fn gate_waits_for_members_budgets_and_switchovers() {
 #[test]
 fn gate_announces_a_single_member_unless_a_policy_holds_it() {
     let mut world = World::with_postgres(&[0]);
-    world.assert_answer("n0", 0, "Yes, but a database goes down");
+    world.assert_answer("n0", 0, "A database goes down");
     world.assert_answer("n0", 0, "its data may be LOST");
+    world.assert_answer("n0", 0, "--edition 2027");
+    assert_eq!(world.run(&["--may-drain=n0", "--edition=2027"]).code, Some(1));
     let strict = world.run(&["--may-drain=n0", "--no-downtime"]);
     assert!(
         strict.code == Some(1) && strict.out.contains("accept its downtime"),

@@ -3,18 +3,12 @@ kind: BlastRadiusPolicy
 metadata:
   name: production
 spec:
+  edition: 2027
   protects:
-    databases: ["*"]
+    databases: [postgresql]
   limits:
     minHealthy: 2
-    maxSharePercent: 34
     maxDuration: 10m
-    maxConcurrent: 1
     database:
       primary: WithHealthyStandby
-      quorum: Keep
-      writeStalls: Deny
-      maxUnits: 1
-      state: Healthy
       backup: {maxAge: 26h}
-  onBreach: Abort

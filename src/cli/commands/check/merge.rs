@@ -2,10 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::NOT_EVALUATED;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
-use crate::base::object::ObjectRef;
+use super::{NOT_EVALUATED, VerdictArgs};
+use crate::base::object::{ObjectRef, escape_to_one_line};
+use crate::cli::inputs::edition::edition_hint;
 use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
+use crate::cli::inputs::policy_candidates::PolicySource;
+use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::report::backup_defaults::BackupPreview;
 use crate::cli::terminal::columns::short_list;
@@ -21,6 +24,13 @@ fn place(judged: &LocatedVerdict) -> (String, usize, ObjectRef) {
 pub(super) fn keep_best_informed(clusters: &mut [ClusterVerdicts]) {
     if clusters.len() == 1 {
         return;
+    }
+    let all = clusters.iter().flat_map(|cluster| &cluster.judged);
+    let fully_judged: BTreeSet<_> = all.filter(|judged| !judged.is_unjudged()).map(place).collect();
+    for judged in clusters.iter_mut().flat_map(|cluster| &mut cluster.judged) {
+        if judged.unjudged.is_some() && fully_judged.contains(&place(judged)) {
+            judged.unjudged = None;
+        }
     }
     let mut best = BTreeMap::new();
     for cluster in &*clusters {
@@ -79,14 +89,28 @@ fn distinct(mut lines: Vec<String>) -> Vec<String> {
     lines
 }
 
+/// Returns the names of the policies by their source, if they add up.
+fn policy_sources(clusters: &[ClusterVerdicts]) -> BTreeMap<PolicySource, Vec<String>> {
+    let mut sources = BTreeMap::<_, Vec<String>>::new();
+    let selections =
+        clusters.iter().map(|cluster| &cluster.selection).filter(|selection| selection.adds_up);
+    for policy in selections.flat_map(PolicySelection::applied).filter(|found| found.is_policy()) {
+        let names = sources.entry(policy.source).or_default();
+        if names.iter().all(|name| name != policy.name()) {
+            names.push(policy.name().to_owned());
+        }
+    }
+    sources
+}
+
 impl CheckOutput {
     /// Takes at least one cluster, and prints the warnings about their policies.
     pub(in crate::cli) fn of(
         mut clusters: Vec<ClusterVerdicts>,
         objects: RepositoryObjects,
-        requires_world: bool,
+        args: &VerdictArgs,
     ) -> Self {
-        let mut judged = merge_verdicts(&mut clusters);
+        let judged = merge_verdicts(&mut clusters);
         let policies = clusters.iter().flat_map(|cluster| cluster.rules.set.policies());
         let names = distinct(policies.map(|policy| policy.name.clone()).collect());
         let origin = clusters
@@ -94,6 +118,12 @@ impl CheckOutput {
             .map(|cluster| cluster.rules.origin)
             .find(|origin| *origin != PolicyOrigin::Shipped);
         let has_assumed_pods = clusters.iter().any(|cluster| cluster.loaded.inventory.assumed());
+        let policy_sources = policy_sources(&clusters);
+        let replaced =
+            short_list(clusters.iter().flat_map(|cluster| cluster.selection.replaced_names()));
+        let depends_on_all_inputs = clusters
+            .iter()
+            .any(|cluster| cluster.selection.uses_repository() || cluster.declared.is_some());
         let mut first = clusters.remove(0);
         let mut shown: BTreeSet<String> =
             first.previews.iter().map(BackupPreview::outline).collect();
@@ -106,25 +136,15 @@ impl CheckOutput {
             first.remarks.extend(other.remarks);
             first.diagnostics.extend(other.diagnostics);
         }
-        for LocatedVerdict { source, verdict, .. } in
-            judged.iter_mut().filter(|judged| judged.lacks_pods)
-        {
-            if requires_world {
-                let message = format!("{}: {NOT_EVALUATED}", verdict.subject);
-                first.loaded.failures.push(InputFailure::at(source.clone(), message));
-            } else {
-                verdict.warnings.push(NOT_EVALUATED.to_owned());
-            }
-        }
         let diagnostics = distinct(first.diagnostics);
         for line in &diagnostics {
             print_diagnostic(line);
         }
         first.remarks.extend(objects.undeployed_line().into_iter().chain(objects.untouched_line()));
-        Self {
+        let mut output = Self {
             command: "firebreak check",
             exempt: String::new(),
-            requires_world,
+            requires_world: args.require_world,
             unrendered: objects.unrendered,
             judged,
             previews: first.previews,
@@ -134,6 +154,54 @@ impl CheckOutput {
             diagnostics: diagnostics.len(),
             base: None,
             remarks: distinct(first.remarks),
+            notes: Vec::new(),
+            policy_sources,
+            depends_on_all_inputs,
+            unjudged_failures: 0,
+            risks: None,
+        };
+        output.report_gaps(args.edition.defaults().fails_on_unjudged, &replaced);
+        output
+    }
+
+    /// Reports the objects that could not be judged, and the `replaced` policies, which were not used.
+    fn report_gaps(&mut self, fails_on_unjudged: bool, replaced: &str) {
+        let mut has_passed_unjudged = false;
+        for judged in &mut self.judged {
+            let (cause, fails) = match &judged.unjudged {
+                Some(cause) => (cause.as_str(), fails_on_unjudged),
+                None if judged.lacks_pods => {
+                    (NOT_EVALUATED, self.requires_world || fails_on_unjudged)
+                }
+                None => continue,
+            };
+            let message = format!("{}: {cause}", judged.verdict.subject);
+            has_passed_unjudged |= !fails;
+            if fails {
+                self.loaded.failures.push(InputFailure::at(judged.source.clone(), message));
+                self.unjudged_failures += 1;
+            } else if judged.lacks_pods {
+                judged.verdict.warnings.push(NOT_EVALUATED.to_owned());
+            } else if judged.verdict.passed.is_some() {
+                self.notes.push(escape_to_one_line(&format!(
+                    "warning: {}{message}",
+                    judged.source.prefix()
+                )));
+            }
+        }
+        let mut effects = Vec::new();
+        if has_passed_unjudged {
+            effects.push("what could not be judged fails the check");
+        }
+        if !replaced.is_empty() {
+            self.notes.push(format!("set aside: {replaced}; --show-policies says why"));
+        }
+        let is_only_audited = self.judged.iter().any(|judged| judged.verdict.would_be_denied());
+        if self.policy_sources.is_empty() && (!replaced.is_empty() || is_only_audited) {
+            effects.push("all policies apply together, and the built-in ones stay enforced");
+        }
+        if !effects.is_empty() {
+            self.notes.push(edition_hint(&effects.join(", and ")));
         }
     }
 }

@@ -1,51 +1,54 @@
 //! `firebreak check`: computes the webhook's verdicts for files.
 
 mod own_kinds;
+mod unjudged;
+mod judge;
 mod merge;
-mod removals;
-mod earlier_violations;
-mod gate;
-pub(super) mod undeployed;
 pub(super) mod verdicts;
+mod formats;
+mod show_policies;
+mod exclusions;
+
+// The comparison with a base revision.
+mod base;
+mod gate;
+mod old_findings;
+mod self_allowed;
+mod permissions;
+mod redirected;
 mod weakened;
+mod weakened_installation;
+mod weakened_project;
+mod weakened_world;
+mod causes;
+mod removals;
 mod removed_objects;
 mod removed_databases;
 mod removal_fallback;
 mod live_objects;
 
 use std::io::Write;
-use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::path::PathBuf;
 
 use clap::Args;
-use indicatif::{ProgressBar, ProgressStyle};
-use jiff::Timestamp;
 
-use crate::admit::{Context, Ruling, admit};
-use crate::api::policy::GROUP;
-use crate::backup;
-use crate::base::object::Object;
-use crate::base::request::{Request, User};
+use crate::admit::admit;
+use crate::base::request::User;
 use crate::base::shell::shell_quote;
-use crate::cli::inputs::manifest::ManifestReader;
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::policies::PolicyOverride;
-use crate::cli::inputs::project::{HasInputs, Inputs, ProjectArgs};
+use crate::cli::inputs::policy_search::unread_policies;
+use crate::cli::inputs::project::{HasInputs, Inputs, Project, ProjectArgs};
 use crate::cli::inputs::repository::RepositoryArgs;
-use crate::cli::inputs::repository::recognize::is_chaos_or_policy;
-use crate::cli::inputs::repository::revision::Checkout;
-use crate::cli::inputs::time::FileTime;
-use crate::cli::inputs::{ClusterInputs, InputArgs, InputRequest, LoadedInputs, SubmitterArgs};
-use crate::cli::report::backup_defaults;
+use crate::cli::inputs::{InputArgs, SubmitterArgs};
 use crate::cli::report::formats::arguments::{VerdictFormat, parse_base_url};
 use crate::cli::report::formats::{CiFormat, ReportFormat};
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cli::terminal::{Format, Outcome};
-use crate::cluster::k8s::probe_secrets;
-use crate::guard::judge::{Decision, Verdict};
-use crate::run::logins;
+use crate::risk::AcceptedRisk;
+use base::Base;
 use gate::Gate;
-use undeployed::Undeployed;
-use verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict, missing_namespace};
+use verdicts::CheckOutput;
 
 pub use crate::compat::cli_paths::cli_check::*;
 
@@ -60,14 +63,19 @@ pub struct CheckArgs {
     /// kustomizations and Helm charts. Defaults to the paths of the project file
     paths: Vec<String>,
     /// Git revision to compare the files with, such as origin/main. Only what the change makes worse
-    /// fails the check. Also reports removed databases, new major versions and weakened policies
+    /// fails the check. Also reports removed databases, new major versions, weakened policies and, under
+    /// an edition, new risks
     #[arg(long, value_name = "REVISION")]
     base: Option<String>,
     /// Fail on chaos whose targets are unknown, and apply the policies among the files besides those of
     /// the cluster. With --base, also fail on a removed database or volume, a new major version and a
-    /// weakened policy, whatever the policies say
+    /// weakened policy, whatever the policies say. An edition implies this
     #[arg(long)]
     strict: bool,
+    /// Print the policies instead of verdicts: which apply, with every default filled in, where each is
+    /// from, and which are set aside
+    #[arg(long, conflicts_with = "base")]
+    show_policies: bool,
     #[command(flatten)]
     project: ProjectArgs,
     #[command(flatten)]
@@ -83,12 +91,14 @@ pub(super) struct VerdictArgs {
     pub(super) repository: RepositoryArgs,
     /// Files or directories with policies and exemptions to use instead of those in the world or
     /// live cluster. If omitted, the cluster's policies apply, or the built-in default if it has
-    /// none
+    /// none. Under an edition, all of these apply together
     #[arg(long)]
     pub(in crate::cli) policy: Vec<String>,
     /// Files or directories with policies to use in addition. Each replaces only the one of its name
     #[arg(long, value_name = "POLICY")]
     pub(super) add_policy: Vec<String>,
+    #[command(flatten)]
+    pub(super) edition: EditionArgs,
     #[command(flatten)]
     submitter: SubmitterArgs,
     /// Fail instead of warning if a chaos object's pods are not in the files and no cluster is given
@@ -102,16 +112,14 @@ pub(super) struct VerdictArgs {
     docs: Option<String>,
 }
 
-/// The revision to compare with, and what to read of it.
-pub(super) struct Base {
-    pub(super) checkout: Checkout,
-    pub(in crate::cli) paths: Vec<String>,
-    /// The `policies` of its project file, if the change has edited that file's scope.
-    pub(super) policies: Option<Vec<String>>,
+/// The arguments of `check`, completed from a project file.
+struct CheckRun {
+    args: VerdictArgs,
+    paths: Vec<String>,
+    project: Project,
+    accepted_risks: Vec<AcceptedRisk>,
+    is_strict: bool,
 }
-
-/// The objects that exist in a cluster, and are not about to be applied. None of them is a database.
-pub(super) type Existing = Option<Vec<InputRequest>>;
 
 impl CheckArgs {
     /// Judges all objects and writes the verdicts.
@@ -119,84 +127,78 @@ impl CheckArgs {
     /// # Errors
     /// Fails if the world or a policy cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let mut paths = self.paths.clone();
-        let mut args = self.verdict_args.clone();
         let project = self.project.load()?;
-        args.require_world |= project.require_world || self.strict;
-        let project_file = project.file.clone();
-        project.fill(Inputs { paths: Some(&mut paths), needs_paths: true, ..args.inputs() })?;
-        args.repository.places_objects = self.base.is_some();
-        let overrides = args.overrides()?;
-        let mut gate = None;
-        if let Some(revision) = &self.base {
-            let base = self.base_of(revision, project_file.as_deref(), &paths)?;
-            let is_present = |path: &&String| paths.contains(path) || Path::new(path).exists();
-            paths = base.paths.iter().filter(is_present).cloned().collect();
-            let project = project_file.iter().map(|file| file.display().to_string()).collect();
-            let settings = [project, args.policy.clone(), args.add_policy.clone()].concat();
-            let namespace = args.inputs.default_namespace()?;
-            let reader = ManifestReader::with_namespace(&namespace);
-            let (repository, world) = (&mut args.repository, &args.inputs.meant.world);
-            base.checkout.leave_out_untouched(repository, &reader, &base.paths, world, &settings);
-            gate = Some(Gate::read(base, self.strict, &args, &overrides)?);
+        let mut run = self.in_project(project)?;
+        let base =
+            self.base.as_deref().map(|revision| Base::of(revision, self, &mut run)).transpose()?;
+        let defaults = run.args.edition.defaults();
+        run.is_strict |= defaults.is_strict;
+        run.args.require_world |= run.is_strict;
+        // With a base, only an input that the change touches has to render.
+        run.args.repository.require_rendered |= defaults.fails_on_unjudged && base.is_none();
+        run.args.repository.reports_gaps = defaults.fails_on_unjudged;
+        run.args.repository.places_objects = base.is_some();
+        let overrides = run.args.overrides()?.expecting_sync(run.is_strict || base.is_some());
+        if self.show_policies {
+            return show_policies::write(&run, &overrides, out);
         }
-        let mut objects = args.inputs.read_repository(&args.repository, &paths)?;
-        let clusters = args.inputs.load_clusters(
-            &mut objects,
-            &paths,
-            &args.user(),
-            overrides.read_options(),
-        )?;
-        let expects_sync = self.strict || gate.is_some();
-        let has_undeployed = |cluster: &ClusterInputs| {
-            Undeployed::find(cluster, &overrides).is_ok_and(|undeployed| undeployed.applies())
+        let mut output = match base {
+            Some(base) => {
+ base.leave_out_untouched(&mut run)?;
+ Gate::read(base, &run, &overrides)?.judge(&overrides)?
+}
+            None => run.judge(&overrides)?,
         };
-        let uses_own_policies = expects_sync && clusters.iter().any(has_undeployed);
-        let mut output = if let Some(gate) = gate {
-            gate.judge(clusters, objects, &overrides, project_file.as_deref())?
-        } else {
-            let judged = clusters.into_iter().map(|cluster| {
-                let undeployed = expects_sync.then(|| Undeployed::find(&cluster, &overrides));
-                let undeployed = undeployed.transpose()?.unwrap_or_default();
-                let mut judged = args.judge(cluster, undeployed.add_to(&overrides), None, admit)?;
-                judged.remarks.extend(undeployed.remarks());
-                Ok(judged)
-            });
-            CheckOutput::of(judged.collect::<anyhow::Result<_>>()?, objects, args.require_world)
-        };
+        if defaults.baseline.is_some() {
+            output.remarks.extend(unread_policies(&run.project, &run.paths));
+        }
+        if defaults.is_strict || self.base.is_some() {
+            output.notes.extend(exclusions::summary(&run.project)?);
+        }
+
         // Without a cluster, or with their policies, a verdict depends on all inputs.
         let file = ["FILE".to_owned()];
-        let subject: &[String] = if args.inputs.meant.is_absent()? {
+        let subject: &[String] = if run.args.inputs.meant.is_absent()? {
             &self.paths
-        } else if uses_own_policies {
-            &paths
+        } else if output.depends_on_all_inputs {
+            &run.paths
         } else {
             &file
         };
         output.exempt = self.verdict_args.exempt_command(subject, self.project.flags());
-        args.write(output, out)
+        run.args.write(output, out)
     }
 
-    /// Checks out the base. A change that edits the scope of the project file could hide a part of
-    /// itself, so the whole project is then compared, and the base keeps its own policies.
-    fn base_of(
-        &self,
-        revision: &str,
-        project_file: Option<&Path>,
-        paths: &[String],
-    ) -> anyhow::Result<Base> {
-        let checkout = Checkout::of(revision)?;
-        let Some(earlier) = project_file.and_then(|file| checkout.changed_scope(file)) else {
-            return Ok(Base { checkout, paths: paths.to_vec(), policies: None });
-        };
-        let mut paths = paths.to_vec();
-        if self.paths.is_empty() {
-            let dir = project_file.and_then(Path::parent).filter(|dir| !dir.as_os_str().is_empty());
-            let whole = dir.map_or(".".to_owned(), |dir| dir.display().to_string());
-            paths = checkout.union(&checkout.union(&paths, &earlier.paths), &[whole]);
-        }
-        let policies = self.verdict_args.policy.is_empty().then_some(earlier.policies);
-        Ok(Base { checkout, paths, policies })
+    /// Completes the arguments from a project file.
+    fn in_project(&self, project: Project) -> anyhow::Result<CheckRun> {
+        let mut paths = self.paths.clone();
+        let mut args = self.verdict_args.clone();
+        let mut accepted_risks = Vec::new();
+        args.require_world |= project.require_world;
+        project.clone().fill(Inputs {
+            paths: Some(&mut paths),
+            needs_paths: !self.show_policies,
+            accepted_risks: Some(&mut accepted_risks),
+            ..args.inputs()
+        })?;
+        Ok(CheckRun { args, paths, project, accepted_risks, is_strict: self.strict })
+    }
+}
+
+impl CheckRun {
+    /// Judges all objects, whether or not they are new.
+    fn judge(&self, overrides: &PolicyOverride) -> anyhow::Result<CheckOutput> {
+        let Self { args, paths, .. } = self;
+        let mut objects = args.inputs.read_repository(&args.repository, paths)?;
+        let clusters = args.inputs.load_clusters(
+            &mut objects,
+            paths,
+            &args.user(),
+            overrides.read_options(),
+        )?;
+        let judged =
+            clusters.into_iter().map(|cluster| args.judge(cluster, overrides, None, admit));
+        Ok(CheckOutput::of(judged.collect::<anyhow::Result<_>>()?, objects, args))
     }
 }
 
@@ -204,6 +206,7 @@ impl HasInputs for VerdictArgs {
     fn inputs(&mut self) -> Inputs<'_> {
         Inputs {
             policies: Some(&mut self.policy),
+            edition: Some(&mut self.edition),
             ..Inputs::of_files(&mut self.inputs, &mut self.repository)
         }
     }
@@ -220,6 +223,7 @@ impl VerdictArgs {
         let cluster = &self.inputs.meant;
         let repository = &self.repository;
         let user = self.user();
+        flags.extend(self.edition.flag());
         let mut add = |flag: &str, values: &mut dyn Iterator<Item = String>| {
             flags.extend(values.map(|value| format!("--{flag}={value}")));
         };
@@ -253,76 +257,7 @@ impl VerdictArgs {
     }
 
     pub(super) fn overrides(&self) -> anyhow::Result<PolicyOverride> {
-        PolicyOverride::read_with_added(&self.policy, &self.add_policy)
-    }
-
-    /// Judges the subjects of one cluster, and fails if a policy is invalid.
-    pub(super) fn judge(
-        &self,
-        ClusterInputs { identity, mut loaded, policy_files, .. }: ClusterInputs,
-        mut overrides: PolicyOverride,
-        existing: Existing,
-        judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
-    ) -> anyhow::Result<ClusterVerdicts> {
-        let no_cluster = self.inputs.meant.is_absent()?;
-        if no_cluster && !self.policy.is_empty() {
-            // Policies among the inputs were passed in to be checked, so validate them even though
-            // `--policy` overrides them.
-            policy_files.validate_each()?;
-        }
-        overrides.files.merge(policy_files);
-        let policy_files = overrides.files.clone();
-        let (mut rules, checks, diagnostics) = own_kinds::choose_policies(overrides, &mut loaded)?;
-        let mut remarks = Vec::new();
-        if let Some(time) = FileTime::of(&self.inputs, loaded.now)? {
-            remarks = time.remarks(&rules.set);
-            rules.set = time.adjust(&rules.set);
-            loaded.now = time.now;
-        }
-        let mut previews = loaded.inspect_databases(&rules, backup_defaults::preview)?;
-        if let Some(subjects) = existing {
-            remarks.extend(crate::cli::commands::audit::assess_backups(&mut previews, &loaded));
-            loaded.subjects.extend(subjects);
-        }
-        let policies = policy_files.objects().filter(|object| !object.is(GROUP, backup::KIND));
-        let alongside: Vec<&Object> = rules.defaults.iter().chain(policies).collect();
-        let judged = judge_all(&mut loaded, &mut remarks, |subject, loaded| {
-            let context = Context {
-                alongside: &alongside,
-                ..Context::preview(&loaded.inventory, &rules.set)
-            };
-            let mut ruling = judge(context, &subject.request, loaded.now);
-            ruling.verdict = checks.complete(ruling.verdict, subject, loaded, &rules.set);
-            if no_cluster {
-                only_warn_of_network_policy(&mut ruling.verdict, &subject.request);
-            }
-            ruling.verdict.warnings.extend(self.missing_secrets(&subject.request, loaded));
-            ruling
-        });
-        Ok(ClusterVerdicts {
-            identity,
-            judged,
-            previews,
-            loaded,
-            rules,
-            policy_files,
-            remarks,
-            diagnostics,
-        })
-    }
-
-    /// Warns of the Secrets of an experiment's probes that a live cluster lacks.
-    fn missing_secrets(&self, request: &Request, loaded: &LoadedInputs) -> Vec<String> {
-        let cluster = &self.inputs.meant;
-        let is_live =
-            || cluster.world.is_empty() && cluster.is_absent().is_ok_and(|is_absent| !is_absent);
-        let has_logins = |object: &&Object| !logins::secrets(object, &loaded.inventory).is_empty();
-        let Some(object) = request.object.as_ref().filter(has_logins).filter(|_| is_live()) else {
-            return Vec::new();
-        };
-        let lookup =
-            async |client| probe_secrets::missing(&client, object, &loaded.inventory).await;
-        cluster.live.with_client(lookup).unwrap_or_default()
+        PolicyOverride::read_with_added(&self.policy, &self.add_policy, self.edition)
     }
 
     pub(in crate::cli) fn write(
@@ -335,7 +270,11 @@ impl VerdictArgs {
             VerdictFormat::Common(ReportFormat::In(form)) => {
                 // These formats have no place for what concerns no object.
                 if [CiFormat::Junit, CiFormat::Gitlab].contains(&form) {
-                    output.remarks.iter().for_each(|remark| print_diagnostic(remark));
+                    output
+                        .remarks
+                        .iter()
+                        .chain(&output.notes)
+                        .for_each(|remark| print_diagnostic(remark));
                 }
                 output.findings(self.docs.clone()).write(out, form)?;
             }
@@ -348,56 +287,4 @@ impl VerdictArgs {
         }
         Ok(outcome)
     }
-}
-
-/// Turns the denial of a NetworkPolicy that does not declare itself as chaos into warnings. Files show neither all
-/// labels of the pods nor the other NetworkPolicies of a cluster, so no cut is certain.
-fn only_warn_of_network_policy(verdict: &mut Verdict, request: &Request) {
-    let is_ordinary = request.object.as_ref().is_some_and(|object| {
-        object.is("networking.k8s.io", "NetworkPolicy") && !is_chaos_or_policy(object)
-    });
-    if is_ordinary && verdict.decision == Decision::Deny {
-        verdict.decision = Decision::Warn;
-        verdict.suggestion = None;
-        for violation in verdict.violations.drain(..) {
-            verdict.warnings.push(format!("{}; {}", violation.message, violation.remedy));
-        }
-    }
-}
-
-fn judge_all(
-    loaded: &mut LoadedInputs,
-    remarks: &mut Vec<String>,
-    judge: impl Fn(&InputRequest, &LoadedInputs) -> Ruling,
-) -> Vec<LocatedVerdict> {
-    let bar = progress_bar(loaded.subjects.len());
-    let subjects = std::mem::take(&mut loaded.subjects).into_iter();
-    let judged = subjects.map(|subject| {
-        bar.inc(1);
-        let ruling = judge(&subject, loaded);
-        let lacks_pods = ruling.lacks_pods();
-        let mut verdict = ruling.verdict;
-        if !lacks_pods {
-            remarks.extend(missing_namespace(&verdict, &loaded.inventory));
-        }
-        // The assessment is large, and no report needs it.
-        verdict.assessment = None;
-        let source = subject.source;
-        LocatedVerdict { source, verdict, lacks_pods }
-    });
-    let judged = judged.collect();
-    bar.finish_and_clear();
-    judged
-}
-
-/// Creates a progress bar on stderr. It is drawn only on a terminal, and only if judging takes
-/// long.
-fn progress_bar(length: usize) -> ProgressBar {
-    let bar = ProgressBar::new(length as u64);
-    let style = ProgressStyle::with_template("{pos} of {len} objects judged {wide_bar}");
-    if let Ok(style) = style {
-        bar.set_style(style);
-    }
-    bar.enable_steady_tick(Duration::from_secs(1));
-    bar
 }

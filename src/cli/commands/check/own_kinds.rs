@@ -3,8 +3,9 @@
 
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::object::{Object, escape_to_one_line};
-use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::cli::inputs::policy_candidates::PolicySource;
 use crate::cli::inputs::policy_files::PolicyFiles;
+use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::{InputRequest, LoadedInputs};
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{PolicySet, ReasonCode, lint};
@@ -17,18 +18,22 @@ pub(super) struct OwnKindChecks {
     selects_nothing: bool,
 }
 
-/// Selects the policies to judge with, and returns warnings about likely mistakes in all that were
-/// read.
-pub(super) fn choose_policies(
-    mut overrides: PolicyOverride,
-    loaded: &mut LoadedInputs,
-) -> anyhow::Result<(ActivePolicies, OwnKindChecks, Vec<String>)> {
-    let files = std::mem::take(&mut overrides.files);
-    let world = std::mem::take(&mut loaded.permitted);
-    let of_cluster = if overrides.has_policies() { Vec::new() } else { world.found.clone() };
-    let active = ActivePolicies::choose(overrides, world)?;
-    let (selects_nothing, warnings) = warn(&files, &of_cluster, &active.set, &loaded.inventory);
-    Ok((active, OwnKindChecks { selects_nothing }, warnings))
+/// Returns warnings about likely mistakes in all policies and Exemptions that were read.
+pub(super) fn lint_all(
+    files: &PolicyFiles,
+    selection: &PolicySelection,
+    in_force: &PolicySet,
+    inventory: &Inventory,
+) -> (OwnKindChecks, Vec<String>) {
+    let of_cluster =
+        selection.applied().filter(|candidate| candidate.source == PolicySource::Cluster);
+    let of_cluster = of_cluster.map(|candidate| &candidate.object);
+    // The files have each of them, unless the cluster is live.
+    let in_files =
+        |object: &&Object| files.objects().any(|other| other.reference() == object.reference());
+    let of_cluster: Vec<Object> = of_cluster.filter(|object| !in_files(object)).cloned().collect();
+    let (selects_nothing, warnings) = warn(files, &of_cluster, in_force, inventory);
+    (OwnKindChecks { selects_nothing }, warnings)
 }
 
 impl OwnKindChecks {
@@ -59,10 +64,8 @@ fn warn(
     let pending = files.objects().map(|it| PolicySet::compile([it]));
     let pending: Vec<PolicySet> = pending.filter_map(Result::ok).collect();
     let known: Vec<&PolicySet> = pending.iter().chain([in_force]).collect();
-    let others = of_cluster.iter();
-    let others = others.filter(|it| files.objects().all(|other| other != *it));
     let mut selects_nothing = false;
-    for object in files.objects().chain(others) {
+    for object in files.objects().chain(of_cluster) {
         for found in lint(object, &known, inventory) {
             selects_nothing |= object.is(GROUP, POLICY);
             let prefix = files.prefix(object, &found.field);

@@ -2,6 +2,7 @@
 
 use jiff::Timestamp;
 
+use super::causes::with_cause;
 use super::live_objects::{advise_sync, claims_of_chart, resource_of, with_live_annotations};
 use super::removal_fallback::{fallback_policy, judge_with_fallback};
 use super::removed_objects::{Change, Removal, changes};
@@ -11,9 +12,9 @@ use crate::base::request::{Operation, Request, User};
 use crate::cli::inputs::cluster::is_cluster_state;
 use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::repository::RepositoryObjects;
-use crate::cli::inputs::repository::pruning::{Deployer, Placed, Pruning};
+use crate::cli::inputs::repository::pruning::{Deployer, EVERY_SYNC, Placed, Pruning};
 use crate::guard::deletion;
-use crate::guard::judge::{Decision, ImpactSummary, Verdict, warned_violations};
+use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet, ReasonCode, Violation};
 use crate::model::inventory::{Inventory, Origin, chart_engine};
 
@@ -28,6 +29,8 @@ pub(super) struct Revisions {
     pub(in crate::cli::commands) broken: Option<String>,
     /// How findings count that no policy asks for.
     pub(in crate::cli::commands) enforcement: Enforcement,
+    /// How a loss counts that no removal in this sync causes: one that waits for a prune, or that a sync option causes.
+    pub(super) delayed_losses: Enforcement,
 }
 
 struct Comparison<'c> {
@@ -73,11 +76,7 @@ impl Revisions {
                 if !judged.iter().any(|other| {
                     other.source.file == placed.source.file && other.verdict == verdict
                 }) {
-                    judged.push(LocatedVerdict {
-                        source: placed.source.clone(),
-                        verdict,
-                        lacks_pods: false,
-                    });
+                    judged.push(LocatedVerdict::at(placed.source.clone(), verdict));
                 }
             }
         };
@@ -260,7 +259,7 @@ impl Comparison<'_> {
             }
             Some(verdict)
         };
-        Vec::from_iter(judge().map(|verdict| pruned(verdict, removal, old.deployer.as_ref())))
+        Vec::from_iter(judge().map(|verdict| self.pruned(verdict, removal, old.deployer.as_ref())))
     }
 
     /// Judges the removal of a release whose chart is not in the repository.
@@ -309,13 +308,48 @@ impl Comparison<'_> {
                 self.judge(&request(Operation::Delete, object, None, Some(release)), cluster)
             })
             .map(|verdict| {
-                pruned(
+                self.pruned(
                     verdict,
                     &Removal { subject: release.to_string(), ..removal.clone() },
                     Some(release),
                 )
             })
             .collect()
+    }
+
+    /// Adapts the verdict on a deletion to what the deployer does.
+    fn pruned(
+        &self,
+        mut verdict: Verdict,
+        removal: &Removal,
+        deployer: Option<&Deployer>,
+    ) -> Verdict {
+        if removal.pruning == Pruning::Never {
+            verdict.set_violations(Vec::new());
+            return Verdict {
+                headline: vec![removal.cause().as_str().into()],
+                warnings: Vec::new(),
+                ..verdict
+            };
+        }
+        let open =
+            verdict.violations.iter_mut().filter(|violation| violation.exempted_by.is_none());
+        if let Some((last, deployer)) =
+            open.max_by_key(|violation| violation.enforcement).zip(deployer)
+        {
+            let annotation = deployer.keeping_annotation();
+            last.remedy = format!(
+                "{}\nto keep it in the cluster, first merge a commit that gives it the annotation `{annotation}`",
+                last.remedy
+            );
+        }
+        let strictest = match (removal.pruning, deployer) {
+            // Whoever prunes later, or turns pruning on, sees no more of the database in Git.
+            (Pruning::Manual, Some(_)) => self.revisions.delayed_losses,
+            (Pruning::Manual, None) => Enforcement::Warn,
+            (Pruning::Automatic | Pruning::Never, _) => Enforcement::Deny,
+        };
+        with_cause(verdict, &removal.cause(), strictest)
     }
 
     /// Reports a database that its deployer may delete and recreate, if that would destroy its data.
@@ -337,7 +371,12 @@ impl Comparison<'_> {
             remedy:
                 "remove that setting, or give it only to the objects that need it, such as Jobs"
                     .to_owned(),
-            enforcement: Enforcement::Warn,
+            // The others need a mistake or a user's decision first.
+            enforcement: if when == EVERY_SYNC {
+                self.revisions.delayed_losses
+            } else {
+                Enforcement::Warn
+            },
             ..Violation::new(ReasonCode::DatabaseReplaceable)
         };
         Some(finding(&new.object, violation))
@@ -347,44 +386,4 @@ impl Comparison<'_> {
 /// Returns a verdict with one violation that depends on no policy.
 pub(in crate::cli::commands) fn finding(object: &Object, violation: Violation) -> Verdict {
     Verdict::of(&Request::create(object.clone(), User::default()), vec![violation])
-}
-
-/// Adapts the verdict on a deletion to what the deployer does.
-fn pruned(mut verdict: Verdict, removal: &Removal, deployer: Option<&Deployer>) -> Verdict {
-    if removal.pruning == Pruning::Never {
-        verdict.set_violations(Vec::new());
-        return Verdict {
-            headline: vec![removal.cause().as_str().into()],
-            warnings: Vec::new(),
-            ..verdict
-        };
-    }
-    let open = verdict.violations.iter_mut().filter(|violation| violation.exempted_by.is_none());
-    if let Some((last, deployer)) = open.max_by_key(|violation| violation.enforcement).zip(deployer)
-    {
-        let annotation = deployer.keeping_annotation();
-        last.remedy = format!(
-            "{}\nto keep it in the cluster, first merge a commit that gives it the annotation `{annotation}`",
-            last.remedy
-        );
-    }
-    let strictest =
-        if removal.pruning == Pruning::Manual { Enforcement::Warn } else { Enforcement::Deny };
-    with_cause(verdict, &removal.cause(), strictest)
-}
-
-/// Puts the commit's part into each violation, because some formats show nothing else.
-fn with_cause(mut verdict: Verdict, cause: &str, strictest: Enforcement) -> Verdict {
-    let of_violations = warned_violations(&verdict);
-    verdict.warnings.retain(|warning| !of_violations.contains(warning));
-    let mut violations = std::mem::take(&mut verdict.violations);
-    for violation in &mut violations {
-        violation.message = format!("{cause}; {}", violation.message);
-        violation.enforcement = violation.enforcement.min(strictest);
-    }
-    if violations.iter().all(|violation| violation.exempted_by.is_some()) {
-        verdict.headline.insert(0, ImpactSummary::from(cause));
-    }
-    verdict.set_violations(violations);
-    verdict
 }

@@ -3,22 +3,20 @@
 use std::collections::BTreeMap;
 use std::io::Write;
 
-use serde::Serialize;
-
-use super::NOT_EVALUATED;
+use super::old_findings::Behavior;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::chaos::{Fault, Namespaces};
+use crate::cli::commands::risks::NewRisks;
 use crate::cli::inputs::LoadedInputs;
 use crate::cli::inputs::location::{PolicyOrigin, SourceLocation};
 use crate::cli::inputs::policies::ActivePolicies;
+use crate::cli::inputs::policy_candidates::PolicySource;
 use crate::cli::inputs::policy_files::PolicyFiles;
+use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::backup_defaults::{self, BackupPreview};
-use crate::cli::report::formats::entry::verdict_text;
-use crate::cli::report::formats::location::RepoRoot;
-use crate::cli::report::formats::{Finding, Findings, ReportEntry, Severity};
-use crate::cli::report::{self, CheckReport, Summary, VERSION, footer};
+use crate::cli::report::{Summary, footer};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::columns::short_list;
 use crate::cli::terminal::style::Paint;
@@ -26,12 +24,19 @@ use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Violation, did_you_mean, nearest};
 use crate::model::inventory::Inventory;
 
+/// What the text says of an object in the place of "is allowed".
+pub(super) const UNJUDGED: &str = "could not be judged";
+
 /// A verdict and the location of its object.
 pub(in crate::cli::commands) struct LocatedVerdict {
     pub(in crate::cli::commands) source: SourceLocation,
     pub(in crate::cli::commands) verdict: Verdict,
     /// Whether limits were not evaluated, because the files do not define the pods of the object.
     pub(super) lacks_pods: bool,
+    /// Any other cause for which it could not be judged.
+    pub(super) unjudged: Option<String>,
+    /// What it does, if it is compared with another revision.
+    pub(super) behavior: Option<Behavior>,
 }
 
 /// Says so if an object matches no pods, and selects a namespace that the cluster lacks. That is no
@@ -53,22 +58,19 @@ pub(super) fn missing_namespace(verdict: &Verdict, inventory: &Inventory) -> Opt
     Some(format!("warning: {subject} matches no pods: namespace {missing:?} not found{hint}"))
 }
 
-/// The JSON report. [`CheckReport`] is released, and so gets no new field.
-#[derive(Serialize)]
-struct FullReport {
-    #[serde(flatten)]
-    report: CheckReport,
-    unrendered: Vec<Unrendered>,
-    remarks: Vec<String>,
-}
-
 /// The verdicts in one cluster.
 pub(in crate::cli) struct ClusterVerdicts {
     pub(in crate::cli::commands) identity: ClusterIdentity,
     pub(in crate::cli::commands) judged: Vec<LocatedVerdict>,
     pub(in crate::cli::commands) previews: Vec<BackupPreview>,
     pub(in crate::cli::commands) loaded: LoadedInputs,
+    /// The world of the inputs alone, if they declare a database that the cluster lacks.
+    pub(super) declared: Option<Inventory>,
     pub(in crate::cli) rules: ActivePolicies,
+    pub(super) selection: PolicySelection,
+    /// The policies and Exemptions that are named or among the inputs.
+    pub(super) written: PolicyFiles,
+    /// Those, and the ones of a snapshot.
     pub(in crate::cli::commands) policy_files: PolicyFiles,
     pub(in crate::cli::commands) remarks: Vec<String>,
     /// Warnings about the policies, for standard error.
@@ -95,10 +97,20 @@ pub(in crate::cli::commands) struct CheckOutput {
     pub(in crate::cli::commands) base: Option<String>,
     /// What the verdicts as a whole rest on, or leave out.
     pub(in crate::cli::commands) remarks: Vec<String>,
+    /// Further remarks, which JSON does not have.
+    pub(in crate::cli::commands) notes: Vec<String>,
+    /// The names of the policies by their source, if they add up.
+    pub(in crate::cli::commands) policy_sources: BTreeMap<PolicySource, Vec<String>>,
+    /// Whether the inputs add policies or databases to the cluster.
+    pub(in crate::cli::commands) depends_on_all_inputs: bool,
+    /// Number of the failures that stand for an object which could not be judged.
+    pub(in crate::cli::commands) unjudged_failures: usize,
+    /// The risks that a change adds, if those were compared.
+    pub(in crate::cli::commands) risks: Option<NewRisks>,
 }
 
 impl CheckOutput {
-    fn summary(&self) -> Summary {
+    pub(super) fn summary(&self) -> Summary {
         let mut summary = Summary {
             failed: self.loaded.failures.len(),
             skipped: self.loaded.skipped.len(),
@@ -111,6 +123,23 @@ impl CheckOutput {
         summary
     }
 
+    /// Adds the findings of a comparison. They say more than the verdict on the same object alone.
+    pub(super) fn add_findings(&mut self, findings: Vec<LocatedVerdict>) {
+        let is_repeated = |judged: &LocatedVerdict| {
+            let verdict = &judged.verdict;
+            let is_about_data = !verdict.violations.is_empty()
+                && verdict.violations.iter().all(Violation::is_about_deletion);
+            is_about_data
+                && findings.iter().any(|finding| {
+                    finding.verdict.subject == verdict.subject
+                        && finding.verdict.decision >= verdict.decision
+                        && finding.verdict.violations.iter().any(Violation::is_about_deletion)
+                })
+        };
+        self.judged.retain(|judged| !is_repeated(judged));
+        self.judged.extend(findings);
+    }
+
     fn denied(&self) -> impl Iterator<Item = &Verdict> {
         self.judged
             .iter()
@@ -119,11 +148,18 @@ impl CheckOutput {
     }
 
     pub(in crate::cli) fn outcome(&self) -> Outcome {
-        Outcome::from_counts(self.denied().count(), self.loaded.failures.len())
+        Outcome::from_counts(
+            self.denied().count() + self.failing_risks().count(),
+            self.loaded.failures.len(),
+        )
+    }
+
+    fn failing_risks(&self) -> impl Iterator<Item = &String> {
+        self.risks.iter().flat_map(|risks| &risks.failing)
     }
 
     /// Names what fails a comparison.
-    fn gate_line(&self) -> Option<String> {
+    pub(super) fn gate_line(&self) -> Option<String> {
         let base = self.base.as_ref()?;
         let denied = self.denied().map(|verdict| {
             format!(
@@ -134,113 +170,47 @@ impl CheckOutput {
         });
         let unread =
             self.loaded.failures.iter().map(|failure| format!("{} (not judged)", failure.file));
-        Some(footer::gate_line(base, denied.chain(unread)))
+        Some(footer::gate_line(base, denied.chain(self.failing_risks().cloned()).chain(unread)))
     }
 
     /// Unlike the JSON summary, which counts decisions, this counts an allowed object by its warnings.
-    fn counts_line(&self) -> String {
+    pub(super) fn counts_line(&self) -> String {
         let mut summary = self.summary();
-        let allowed = self
-            .judged
-            .iter()
-            .map(|judged| &judged.verdict)
-            .filter(|verdict| verdict.passed.is_none() && verdict.decision == Decision::Allow);
-        let warned = allowed.filter(|verdict| !verdict.warnings.is_empty()).count();
+        let allowed = self.judged.iter().filter(|judged| {
+            judged.verdict.passed.is_none() && judged.verdict.decision == Decision::Allow
+        });
+        let warned = allowed
+            .filter(|judged| !judged.verdict.warnings.is_empty() || judged.is_unjudged())
+            .count();
         summary.allowed -= warned;
         summary.warned += warned;
+        summary.failed -= self.unjudged_failures;
         let others = self.diagnostics
             + self.remarks.iter().filter(|remark| remark.starts_with("warning: ")).count();
-        counts_line(&summary, self.unrendered.len(), others)
+        let unjudged = self.judged.iter().filter(|judged| judged.unjudged.is_some()).count();
+        let further = [
+            (unjudged, "could not be judged"),
+            (self.unrendered.len(), "not rendered"),
+            (self.risks.as_ref().map_or(0, |risks| risks.count), "new high or critical risks"),
+            (others, if others == 1 { "other warning" } else { "other warnings" }),
+        ];
+        counts_line(&summary, &further)
     }
 
-    fn policies_line(&self) -> String {
+    pub(super) fn policies_line(&self) -> String {
         let (names, origin) = self.policies.clone();
-        if origin == PolicyOrigin::World && self.loaded.inventory.is_from_manifests() {
+        if !self.policy_sources.is_empty() {
+            let list = |(source, names): (&PolicySource, &Vec<String>)| {
+                format!("{} ({})", names.join(", "), source.label())
+            };
+            format!(
+                "policies: {}",
+                self.policy_sources.iter().map(list).collect::<Vec<_>>().join("; ")
+            )
+        } else if origin == PolicyOrigin::World && self.loaded.inventory.is_from_manifests() {
             format!("policies: {} (from the manifests, valid)", names.join(", "))
         } else {
             footer::policies_line(&names, origin)
-        }
-    }
-
-    pub(super) fn write_json(self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let summary = self.summary();
-        let (policies, policies_from) = self.policies;
-        let assumed = self.has_assumed_pods;
-        let chaos = self.judged.into_iter();
-        let results = chaos
-            .filter(|judged| judged.verdict.passed.is_none())
-            .map(|judged| report::build_check_result(judged.source, &judged.verdict, assumed))
-            .collect();
-        let report = CheckReport {
-            version: VERSION,
-            policies,
-            policies_from,
-            results,
-            unprotected: self.previews.iter().filter_map(BackupPreview::unprotected).collect(),
-            skipped: self.loaded.skipped,
-            failures: self.loaded.failures,
-            summary,
-        };
-        report::write(
-            out,
-            &FullReport { report, unrendered: self.unrendered, remarks: self.remarks },
-        )
-    }
-
-    /// Converts the results to `Findings` for the CI output formats.
-    pub(in crate::cli::commands) fn findings(&self, docs: Option<String>) -> Findings {
-        let tree = RepoRoot::discover();
-        let unprotected = self.previews.iter().filter_map(BackupPreview::unprotected);
-        let key = |source: &SourceLocation, name: &str| {
-            (source.file.clone(), source.line, name.to_owned())
-        };
-        let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
-        let unprotected: BTreeMap<_, _> = unprotected.collect();
-        let judged = self.judged.iter().map(|LocatedVerdict { source, verdict, lacks_pods }| {
-            let location = (source.file.clone(), source.line);
-            let positions = self.loaded.places.get(&location);
-            let mut entry = ReportEntry {
-                text: verdict_text(verdict, &self.exempt),
-                ..ReportEntry::from_verdict(&tree, source, positions, verdict)
-            };
-            if *lacks_pods && !self.requires_world {
-                let location = entry.place.clone();
-                entry.findings.push(Finding::new(
-                    "NotEvaluated",
-                    Severity::Warning,
-                    location,
-                    NOT_EVALUATED,
-                ));
-            }
-            match unprotected.get(&key(source, &verdict.subject.name)) {
-                Some(database) => entry.without_backups(database),
-                None => entry,
-            }
-        });
-        let skipped = self.loaded.skipped.iter();
-        let skipped = skipped.map(|it| ReportEntry::skipped(&tree, it, "not a Kubernetes object"));
-        let failures = self.loaded.failures.iter();
-        let failures = failures.map(|it| ReportEntry::from_failure(&tree, it));
-        let has_failed =
-            |file: &str| self.loaded.failures.iter().any(|failure| failure.file == file);
-        let unrendered = self
-            .unrendered
-            .iter()
-            .filter(|input| !has_failed(&input.file))
-            .map(|input| ReportEntry::unrendered(&tree, input));
-        let mut entries: Vec<ReportEntry> =
-            judged.chain(skipped).chain(failures).chain(unrendered).collect();
-        entries.sort_by(|a, b| a.place.cmp(&b.place));
-        Findings {
-            command: self.command,
-            entries,
-            counts: self.counts_line(),
-            remarks: [self.policies_line()]
-                .into_iter()
-                .chain(self.remarks.clone())
-                .chain(self.gate_line())
-                .collect(),
-            docs,
         }
     }
 
@@ -250,9 +220,14 @@ impl CheckOutput {
         with_diff: bool,
     ) -> anyhow::Result<()> {
         for judged in &self.judged {
-            if judged.verdict.passed.is_none() {
+            // That a policy is valid is no news in a comparison, and would contradict a finding that it is weakened.
+            let is_valid_policy = judged.is_policy() && judged.verdict.decision == Decision::Allow;
+            if judged.verdict.passed.is_none() && !(self.base.is_some() && is_valid_policy) {
                 judged.write_text(out, &self.exempt)?;
             }
+        }
+        for line in self.risks.iter().flat_map(|risks| &risks.lines) {
+            writeln!(out, "{line}")?;
         }
         if with_diff {
             for preview in &self.previews {
@@ -263,7 +238,7 @@ impl CheckOutput {
         }
         footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;
         writeln!(out, "{}", self.policies_line())?;
-        for remark in &self.remarks {
+        for remark in self.remarks.iter().chain(&self.notes) {
             writeln!(out, "{remark}")?;
         }
         footer::write_not_judged(out, "not judged", &self.summary().not_judged)?;
@@ -276,17 +251,39 @@ impl CheckOutput {
 }
 
 impl LocatedVerdict {
+    /// Returns a verdict on something other than chaos.
+    pub(super) fn at(source: SourceLocation, verdict: Verdict) -> Self {
+        Self { source, verdict, lacks_pods: false, unjudged: None, behavior: None }
+    }
+
+    fn is_policy(&self) -> bool {
+        let subject = &self.verdict.subject;
+        subject.group == GROUP && [POLICY, EXEMPTION].contains(&subject.kind.as_str())
+    }
+
+    pub(super) fn is_unjudged(&self) -> bool {
+        self.lacks_pods || self.unjudged.is_some()
+    }
+
+    /// Corrects the first line of a verdict's text, if that calls an object allowed which could not be judged.
+    pub(super) fn without_approval(&self, text: String) -> String {
+        if !self.is_unjudged() || self.verdict.decision == Decision::Deny || text.is_empty() {
+            return text;
+        }
+        let (_, rest) = text.split_once('\n').unwrap_or_default();
+        format!("{} {UNJUDGED}\n{rest}", self.verdict.subject)
+    }
+
     fn write_text(&self, out: &mut dyn Write, exempt: &str) -> anyhow::Result<()> {
         let prefix = self.source.prefix();
         let verdict = &self.verdict;
-        let text = verdict.explain_with(exempt);
+        let text = self.without_approval(verdict.explain_with(exempt));
         let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
-        let first = Paint::decision(verdict.decision, first);
+        let least = if self.is_unjudged() { Decision::Warn } else { Decision::Allow };
+        let first = Paint::decision(verdict.decision.max(least), first);
         writeln!(out, "{prefix}{first}\n{rest}")?;
         // Those about a policy have gone to standard error, with their positions.
-        if verdict.subject.group == GROUP
-            && [POLICY, EXEMPTION].contains(&verdict.subject.kind.as_str())
-        {
+        if self.is_policy() {
             return Ok(());
         }
         for warning in verdict.short_warnings() {
@@ -299,7 +296,7 @@ impl LocatedVerdict {
     }
 }
 
-fn counts_line(summary: &Summary, unrendered: usize, other_warnings: usize) -> String {
+fn counts_line(summary: &Summary, further: &[(usize, &str)]) -> String {
     let unreadable = format!("denied ({} not understood)", summary.unreadable);
     let denied = match summary.unreadable {
         0 => "denied",
@@ -313,13 +310,15 @@ fn counts_line(summary: &Summary, unrendered: usize, other_warnings: usize) -> S
             (summary.allowed, "allowed"),
         ],
         &[
-            (summary.would_be_denied, "would be denied without Audit mode"),
-            (summary.partly_judged, "judged without pods"),
-            (footer::total(&summary.not_judged), "not judged"),
-            (summary.skipped, "skipped"),
-            (summary.failed, "unreadable"),
-            (unrendered, "not rendered"),
-            (other_warnings, if other_warnings == 1 { "other warning" } else { "other warnings" }),
-        ],
+            &[
+                (summary.would_be_denied, "would be denied without Audit mode"),
+                (summary.partly_judged, "judged without pods"),
+                (footer::total(&summary.not_judged), "not judged"),
+                (summary.skipped, "skipped"),
+                (summary.failed, "unreadable"),
+            ],
+            further,
+        ]
+        .concat(),
     )
 }

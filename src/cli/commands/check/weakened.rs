@@ -1,234 +1,186 @@
-//! Finds the changes that weaken the checks without editing the file of a policy.
+//! Finds what a change weakens: a policy, the installation, the world or the project file. Each later
+//! change would be judged by the result, so an edit counts unless it is known to allow no more.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::collections::BTreeSet;
 
-use serde_json::json;
-
+use super::gate::{Gate, identities};
 use super::removals::finding;
-use super::verdicts::LocatedVerdict;
-use crate::api::policy::{GROUP, POLICY};
-use crate::base::object::Object;
-use crate::base::yaml::{Position, Positions};
-use crate::cli::commands::review::weakening;
+use super::verdicts::{ClusterVerdicts, LocatedVerdict};
+use super::{redirected, weakened_installation, weakened_world};
+use crate::cli::commands::review::weakening::{
+    self, ENDED_BY_FIRST_POLICY, Located, WeakenedPolicy, located, with_reason,
+};
 use crate::cli::inputs::location::SourceLocation;
-use crate::cli::inputs::manifest::Manifest;
-use crate::cli::inputs::repository::pruning::Placed;
-use crate::cli::inputs::repository::revision::Checkout;
-use crate::cli::terminal::columns::short_list;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
-use crate::server::manifests::{NAME, PODS_GUARD_NAME, data_guard};
+use crate::cli::inputs::policies::PolicyOverride;
+use crate::cli::inputs::policy_candidates::PolicySource;
+use crate::cli::inputs::repository::RepositoryObjects;
+use crate::guard::policy::Enforcement;
 
-const WEBHOOKS: &str = "ValidatingWebhookConfiguration";
-
-/// The kind and name of each configuration of a guard, and what it guards.
-const GUARDS: [(&str, &str, &str); 3] = [
-    (WEBHOOKS, PODS_GUARD_NAME, "pods"),
-    (WEBHOOKS, data_guard::NAME, "data"),
-    ("MutatingWebhookConfiguration", data_guard::NAME, "data"),
-];
-
-fn deployed_policies(all: &[Placed]) -> Vec<&Placed> {
-    all.iter()
-        .filter(|placed| placed.deployer.is_some() && placed.object.is(GROUP, POLICY))
-        .collect()
+/// Returns the policies and Exemptions that apply in a cluster, each at its file if it has one.
+fn applied<'c>(cluster: &'c ClusterVerdicts, elsewhere: &SourceLocation) -> Vec<Located<'c>> {
+    let locate = |object: &'c crate::base::object::Object| {
+        let mut manifests = cluster.policy_files.manifests().iter();
+        let manifest = manifests
+            .find(|manifest| manifest.object.value()["metadata"] == object.value()["metadata"]);
+        (object, manifest.map_or_else(|| elsewhere.clone(), SourceLocation::from))
+    };
+    cluster.selection.applied().map(|candidate| locate(&candidate.object)).collect()
 }
 
-fn manifest(placed: &Placed) -> Manifest {
-    Manifest {
-        file: placed.source.file.clone(),
-        line: placed.source.line,
-        object: placed.object.clone(),
-        positions: Positions::of_scalar(Position { line: placed.source.line, column: 1 }),
+impl Gate<'_> {
+    /// Returns how the weakenings count that no release before the first edition reported.
+    pub(super) fn enforcement_of_edition(&self) -> Enforcement {
+        if self.defaults().fails_on_weakening { Enforcement::Deny } else { Enforcement::Warn }
     }
-}
 
-fn name(placed: &Placed) -> &str {
-    &placed.object.reference().name
-}
+    /// Returns the place for a finding that has no file of its own.
+    pub(super) fn project_location(&self) -> SourceLocation {
+        let file = self.run.project.file.as_ref().or(self
+            .base
+            .project
+            .as_ref()
+            .and_then(|project| project.file.as_ref()));
+        match file {
+            Some(file) => SourceLocation { file: file.display().to_string(), line: 1 },
+            None => SourceLocation::without_line("."),
+        }
+    }
 
-/// Reports the policies, guards and installations that a change no longer deploys as they were.
-pub(super) fn by_deployment(
-    base: &[Placed],
-    head: &[Placed],
-    reported: &[Vec<LocatedVerdict>],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
-    let mut found = by_deployers(base, head, reported, enforcement);
-    found.extend(by_uninstalling(base, head, enforcement));
-    found.extend(by_removing_guards(base, head, enforcement));
-    found
-}
+    pub(super) fn weakened(
+        &self,
+        clusters: &[ClusterVerdicts],
+        objects: &RepositoryObjects,
+        overrides: &PolicyOverride,
+    ) -> anyhow::Result<Vec<LocatedVerdict>> {
+        let own = identities(clusters);
+        let mut pairs = Vec::new();
+        for (position, cluster) in clusters.iter().enumerate() {
+            // Variants of one cluster have one name, and keep their order.
+            let variant = own[..position].iter().filter(|other| {
+                other.name == cluster.identity.name && other.is_manual == cluster.identity.is_manual
+            });
+            let worlds = self.worlds_of(&cluster.identity, &own);
+            pairs.extend(
+                worlds.get(variant.count()).or(worlds.first()).map(|before| (*before, cluster)),
+            );
+        }
+        // A policy may only seem to be gone if an input cannot be read, which fails the check anyway.
+        let is_complete = clusters[0].loaded.failures.is_empty();
 
-/// Compares the policies as deployers apply them. Skips those that are already reported.
-fn by_deployers(
-    base: &[Placed],
-    head: &[Placed],
-    reported: &[Vec<LocatedVerdict>],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
-    let mut names: BTreeSet<&str> =
-        reported.iter().flatten().map(|judged| judged.verdict.subject.name.as_str()).collect();
-    let base = deployed_policies(base);
-    let head = deployed_policies(head);
-    let mut found = Vec::new();
-    for old in &base {
-        // The copy that another cluster already had does not replace this one.
-        let is_other_copy = |new: &Placed| {
-            new.part != old.part
-                && name(new) == name(old)
-                && base.iter().any(|other| other.part == new.part && name(other) == name(old))
+        let mut policies = Vec::new();
+        for (before, after) in &pairs {
+            policies.extend(self.of_written(before, after, overrides));
+        }
+        if is_complete {
+            policies.extend(weakening::as_deployed(&self.objects.placed, &objects.placed));
+        }
+        let mut policies: Vec<_> =
+            policies.into_iter().map(|policy| (policy, self.enforcement())).collect();
+        for (before, after) in &pairs {
+            policies.extend(
+                self.of_applied(before, after)
+                    .into_iter()
+                    .map(|policy| (policy, self.enforcement_of_edition())),
+            );
+        }
+        let mut names = BTreeSet::new();
+        policies
+            .retain(|(policy, _)| names.insert((policy.name().to_owned(), policy.reason.clone())));
+        let report = |(mut policy, enforcement): (WeakenedPolicy, Enforcement)| {
+            self.base.checkout.rename(&mut policy.source.file);
+            let verdict = finding(&policy.policy, policy.violation(enforcement));
+            LocatedVerdict::at(policy.source, verdict)
         };
-        let before = [manifest(old)];
-        let after: Vec<Manifest> =
-            head.iter().copied().filter(|new| !is_other_copy(new)).map(manifest).collect();
-        let Some(mut lost) = weakening::find(&before, &after).pop() else {
-            continue;
+        let mut found: Vec<LocatedVerdict> = policies.into_iter().map(report).collect();
+
+        if is_complete {
+            found.extend(weakened_installation::find(
+                &self.objects.placed,
+                &objects.placed,
+                self.enforcement(),
+            ));
+            found.extend(weakened_world::find(self, &pairs, &objects.placed)?);
+        }
+        found.extend(redirected::find(
+            &self.objects.placed,
+            &objects.placed,
+            self.enforcement_of_edition(),
+        ));
+        found.extend(self.wider_exemptions(clusters));
+        found.extend(self.weakened_project()?);
+        self.apply_project_reason(&mut found);
+        if let Some(hidden) = self.hidden_changes()? {
+            found.retain(|other| other.verdict.subject != hidden.verdict.subject);
+            found.push(hidden);
+        }
+        Ok(found)
+    }
+
+    /// Compares the policies that are named or among the checked files.
+    fn of_written(
+        &self,
+        before: &ClusterVerdicts,
+        after: &ClusterVerdicts,
+        overrides: &PolicyOverride,
+    ) -> Vec<WeakenedPolicy> {
+        let mut found = weakening::find(
+            &located(before.written.manifests()),
+            &located(after.written.manifests()),
+        );
+        // The named policies replace the deployed ones in every later check, even if those stay.
+        if overrides.replaces_cluster()
+            && self.base.project.is_some()
+            && self.base.policies != self.run.args.policy
+        {
+            let named = &self.overrides.files;
+            let earlier = if named.manifests().is_empty() { &before.policy_files } else { named };
+            found.extend(weakening::find(
+                &located(earlier.manifests()),
+                &located(overrides.files.manifests()),
+            ));
+        }
+        found
+    }
+
+    /// Compares the policies that apply, with those of the snapshot and the built-in ones.
+    fn of_applied(&self, before: &ClusterVerdicts, after: &ClusterVerdicts) -> Vec<WeakenedPolicy> {
+        let elsewhere = self.project_location();
+        let mut found = weakening::find(&applied(before, &elsewhere), &applied(after, &elsewhere));
+        for weakened in &mut found {
+            let source = before
+                .selection
+                .applied()
+                .find(|old| old.object == weakened.policy)
+                .map(|old| old.source);
+            weakened.fate = match source {
+                Some(PolicySource::BuiltIn) => ENDED_BY_FIRST_POLICY,
+                Some(PolicySource::Cluster) => "of the snapshot no longer applies",
+                Some(PolicySource::Named | PolicySource::Repository) | None => "no longer applies",
+            };
+        }
+        found
+    }
+
+    /// A new reason in the project file covers every weakening of the change.
+    fn apply_project_reason(&self, found: &mut [LocatedVerdict]) {
+        let earlier =
+            self.base.project.as_ref().and_then(|project| project.relaxed_because.as_deref());
+        let Some(reason) =
+            self.run.project.relaxed_because.as_deref().filter(|reason| Some(*reason) != earlier)
+        else {
+            return;
         };
-        if after.iter().all(|new| new.object.reference().name != name(old)) {
-            lost.cause = Some("the policy is no longer deployed");
-        }
-        if names.insert(name(old)) {
-            let verdict = finding(lost.policy, lost.violation(enforcement));
-            found.push(LocatedVerdict { source: lost.source, verdict, lacks_pods: false });
-        }
-    }
-    found
-}
-
-/// Whether an object is applied, and is no configuration without webhooks.
-fn is_in_effect(placed: &Placed) -> bool {
-    let is_configuration = placed.object.reference().kind.ends_with("WebhookConfiguration");
-    placed.is_applied && (!is_configuration || placed.object.value()["webhooks"][0].is_object())
-}
-
-/// Whether an object deploys firebreak, or is the webhook configuration that enforces the policies.
-fn is_installation(placed: &Placed) -> bool {
-    const KINDS: [&str; 4] = ["Application", "HelmRelease", "Kustomization", WEBHOOKS];
-    is_in_effect(placed)
-        && name(placed) == NAME
-        && KINDS.contains(&&*placed.object.reference().kind)
-}
-
-/// Reports each part from which a change removes firebreak itself, after which no policy is enforced.
-fn by_uninstalling(
-    base: &[Placed],
-    head: &[Placed],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
-    let before: Vec<&Placed> = base.iter().filter(|placed| is_installation(placed)).collect();
-    let after: Vec<&Placed> = head.iter().filter(|placed| is_installation(placed)).collect();
-    // A named path counts as applied even after its deployer is gone.
-    let is_kept_by = |old: &Placed, new: &Placed| old.deployer.is_none() || new.deployer.is_some();
-    let count_parts = |all: &[&Placed], old: &Placed| {
-        let alike = all.iter().filter(|other| is_kept_by(old, other));
-        alike.map(|other| &other.part).collect::<BTreeSet<_>>().len()
-    };
-    // An installation that has only moved, or has another deployer now, leaves as many parts with one.
-    let removed = before.iter().filter(|old| {
-        count_parts(&after, old) < count_parts(&before, old)
-            && !after.iter().any(|new| new.part == old.part && is_kept_by(old, new))
-    });
-    // A reason covers the other objects of its part, but not the installation of another cluster.
-    let mut by_part = BTreeMap::new();
-    for old in removed {
-        let subject = by_part.entry(&old.part).or_insert(*old);
-        if weakening::reason_of(&old.object).is_some() {
-            *subject = old;
+        for judged in found {
+            let violations = std::mem::take(&mut judged.verdict.violations).into_iter();
+            // One that has a reason of its own has no remedy left.
+            let explained = violations.map(|violation| {
+                if violation.remedy.is_empty() {
+                    violation
+                } else {
+                    with_reason(violation, Some(reason))
+                }
+            });
+            judged.verdict.set_violations(explained.collect());
         }
     }
-    let message = "the change uninstalls firebreak, so its cluster enforces no policy any more";
-    by_part.into_values().map(|subject| removal(subject, message, enforcement)).collect()
-}
-
-fn applied<'p>(all: &'p [Placed], kind: &str, wanted: &str) -> Vec<&'p Placed> {
-    let named = all.iter().filter(|placed| is_in_effect(placed) && name(placed) == wanted);
-    named.filter(|placed| placed.object.reference().kind == kind).collect()
-}
-
-/// Reports each guard on pods or on data that a change removes, while firebreak itself stays.
-fn by_removing_guards(
-    base: &[Placed],
-    head: &[Placed],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
-    // A configuration that has only moved leaves as many of its name.
-    let removed = |kind: &str, wanted: &str| {
-        let mut before = applied(base, kind, wanted);
-        let after = applied(head, kind, wanted);
-        let has_fewer = after.len() < before.len();
-        before.retain(|old| has_fewer && after.iter().all(|new| new.part != old.part));
-        before
-    };
-    let uninstalled = removed(WEBHOOKS, NAME);
-    if !uninstalled.is_empty() && !head.iter().any(is_installation) {
-        return Vec::new();
-    }
-    // The two configurations of the guard on data make one finding, and one reason covers both.
-    let mut by_guard = BTreeMap::new();
-    for (kind, wanted, guarded) in GUARDS {
-        for guard in removed(kind, wanted) {
-            if uninstalled.iter().any(|old| old.part == guard.part) {
-                continue;
-            }
-            let subject = by_guard.entry((&guard.part, guarded)).or_insert(guard);
-            if weakening::reason_of(&guard.object).is_some() {
-                *subject = guard;
-            }
-        }
-    }
-    let report = |((_, guarded), guard)| {
-        removal(guard, &format!("the change removes the guard on {guarded}"), enforcement)
-    };
-    by_guard.into_iter().map(report).collect()
-}
-
-/// Returns the finding for a removed part of firebreak, which is a warning if the base has a reason for it.
-fn removal(subject: &Placed, message: &str, enforcement: Enforcement) -> LocatedVerdict {
-    let violation = Violation::new(ReasonCode::PolicyWeakened);
-    let violation = match weakening::reason_of(&subject.object) {
-        Some(reason) => Violation {
-            message: format!("{message}, with the reason {reason:?}"),
-            enforcement: Enforcement::Warn,
-            ..violation
-        },
-        None => Violation {
-            message: message.to_owned(),
-            remedy: format!(
-                "if that is meant, first merge this object with the annotation `{}` and a reason",
-                weakening::REASON
-            ),
-            enforcement,
-            ..violation
-        },
-    };
-    let verdict = finding(&subject.object, violation);
-    LocatedVerdict { source: subject.source.clone(), verdict, lacks_pods: false }
-}
-
-/// Reports a project file whose new exclude patterns hide a part of the same change.
-pub(super) fn by_excludes(
-    checkout: &Checkout,
-    project_file: &Path,
-    enforcement: Enforcement,
-) -> anyhow::Result<Option<LocatedVerdict>> {
-    let hidden = checkout.newly_excluded_changes(project_file)?;
-    if hidden.is_empty() {
-        return Ok(None);
-    }
-    let files = short_list(hidden.iter().map(String::as_str));
-    let violation = Violation {
-        message: format!(
-            "the change excludes files that it also touches, so they are not checked: {files}"
-        ),
-        remedy: "merge the change of `exclude` first, in a pull request of its own".to_owned(),
-        enforcement,
-        ..Violation::new(ReasonCode::PolicyWeakened)
-    };
-    // A verdict needs an object as its subject.
-    let subject = Object::new(
-        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ProjectSetting", "metadata": {"name": "exclude"}}),
-    )?;
-    let source = SourceLocation { file: project_file.display().to_string(), line: 1 };
-    Ok(Some(LocatedVerdict { source, verdict: finding(&subject, violation), lacks_pods: false }))
 }

@@ -13,6 +13,7 @@ use crate::cli::commands::ui::Source;
 use crate::cli::inputs::DEFAULT_POLICIES;
 use crate::cli::inputs::examples::{self, now};
 use crate::cli::inputs::manifest::ManifestSet;
+use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::report::templates::asset;
 use crate::cluster::k8s::review;
 use crate::guard::policy::PolicySet;
@@ -80,5 +81,6 @@ pub(super) fn source() -> anyhow::Result<Source> {
     }
     let page = json!(HistoryPage::new("example-denials", page));
     all.manifests.extend(read(&page.to_string())?);
-    Ok(Source::world(all, "shop-prod".to_owned(), Some(now()))?.with_examples(submitted))
+    Ok(Source::world(all, "shop-prod".to_owned(), Some(now()), &PolicyOverride::default())?
+        .with_examples(submitted))
 }

@@ -7,6 +7,7 @@ use super::coverage::VIEWER;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
 use super::webhook::REINSTALL;
+use crate::api::policy::edition::with_edition_defaults;
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::request::User;
 use crate::base::shell::shell_quote;
@@ -98,7 +99,9 @@ fn stops(observed: &Observation, granted: &Granted) -> Finding {
     let fix = "set the chart value rbac.stopChaos=true, or copy the ClusterRole and ClusterRoleBinding firebreak-stops from manifests/rbac.yaml into your own manifests";
     let message = "an EmergencyStop denies new chaos, but firebreak cannot end all live chaos";
     let mut policies = observed.cluster.all(GROUP, POLICY);
-    let finding = match policies.find(|it| it.value()["spec"]["onBreach"] == "Abort") {
+    let finding = match policies
+        .find(|policy| with_edition_defaults(policy).value()["spec"]["onBreach"] == "Abort")
+    {
         Some(policy) => Check::Stops
             .finding(
                 Status::Problem,

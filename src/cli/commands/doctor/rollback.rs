@@ -232,6 +232,11 @@ impl Baseline {
         found.extend(
             own.filter(Field::is_set).map(|field| format!("unknown field {}", field.path())),
         );
+        if spec.get("edition").is_set()
+            && schema["properties"]["spec"]["properties"]["edition"].is_null()
+        {
+            found.push("its limits would go with the edition; `firebreak check --show-policies --context` prints them, so write them out".to_owned());
+        }
         if kind == STOP && !self.stops_all_chaos {
             found.push("a stop ends only runs, and denies no other chaos".to_owned());
         }
@@ -377,6 +382,15 @@ mod tests {
                 [Release::V0_2, Release::V0_1].map(|release| obstacles(release, &object));
             assert_eq!(first.matches(expected).count(), 1, "{spec}: {first}");
             assert_eq!(second, if is_new { first } else { String::new() }, "{spec}");
+        }
+    }
+
+    #[test]
+    fn edition_is_an_obstacle_for_every_release_so_far() {
+        let policy = object(POLICY, &json!({"edition": 2027}));
+        for release in Release::value_variants() {
+            let found = obstacles(*release, &policy);
+            assert!(found.contains("unknown field spec.edition; its limits would go"), "{found}");
         }
     }
 

@@ -22,18 +22,21 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
 use crate::base::yaml;
 use crate::chaos::Experiment;
-use crate::cli::commands::check::undeployed::Undeployed;
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::list_errors::ClusterForbidden;
-use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
-use crate::cli::inputs::project::{HasInputs, Inputs};
+use crate::cli::inputs::policies::PolicyOverride;
+use crate::cli::inputs::policy_search::unread_policies;
+use crate::cli::inputs::policy_selection::PolicySelection;
+use crate::cli::inputs::project::{HasInputs, Inputs, Project};
 use crate::cli::inputs::repository::RepositoryArgs;
-use crate::cli::inputs::{InputArgs, SubmitterArgs};
+use crate::cli::inputs::{InputArgs, LoadedInputs, SubmitterArgs};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::UniqueNames;
 use crate::guard::policy::{
-    Enforcement, MAX_VALIDITY, NOT_APPROVED, Violation, exemption_targets, schema_errors,
+    Enforcement, MAX_VALIDITY, NOT_APPROVED, PolicySet, Violation, exemption_targets, schema_errors,
 };
+use crate::model::inventory::Inventory;
 use crate::run::sanctioned::{self, CompiledExperiment};
 use text::Terms;
 
@@ -72,6 +75,10 @@ pub(in crate::cli) struct ExemptArgs {
     /// Files or directories with policies to use in addition. Each replaces only the one of its name
     #[arg(long, value_name = "POLICY")]
     add_policy: Vec<String>,
+    #[command(flatten)]
+    edition: EditionArgs,
+    #[arg(skip)]
+    project_settings: Box<Project>,
     #[command(flatten)]
     submitter: SubmitterArgs,
 }
@@ -134,7 +141,9 @@ impl ExemptArgs {
 
     /// Prints an Exemption for each denied object, after judging the object again with it.
     fn draft(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let overrides = PolicyOverride::read_with_added(&self.policy, &self.add_policy)?;
+        let overrides =
+            PolicyOverride::read_with_added(&self.policy, &self.add_policy, self.edition)?
+                .expecting_sync(true);
         let user = self.submitter.user();
         let options = overrides.read_options();
         let mut objects = self.inputs.read_repository(&self.repository, &self.paths)?;
@@ -150,22 +159,30 @@ impl ExemptArgs {
         if !failures.is_empty() {
             bail!("{}", failures.join("\n"));
         }
+        let has_cluster = !self.inputs.meant.is_absent()?;
         let mut worlds = Vec::new();
         for cluster in &mut clusters {
-            let undeployed = Undeployed::find(cluster, &overrides)?;
-            for remark in undeployed.remarks() {
+            let given = overrides.with_repository(cluster.own_policies.clone(), has_cluster);
+            let loaded = &mut cluster.loaded;
+            let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted))?;
+            for remark in selection.remarks(has_cluster) {
                 print_diagnostic(&remark);
             }
-            let in_force = undeployed.add_to(&overrides);
-            let loaded = &mut cluster.loaded;
             loaded.now = Timestamp::from_second(loaded.now.as_second())?;
-            worlds.push((
-                ActivePolicies::choose(in_force, std::mem::take(&mut loaded.permitted))?.set,
-                &*loaded,
-            ));
+            let policies = selection.compile()?.set;
+            let loaded = &*loaded;
+            worlds.push((policies.clone(), loaded, &loaded.inventory));
+            worlds.extend(
+                cluster.declared.iter().map(|declared| (policies.clone(), loaded, declared)),
+            );
         }
         let refused = self.write_drafts(&worlds, out)?;
-        if self.inputs.meant.is_absent()? {
+        if self.edition.defaults().baseline.is_some()
+            && let Some(warning) = unread_policies(&self.project_settings, &self.paths)
+        {
+            print_diagnostic(&warning);
+        }
+        if !has_cluster {
             print_diagnostic(
                 "warning: no cluster was given, so the cluster may deny more: specify --world or --context",
             );
@@ -176,18 +193,18 @@ impl ExemptArgs {
     /// Returns the number of objects that no Exemption can admit.
     fn write_drafts(
         &self,
-        worlds: &[(crate::guard::policy::PolicySet, &crate::cli::inputs::LoadedInputs)],
+        worlds: &[(PolicySet, &LoadedInputs, &Inventory)],
         out: &mut dyn Write,
     ) -> anyhow::Result<usize> {
         let mut seen = BTreeSet::new();
         let mut names = UniqueNames::default();
         let mut denied = 0;
         let mut refused = 0;
-        for ((policies, loaded), subject) in worlds
+        for ((policies, loaded, inventory), subject) in worlds
             .iter()
             .flat_map(|world| world.1.subjects.iter().map(move |subject| (world, subject)))
         {
-            let context = Context::preview(&loaded.inventory, policies);
+            let context = Context::preview(inventory, policies);
             let denial = judge(context, &subject.request, loaded.now);
             if denial.as_ref().is_ok_and(|it| it.violations.is_empty()) {
                 continue;
@@ -357,6 +374,8 @@ impl HasInputs for ExemptArgs {
             paths: Some(&mut self.paths),
             needs_paths: true,
             policies: Some(&mut self.policy),
+            edition: Some(&mut self.edition),
+            project: Some(&mut *self.project_settings),
             // An Exemption starts now, whatever time the project checks at.
             now: None,
             ..Inputs::of_files(&mut self.inputs, &mut self.repository)

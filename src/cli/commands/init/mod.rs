@@ -1,4 +1,4 @@
-//! `firebreak init`: prints a first policy, experiments, a suite, a profile, a drill or backup defaults.
+//! `firebreak init`: sets a repository up, or prints a first policy, experiments, a suite, a profile, a drill or backup defaults.
 
 mod backup_defaults;
 mod backup_lookup;
@@ -12,15 +12,18 @@ mod related;
 mod retarget;
 mod policy;
 mod profile;
+mod repository;
 mod suite;
 
 use std::io::Write;
+use std::path::PathBuf;
 
 use anyhow::bail;
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 
 use crate::cli::inputs::cluster::ClusterArgs;
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::manifest::ManifestSet;
 use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride, ReadOptions, WorldPolicies};
 use crate::cli::inputs::project::{HasInputs, Inputs};
@@ -45,7 +48,10 @@ const SYSTEM_NAMESPACES: [&str; 8] = [
 #[derive(Debug, Clone, Args)]
 pub(in crate::cli) struct InitArgs {
     #[command(subcommand)]
-    command: InitCommand,
+    command: Option<InitCommand>,
+    /// The project file that the repository already has.
+    #[arg(skip)]
+    project_file: Option<PathBuf>,
 }
 
 #[derive(Debug, Clone, Subcommand)]
@@ -76,7 +82,10 @@ enum InitCommand {
 
 impl InitArgs {
     pub(in crate::cli) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        match &self.command {
+        let Some(command) = &self.command else {
+            return repository::set_up(self.project_file.as_deref(), out);
+        };
+        match command {
             InitCommand::Policy(policy) => policy.run(out),
             InitCommand::Experiment(experiment) => experiment.run(out),
             InitCommand::Suite(suite) => suite.print_suites(out),
@@ -140,6 +149,8 @@ struct JudgeArgs {
     /// Files or directories with policies to use instead of those in the world or live cluster
     #[arg(long)]
     policy: Vec<String>,
+    #[command(flatten)]
+    edition: EditionArgs,
     /// Time at which to judge, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     now: Option<Timestamp>,
@@ -148,7 +159,7 @@ struct JudgeArgs {
 impl JudgeArgs {
     /// Reads the cluster, and its policies unless `--policy` names others.
     fn read(&self) -> anyhow::Result<(Inventory, PolicySet)> {
-        let overrides = PolicyOverride::read(&self.policy)?;
+        let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
         let (inventory, found) = self.scope.read(overrides.read_options())?;
         let policies = ActivePolicies::choose(overrides, found)?.set;
         if let Some(broken) = policies.broken().first() {
@@ -174,14 +185,19 @@ fn comment_list(items: impl ExactSizeIterator<Item = String>) -> String {
 
 impl HasInputs for InitArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        let (cluster, policies) = match &mut self.command {
-            InitCommand::Policy(args) => (&mut args.scope.cluster, None),
-            InitCommand::Experiment(experiment::ExperimentArgs { judge: args, .. })
-            | InitCommand::Suite(args) => (&mut args.scope.cluster, Some(&mut args.policy)),
-            InitCommand::Profile(args) => (&mut args.cluster, None),
-            InitCommand::Drill(args) => (&mut args.database.scope.cluster, None),
-            InitCommand::BackupDefaults(args) => (&mut args.database.scope.cluster, None),
+        let Some(command) = &mut self.command else {
+            return Inputs { project_file: Some(&mut self.project_file), ..Inputs::default() };
         };
-        Inputs::of_cluster(cluster, policies)
+        let (cluster, policies, edition) = match command {
+            InitCommand::Policy(args) => (&mut args.scope.cluster, None, Some(&mut args.edition)),
+            InitCommand::Experiment(experiment::ExperimentArgs { judge: args, .. })
+            | InitCommand::Suite(args) => {
+                (&mut args.scope.cluster, Some(&mut args.policy), Some(&mut args.edition))
+            }
+            InitCommand::Profile(args) => (&mut args.cluster, None, None),
+            InitCommand::Drill(args) => (&mut args.database.scope.cluster, None, None),
+            InitCommand::BackupDefaults(args) => (&mut args.database.scope.cluster, None, None),
+        };
+        Inputs { edition, ..Inputs::of_cluster(cluster, policies) }
     }
 }

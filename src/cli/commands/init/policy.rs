@@ -7,8 +7,10 @@ use clap::Args;
 use jiff::Timestamp;
 
 use super::{SYSTEM_NAMESPACES, ScopeArgs, comment_list, is_system};
+use crate::api::policy::edition::Edition;
 use crate::base::request::User;
 use crate::base::selector_text::is_dns_label;
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::yaml_text::{list, scalar};
 use crate::model::assessment::{Assessment, NoBackup};
@@ -79,6 +81,27 @@ const DATABASE_LIMITS: &str = "  limits:
       state: Healthy
 ";
 
+const INTRODUCTION_WITH_EDITION: &str = "\
+# These are the built-in policies, in Audit mode: a cluster records violations and denies nothing.
+# `firebreak check` enforces them in any case. To enforce them in a cluster too:
+#   1. Apply them, and later read what they would have denied: firebreak denials --audit --context
+#   2. Change each `enforcement` to Deny.
+# To make `check` allow more than the built-in ones do, set the limit here, and give that policy the
+# annotation `firebreak.dev/relaxed-because` with your reason.
+";
+
+const WITHOUT_KEPT_VOLUMES: &str = "  # Set the chart value `rbac.keepVolumes=true` and remove this, so that `firebreak undelete` can bring back every row.
+  deletions: {keepVolumes: false}
+";
+
+/// Returns the built-in policies of an edition, in Audit mode.
+pub(super) fn draft(edition: Edition) -> String {
+    let policies = edition.built_in_policies();
+    let start = policies.find("---").unwrap_or(0);
+    let audited = policies[start..].replace("enforcement: Deny", "enforcement: Audit");
+    format!("{INTRODUCTION_WITH_EDITION}{audited}")
+}
+
 /// Arguments of `init policy`.
 #[derive(Debug, Clone, Args)]
 pub(super) struct PolicyArgs {
@@ -87,6 +110,8 @@ pub(super) struct PolicyArgs {
     /// Name of the policy for workloads, and prefix of the other names
     #[arg(long, default_value = "baseline", value_parser = parse_name)]
     name: String,
+    #[command(flatten)]
+    pub(super) edition: EditionArgs,
 }
 
 fn parse_name(text: &str) -> Result<String, &'static str> {
@@ -96,6 +121,10 @@ fn parse_name(text: &str) -> Result<String, &'static str> {
 
 impl PolicyArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        if let Some(edition) = self.edition.defaults().baseline {
+            write!(out, "{}", self.draft_of(edition)?)?;
+            return Ok(Outcome::Fine);
+        }
         let (inventory, _) = self.scope.read(super::ReadOptions::new(false))?;
         let groups = self.scope.groups(&inventory);
         write!(out, "{INTRODUCTION}")?;
@@ -107,6 +136,35 @@ impl PolicyArgs {
         Ok(Outcome::Fine)
     }
 
+    /// Adapts the draft of an edition to the arguments, and to the cluster if there is one.
+    fn draft_of(&self, edition: Edition) -> anyhow::Result<String> {
+        let mut text = draft(edition)
+            .replace(
+                "name: baseline-system\n",
+                &format!("name: {}\n", scalar(&format!("{}-system", self.name))),
+            )
+            .replace("name: baseline\n", &format!("name: {}\n", scalar(&self.name)));
+        let inventory = if self.scope.cluster.is_absent()? {
+            Inventory::default()
+        } else {
+            self.scope.read(super::ReadOptions::new(false))?.0
+        };
+        text = text.replace(&list(SYSTEM_NAMESPACES), &self.system_namespaces(&inventory));
+        if !self.scope.namespaces.is_empty() {
+            let own = format!("  protects:\n    namespaces: {}\n", list(&self.scope.namespaces));
+            text = text.replace("  protects: {}\n", &own);
+        }
+        if installed_account(inventory.referenced_objects()).is_some()
+            && !may_keep_volumes(&inventory)
+        {
+            text = text.replace(
+                "  enforcement: Audit\n",
+                &format!("  enforcement: Audit\n{WITHOUT_KEPT_VOLUMES}"),
+            );
+        }
+        Ok(text)
+    }
+
     fn header(&self, suffix: &str) -> String {
         let name = scalar(&format!("{}{suffix}", self.name));
         format!(
@@ -115,8 +173,8 @@ impl PolicyArgs {
         )
     }
 
-    /// Returns the policy for the system namespaces, also those that do not exist yet.
-    fn system(&self, inventory: &Inventory) -> String {
+    /// Lists the system namespaces, also those that do not exist yet.
+    fn system_namespaces(&self, inventory: &Inventory) -> String {
         let existing = inventory.namespaces().map(|(name, _)| name);
         let others = existing.filter(|name| is_system(name) && !SYSTEM_NAMESPACES.contains(name));
         let account = installed_account(inventory.referenced_objects());
@@ -124,11 +182,15 @@ impl PolicyArgs {
         let own = own.map(|(namespace, _)| namespace).filter(|name| !is_system(name));
         let names = SYSTEM_NAMESPACES.into_iter().chain(others).chain(own);
         let names = names.filter(|name| self.scope.namespaces.iter().all(|wanted| wanted != name));
+        list(names)
+    }
+
+    fn system(&self, inventory: &Inventory) -> String {
         format!(
             "# No chaos may reach Kubernetes, firebreak, the chaos tools or shared infrastructure.\n\
              {}  protects:\n    namespaces: {}\n  limits:\n    protected: true\n",
             self.header("-system"),
-            list(names)
+            self.system_namespaces(inventory)
         )
     }
 

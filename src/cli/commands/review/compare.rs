@@ -64,9 +64,24 @@ pub fn judge_both(
     before: &PolicySet,
     after: &PolicySet,
 ) -> Vec<VerdictPair> {
+    judge_versions(objects, before, after, true)
+}
+
+/// Like [`judge_both`]. Unless `judges_windows` is set, the result does not depend on the time of day.
+pub(super) fn judge_versions(
+    objects: &mut ReviewInputs,
+    before: &PolicySet,
+    after: &PolicySet,
+    judges_windows: bool,
+) -> Vec<VerdictPair> {
     let subjects = std::mem::take(&mut objects.subjects).into_iter();
     let inventory = objects.inventory.without_stops();
-    let times = window_times(before, after, objects.now).into_iter();
+    let times = if judges_windows {
+        window_times(before, after, objects.now)
+    } else {
+        vec![WindowTime::Ignored]
+    };
+    let times = times.into_iter();
     let versions: Vec<_> =
         times.map(|time| [before, after].map(|version| version.with_window_time(time))).collect();
     let pairs = subjects.filter_map(|subject| {

@@ -21,14 +21,21 @@ use std::path::{Path, PathBuf};
 use anyhow::bail;
 use clap::{Args, ValueEnum};
 
+use crate::base::object::escape_to_one_line;
+use crate::cli::inputs::edition::{EditionArgs, edition_hint};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::cli::inputs::policies::built_in_policies;
 use crate::cli::inputs::project::{HasInputs, Inputs, Project};
+use crate::cli::inputs::repository::revision::{Checkout, merge_base};
+use crate::cli::report::formats::markdown::escape;
 use crate::cli::report::formats::{CiFormat, ReportFormat};
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cli::terminal::{Format, Outcome};
+use crate::guard::policy::Enforcement;
 use objects::ReviewInputArgs;
-use report::{ChangeKind, ReviewReport, review_clusters};
+use report::{ChangeKind, ReviewReport, ReviewTerms, review_clusters};
 use version::PolicyVersion;
+use weakening::{ENDED_BY_FIRST_POLICY, WeakenedPolicy};
 
 pub use crate::compat::cli_paths::cli_review::*;
 
@@ -53,6 +60,8 @@ pub struct ReviewArgs {
     project_policies: Vec<String>,
     #[arg(skip)]
     project_file: Option<PathBuf>,
+    #[command(flatten)]
+    edition: EditionArgs,
     #[command(flatten)]
     against: ReviewInputArgs,
     /// Changes that cause exit code 1
@@ -83,7 +92,8 @@ impl ReviewArgs {
     /// # Errors
     /// Fails if a version or the cluster cannot be read, or the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let mut before = self.version(&self.from)?;
+        let from = self.old_version()?;
+        let mut before = self.version(&from)?;
         let mut after = self.version(&self.to)?;
         if before.set.is_empty() && after.set.is_empty() {
             let from = &self.from;
@@ -103,39 +113,139 @@ impl ReviewArgs {
         let names_only_new_places =
             !self.policy.is_empty() && !before.missing.is_empty() && after.missing.is_empty();
         if names_only_new_places {
-            (before, after) = self.with_old_places()?.unwrap_or((before, after));
+            (before, after) = self.with_old_places(&from)?.unwrap_or((before, after));
         }
         let mut clusters = self.against.read_clusters()?;
-        if let Some(time) = self.against.file_time()? {
+        before.name.clone_from(&self.from);
+        let file_time = self.against.file_time()?;
+        if let Some(time) = &file_time {
             before.set = time.adjust(&before.set);
             after.set = time.adjust(&after.set);
             for objects in &mut clusters {
                 objects.now = time.now;
             }
         }
-        let mut report = review_clusters(&before, &after, clusters);
+        let weakened = self.weakened(&before, &after)?;
+        let fails_on_weakening = self.edition.defaults().fails_on_weakening;
+        let terms = ReviewTerms {
+            weakened: &weakened,
+            fails_on_weakening,
+            judges_windows: file_time.is_none(),
+        };
+        let (mut report, uncounted) = review_clusters(&before, &after, clusters, terms);
         if report.summary.compared == 0 && report.failures.is_empty() {
             let source = SourceLocation::without_line(&self.to);
             report.failures.push(InputFailure::at(source, NOTHING_COMPARED));
         }
+        self.write(&report, &after, &self.warnings(&uncounted, &report), out)?;
+        Ok(self.outcome(&report))
+    }
+
+    fn write(
+        &self,
+        report: &ReviewReport,
+        after: &PolicyVersion,
+        warnings: &[String],
+        out: &mut dyn Write,
+    ) -> anyhow::Result<()> {
         match self.format {
             ReportFormat::Plain(Format::Text) => {
-                write_sanitized(out, |out| text::write(out, &report))?;
+                write_sanitized(out, |out| {
+                    text::write_list(out, ("", "", "\n"), warnings.iter().cloned())?;
+                    text::write(out, report)
+                })?;
             }
-            ReportFormat::Plain(Format::Json) => crate::cli::report::write(out, &report)?,
-            ReportFormat::In(CiFormat::Markdown) => markdown::write(out, &report)?,
+            ReportFormat::Plain(Format::Json) => {
+                for warning in warnings {
+                    print_diagnostic(warning);
+                }
+                crate::cli::report::write(out, report)?;
+            }
+            ReportFormat::In(CiFormat::Markdown) => {
+                markdown::write(out, report)?;
+                text::write_list(
+                    out,
+                    ("", "- ", "\n"),
+                    warnings.iter().map(|warning| escape(warning)),
+                )?;
+            }
             ReportFormat::In(form) => {
                 let fails = |change| self.fail_on.fails_on(change);
-                findings::from_report(&report, &after, fails).write(out, form)?;
+                for warning in warnings {
+                    print_diagnostic(warning);
+                }
+                findings::from_report(report, after, fails).write(out, form)?;
             }
         }
-        Ok(self.outcome(&report))
+        Ok(())
+    }
+
+    /// Whether it compares the working directory with a revision.
+    fn is_of_branch(&self) -> bool {
+        self.to == "." && !Path::new(&self.from).exists()
+    }
+
+    /// Returns the version to compare with. A branch is compared with the commit at which it left that revision.
+    fn old_version(&self) -> anyhow::Result<String> {
+        if !self.is_of_branch() {
+            return Ok(self.from.clone());
+        }
+        let tip = git::resolve_commit(&self.from)?;
+        let common = merge_base(&tip);
+        Ok(if common == tip { self.from.clone() } else { common })
+    }
+
+    /// Finds the policies that the gate would report: as they are written, and as they are deployed.
+    fn weakened(
+        &self,
+        before: &PolicyVersion,
+        after: &PolicyVersion,
+    ) -> anyhow::Result<Vec<WeakenedPolicy>> {
+        let new = weakening::located(&after.written);
+        let mut found = weakening::find(&weakening::located(&before.written), &new);
+        if self.is_of_branch() {
+            let [base, head] = self.against.read_placed(&Checkout::of(&self.from)?)?;
+            let mut deployed = weakening::as_deployed(&base, &head);
+            deployed.retain(|other| found.iter().all(|known| known.name() != other.name()));
+            found.append(&mut deployed);
+        }
+        if before.set.is_empty() && self.edition.defaults().baseline.is_none() {
+            let built_in = built_in_policies(None)?;
+            let old: Vec<_> =
+                built_in.iter().map(|policy| (policy, SourceLocation::without_line(""))).collect();
+            for mut ended in weakening::find(&old, &new) {
+                ended.fate = ENDED_BY_FIRST_POLICY;
+                // They were never in the files, so they are only a warning.
+                ended.is_built_in = true;
+                found.push(ended);
+            }
+        }
+        Ok(found)
+    }
+
+    /// Describes the weakenings that the report does not count.
+    fn warnings(&self, uncounted: &[&WeakenedPolicy], report: &ReviewReport) -> Vec<String> {
+        let describe = |weakened: &&WeakenedPolicy| {
+            let message = weakened.violation(Enforcement::Warn).message;
+            escape_to_one_line(&format!("warning: policy {}: {message}", weakened.name()))
+        };
+        let mut warnings: Vec<String> = uncounted.iter().map(describe).collect();
+        let would_fail =
+            uncounted.iter().any(|weakened| weakened.reason.is_none() && !weakened.is_built_in);
+        if would_fail && report.summary.allowed == 0 && !self.edition.defaults().fails_on_weakening
+        {
+            warnings.push(edition_hint("a weakened policy fails the review"));
+        }
+        warnings
     }
 
     /// Reads both versions with the files that a policy has left, because it may have moved to a
     /// path of `--policy`. Returns `None` if there are no such files.
-    fn with_old_places(&self) -> anyhow::Result<Option<(PolicyVersion, PolicyVersion)>> {
-        let old_places = version::files_that_lost_a_policy(&self.from, &self.to)?;
+    fn with_old_places(
+        &self,
+        from: &str,
+    ) -> anyhow::Result<Option<(PolicyVersion, PolicyVersion)>> {
+        let old_places = version::files_that_lost_a_policy(from, &self.to)?;
         if old_places.is_empty() {
             return Ok(None);
         }
@@ -144,7 +254,7 @@ impl ReviewArgs {
             old_places.join(", ")
         ));
         let paths = [self.policy.clone(), old_places].concat();
-        Ok(Some((PolicyVersion::read(&self.from, &paths)?, PolicyVersion::read(&self.to, &paths)?)))
+        Ok(Some((PolicyVersion::read(from, &paths)?, PolicyVersion::read(&self.to, &paths)?)))
     }
 
     /// Reads a version. All of it is searched unless it has the layout of the project.
@@ -152,7 +262,9 @@ impl ReviewArgs {
         let dir = Path::new(name);
         let has_layout =
             !dir.is_dir() || self.project_policies.iter().any(|path| dir.join(path).exists());
-        let use_project = self.policy.is_empty() && has_layout;
+        // Where policies add up, those of the project file are only some of them.
+        let adds_up = self.edition.defaults().baseline.is_some();
+        let use_project = self.policy.is_empty() && has_layout && !adds_up;
         if !use_project {
             return PolicyVersion::read(name, &self.policy);
         }
@@ -176,7 +288,7 @@ impl ReviewArgs {
         // git refuses a project file outside the repository, which no revision has.
         let found = git::read_files(&commit, &[file.display().to_string()], |_| true);
         let text = found.unwrap_or_default().pop().map(|(_, text)| text);
-        Ok(text.map(|text| Project::policies_in_revision(file, &text)).unwrap_or_default())
+        Ok(text.map(|text| Project::of_revision(file, &text).policies).unwrap_or_default())
     }
 
     fn outcome(&self, report: &ReviewReport) -> Outcome {
@@ -205,6 +317,7 @@ impl HasInputs for ReviewArgs {
         Inputs {
             policies: Some(&mut self.project_policies),
             project_file: Some(&mut self.project_file),
+            edition: Some(&mut self.edition),
             ..self.against.inputs()
         }
     }

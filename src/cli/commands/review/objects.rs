@@ -16,6 +16,8 @@ use crate::cli::inputs::live::{experiments_list_failure, list_failures};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 use crate::cli::inputs::project::{HasInputs, Inputs};
+use crate::cli::inputs::repository::pruning::Placed;
+use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::inputs::repository::{RepositoryArgs, RepositoryObjects};
 use crate::cli::inputs::time::FileTime;
 use crate::cli::inputs::{InputArgs, InputRequest, SubmitterArgs};
@@ -80,6 +82,19 @@ impl ReviewInputArgs {
             paths,
             &self.inputs.meant.world,
         )
+    }
+
+    /// Returns the objects of the working directory with their deployers, at a revision and as they are now.
+    pub(super) fn read_placed(&self, revision: &Checkout) -> anyhow::Result<[Vec<Placed>; 2]> {
+        let namespace = self.inputs.default_namespace()?;
+        let reader = ManifestReader::with_namespace(&namespace);
+        let mut repository = self.repository.clone();
+        repository.places_objects = true;
+        repository.reports_gaps = true;
+        let paths = [".".to_owned()];
+        let world = &self.inputs.meant.world;
+        let base = revision.read(&repository, &reader, &paths, world)?;
+        Ok([base.placed, repository.read(&reader, &paths, world)?.placed])
     }
 
     /// Like [`Self::read`], for each cluster of a repository.

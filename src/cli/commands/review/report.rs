@@ -9,7 +9,7 @@ use super::compare::{self, ClauseEffect, VerdictChange, VerdictPair};
 use super::diff::{self, PolicyChange};
 use super::objects::ReviewInputs;
 use super::version::PolicyVersion;
-use super::weakening;
+use super::weakening::{self, WeakenedPolicy};
 use crate::base::request::{Request, User};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest::Manifest;
@@ -153,70 +153,100 @@ pub fn review(
     after: &PolicyVersion,
     objects: ReviewInputs,
 ) -> ReviewReport {
-    review_clusters(before, after, vec![objects])
+    let weakened =
+        weakening::find(&weakening::located(&before.written), &weakening::located(&after.written));
+    let terms =
+        ReviewTerms { weakened: &weakened, fails_on_weakening: false, judges_windows: true };
+    review_clusters(before, after, vec![objects], terms).0
 }
 
-/// Stands for what a policy no longer denies, where the chaos objects do not show it: deletions, and
-/// everything that a policy which leaves Deny mode used to deny.
-fn unguarded(
-    before: &PolicyVersion,
-    after: &PolicyVersion,
-    compared: &[VerdictPair],
-) -> Vec<VerdictPair> {
-    let is_shown = |policy: &str| {
-        compared.iter().any(|pair| {
+/// What a review counts, besides the verdicts on chaos.
+#[derive(Clone, Copy)]
+pub(super) struct ReviewTerms<'w> {
+    pub(super) weakened: &'w [WeakenedPolicy],
+    /// Whether each weakening without a reason counts as newly allowed.
+    pub(super) fails_on_weakening: bool,
+    /// Whether there is a time at which to judge windows. Otherwise they are only compared.
+    pub(super) judges_windows: bool,
+}
+
+impl<'w> ReviewTerms<'w> {
+    /// Adds a newly allowed subject for each weakening that counts, and returns the others.
+    fn add_weakenings(self, pairs: &mut Vec<VerdictPair>) -> Vec<&'w WeakenedPolicy> {
+        let mut uncounted = Vec::new();
+        for weakened in self.weakened {
+            let Some(limit) = self.counted_limit(weakened, pairs) else {
+                uncounted.push(weakened);
+                continue;
+            };
+            let request = Request::create(weakened.policy.clone(), User::default());
+            let violation = Violation {
+                policy: weakened.name().to_owned(),
+                limit: limit.to_owned(),
+                message: weakened.message(),
+                ..Violation::new(ReasonCode::PolicyWeakened)
+            };
+            pairs.push(VerdictPair {
+                source: weakened.source.clone(),
+                before: Verdict::of(&request, vec![violation]),
+                after: Verdict::of(&request, Vec::new()),
+            });
+        }
+        uncounted
+    }
+
+    /// Returns the limit under which a weakening counts. Some always do, because no chaos object can show them.
+    fn counted_limit(
+        self,
+        weakened: &'w WeakenedPolicy,
+        compared: &[VerdictPair],
+    ) -> Option<&'w str> {
+        let is_shown = compared.iter().any(|pair| {
             pair.change() == VerdictChange::Allowed
-                && pair.before.enforced(Enforcement::Deny).any(|denial| denial.policy == policy)
-        })
-    };
-    let pair = |weakening: weakening::Weakening<'_>| {
-        let policy = weakening.policy.reference().name.clone();
-        let (limit, message) = if weakening.clauses.iter().any(|clause| clause == "deletions") {
-            (
-                "deletions",
-                "the old version guards against deletions of databases that the new one allows",
-            )
-        } else if weakening.stops_denying && !is_shown(&policy) {
-            (
-                "enforcement",
-                "the old version is in Deny mode, and the new one admits what violates it",
-            )
+                && pair
+                    .before
+                    .enforced(Enforcement::Deny)
+                    .any(|denial| denial.policy == weakened.name())
+        });
+        let has_lost = |wanted: &str| weakened.parts.iter().any(|part| part == wanted);
+        if weakened.is_built_in || self.fails_on_weakening && weakened.reason.is_some() {
+            None
+        } else if has_lost("deletions") {
+            Some("deletions")
+        } else if is_shown {
+            None
+        } else if weakened.stops_denying {
+            Some("enforcement")
+        } else if has_lost("windows") && !self.judges_windows {
+            Some("windows")
+        } else if self.fails_on_weakening {
+            weakened.parts.first().map(|part| part.trim_start_matches("limits."))
         } else {
-            return None;
-        };
-        let request = Request::create(weakening.policy.clone(), User::default());
-        let violation = Violation {
-            policy,
-            limit: limit.to_owned(),
-            message: message.to_owned(),
-            enforcement: Enforcement::Deny,
-            ..Violation::new(ReasonCode::PolicyWeakened)
-        };
-        Some(VerdictPair {
-            source: weakening.source,
-            before: Verdict::of(&request, vec![violation]),
-            after: Verdict::of(&request, Vec::new()),
-        })
-    };
-    weakening::find(&before.written, &after.written).into_iter().filter_map(pair).collect()
+            None
+        }
+    }
 }
 
 /// Like [`review`], for at least one cluster. A change that several of them share is reported once.
-pub(super) fn review_clusters(
+/// Also returns the weakenings that the report does not count.
+pub(super) fn review_clusters<'w>(
     before: &PolicyVersion,
     after: &PolicyVersion,
     mut clusters: Vec<ReviewInputs>,
-) -> ReviewReport {
+    terms: ReviewTerms<'w>,
+) -> (ReviewReport, Vec<&'w WeakenedPolicy>) {
     let mut pairs: Vec<VerdictPair> = clusters
         .iter_mut()
-        .flat_map(|objects| compare::judge_both(objects, &before.set, &after.set))
+        .flat_map(|objects| {
+            compare::judge_versions(objects, &before.set, &after.set, terms.judges_windows)
+        })
         .collect();
     let mut seen = std::collections::BTreeSet::new();
     pairs.retain(|pair| {
         clusters.len() == 1
             || seen.insert((pair.source.to_string(), pair.after.subject.clone(), pair.change()))
     });
-    pairs.extend(unguarded(before, after, &pairs));
+    let uncounted = terms.add_weakenings(&mut pairs);
     let objects = clusters.swap_remove(0);
     let mut summary = ReviewSummary { not_judged: objects.not_judged, ..ReviewSummary::default() };
     let mut classified = Vec::new();
@@ -241,7 +271,7 @@ pub(super) fn review_clusters(
     };
     let exemptions = compare::exemptions(after);
     let idle = exemptions.filter_map(|it| idle_exemption(it, &pairs, objects.now));
-    ReviewReport {
+    let report = ReviewReport {
         version: VERSION,
         from: before.name.clone(),
         to: after.name.clone(),
@@ -254,7 +284,8 @@ pub(super) fn review_clusters(
         skipped: objects.skipped,
         failures: objects.failures,
         summary,
-    }
+    };
+    (report, uncounted)
 }
 
 impl ReviewSummary {

@@ -1,236 +1,160 @@
-//! Finds the clauses that a new version of the policies relaxes or drops, whether or not any object shows it.
+//! The policies that a change weakens, with their places and the reason that the change gives.
+//! `check --base` and `review` report the same ones.
 
-use serde_json::Value;
+use std::collections::BTreeSet;
 
-use super::clauses::{Clause, clauses};
-use crate::api::policy::{GROUP, POLICY};
-use crate::base::calendar::parse_own_duration;
+use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::Object;
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::Manifest;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
+use crate::cli::inputs::repository::pruning::Placed;
+use crate::guard::policy::{Enforcement, ReasonCode, Violation, weakening};
 
-/// Annotation of a policy that says why the change which adds it relaxes that policy.
-pub(crate) const REASON: &str = "firebreak.dev/relaxed-because";
+/// What becomes of the built-in policies without an edition.
+pub(crate) const ENDED_BY_FIRST_POLICY: &str =
+    "is built in, and ends with the first policy of your own";
 
-/// Returns the reason in an object's annotation, unless it is blank.
-pub(crate) fn reason_of(object: &Object) -> Option<&str> {
-    object.annotation(REASON).map(str::trim).filter(|reason| !reason.is_empty())
-}
+/// Number of changes that a message names.
+const MAX_CHANGES: usize = 6;
 
-/// Values of settings, each from the most permissive to the strictest.
-const ORDERS: [&[&str]; 6] = [
-    &["Allow", "Audit", "Warn", "Deny"],
-    &["Backup", "Confirmation"],
-    &["WithHealthyStandby", "Never"],
-    &["Ignore", "Keep"],
-    &["Any", "Healthy"],
-    &["Report", "Abort"],
-];
+/// A policy or an Exemption, and where it was found.
+pub(crate) type Located<'o> = (&'o Object, SourceLocation);
 
-/// The clauses of one policy that no policy of the new version holds up.
-pub(crate) struct Weakening<'m> {
-    pub(crate) policy: &'m Object,
+/// A policy that is not known to allow as little as before.
+pub(crate) struct WeakenedPolicy {
+    pub(crate) policy: Object,
     pub(crate) source: SourceLocation,
-    pub(crate) clauses: Vec<String>,
-    /// What weakens the clauses, if it is outside them.
-    pub(crate) cause: Option<&'static str>,
+    /// The paths of the parts that no new policy holds up.
+    pub(crate) parts: Vec<String>,
+    /// What the change does to it. There is nothing if it is gone.
+    changes: Vec<String>,
+    /// What has become of it if it is gone.
+    pub(crate) fate: &'static str,
+    pub(crate) is_built_in: bool,
     /// Whether the policy leaves Deny mode.
     pub(crate) stops_denying: bool,
-    /// The reason that the change gives.
-    reason: Option<&'m str>,
+    /// The new reason that the change gives.
+    pub(crate) reason: Option<String>,
 }
 
-impl Weakening<'_> {
+impl WeakenedPolicy {
+    pub(crate) fn name(&self) -> &str {
+        &self.policy.reference().name
+    }
+
+    pub(crate) fn message(&self) -> String {
+        let (list, separator) =
+            if self.changes.is_empty() { (&self.parts, ", ") } else { (&self.changes, "; ") };
+        let mut named = list.iter().take(MAX_CHANGES).cloned().collect::<Vec<_>>();
+        if list.len() > MAX_CHANGES {
+            named.push(format!("and {} more", list.len() - MAX_CHANGES));
+        }
+        let named = named.join(separator);
+        if self.changes.is_empty() {
+            format!(
+                "the change allows more: the policy {}, and no other is known to hold up its {named}",
+                self.fate
+            )
+        } else {
+            format!("the change relaxes the policy, or is not known to keep it as strict: {named}")
+        }
+    }
+
     pub(crate) fn violation(&self, enforcement: Enforcement) -> Violation {
-        let cause = self.cause.map(|cause| format!(" ({cause})")).unwrap_or_default();
-        let message = format!("the change relaxes or removes {}{cause}", self.clauses.join(", "));
-        let violation = Violation::new(ReasonCode::PolicyWeakened);
-        match self.reason {
-            Some(reason) => Violation {
-                message: format!("{message}, with the reason {reason:?}"),
-                enforcement: Enforcement::Warn,
-                ..violation
-            },
-            None => Violation {
-                message,
-                remedy: format!(
-                    "if that is meant, give the policy the annotation `{REASON}` with a new reason; to remove a policy, first merge it with that and `enforcement: Audit`, and without `keepVolumes`"
-                ),
-                enforcement,
-                ..violation
-            },
-        }
+        let remedy = if self.changes.is_empty() {
+            "if that is meant, give .firebreak.yaml a new reason, as `relaxedBecause: REASON`"
+                .to_owned()
+        } else {
+            format!(
+                "if that is meant, give the policy the annotation `{RELAXED_BECAUSE}` with a new reason"
+            )
+        };
+        let violation = Violation {
+            message: self.message(),
+            remedy,
+            enforcement,
+            ..Violation::new(ReasonCode::PolicyWeakened)
+        };
+        with_reason(violation, self.reason.as_deref())
     }
 }
 
-/// Reads a number, a percentage or a duration.
-pub(crate) fn amount(text: &str) -> Option<f64> {
-    let number = text.trim_end_matches('%').parse().ok();
-    number.or_else(|| parse_own_duration(text).ok().map(|duration| duration.as_secs_f64()))
+/// Turns a weakening into a warning, if the change gives a reason for it.
+pub(crate) fn with_reason(violation: Violation, reason: Option<&str>) -> Violation {
+    match reason {
+        Some(reason) => Violation {
+            message: format!("{}, with the reason {reason:?}", violation.message),
+            remedy: String::new(),
+            enforcement: Enforcement::Warn,
+            ..violation
+        },
+        None => violation,
+    }
 }
 
-/// Whether the new value of a setting is known to allow more.
-fn is_laxer(name: &str, old: &Value, new: &Value) -> bool {
-    let key = name.rsplit('.').next().unwrap_or(name);
-    let number = |value: &Value| value.as_f64().or_else(|| amount(value.as_str()?));
-    let rank =
-        |value: &Value| ORDERS.iter().find_map(|order| order.iter().position(|word| value == word));
-    match (old, new) {
-        (Value::Bool(was_on), _) => *was_on && new != true,
-        (Value::Null, _) => {
-            key == "maxBackupAge"
-                && number(new)
-                    > Some(crate::model::assessment::DEFAULT_BACKUP_MAX_AGE.as_secs_f64())
+pub(crate) fn located(manifests: &[Manifest]) -> Vec<Located<'_>> {
+    manifests.iter().map(|manifest| (&manifest.object, manifest.into())).collect()
+}
+
+pub(crate) fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<WeakenedPolicy> {
+    let old: Vec<&Object> = before.iter().map(|(object, _)| *object).collect();
+    let new: Vec<&Object> = after.iter().map(|(object, _)| *object).collect();
+    let denies = |policy: &Object| {
+        policy.value()["spec"]["enforcement"].as_str().is_none_or(|mode| mode == "Deny")
+    };
+    let describe = |found: weakening::Weakening<'_>| {
+        let shown = found.successor.unwrap_or(found.policy);
+        let place = after.iter().chain(before).find(|(object, _)| *object == shown);
+        let reason = found
+            .successor
+            .and_then(reason_of)
+            .filter(|reason| reason_of(found.policy) != Some(reason));
+        WeakenedPolicy {
+            policy: found.policy.clone(),
+            source: place
+                .map_or_else(|| SourceLocation::without_line(""), |(_, source)| source.clone()),
+            parts: found.parts,
+            changes: found.changes,
+            fate: "is removed",
+            is_built_in: false,
+            stops_denying: denies(found.policy) && found.successor.is_some_and(|new| !denies(new)),
+            reason: reason.map(str::to_owned),
         }
-        (_, Value::Null) => true,
-        (Value::Object(before), Value::Object(after)) => {
-            // `holds_up` compares the enforcement, whose default is outside the clause.
-            before
-                .keys()
-                .chain(after.keys())
-                .any(|key| key != "enforcement" && is_laxer(key, &old[key], &new[key]))
-        }
-        (Value::Array(before), Value::Array(after))
-            if ["allow", "effects", "trustedNamespaces"].contains(&key) =>
+    };
+    weakening::find(&old, &new).into_iter().map(describe).collect()
+}
+
+/// Compares the policies as deployers apply them, each copy by itself.
+pub(crate) fn as_deployed(base: &[Placed], head: &[Placed]) -> Vec<WeakenedPolicy> {
+    fn deployed(all: &[Placed]) -> Vec<&Placed> {
+        let is_own = |object: &Object| object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION);
+        all.iter().filter(|placed| placed.deployer.is_some() && is_own(&placed.object)).collect()
+    }
+    fn name(placed: &Placed) -> &str {
+        &placed.object.reference().name
+    }
+    let base = deployed(base);
+    let head = deployed(head);
+    let mut names = BTreeSet::new();
+    let mut found = Vec::new();
+    for old in base.iter().filter(|old| old.object.is(GROUP, POLICY)) {
+        // The copy that another cluster already had does not replace this one.
+        let is_other_copy = |new: &Placed| {
+            new.part != old.part
+                && name(new) == name(old)
+                && base.iter().any(|other| other.part == new.part && name(other) == name(old))
+        };
+        let [before, after]: [Vec<Located<'_>>; 2] = [&base, &head].map(|all| {
+            let own = all.iter().filter(|placed| !is_other_copy(placed));
+            own.map(|placed| (&placed.object, placed.source.clone())).collect()
+        });
+        let mut weakened = find(&before, &after).into_iter();
+        if let Some(lost) = weakened.find(|lost| lost.policy == old.object)
+            && names.insert(name(old))
         {
-            after.iter().any(|entry| !before.contains(entry))
+            found.push(WeakenedPolicy { fate: "is no longer deployed", ..lost });
         }
-        (Value::Array(before), Value::Array(after)) => {
-            before.iter().any(|entry| !after.contains(entry))
-        }
-        _ if key.starts_with("min") => number(new) < number(old),
-        _ => number(new) > number(old) || rank(new) < rank(old),
     }
-}
-
-/// Whether a selection has at least what the old one had.
-fn selects_as_much(old: &Value, new: &Value) -> bool {
-    let holds_all = |all: &Value, some: &Value| {
-        let all = all.as_array().map_or(&[][..], Vec::as_slice);
-        some.as_array().is_some_and(|some| {
-            some.iter().all(|entry| all.contains(entry) || all.contains(&"*".into()))
-        })
-    };
-    match new {
-        Value::Object(_) if new["operator"] == "NotIn" => {
-            old["operator"] == "NotIn"
-                && old["key"] == new["key"]
-                && holds_all(&old["values"], &new["values"])
-        }
-        Value::Object(fields) => {
-            fields.iter().all(|(key, field)| selects_as_much(&old[key], field))
-        }
-        Value::Array(conditions) if conditions.iter().all(Value::is_object) => {
-            conditions.iter().all(|condition| {
-                old.as_array()
-                    .into_iter()
-                    .flatten()
-                    .any(|before| selects_as_much(before, condition))
-            })
-        }
-        Value::Array(_) => holds_all(new, old),
-        Value::Null => true,
-        Value::Bool(_) | Value::Number(_) | Value::String(_) => old == new,
-    }
-}
-
-/// Returns the enforcement of a clause in a policy. `deletions` and `teams` can have their own.
-fn enforcement(policy: &Object, clause: &Clause) -> Value {
-    let spec = &policy.value()["spec"];
-    let own = spec[clause.name.as_str()]["enforcement"].as_str();
-    own.or(spec["enforcement"].as_str()).unwrap_or("Deny").into()
-}
-
-/// Whether a new policy enforces the clause of an old one, at least as strictly and as widely.
-fn holds_up(new: &Object, old: &Object, clause: &Clause) -> bool {
-    let is_as_wide =
-        |key: &str| selects_as_much(&old.value()["spec"][key], &new.value()["spec"][key]);
-    let own = clauses(new);
-    // These two are the defaults of `limits.database`.
-    let is_default = ["database", "database.primary", "database.quorum"]
-        .contains(&clause.name.as_str())
-        && new.value()["spec"]["limits"]["database"].is_object();
-    !is_laxer("enforcement", &enforcement(old, clause), &enforcement(new, clause))
-        && is_as_wide("protects")
-        && is_as_wide("matchConditions")
-        && own
-            .iter()
-            .find(|own| own.name == clause.name)
-            .map_or(is_default, |own| !is_laxer(&clause.name, &clause.value, &own.value))
-}
-
-/// Whether a clause has an effect that a change can take away.
-fn is_in_force(policy: &Object, clause: &Clause) -> bool {
-    let level = enforcement(policy, clause);
-    if clause.name == "onBreach" {
-        return clause.value == "Abort" && level == "Deny";
-    }
-    (clause.is_restrictive() || clause.name == "teams") && level != "Audit"
-}
-
-/// `keepVolumes` takes effect in Audit mode too.
-fn keeps_volumes(policy: &Object) -> bool {
-    policy.value()["spec"]["deletions"]["keepVolumes"] == true
-}
-
-fn protects_as_much(new: &Object, old: &Object) -> bool {
-    selects_as_much(&old.value()["spec"]["protects"], &new.value()["spec"]["protects"])
-}
-
-fn denies(policy: &Object) -> bool {
-    policy.value()["spec"]["enforcement"].as_str().is_none_or(|mode| mode == "Deny")
-}
-
-fn cause_of(new: &Object, old: &Object) -> Option<&'static str> {
-    let is_lowered = clauses(old).iter().any(|clause| {
-        is_in_force(old, clause)
-            && is_laxer("enforcement", &enforcement(old, clause), &enforcement(new, clause))
-    });
-    match (is_lowered, protects_as_much(new, old)) {
-        (true, true) => Some("it lowers `enforcement`"),
-        (true, false) => Some("it lowers `enforcement` and narrows `protects`"),
-        (false, false) => Some("it narrows `protects`"),
-        (false, true) => None,
-    }
-}
-
-pub(crate) fn find<'m>(before: &'m [Manifest], after: &'m [Manifest]) -> Vec<Weakening<'m>> {
-    let policies =
-        |all: &'m [Manifest]| all.iter().filter(|manifest| manifest.object.is(GROUP, POLICY));
-    // A snapshot has the same policy in both versions, which says nothing about the one that is being changed.
-    let is_stale_copy = |new: &Manifest, old: &Manifest| {
-        new.object.reference() == old.object.reference()
-            && new.object != old.object
-            && before.iter().any(|other| other.object == new.object)
-    };
-    let weakening = |old: &'m Manifest| {
-        let successors = || policies(after).filter(|new| !is_stale_copy(new, old));
-        let mut lost: Vec<String> = clauses(&old.object)
-            .iter()
-            .filter(|clause| is_in_force(&old.object, clause))
-            .filter(|clause| !successors().any(|new| holds_up(&new.object, &old.object, clause)))
-            .map(Clause::title)
-            .collect();
-        if keeps_volumes(&old.object)
-            && !lost.iter().any(|title| title == "deletions")
-            && !successors()
-                .any(|new| keeps_volumes(&new.object) && protects_as_much(&new.object, &old.object))
-        {
-            lost.push("deletions.keepVolumes".to_owned());
-        }
-        let namesake = successors().find(|new| new.object.reference() == old.object.reference());
-        let reason = namesake
-            .and_then(|new| reason_of(&new.object))
-            .filter(|reason| reason_of(&old.object) != Some(reason));
-        (!lost.is_empty()).then(|| Weakening {
-            policy: &old.object,
-            source: namesake.unwrap_or(old).into(),
-            clauses: lost,
-            cause: namesake.and_then(|new| cause_of(&new.object, &old.object)),
-            stops_denying: namesake.is_some_and(|new| denies(&old.object) && !denies(&new.object)),
-            reason,
-        })
-    };
-    policies(before).filter_map(weakening).collect()
+    found
 }

@@ -48,11 +48,15 @@ impl RisksArgs {
             });
         }
         let policies = self.policy.iter().map(|path| format!(" --policy {}", shell_quote(path)));
-        let risks = format!("firebreak risks{flags}{}", policies.collect::<Vec<_>>().concat());
+        let edition = self.edition.flag().map(|flag| format!(" {flag}"));
+        let risks = format!(
+            "firebreak risks{flags}{}",
+            policies.chain(edition).collect::<Vec<_>>().concat()
+        );
         let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
         // The wave announces the outage of a proxy. Unless that is accepted, the strict gate would never open.
         let takes_proxy = wave.outages.iter().any(|outage| outage.is_proxy);
-        let strict = if takes_proxy && !self.no_downtime { "" } else { " --no-downtime" };
+        let strict = if takes_proxy && !self.refuses_downtime() { "" } else { " --no-downtime" };
         let drain = format!(
             "{risks} --may-drain {}{strict} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
             names.join(",")
@@ -69,7 +73,7 @@ impl RisksArgs {
         if !is_last {
             let size =
                 self.wave_size.map(|size| format!(" --wave-size {size}")).unwrap_or_default();
-            let strict = if self.no_downtime { " --no-downtime" } else { "" };
+            let strict = if self.refuses_downtime() { " --no-downtime" } else { "" };
             steps.push(step(
                 "Plan the next wave",
                 Some(format!("{risks} --drain-order{size}{strict} --wait {WAIT}")),

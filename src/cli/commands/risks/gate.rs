@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
 use super::overview::names_by_reason;
+use super::report::RisksReport;
 use super::row::Row;
 use super::worsening::is_no_worse;
 use super::{RiskInput, RisksArgs, RisksFormat};
@@ -24,7 +25,11 @@ fn identities(inputs: &[(String, RiskInput)]) -> Vec<&ClusterIdentity> {
     inputs.iter().map(|(_, input)| &input.identity).collect()
 }
 
-fn name(row: &Row<'_>) -> String {
+pub(super) fn unnamed(inputs: Vec<RiskInput>) -> Vec<(String, RiskInput)> {
+    inputs.into_iter().map(|input| (String::new(), input)).collect()
+}
+
+pub(super) fn name(row: &Row<'_>) -> String {
     format!("{} ({})", row.database_in_cluster(), row.finding.reason.name())
 }
 
@@ -46,9 +51,6 @@ impl RiskInput {
 impl RisksArgs {
     pub(super) fn compare(&self, base: &str, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let checkout = Checkout::of(base)?;
-        let unnamed = |inputs: Vec<RiskInput>| {
-            inputs.into_iter().map(|input| (String::new(), input)).collect::<Vec<_>>()
-        };
         let mut args = self.clone();
         let (reader, world) = (ManifestReader::default(), self.dumps());
         checkout.leave_out_untouched(
@@ -60,16 +62,41 @@ impl RisksArgs {
         );
         let before = unnamed(args.read_repository(Some(&checkout))?);
         let after = unnamed(args.read_repository(None)?);
-        let known = self.known_findings(&before)?;
         let mut old = BTreeSet::new();
         let (gaps, unread) = self.new_gaps(&before[0].1, &after[0].1, &checkout, &mut old);
-        let mut report = self.assess(&after, gaps, false, &mut |input, row| {
+        let mut report = self.new_findings(&before, &after, base, &mut old)?;
+        report.gaps = gaps;
+        report.remarks.extend(footer::known_line(base, &old));
+        report.remarks.extend(after[0].1.untouched.clone());
+        self.write_report(&report, out)?;
+        let failing = names_by_reason(report.findings.iter().filter(|row| self.fails_gate(row)));
+        let outcome = Outcome::from_counts(failing.len(), unread.len());
+        let line = footer::gate_line(base, failing.into_iter().chain(unread));
+        match self.format {
+            RisksFormat::Text | RisksFormat::Wide => writeln!(out, "{line}")?,
+            RisksFormat::Json | RisksFormat::Sarif | RisksFormat::Markdown => {
+                print_diagnostic(&line);
+            }
+        }
+        Ok(outcome)
+    }
+
+    /// Returns the findings that are new or worse than at `base`, and adds the names of the others to `old`.
+    pub(super) fn new_findings<'i>(
+        &self,
+        before: &[(String, RiskInput)],
+        after: &'i [(String, RiskInput)],
+        base: &str,
+        old: &mut BTreeSet<String>,
+    ) -> anyhow::Result<RisksReport<'i>> {
+        let known = self.known_findings(before)?;
+        self.assess(after, Vec::new(), false, &mut |input, row| {
             let group = row.group;
             let positions = input.identity.counterparts_for(
                 &group.namespace,
                 &group.name,
-                &identities(&after),
-                &identities(&before),
+                &identities(after),
+                &identities(before),
             );
             let mut earlier = positions.iter().map(|position| &before[*position].1);
             let mut findings = earlier
@@ -87,28 +114,14 @@ impl RisksArgs {
                 && earlier.any(|cluster| cluster.has_data_of(group))
             {
                 row.finding.severity = Severity::High;
-row.finding.fix = format!("compare its backup job or schedule with that at {base}, and correct it: a job must dump all data, from this database's Service, to lasting storage");
+                row.finding.fix = format!("compare its backup job or schedule with that at {base}, and correct it: a job must dump all data, from this database's Service, to lasting storage");
                 row.finding.evidence.insert(
                     0,
                     format!("the manifests show a backup of it at {base}, and no longer do"),
                 );
             }
             true
-        })?;
-        report
-            .remarks
-            .extend(footer::known_line(base, &old).into_iter().chain(after[0].1.untouched.clone()));
-        self.write_report(&report, out)?;
-        let failing = names_by_reason(report.findings.iter().filter(|row| self.fails_gate(row)));
-        let outcome = Outcome::from_counts(failing.len(), unread.len());
-        let line = footer::gate_line(base, failing.into_iter().chain(unread));
-        match self.format {
-            RisksFormat::Text | RisksFormat::Wide => writeln!(out, "{line}")?,
-            RisksFormat::Json | RisksFormat::Sarif | RisksFormat::Markdown => {
-                print_diagnostic(&line);
-            }
-        }
-        Ok(outcome)
+        })
     }
 
     fn known_findings(&self, before: &[(String, RiskInput)]) -> anyhow::Result<Known> {
@@ -152,11 +165,9 @@ row.finding.fix = format!("compare its backup job or schedule with that at {base
         (gaps, unread)
     }
 
-    fn fails_gate(&self, row: &Row<'_>) -> bool {
-        let thresholds =
-            if self.fail_on.is_empty() { &[Severity::High] } else { self.fail_on.as_slice() };
+    pub(super) fn fails_gate(&self, row: &Row<'_>) -> bool {
         let level = row.finding.level();
-        thresholds.iter().any(|threshold| {
+        self.thresholds().iter().any(|threshold| {
             level == Level::Open(*threshold)
                 || *threshold != Severity::Unknown && level < Level::Open(*threshold)
         })

@@ -16,10 +16,12 @@ use crate::cli::commands::databases::select;
 use crate::cli::inputs::cluster::{read_world, split_with_profiles};
 use crate::cli::inputs::databases::apply_backup_defaults;
 use crate::cli::inputs::kubectl::ClusterFlags;
-use crate::cli::inputs::location::SourceLocation;
+use crate::cli::inputs::location::{PolicyOrigin, SourceLocation};
 use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
-use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride, WorldPolicies};
+use crate::cli::inputs::policies::{PolicyOverride, WorldPolicies};
+use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::records::{RecordParser, Records};
+use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::inputs::repository::clusters::{Cluster, ClusterIdentity};
 use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::inputs::team;
@@ -41,7 +43,9 @@ pub(crate) struct RiskInput {
     pub(super) inventory: Inventory,
     records: Records,
     pub(super) flags: ClusterFlags,
-    /// The policies that judge evictions. Of a live cluster, they are read only for drains.
+    /// The policies and Exemptions of the cluster. Of a live one, they are read only for drains.
+    found_policies: Vec<Object>,
+    /// The policies that judge evictions.
     policies: PolicySet,
     /// A message for each part that was not read.
     pub(super) gaps: Vec<String>,
@@ -59,7 +63,7 @@ pub(crate) struct RiskInput {
 impl RisksArgs {
     /// Reads the world, or else the live cluster.
     pub(crate) fn read(&self) -> anyhow::Result<RiskInput> {
-        let overrides = PolicyOverride::read(&self.policy)?;
+        let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
         let is_world = !self.cluster.is_live()? && !self.cluster.world.is_empty();
         let mut input = if is_world {
             let world = self.cluster.read_world()?;
@@ -72,12 +76,28 @@ impl RisksArgs {
         } else {
             self.read_live(&overrides)?
         };
-        if overrides.has_policies() {
-            input.policies = ActivePolicies::choose(overrides, WorldPolicies::default())?.set;
-        } else if self.is_drain() && !is_world {
-            self.read_policies(&mut input)?;
+        if self.is_drain() {
+            if !is_world && !overrides.replaces_cluster() {
+                self.read_policies(&mut input)?;
+            }
+            input.policies = self.drain_policies(&overrides, &input)?;
         }
         Ok(RiskInput { flags: ClusterFlags::of(&self.cluster.live), ..input })
+    }
+
+    fn drain_policies(
+        &self,
+        given: &PolicyOverride,
+        input: &RiskInput,
+    ) -> anyhow::Result<PolicySet> {
+        let world =
+            WorldPolicies { found: input.found_policies.clone(), ..WorldPolicies::default() };
+        let selection = PolicySelection::of(given, world)?;
+        // Without policies the webhook admits every wave, so only a gate needs the built-in ones.
+        if self.drain_order && selection.origin == PolicyOrigin::Shipped && !selection.adds_up {
+            return Ok(PolicySet::default());
+        }
+        selection.in_force()
     }
 
     /// Adds the cluster's policies. `--drain-order` has never needed the permission to list them, and
@@ -86,15 +106,13 @@ impl RisksArgs {
         let is_wanted = |served: &ServedKind| {
             served.group == GROUP && [POLICY, EXEMPTION].contains(&&*served.kind)
         };
-        let mut objects = Vec::new();
         for listed in self.cluster.live.lists(is_wanted, Vec::push)? {
             match listed.objects {
-                Ok(list) => objects.extend(list),
+                Ok(list) => input.found_policies.extend(list),
                 Err(error) if self.drain_order => print_diagnostic(&error),
                 Err(error) => input.gaps.push(error),
             }
         }
-        input.policies = PolicySet::in_force(&objects);
         Ok(())
     }
 
@@ -149,16 +167,25 @@ impl RisksArgs {
     ) -> anyhow::Result<Vec<RiskInput>> {
         let reader = ManifestReader::default();
         let world = self.dumps();
-        let (mut objects, overrides) = match base {
+        let (objects, overrides) = match base {
             Some(base) => (
                 base.read(&self.repository, &reader, &self.paths, &world)?,
                 PolicyOverride::read(&base.versions_of(&self.policy)).unwrap_or_default(),
             ),
             None => (
                 self.repository.read(&reader, &self.paths, &world)?,
-                PolicyOverride::read(&self.policy)?,
+                PolicyOverride::read_in(&self.policy, self.edition)?,
             ),
         };
+        self.inputs_of(objects, &overrides)
+    }
+
+    /// Returns an input for each cluster that a repository deploys.
+    pub(super) fn inputs_of(
+        &self,
+        mut objects: RepositoryObjects,
+        overrides: &PolicyOverride,
+    ) -> anyhow::Result<Vec<RiskInput>> {
         let mut inputs = Vec::new();
         for Cluster { identity, mut manifests } in
             objects.clusters.drain(..).filter(|cluster| !cluster.identity.is_manual)
@@ -172,10 +199,11 @@ impl RisksArgs {
             }
             let origin = if is_snapshot { Origin::Recorded } else { Origin::Manifests };
             let set = ManifestSet { manifests, ..ManifestSet::default() };
-            inputs.push(RiskInput {
-                identity,
-                ..RiskInput::of_manifests(set, origin, overrides.profiles())?
-            });
+            let mut input = RiskInput::of_manifests(set, origin, overrides.profiles())?;
+            if self.is_drain() {
+                input.policies = self.drain_policies(overrides, &input)?;
+            }
+            inputs.push(RiskInput { identity, ..input });
         }
         let is_empty = inputs.iter().all(|input| {
             input.inventory.groups().len() == 0
@@ -285,7 +313,7 @@ impl RiskInput {
         }
         Ok(Self {
             inventory: as_assessed(policies.isolate(&inventory)),
-            policies: PolicySet::in_force(&policies.found),
+            found_policies: policies.found,
             records,
             locations: set
                 .manifests
@@ -299,12 +327,9 @@ impl RiskInput {
         })
     }
 
-    /// Without policies the webhook admits every wave. A gate then uses the built-in ones.
     pub(super) fn drains(&self, args: &RisksArgs) -> Drains<'_> {
-        let is_built_in = self.policies.is_empty() && !args.drain_order;
-        let policies = if is_built_in { PolicySet::built_in() } else { &self.policies };
         let now = args.now.unwrap_or_else(Timestamp::now);
-        Drains::new(&self.inventory, policies, args.no_downtime, now)
+        Drains::new(&self.inventory, &self.policies, args.refuses_downtime(), now)
     }
 
     pub(super) fn runs(&self) -> Result<Vec<&ReportedRun>, &str> {

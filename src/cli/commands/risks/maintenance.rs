@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::{RiskInput, RisksArgs, RisksFormat, in_cluster};
 use crate::base::object::escape_to_one_line;
+use crate::cli::inputs::edition::edition_hint;
 use crate::cli::report::{self, VERSION};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
@@ -160,8 +161,12 @@ impl RisksArgs {
                 "Do only wave 1. Its pods move, which changes the later waves."
             }
             Safety::Outage if self.is_drain() => "No: not now.",
+            Safety::Disrupted if self.is_drain() && self.refuses_downtime() => {
+                "A database goes down, and an annotation accepts that risk."
+            }
             Safety::Disrupted if self.is_drain() => {
-                "Yes, but a database goes down. No wait could prevent that."
+                lines.push(edition_hint("a drain that takes a database down is refused"));
+                "A database goes down. No wait could prevent that, so nothing blocks the drain."
             }
             Safety::Outage => "No: a database would stop serving.",
             Safety::Disrupted => {

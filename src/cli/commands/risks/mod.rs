@@ -7,6 +7,7 @@ mod report;
 mod overview;
 mod worsening;
 mod gate;
+mod new_risks;
 mod maintenance;
 mod drains;
 mod fleet;
@@ -24,6 +25,7 @@ use jiff::Timestamp;
 use crate::base::calendar::parse_own_duration;
 use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::cluster::ClusterArgs;
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::repository::RepositoryArgs;
 use crate::cli::report::formats::CiFormat;
@@ -34,11 +36,12 @@ use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::risk::{AcceptedRisk, Domain, Limits, Severity, linked_copies};
 pub(crate) use input::RiskInput;
+pub(crate) use new_risks::{Change as RiskChange, NewRisks};
 use report::ClusterSource;
 pub(crate) use report::{RisksReport, report_of};
 
 /// Arguments of `risks`.
-#[derive(Debug, Clone, Args)]
+#[derive(Debug, Clone, Default, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent flags")]
 #[command(group(ArgGroup::new("maintenance").args(["lose", "drain_order", "may_drain"]).conflicts_with_all(["namespace", "database", "fail_on", "explain", "all"])))]
 #[command(group(ArgGroup::new("drain").args(["drain_order", "may_drain"])))]
@@ -60,7 +63,7 @@ pub(crate) struct RisksArgs {
     #[arg(long)]
     explain: bool,
     /// Exit with 1 for a finding of this severity or worse: critical, high, medium or low. Add
-    /// `unknown` to also fail on what could not be assessed
+    /// `unknown` to also fail on what could not be assessed. Under an edition, it defaults to high
     #[arg(long, value_name = "SEVERITY", value_delimiter = ',', value_parser = parse_severity)]
     fail_on: Vec<Severity>,
     /// Git revision to compare the paths with, such as origin/main. Only new findings are shown, and fail
@@ -80,7 +83,7 @@ pub(crate) struct RisksArgs {
     #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = parse_node)]
     may_drain: Vec<String>,
     /// Refuse a drain that takes down a database or its proxy, even one that no wait could save,
-    /// unless an annotation accepts that risk
+    /// unless an annotation accepts that risk. An edition implies this
     #[arg(long, requires = "drain")]
     no_downtime: bool,
     /// Wait at most this long for --may-drain to say yes, or for the nodes of --drain-order that are
@@ -106,6 +109,8 @@ pub(crate) struct RisksArgs {
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: RisksFormat,
+    #[command(flatten)]
+    edition: EditionArgs,
     #[command(flatten)]
     repository: RepositoryArgs,
     #[arg(skip)]
@@ -184,6 +189,16 @@ impl RisksArgs {
         self.is_drain() || !self.lose.is_empty()
     }
 
+    /// Returns the severities that fail a gate.
+    fn thresholds(&self) -> &[Severity] {
+        if self.fail_on.is_empty() { &[Severity::High] } else { &self.fail_on }
+    }
+
+    /// Whether a drain is refused if it takes a database down.
+    fn refuses_downtime(&self) -> bool {
+        self.no_downtime || self.edition.defaults().no_downtime
+    }
+
     fn is_drain(&self) -> bool {
         self.drain_order || !self.may_drain.is_empty()
     }
@@ -207,7 +222,12 @@ impl RisksArgs {
         } else {
             let report = self.assess(clusters, gaps, !missing.is_empty(), &mut |_, _| true)?;
             self.write_report(&report, out)?;
-            !self.fail_on.iter().any(|severity| report.reaches(*severity))
+            let thresholds = if self.edition.defaults().fails_on_risks {
+                self.thresholds()
+            } else {
+                &self.fail_on
+            };
+            !thresholds.iter().any(|severity| report.reaches(*severity))
         };
         Ok(Outcome::from_counts(usize::from(!is_fine), failures))
     }
@@ -318,12 +338,14 @@ impl HasInputs for RisksArgs {
             return Inputs {
                 accepted_risks: Some(&mut self.accepted_risks),
                 policies: Some(&mut self.policy),
+                edition: Some(&mut self.edition),
                 repository: Some(&mut self.repository),
                 ..Inputs::default()
             };
         }
         Inputs {
             as_of: Some(&mut self.now),
+            edition: Some(&mut self.edition),
             accepted_risks: Some(&mut self.accepted_risks),
             ..Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
         }

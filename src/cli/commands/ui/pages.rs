@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::params::{PAGE_SIZE, PROSE_PAGE_SIZE, Params};
 use super::source::{Snapshot, Source};
 use super::{calendar, chaos, databases};
+use crate::api::policy::edition::with_edition_defaults;
 use crate::api::policy::{EXEMPTION, POLICY};
 use crate::cli::commands::report::chart;
 use crate::cli::commands::report::period::{exemption, requests, totals};
@@ -145,6 +146,8 @@ pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {
         let named =
             databases.iter().take(MAX_NAMED).map(|it| format!("{}/{}", it.namespace, it.name));
         let object = snapshot.policy_objects(POLICY).find(|it| it.reference().name == policy.name);
+        let object = object.map(|object| with_edition_defaults(object));
+        let object = object.as_deref();
         let clauses = object.map(clauses).unwrap_or_default();
         let filter = DenialFilter { policy: &policy.name, ..DenialFilter::default() };
         json!({"name": policy.name, "enforcement": format!("{:?}", policy.enforcement),

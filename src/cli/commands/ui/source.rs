@@ -19,12 +19,11 @@ use crate::api::policy::{GROUP, POLICY};
 use crate::api::stop::EmergencyStop;
 use crate::api::stop::EmergencyStopSpec;
 use crate::base::object::{Object, ObjectRef};
-use crate::cli::inputs::DEFAULT_POLICIES;
 use crate::cli::inputs::cluster::split_policies;
 use crate::cli::inputs::live::LiveClusterArgs;
-use crate::cli::inputs::location::PolicyOrigin;
-use crate::cli::inputs::manifest::{ManifestReader, ManifestSet};
-use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride};
+use crate::cli::inputs::manifest::ManifestSet;
+use crate::cli::inputs::policies::PolicyOverride;
+use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::records::{NO_HISTORY, RecordParser, Records, not_installed};
 use crate::cli::inputs::team;
 use crate::cluster::k8s::dynamic::DynamicClient;
@@ -194,19 +193,18 @@ impl Source {
         Ok(Self { team, ..Self::new(name, data) })
     }
 
-    /// Loads a world. Like `check`, it uses the built-in policies if the world has none.
+    /// Loads a world, with the policies that `check` would use in it.
     pub(crate) fn world(
         mut world: ManifestSet,
         name: String,
         now: Option<Timestamp>,
+        given: &PolicyOverride,
     ) -> anyhow::Result<Self> {
         let (inventory, policies) = split_policies(&mut world, Origin::Recorded);
-        let mut objects = policies.found.clone();
-        let active = ActivePolicies::choose(PolicyOverride::default(), policies)?;
-        if active.origin == PolicyOrigin::Shipped {
-            let shipped = ManifestReader::default().read_text("default.yaml", DEFAULT_POLICIES);
-            objects.extend(shipped.manifests.into_iter().map(|it| it.object));
-        }
+        let selection = PolicySelection::of(given, policies)?;
+        let active = selection.compile()?;
+        let applied = selection.applied().map(|candidate| candidate.object.clone());
+        let mut objects: Vec<_> = applied.chain(active.defaults).collect();
         let chaos = ExistingChaos::find(world.manifests.iter().map(|it| &it.object), &inventory);
         let chaos: BTreeSet<_> = chaos.iter().map(|it| it.reference().clone()).collect();
         let others = world.manifests.into_iter().map(|it| it.object);

@@ -137,6 +137,18 @@ impl RepositoryObjects {
         self
     }
 
+    /// Returns a copy that does not say which deployer applies each object.
+    pub(crate) fn without_placed(&self) -> Self {
+        Self {
+            set: self.set.clone(),
+            clusters: self.clusters.clone(),
+            unrendered: self.unrendered.clone(),
+            undeployed: self.undeployed.clone(),
+            untouched: self.untouched,
+            ..Self::default()
+        }
+    }
+
     /// Returns the objects of all clusters together.
     pub(crate) fn into_set(self) -> ManifestSet {
         let mut merged = self.merged();

@@ -17,6 +17,10 @@ const FLUX_PREFIX: &str = "kustomize.toolkit.fluxcd.io";
 const ARGO_OPTIONS: &str = "argocd.argoproj.io/sync-options";
 const HELM_POLICY: &str = "helm.sh/resource-policy";
 
+const ARGO_HOOK: &str = "argocd.argoproj.io/hook";
+/// When a deployer recreates an object that it always recreates.
+pub(crate) const EVERY_SYNC: &str = "in every sync";
+
 /// An object as it is deployed.
 #[derive(Clone)]
 pub(crate) struct Placed {
@@ -203,10 +207,14 @@ impl Deployer {
             "Kustomization" => (self.object.value()["spec"]["force"] == true)
                 .then(|| ("`spec.force: true`".to_owned(), ON_ERROR)),
             "HelmRelease" => None,
+            // By default, Argo CD deletes the last instance of a hook before it creates the next.
+            _ if object.annotation(ARGO_HOOK).is_some_and(|phases| phases != "Skip") => {
+                Some((format!("its annotation `{ARGO_HOOK}`"), EVERY_SYNC))
+            }
             _ => {
                 let forces = self.has_option(object, "Force=true");
                 let (options, when) = match (self.has_option(object, "Replace=true"), forces) {
-                    (true, true) => ("Replace=true` and `Force=true", "in every sync"),
+                    (true, true) => ("Replace=true` and `Force=true", EVERY_SYNC),
                     (true, false) => ("Replace=true", "in any sync that a user forces"),
                     (false, true) => ("Force=true", ON_ERROR),
                     (false, false) => return None,

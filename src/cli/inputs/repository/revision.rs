@@ -9,11 +9,10 @@ use anyhow::{Context as _, anyhow, ensure};
 
 use super::scratch::Scratch;
 use super::unrendered::Unrendered;
-use super::walk::{Excludes, normalize};
+use super::walk::normalize;
 use super::{RepositoryArgs, RepositoryObjects};
 use crate::cli::inputs::files::{MANIFEST_EXTENSIONS, has_extension};
 use crate::cli::inputs::manifest::ManifestReader;
-use crate::cli::inputs::project::{Project, ProjectScope};
 
 /// The files of a commit, until this is dropped.
 pub(crate) struct Checkout {
@@ -66,23 +65,6 @@ impl Checkout {
         Ok(files)
     }
 
-    /// Returns the scope of the commit's version of a project file, in the names of the working tree, if
-    /// that version is valid and has another scope.
-    pub(crate) fn changed_scope(&self, project_file: &Path) -> Option<ProjectScope> {
-        let read = |file: &Path| {
-            let mut scope = Project::read_scope(file).ok()?;
-            for path in scope.paths.iter_mut().chain(&mut scope.policies) {
-                self.rename(path);
-                if path.is_empty() {
-                    path.push('.');
-                }
-            }
-            Some(scope)
-        };
-        let earlier = read(&self.place_of(project_file)?)?;
-        (earlier != read(project_file)?).then_some(earlier)
-    }
-
     /// Returns `paths` with the `others` that they do not contain, and without those that the others contain.
     pub(crate) fn union(&self, paths: &[String], others: &[String]) -> Vec<String> {
         let is_within = |path: &String, all: &[String]| {
@@ -94,34 +76,6 @@ impl Checkout {
         let added: Vec<String> =
             others.iter().filter(|path| !is_within(path, paths)).cloned().collect();
         paths.iter().filter(|path| !is_within(path, &added)).chain(&added).cloned().collect()
-    }
-
-    /// Returns the changed files that a project file excludes, and that the commit's version of it does not.
-    pub(crate) fn newly_excluded_changes(
-        &self,
-        project_file: &Path,
-    ) -> anyhow::Result<Vec<String>> {
-        let Some(earlier) = self.place_of(project_file) else {
-            return Ok(Vec::new());
-        };
-        let old = Project::read_excludes(&earlier).unwrap_or_default();
-        let new = Project::read_excludes(project_file)?;
-        if old == new {
-            return Ok(Vec::new());
-        }
-        let project_file = normalize(&self.working_dir.join(project_file));
-        let dir = project_file.parent().unwrap_or(&self.root).canonicalize()?;
-        // The change may be the one that repairs a pattern.
-        let old = Excludes::new(&dir, &old).or_else(|_| Excludes::new(&dir, &[]))?;
-        let new = Excludes::new(&dir, &new)?;
-        let mut files = self.changed_files()?;
-        files.retain(|file| {
-            *file != project_file
-                && new.matches(file, &self.root, false)
-                && !old.matches(file, &self.root, false)
-        });
-        let names = files.iter().filter_map(|file| file.strip_prefix(&self.root).ok());
-        Ok(names.map(|name| name.display().to_string()).collect())
     }
 
     /// Whether the change touches an input that was not rendered. `at_base` are those of the commit.

@@ -88,6 +88,11 @@ impl PathFilter {
         Self { working_dir, excludes: Vec::new(), world: Vec::new(), use_gitignore: false }
     }
 
+    /// Returns a filter that leaves out only what Git ignores.
+    pub(crate) fn without_excludes() -> Self {
+        Self { use_gitignore: true, ..Self::everything() }
+    }
+
     /// Whether a path that was found from the directory `root` is excluded or part of the world.
     pub(crate) fn rejects(&self, path: &Path, root: &Path, is_dir: bool) -> bool {
         let absolute = |path: &Path| normalize(&self.working_dir.join(path));

@@ -6,14 +6,14 @@ use super::world::{CNPG, CONFIRM, NOW, World, annotated, merged, object, policy}
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::shop::assert_output;
 
-pub(super) const DATABASE_FILE: &str = "apps/orders.yaml";
+pub(crate) const DATABASE_FILE: &str = "apps/orders.yaml";
 const SYNC_FILE: &str = "clusters/sync.yaml";
 
-pub(super) fn database(name: &str) -> Value {
+pub(crate) fn database(name: &str) -> Value {
     object(CNPG, "Cluster", name, &json!({"spec": {"instances": 2}}))
 }
 
-pub(super) fn flux(name: &str, spec: &Value) -> Value {
+pub(crate) fn flux(name: &str, spec: &Value) -> Value {
     let spec = merged(json!({"path": format!("./{name}"), "prune": true}), spec);
     object("kustomize.toolkit.fluxcd.io/v1", "Kustomization", name, &json!({"spec": spec}))
 }
@@ -28,10 +28,10 @@ fn argo(sync_policy: &Value) -> Value {
 }
 
 /// A repository whose only commit has a deployer, a database and a policy.
-pub(super) struct Repository(pub(super) TempDir);
+pub(crate) struct Repository(pub(crate) TempDir);
 
 impl Repository {
-    pub(super) fn with(files: &[(&str, &Value)]) -> Self {
+    pub(crate) fn with(files: &[(&str, &Value)]) -> Self {
         let guard = policy(&json!({"deletions": {"require": "Backup"}}));
         let settings = object("v1", "ConfigMap", "settings", &json!({}));
         let repository = Self(TempDir::with(&[]));
@@ -45,31 +45,31 @@ impl Repository {
         repository
     }
 
-    pub(super) fn deployed_by(deployer: &Value) -> Self {
+    pub(crate) fn deployed_by(deployer: &Value) -> Self {
         Self::with(&[(SYNC_FILE, deployer), (DATABASE_FILE, &database("orders"))])
     }
 
-    pub(super) fn git(&self, arguments: &[&str]) {
+    pub(crate) fn git(&self, arguments: &[&str]) {
         let identity = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
         assert!(self.0.command("git").args(identity).args(arguments).status().unwrap().success());
     }
 
-    pub(super) fn commit(&self) {
+    pub(crate) fn commit(&self) {
         self.git(&["add", "--all"]);
         self.git(&["commit", "--quiet", "--message=."]);
     }
 
-    pub(super) fn write(&self, name: &str, content: &Value) -> &Self {
+    pub(crate) fn write(&self, name: &str, content: &Value) -> &Self {
         self.0.add(name, &content.to_string());
         self
     }
 
-    pub(super) fn remove(&self, name: &str) -> &Self {
+    pub(crate) fn remove(&self, name: &str) -> &Self {
         std::fs::remove_file(self.0.path().join(name)).unwrap();
         self
     }
 
-    pub(super) fn check(&self, flags: &[&str]) -> CommandOutput {
+    pub(crate) fn check(&self, flags: &[&str]) -> CommandOutput {
         self.0.run(&[&["check", ".", "--base=HEAD", "--now", NOW], flags].concat())
     }
 }

@@ -347,7 +347,8 @@ fn members_are_refused_only_beyond_their_limits() {
 fn world_that_is_a_repository_keeps_its_clusters_apart() {
     let repository = repository(&with_store());
     let world =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/repositories/overlay-borrows-a-backup");
+        crate::support::source::root().join("tests/data/repositories/overlay-borrows-a-backup");
+    let world = world.to_str().unwrap();
     let report = |command: &str| -> Value {
         let output = repository.0.run(&[command, "--world", world, "--format=json"]);
         serde_json::from_str(&output.out).unwrap_or_else(|_| panic!("{}", output.describe()))

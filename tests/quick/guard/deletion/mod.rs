@@ -1,11 +1,11 @@
 //! Tests of the guard on deletions: verdicts on requests, and `check --base`.
 
 mod clusters;
-mod commits;
+pub(crate) mod commits;
 mod confirmations;
 mod gate;
 mod operators;
 mod policies;
 mod requests;
 mod snapshots;
-mod world;
+pub(crate) mod world;

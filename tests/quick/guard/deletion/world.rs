@@ -9,35 +9,35 @@ use firebreak::webhook::reservations::judge_with_reservations;
 use firebreak::webhook::review;
 use serde_json::{Value, json};
 
-pub(super) const NOW: &str = "2026-11-21T10:00:00Z";
-pub(super) const CONFIRM: &str = "firebreak.dev/confirm-deletion";
-pub(super) const CNPG: &str = "postgresql.cnpg.io/v1";
-pub(super) const FLUX: &str = "system:serviceaccount:flux-system:kustomize-controller";
+pub(crate) const NOW: &str = "2026-11-21T10:00:00Z";
+pub(crate) const CONFIRM: &str = "firebreak.dev/confirm-deletion";
+pub(crate) const CNPG: &str = "postgresql.cnpg.io/v1";
+pub(crate) const FLUX: &str = "system:serviceaccount:flux-system:kustomize-controller";
 
-pub(super) fn merged(mut base: Value, patch: &Value) -> Value {
+pub(crate) fn merged(mut base: Value, patch: &Value) -> Value {
     json_patch::merge(&mut base, patch);
     base
 }
 
-pub(super) fn object(api_version: &str, kind: &str, name: &str, fields: &Value) -> Value {
+pub(crate) fn object(api_version: &str, kind: &str, name: &str, fields: &Value) -> Value {
     let metadata = json!({"name": name, "namespace": "shop", "uid": name, "creationTimestamp": "2026-06-01T00:00:00Z"});
     merged(json!({"apiVersion": api_version, "kind": kind, "metadata": metadata}), fields)
 }
 
-pub(super) fn annotated(object: Value, annotations: &Value) -> Value {
+pub(crate) fn annotated(object: Value, annotations: &Value) -> Value {
     merged(object, &json!({"metadata": {"annotations": annotations}}))
 }
 
-pub(super) fn owned_by(owner: &Value) -> Value {
+pub(crate) fn owned_by(owner: &Value) -> Value {
     json!({"metadata": {"ownerReferences": [{"apiVersion": owner["apiVersion"], "kind": owner["kind"],
         "name": owner["metadata"]["name"], "uid": owner["metadata"]["uid"], "controller": true}]}})
 }
 
-pub(super) fn policy(spec: &Value) -> Value {
+pub(crate) fn policy(spec: &Value) -> Value {
     json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "keep"}, "spec": spec})
 }
 
-pub(super) fn crd(group: &str, kind: &str) -> Value {
+pub(crate) fn crd(group: &str, kind: &str) -> Value {
     json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
         "metadata": {"name": format!("{}s.{group}", kind.to_lowercase())},
         "spec": {"group": group, "names": {"kind": kind}}})
@@ -45,10 +45,10 @@ pub(super) fn crd(group: &str, kind: &str) -> Value {
 
 /// The objects of the namespace `shop`, and a policy that requires a backup.
 #[derive(Clone)]
-pub(super) struct World(pub(super) Vec<Value>);
+pub(crate) struct World(pub(crate) Vec<Value>);
 
 impl World {
-    pub(super) fn new(objects: impl IntoIterator<Item = Value>) -> Self {
+    pub(crate) fn new(objects: impl IntoIterator<Item = Value>) -> Self {
         let namespace =
             json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
         let common = [namespace, policy(&json!({"deletions": {"require": "Backup"}}))];
@@ -56,7 +56,7 @@ impl World {
     }
 
     /// Returns the CloudNativePG Cluster `orders`, whose primary is `orders-1`.
-    pub(super) fn cnpg(instances: usize) -> Self {
+    pub(crate) fn cnpg(instances: usize) -> Self {
         let status = json!({"phase": "Cluster in healthy state", "readyInstances": instances,
             "currentPrimary": "orders-1", "targetPrimary": "orders-1",
             "conditions": [{"type": "Ready", "status": "True"}, {"type": "ContinuousArchiving", "status": "True"}]});
@@ -79,7 +79,7 @@ impl World {
     }
 
     /// Adds a StatefulSet with ready pods, whose claims have no owner.
-    pub(super) fn with_stateful_set(
+    pub(crate) fn with_stateful_set(
         mut self,
         name: &str,
         replicas: usize,
@@ -102,7 +102,7 @@ impl World {
     }
 
     /// Adds a ready pod with its claim, and a volume that is deleted with that.
-    pub(super) fn add_member(&mut self, name: &str, claim: &str, labels: &Value, owner: &Value) {
+    pub(crate) fn add_member(&mut self, name: &str, claim: &str, labels: &Value, owner: &Value) {
         let pod = json!({"metadata": {"labels": labels},
             "spec": {"containers": [{"name": "main", "image": "main"}], "volumes": [{"persistentVolumeClaim": {"claimName": claim}}]},
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
@@ -118,7 +118,7 @@ impl World {
     }
 
     /// Gives the Cluster `orders` a backup that completed at this time.
-    pub(super) fn backed_up(self, time: &str, store: &Value) -> Self {
+    pub(crate) fn backed_up(self, time: &str, store: &Value) -> Self {
         let store = merged(json!({"destinationPath": "s3://backups/shop"}), store);
         let backup = json!({"spec": {"cluster": {"name": "orders"}},
             "status": {"phase": "completed", "method": "barmanObjectStore", "startedAt": time, "stoppedAt": time}});
@@ -126,36 +126,36 @@ impl World {
             .and(object(CNPG, "Backup", "nightly", &backup))
     }
 
-    pub(super) fn and(mut self, object: Value) -> Self {
+    pub(crate) fn and(mut self, object: Value) -> Self {
         self.0.push(object);
         self
     }
 
     /// Patches the objects of a kind whose names start with `prefix`.
-    pub(super) fn with(mut self, kind: &str, prefix: &str, patch: &Value) -> Self {
+    pub(crate) fn with(mut self, kind: &str, prefix: &str, patch: &Value) -> Self {
         let mut matching = self.0.iter_mut().filter(|object| is(object, kind, prefix)).peekable();
         assert!(matching.peek().is_some(), "no {kind} {prefix}");
         matching.for_each(|object| json_patch::merge(object, patch));
         self
     }
 
-    pub(super) fn without(mut self, kind: &str, prefix: &str) -> Self {
+    pub(crate) fn without(mut self, kind: &str, prefix: &str) -> Self {
         self.0.retain(|object| !is(object, kind, prefix));
         self
     }
 
-    pub(super) fn with_rule(self, rule: &Value) -> Self {
+    pub(crate) fn with_rule(self, rule: &Value) -> Self {
         self.with("BlastRadiusPolicy", "keep", &json!({"spec": {"deletions": rule}}))
     }
 
-    pub(super) fn get(&self, kind: &str, name: &str) -> Value {
+    pub(crate) fn get(&self, kind: &str, name: &str) -> Value {
         let mut all = self.0.iter();
         all.find(|object| object["kind"] == kind && object["metadata"]["name"] == name)
             .unwrap()
             .clone()
     }
 
-    pub(super) fn view(&self) -> View {
+    pub(crate) fn view(&self) -> View {
         let objects: Vec<Object> =
             self.0.iter().map(|value| Object::new(value.clone()).unwrap()).collect();
         View {
@@ -164,20 +164,20 @@ impl World {
         }
     }
 
-    pub(super) fn judge(&self, request: &Value) -> Verdict {
+    pub(crate) fn judge(&self, request: &Value) -> Verdict {
         judge(&self.view(), request)
     }
 
-    pub(super) fn delete(&self, kind: &str, name: &str) -> Verdict {
+    pub(crate) fn delete(&self, kind: &str, name: &str) -> Verdict {
         self.judge(&deletion(&self.get(kind, name)))
     }
 
-    pub(super) fn update(&self, kind: &str, name: &str, patch: &Value) -> Verdict {
+    pub(crate) fn update(&self, kind: &str, name: &str, patch: &Value) -> Verdict {
         let old = self.get(kind, name);
         self.judge(&request("UPDATE", &old, &merged(old.clone(), patch)))
     }
 
-    pub(super) fn create(&self, object: &Value) -> Verdict {
+    pub(crate) fn create(&self, object: &Value) -> Verdict {
         self.judge(&request("CREATE", &Value::Null, object))
     }
 }
@@ -186,7 +186,7 @@ fn is(object: &Value, kind: &str, prefix: &str) -> bool {
     object["kind"] == kind && object["metadata"]["name"].as_str().unwrap().starts_with(prefix)
 }
 
-pub(super) fn judge(view: &View, request: &Value) -> Verdict {
+pub(crate) fn judge(view: &View, request: &Value) -> Verdict {
     let body =
         json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": request});
     let (_, request) = review::read(body.to_string().as_bytes()).unwrap();
@@ -194,27 +194,27 @@ pub(super) fn judge(view: &View, request: &Value) -> Verdict {
 }
 
 /// Returns the `request` of an AdmissionReview by the user `engineer`.
-pub(super) fn request(operation: &str, old: &Value, new: &Value) -> Value {
+pub(crate) fn request(operation: &str, old: &Value, new: &Value) -> Value {
     let object = if new.is_null() { old } else { new };
     let (group, version) = firebreak::object::group_version(object["apiVersion"].as_str().unwrap());
     json!({"uid": "1", "operation": operation, "kind": {"group": group, "version": version, "kind": object["kind"]},
         "namespace": object["metadata"]["namespace"], "userInfo": {"username": "engineer"}, "oldObject": old, "object": new})
 }
 
-pub(super) fn deletion(object: &Value) -> Value {
+pub(crate) fn deletion(object: &Value) -> Value {
     request("DELETE", object, &Value::Null)
 }
 
-pub(super) fn by(user: &str, request: Value) -> Value {
+pub(crate) fn by(user: &str, request: Value) -> Value {
     merged(request, &json!({"userInfo": {"username": user}}))
 }
 
-pub(super) fn orphaning(request: Value) -> Value {
+pub(crate) fn orphaning(request: Value) -> Value {
     merged(request, &json!({"options": {"propagationPolicy": "Orphan"}}))
 }
 
 #[track_caller]
-pub(super) fn assert_denied(verdict: &Verdict, expected: &str) {
+pub(crate) fn assert_denied(verdict: &Verdict, expected: &str) {
     let text = verdict.explain();
     assert!(
         verdict.decision == Decision::Deny && text.contains(expected),
@@ -223,7 +223,7 @@ pub(super) fn assert_denied(verdict: &Verdict, expected: &str) {
 }
 
 #[track_caller]
-pub(super) fn assert_allowed(verdict: &Verdict) {
+pub(crate) fn assert_allowed(verdict: &Verdict) {
     assert!(
         verdict.decision == Decision::Allow && verdict.violations.is_empty(),
         "{}",

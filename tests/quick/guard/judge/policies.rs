@@ -15,7 +15,7 @@ use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::source;
 use crate::support::source::root;
 
-const NAMES: [&str; 5] = ["default", "rules", "staging", "strict", "tiers"];
+const NAMES: [&str; 6] = ["baseline", "default", "rules", "staging", "strict", "tiers"];
 
 fn policies_dir() -> PathBuf {
     source::root().join("policies")

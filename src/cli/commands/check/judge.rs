@@ -1,0 +1,213 @@
+//! Judges the subjects of one cluster, for `check` and `audit`.
+
+use std::time::Duration;
+
+use indicatif::{ProgressBar, ProgressStyle};
+use jiff::Timestamp;
+
+use super::old_findings::Behavior;
+use super::verdicts::{ClusterVerdicts, LocatedVerdict, missing_namespace};
+use super::{VerdictArgs, own_kinds, unjudged};
+use crate::admit::{Context, Ruling};
+use crate::api::policy::GROUP;
+use crate::backup;
+use crate::base::object::Object;
+use crate::base::request::Request;
+use crate::cli::inputs::policies::PolicyOverride;
+use crate::cli::inputs::policy_selection::PolicySelection;
+use crate::cli::inputs::repository::recognize::is_chaos_or_policy;
+use crate::cli::inputs::time::FileTime;
+use crate::cli::inputs::{ClusterInputs, InputRequest, LoadedInputs, is_ahead_of};
+use crate::cli::report::backup_defaults;
+use crate::cluster::k8s::probe_secrets;
+use crate::guard::judge::{Decision, Verdict};
+use crate::guard::policy::ReasonCode;
+use crate::model::inventory::Inventory;
+use crate::run::logins;
+
+/// The objects that exist in a cluster, and are not about to be applied. None of them is a database.
+type Existing = Option<Vec<InputRequest>>;
+
+impl VerdictArgs {
+    /// Judges the subjects of one cluster, and fails if a policy is invalid.
+    pub(in crate::cli::commands) fn judge(
+        &self,
+        ClusterInputs { identity, mut loaded, policy_files, own_policies, declared }: ClusterInputs,
+        overrides: &PolicyOverride,
+        existing: Existing,
+        judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
+    ) -> anyhow::Result<ClusterVerdicts> {
+        let no_cluster = self.inputs.meant.is_absent()?;
+        if no_cluster && !self.policy.is_empty() {
+            // Policies among the inputs were passed in to be checked, so validate them even though
+            // `--policy` overrides them.
+            policy_files.validate_each()?;
+        }
+        let mut written = overrides.files.clone();
+        written.merge(own_policies.clone());
+        let mut all_files = written.clone();
+        all_files.merge(policy_files);
+        let given = overrides.with_repository(own_policies, !no_cluster);
+        let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted))?;
+        let mut rules = selection.compile()?;
+        let (checks, diagnostics) =
+            own_kinds::lint_all(&all_files, &selection, &rules.set, &loaded.inventory);
+        let mut remarks = Vec::new();
+        if let Some(time) = FileTime::of(&self.inputs, loaded.now)? {
+            remarks = time.remarks(&rules.set);
+            rules.set = time.adjust(&rules.set);
+            loaded.now = time.now;
+        }
+        let mut previews = loaded.inspect_databases(&rules, backup_defaults::preview)?;
+        if let Some(subjects) = existing {
+            remarks.extend(crate::cli::commands::audit::assess_backups(&mut previews, &loaded));
+            loaded.subjects.extend(subjects);
+        }
+        let policies = all_files.objects().filter(|object| !object.is(GROUP, backup::KIND));
+        let alongside: Vec<&Object> = rules.defaults.iter().chain(policies).collect();
+        let judged = self.judge_all(&mut loaded, &mut remarks, |subject, loaded| {
+            let judge_in = |inventory| {
+                let context =
+                    Context { alongside: &alongside, ..Context::preview(inventory, &rules.set) };
+                judge(context, &subject.request, loaded.now)
+            };
+            let mut ruling = judge_in(&loaded.inventory);
+            ruling.verdict = checks.complete(ruling.verdict, subject, loaded, &rules.set);
+            if let Some(declared) = &declared {
+                ruling = with_declared(ruling, judge_in(declared), declared, &loaded.inventory);
+            }
+            if no_cluster {
+                only_warn_of_network_policy(&mut ruling.verdict, &subject.request);
+            }
+            ruling.verdict.warnings.extend(self.missing_secrets(&subject.request, loaded));
+            ruling
+        });
+        remarks.extend(selection.remarks(!no_cluster));
+        Ok(ClusterVerdicts {
+            identity,
+            judged,
+            previews,
+            loaded,
+            declared,
+            rules,
+            selection,
+            written,
+            policy_files: all_files,
+            remarks,
+            diagnostics,
+        })
+    }
+
+    fn judge_all(
+        &self,
+        loaded: &mut LoadedInputs,
+        remarks: &mut Vec<String>,
+        judge: impl Fn(&InputRequest, &LoadedInputs) -> Ruling,
+    ) -> Vec<LocatedVerdict> {
+        let bar = progress_bar(loaded.subjects.len());
+        let subjects = std::mem::take(&mut loaded.subjects).into_iter();
+        let judged = subjects.map(|subject| {
+            bar.inc(1);
+            let ruling = judge(&subject, loaded);
+            let lacks_pods = ruling.lacks_pods();
+            let unjudged = unjudged::cause(&subject.request, &ruling);
+            let mut verdict = ruling.verdict;
+            if !lacks_pods {
+                remarks.extend(missing_namespace(&verdict, &loaded.inventory));
+            }
+            // Only a comparison of revisions needs this.
+            let behavior =
+                self.repository.places_objects.then(|| Behavior::of(&subject.request, &verdict));
+            // The assessment is large, and no report needs it.
+            verdict.assessment = None;
+            LocatedVerdict {
+                source: subject.source,
+                verdict,
+                lacks_pods,
+                unjudged,
+                behavior: behavior.flatten(),
+            }
+        });
+        let judged = judged.collect();
+        bar.finish_and_clear();
+        judged
+    }
+
+    /// Warns of the Secrets of an experiment's probes that a live cluster lacks.
+    fn missing_secrets(&self, request: &Request, loaded: &LoadedInputs) -> Vec<String> {
+        let cluster = &self.inputs.meant;
+        let is_live =
+            || cluster.world.is_empty() && cluster.is_absent().is_ok_and(|is_absent| !is_absent);
+        let has_logins = |object: &&Object| !logins::secrets(object, &loaded.inventory).is_empty();
+        let Some(object) = request.object.as_ref().filter(has_logins).filter(|_| is_live()) else {
+            return Vec::new();
+        };
+        let lookup =
+            async |client| probe_secrets::missing(&client, object, &loaded.inventory).await;
+        cluster.live.with_client(lookup).unwrap_or_default()
+    }
+}
+
+/// Returns the ruling in the world of the inputs, if it is worse for a database that only they have, or that they shrink.
+/// A snapshot that is older than a database must not hide it.
+fn with_declared(
+    in_cluster: Ruling,
+    mut own: Ruling,
+    declared: &Inventory,
+    cluster: &Inventory,
+) -> Ruling {
+    let is_ahead = |group| is_ahead_of(cluster, declared.group(group));
+    let mut impacts = own.verdict.assessment.iter().flat_map(|assessed| &assessed.blast.impacts);
+    let Some(impact) = impacts.find(|impact| is_ahead(impact.group)) else {
+        return in_cluster;
+    };
+    let database = declared.group(impact.group);
+    let mut violations = std::mem::take(&mut own.verdict.violations);
+    violations.retain(|violation| violation.group.is_none_or(is_ahead));
+    own.verdict.set_violations(violations);
+    // That the cluster has no target for it is no finding, if the files bring one.
+    let cluster_verdict = &in_cluster.verdict;
+    let lacks_only_targets =
+        cluster_verdict.assessment.iter().all(|assessed| assessed.blast.candidates.is_empty())
+            && cluster_verdict
+                .violations
+                .iter()
+                .all(|violation| violation.code() == ReasonCode::NoTarget);
+    if own.verdict.decision <= cluster_verdict.decision && !lacks_only_targets {
+        return in_cluster;
+    }
+    // The ids of these groups would mean others in the cluster.
+    own.verdict.assessment.iter_mut().for_each(|assessed| assessed.blast.impacts.clear());
+    own.verdict.violations.iter_mut().for_each(|violation| violation.group = None);
+    own.verdict.warnings.push(format!(
+        "the cluster lacks {database} as the files declare it, so it was judged by the files"
+    ));
+    own
+}
+
+/// Turns the denial of a NetworkPolicy that does not declare itself as chaos into warnings. Files show neither all
+/// labels of the pods nor the other NetworkPolicies of a cluster, so no cut is certain.
+fn only_warn_of_network_policy(verdict: &mut Verdict, request: &Request) {
+    let is_ordinary = request.object.as_ref().is_some_and(|object| {
+        object.is("networking.k8s.io", "NetworkPolicy") && !is_chaos_or_policy(object)
+    });
+    if is_ordinary && verdict.decision == Decision::Deny {
+        verdict.decision = Decision::Warn;
+        verdict.suggestion = None;
+        for violation in verdict.violations.drain(..) {
+            verdict.warnings.push(format!("{}; {}", violation.message, violation.remedy));
+        }
+    }
+}
+
+/// Creates a progress bar on stderr. It is drawn only on a terminal, and only if judging takes
+/// long.
+fn progress_bar(length: usize) -> ProgressBar {
+    let bar = ProgressBar::new(length as u64);
+    let style = ProgressStyle::with_template("{pos} of {len} objects judged {wide_bar}");
+    if let Ok(style) = style {
+        bar.set_style(style);
+    }
+    bar.enable_steady_tick(Duration::from_secs(1));
+    bar
+}

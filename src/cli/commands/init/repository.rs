@@ -1,0 +1,108 @@
+//! `firebreak init` without a command: gives a repository its project file and its draft policies.
+
+use std::fs::{self, OpenOptions};
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use anyhow::{Context as _, ensure};
+
+use super::policy::draft;
+use crate::api::policy::edition::Edition;
+use crate::base::shell::shell_quote;
+use crate::cli::inputs::files::read_file;
+use crate::cli::inputs::policy_search::files_with_policies;
+use crate::cli::inputs::project::Project;
+use crate::cli::inputs::project_lookup::FILE_NAMES;
+use crate::cli::inputs::repository::walk::normalize;
+use crate::cli::terminal::Outcome;
+
+/// It has a directory of its own, because a sync of an existing one would fail while firebreak is not installed.
+const DRAFT_FILE: &str = "firebreak/policies.yaml";
+
+const PROJECT_HEADER: &str = "# The settings of firebreak for this repository. `firebreak check --base REVISION` gates a change.\n";
+
+/// Writes what the repository lacks, and says how to use it. It can be run again.
+pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    let top = git(&["rev-parse", "--show-cdup"]).unwrap_or_default();
+    let file = project_file.map_or_else(|| Path::new(&top).join(FILE_NAMES[0]), Path::to_owned);
+    let dir = file.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let text = match project_file {
+        Some(file) => read_file(file).map_err(anyhow::Error::msg)?,
+        None => String::new(),
+    };
+    let project = Project::of_revision(&file, &text);
+    let draft_file = normalize(&dir.join(DRAFT_FILE));
+    let own_policies = project
+        .policies
+        .first()
+        .map(PathBuf::from)
+        .or_else(|| files_with_policies(dir).into_iter().next());
+
+    let mut settings = Vec::new();
+    if project.edition.is_none() {
+        settings.push(format!("edition: {}", Edition::LATEST));
+    }
+    if own_policies.is_none() {
+        settings.push(format!("policies: [{DRAFT_FILE}]"));
+    }
+    let header = if text.is_empty() { PROJECT_HEADER } else { "" };
+    let line_break = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
+    let addition = format!("{header}{line_break}{}\n", settings.join("\n"));
+    // Lines cannot be appended to every form of YAML.
+    let extended = Project::of_revision(&file, &format!("{text}{addition}"));
+    ensure!(
+        extended.written.len() == project.written.len() + settings.len(),
+        "{} cannot be extended, so nothing was written; add `edition: {}` to it",
+        file.display(),
+        Edition::LATEST
+    );
+
+    if let Some(own) = own_policies {
+        writeln!(
+            out,
+            "Wrote no draft, because the repository has policies, as in {}.",
+            normalize(&own).display()
+        )?;
+    } else {
+        create(&draft_file, &draft(Edition::LATEST))
+            .with_context(|| format!("failed to write {}", draft_file.display()))?;
+        writeln!(out, "Wrote {}, the draft policies for a cluster.", draft_file.display())?;
+    }
+    if settings.is_empty() {
+        writeln!(out, "Left {} as it is, because it has an edition.", file.display())?;
+    } else {
+        let opened = OpenOptions::new().append(true).create(true).open(&file);
+        opened
+            .and_then(|mut opened| opened.write_all(addition.as_bytes()))
+            .with_context(|| format!("failed to write {}", file.display()))?;
+        writeln!(out, "Wrote `{}` to {}.", settings.join("` and `"), file.display())?;
+    }
+    writeln!(
+        out,
+        "\nCommit that, and run this in CI for each pull request. It fails only on what the change makes worse:\n\n  \
+         firebreak check --base {}\n\nTo see what is wrong today, run `firebreak check` and `firebreak risks {}`.",
+        shell_quote(&main_branch()),
+        shell_quote(&dir.display().to_string())
+    )?;
+    Ok(Outcome::Fine)
+}
+
+/// Creates a file that does not exist yet.
+fn create(file: &Path, text: &str) -> std::io::Result<()> {
+    fs::create_dir_all(file.parent().unwrap_or(file))?;
+    OpenOptions::new().write(true).create_new(true).open(file)?.write_all(text.as_bytes())
+}
+
+/// Returns the branch into which pull requests are most likely merged.
+fn main_branch() -> String {
+    let exists = |name: &&str| git(&["rev-parse", "--verify", "--quiet", name]).is_some();
+    let usual = ["origin/main", "origin/master", "main", "master"].into_iter().find(exists);
+    git(&["symbolic-ref", "--short", "refs/remotes/origin/HEAD"])
+        .unwrap_or_else(|| usual.unwrap_or("origin/main").to_owned())
+}
+
+fn git(arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(arguments).stdin(Stdio::null()).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+}

@@ -1,0 +1,125 @@
+//! A policy or an Exemption that a command has found: where it is from, why it may not apply, and how
+//! it relates to another of its name.
+
+use serde::Serialize;
+
+use crate::api::policy::edition::effective_spec;
+use crate::api::policy::{GROUP, POLICY};
+use crate::base::object::Object;
+use crate::guard::policy::{PolicySet, weakening};
+
+/// Annotation that says why the change which adds it allows more.
+pub(crate) const RELAXED_BECAUSE: &str = "firebreak.dev/relaxed-because";
+
+/// Returns the reason in an object's annotation, unless it is blank.
+pub(crate) fn reason_of(object: &Object) -> Option<&str> {
+    object.annotation(RELAXED_BECAUSE).map(str::trim).filter(|reason| !reason.is_empty())
+}
+
+/// Where a policy or an Exemption was found.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum PolicySource {
+    BuiltIn,
+    Cluster,
+    /// In the paths of `--policy`, `--add-policy` or the project file.
+    Named,
+    /// Among the checked files.
+    Repository,
+}
+
+/// Why a policy or an Exemption does not apply.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SetAside {
+    /// Another object of its name is the same, or at least as strict.
+    Covered(PolicySource),
+    ReplacedByNamesake(PolicySource),
+    ReplacedByAll(PolicySource),
+    /// It is only among the files of a check that expects no sync.
+    NotInCluster,
+    ExemptionNotSynced,
+    Invalid,
+}
+
+/// A policy or an Exemption that was found.
+#[derive(Debug, Clone)]
+pub(crate) struct Candidate {
+    pub(crate) object: Object,
+    pub(crate) source: PolicySource,
+    pub(crate) set_aside: Option<SetAside>,
+    /// Whether it applies besides another policy of its name.
+    pub(super) is_besides: bool,
+}
+
+impl PolicySource {
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Self::BuiltIn => "built in",
+            Self::Cluster => "from the cluster",
+            Self::Named => "named",
+            Self::Repository => "from the repository",
+        }
+    }
+}
+
+impl SetAside {
+    pub(crate) fn describe(self) -> String {
+        match self {
+            Self::Covered(other) => {
+                format!("the one of its name ({}) is at least as strict", other.label())
+            }
+            Self::ReplacedByNamesake(other) => {
+                format!("the one of its name ({}) replaces it", other.label())
+            }
+            Self::ReplacedByAll(other) => {
+                format!("without an edition, the other policies ({}) replace it", other.label())
+            }
+            Self::NotInCluster => {
+                "without an edition, --base or --strict, only those of the cluster apply".to_owned()
+            }
+            Self::ExemptionNotSynced => "an Exemption applies once the cluster has it".to_owned(),
+            Self::Invalid => "it is invalid, so the cluster would refuse it".to_owned(),
+        }
+    }
+}
+
+impl Candidate {
+    pub(crate) fn name(&self) -> &str {
+        &self.object.reference().name
+    }
+
+    pub(crate) fn is_policy(&self) -> bool {
+        self.object.is(GROUP, POLICY)
+    }
+}
+
+/// These kinds have no namespace, although kustomize may give them one.
+pub(super) fn is_namesake(one: &Object, other: &Object) -> bool {
+    let [one, other] = [one, other].map(Object::reference);
+    (&one.group, &one.kind, &one.name) == (&other.group, &other.kind, &other.name)
+}
+
+/// Whether two objects differ at most in their metadata, and in the defaults that the API server adds.
+pub(super) fn is_same(one: &Object, other: &Object) -> bool {
+    if !is_namesake(one, other) {
+        return false;
+    }
+    let is_valid_policy =
+        |object: &Object| object.is(GROUP, POLICY) && PolicySet::compile([object]).is_ok();
+    if is_valid_policy(one) && is_valid_policy(other) {
+        return effective_spec(one) == effective_spec(other) && reason_of(one) == reason_of(other);
+    }
+    one.value()["spec"] == other.value()["spec"]
+}
+
+pub(super) fn as_enforced(policy: &Object) -> anyhow::Result<Object> {
+    let mut value = policy.value().clone();
+    value["spec"]["enforcement"] = "Deny".into();
+    Ok(Object::new(value)?)
+}
+
+/// Whether one policy finds all that another finds, even in Audit mode, and is enforced at least as strictly.
+pub(super) fn covers(strict: &Object, other: &Object) -> anyhow::Result<bool> {
+    let holds_up = |old: &Object, new: &Object| weakening::find(&[old], &[new]).is_empty();
+    Ok(holds_up(other, strict) && holds_up(&as_enforced(other)?, &as_enforced(strict)?))
+}

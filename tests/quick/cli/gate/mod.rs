@@ -1,0 +1,76 @@
+//! Editions, and the gate for pull requests under one.
+
+mod base;
+mod edition;
+mod init;
+mod permissions;
+mod random_edits;
+mod sources;
+mod unjudged;
+
+use serde_json::{Value, json};
+
+use crate::quick::guard::deletion::commits::{DATABASE_FILE, Repository, database, flux};
+use crate::quick::guard::deletion::world::{NOW, World, annotated, merged, object, policy};
+use crate::support::command::CommandOutput;
+use crate::support::shop::assert_output;
+
+const PROJECT: &str = ".firebreak.yaml";
+const KILL_FILE: &str = "apps/kill.yaml";
+
+/// Returns a repository of the edition, in which Flux deploys one database. It has no policy of its own.
+fn repository() -> Repository {
+    let repository = Repository::deployed_by(&flux("apps", &json!({})));
+    repository.remove("policy.yaml").write(PROJECT, &project(&json!({}))).commit();
+    repository
+}
+
+fn project(settings: &Value) -> Value {
+    merged(json!({"edition": 2027}), settings)
+}
+
+fn gate(repository: &Repository) -> CommandOutput {
+    repository.0.run(&["check", "--base=HEAD", "--now", NOW])
+}
+
+fn check(repository: &Repository, flags: &[&str]) -> CommandOutput {
+    repository.0.run(&[&["check", "--now", NOW], flags].concat())
+}
+
+/// Returns a PodChaos on all members of the database `orders`, with other settings.
+fn kill(settings: &Value) -> Value {
+    let selector = json!({"labelSelectors": {"cnpg.io/cluster": "orders"}});
+    let spec = merged(json!({"action": "pod-kill", "mode": "all", "selector": selector}), settings);
+    object("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &json!({"spec": spec}))
+}
+
+fn kill_replica() -> Value {
+    kill(
+        &json!({"mode": "one", "selector": {"labelSelectors": {"cnpg.io/instanceRole": "replica"}}}),
+    )
+}
+
+fn named(name: &str, spec: &Value) -> Value {
+    merged(policy(spec), &json!({"metadata": {"name": name}}))
+}
+
+fn with_reason(object: Value, reason: &str) -> Value {
+    annotated(object, &json!({"firebreak.dev/relaxed-because": reason}))
+}
+
+/// Returns the snapshot of a world, with these policies in the place of its own.
+fn snapshot(world: World, policies: &[Value]) -> Value {
+    let mut items = world.without("BlastRadiusPolicy", "").0;
+    items.extend_from_slice(policies);
+    json!({"apiVersion": "v1", "kind": "List", "items": items})
+}
+
+#[track_caller]
+fn assert_passes(output: &CommandOutput) {
+    assert_output(output, 0, &["passed: nothing new"]);
+}
+
+#[track_caller]
+fn assert_lacks(output: &CommandOutput, text: &str) {
+    assert!(!output.describe().contains(text), "{text:?} found in\n{}", output.describe());
+}

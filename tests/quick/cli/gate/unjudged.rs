@@ -1,0 +1,95 @@
+//! Under the edition, nothing passes because it could not be judged. Without it, nothing calls that allowed.
+
+use serde_json::json;
+
+use super::{
+    KILL_FILE, PROJECT, World, assert_lacks, assert_output, assert_passes, check, database, gate,
+    kill, merged, object, project, repository, snapshot,
+};
+
+const BROKEN: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: [";
+
+#[test]
+fn chaos_that_could_not_be_judged_fails_only_under_the_edition() {
+    let elsewhere = kill(
+        &json!({"action": "pod-failure", "duration": "1m", "mode": "one", "selector": {"namespaces": ["other"]}}),
+    );
+    let misspelled = merged(kill(&json!({})), &json!({"apiVersion": "choas-mesh.org/v1alpha1"}));
+    let spec = json!({"hypothesis": "It recovers.", "database": {"name": "sales"}, "native": {"podDelete": {}}});
+    let without_target =
+        object("firebreak.dev/v1alpha1", "SanctionedExperiment", "drill", &json!({"spec": spec}));
+    let repository = repository();
+    repository.write("cluster.json", &snapshot(World::cnpg(3), &[]));
+    for (chaos, flags, cause) in [
+        (&elsewhere, &[][..], "were not evaluated"),
+        (&elsewhere, &["--world=cluster.json"], "matches no pods"),
+        (&misspelled, &[], "did you mean `chaos-mesh.org`"),
+        (&without_target, &["--world=cluster.json"], "cannot run"),
+    ] {
+        repository.write(KILL_FILE, chaos);
+        let strict = check(&repository, &[&["apps"], flags].concat());
+        assert_output(&strict, 2, &[cause]);
+        let released = check(&repository, &[&["apps", "--no-project"], flags].concat());
+        assert_output(&released, 0, &[cause, "--edition 2027"]);
+        for output in [strict, released] {
+            assert_lacks(&output, "is allowed");
+            assert_output(&output, output.code.unwrap(), &[" 0 allowed"]);
+            assert_lacks(&output, "unreadable");
+        }
+    }
+}
+
+#[test]
+fn chaos_that_the_base_could_not_judge_either_is_old_while_it_stays_the_same() {
+    let repository = repository();
+    let misspelled = |mode: &str| {
+        merged(kill(&json!({"mode": mode})), &json!({"apiVersion": "chaos-mesh.io/v1alpha1"}))
+    };
+    assert_output(&gate(repository.write(KILL_FILE, &misspelled("one"))), 2, &["chaos-mesh.io"]);
+    repository.commit();
+    assert_passes(&gate(&repository));
+    assert_output(&gate(repository.write(KILL_FILE, &misspelled("all"))), 2, &["chaos-mesh.io"]);
+}
+
+#[test]
+fn unrendered_input_fails_only_if_the_change_touches_it() {
+    let repository = repository();
+    repository.0.add("apps/broken.yaml", BROKEN);
+    assert_output(&gate(&repository), 2, &["apps/broken.yaml: the change touches this"]);
+    repository.commit();
+    let untouched = gate(&repository);
+    assert_passes(&untouched);
+    assert_eq!(untouched.describe().matches("broken.yaml;").count(), 1, "{}", untouched.describe());
+    assert_lacks(&untouched, "warning: apps/broken.yaml");
+    assert_output(&check(&repository, &[]), 2, &["apps/broken.yaml"]);
+    repository.0.add("apps/broken.yaml", &format!("{BROKEN}{{"));
+    assert_output(&gate(&repository), 2, &["the change touches this"]);
+}
+
+#[test]
+fn snapshot_does_not_hide_a_database_of_the_files() {
+    let repository = repository();
+    repository.write("cluster.json", &snapshot(World::cnpg(2), &[]));
+    repository.write(PROJECT, &project(&json!({"world": "cluster.json"})));
+    repository.write("apps/sales.yaml", &database("sales"));
+    let on_sales = |settings| {
+        merged(
+            kill(settings),
+            &json!({"spec": {"selector": {"labelSelectors": {"cnpg.io/cluster": "sales"}}}}),
+        )
+    };
+    let all = json!({});
+    repository.write(KILL_FILE, &on_sales(&all));
+    assert_output(
+        &check(&repository, &[]),
+        1,
+        &["PrimaryAtRisk", "the cluster lacks Cluster shop/sales"],
+    );
+    let replica =
+        json!({"mode": "one", "selector": {"labelSelectors": {"cnpg.io/instanceRole": "replica"}}});
+    assert_output(
+        &check(repository.write(KILL_FILE, &on_sales(&replica)), &[]),
+        0,
+        &["kill is allowed"],
+    );
+}
